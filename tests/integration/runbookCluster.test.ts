@@ -177,8 +177,22 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'corosync', 'pacemakerd', 'fence
       expect(await faults(HOSTS, '50-fencing-test.sh')).toBe('');
     });
 
-    test('the cluster starts everything where the design has it, once', async () => {
-      expect(await faults(['alice'], '60-resources.sh')).toBe('');
+    test('the cluster starts everything where the design has it, once, even if the other node is ready first', async () => {
+      // Like DRBD that has not connected yet, the agent on alice starts without a promotion score.
+      const agent = '/usr/lib/ocf/resource.d/linbit/drbd';
+      await ask('alice', `sed -i '/^stateful_start/,/^}/ { /set_promotion_score/d }' ${agent}`);
+      const connect = async () => {
+        await until(async () => (await ask('bob', 'ip -o address show to 192.0.2.10')) !== '');
+        await ask('alice', 'crm_attribute --node alice --lifetime reboot --name master-p_drbd_kolab --update 5');
+      };
+      const [first] = await Promise.all([runScript(lab, 'alice', '60-resources.sh', ''), connect()]);
+      expect([first.code, first.output]).toEqual([
+        0,
+        expect.stringContaining('promoted on bob, which was ready first'),
+      ]);
+      expect(first.output).not.toMatch(MISLEADING);
+      expect(first.output).not.toContain('warning:');
+      expect(await ask('alice', 'cibadmin --query --scope constraints')).not.toContain('cli-');
       expect(await ask('alice', 'ip -o address show to 192.0.2.10')).toContain('192.0.2.10/24');
       expect(await faults(['alice'], '60-resources.sh')).toBe('');
     });

@@ -82,7 +82,7 @@ export function placementCheckLines(
 }
 
 /** The crm_resource(8) arguments that move a resource with its dependents. If a group depends on a clone, the group is moved. */
-function moveOf(unit: Unit, plan: ClusterPlan): string {
+export function moveOf(unit: Unit, plan: ClusterPlan): string {
   const { units, ids } = plan;
   const isSingle = ({ type }: Unit): boolean => type === 'group' || type === 'primitive';
   const leader = isSingle(unit)

@@ -4,6 +4,7 @@ import type { ViewContext } from '#kinds/contract/kind.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
 import { awaitMembersCommand, clusterHosts } from './clusterHosts.ts';
 import { fenceTests, requireFenceTestLine } from './fenceTests.ts';
+import { firstPromotions } from './firstPromotions.ts';
 import { heldServices } from './heldServices.ts';
 import { heldUnits } from './heldUnits.ts';
 import { placementCheckLines } from './placementCheckLines.ts';
@@ -31,15 +32,21 @@ export function resourceSteps(plan: ClusterPlan, context: ViewContext): readonly
       `run ${PHASES.fencing.file} on ${by.host} first: fencing of ${target.host} has not been tested`,
     ),
   );
+  const promotions = firstPromotions(plan, hosts, context);
   return [
     {
       ...common,
       stage: 'end-maintenance' as const,
       title: 'Disable maintenance mode so that the cluster starts its resources',
       done: '[ "$(crm_attribute --type crm_config --name maintenance-mode --query --quiet --default false)" = false ]',
-      run: `${awaitMembersCommand(hosts, 300)}
-${proofs.map((line) => `${line}\n`).join('')}crm_attribute --type crm_config --name maintenance-mode --delete
-${SETTLE_COMMAND}`,
+      run: [
+        awaitMembersCommand(hosts, 300),
+        ...proofs,
+        ...promotions.before,
+        'crm_attribute --type crm_config --name maintenance-mode --delete',
+        SETTLE_COMMAND,
+        ...promotions.after,
+      ].join('\n'),
       elementIds,
     },
     ...held.map(({ id, cloneId }) => ({

@@ -23,7 +23,7 @@ export function writeOnce(
   const common = { stage, title, done: `[ -e ${file} ]` };
   const record = `mkdir -p "$STATE/$DESIGN"\n: >${file}`;
   if (mountedBy !== 'hand') {
-    const why = `nothing is mounted at ${mount.path} on this host, which provides the initial data. Check findmnt and crm_mon -1`;
+    const why = `nothing is mounted at ${mount.path} on this host, which provides the initial data. Check crm_mon -1. If it is mounted on another host, move it here, then run this script again`;
     return { ...common, phase: 'clients', run: `mountpoint -q ${point} || fail ${quoteShell(why)}\n${run}\n${record}` };
   }
   const device = paths.systemPath(mount.sourceId, hostId)?.device ?? '';

@@ -18,8 +18,8 @@ const BOTH = `${MAP}
 const TARGET = 'iqn.2024-05.org.example.san:array1';
 const SESSIONS = `tcp: [1] 10.10.1.41:3260,1 ${TARGET} (non-flash)\ntcp: [2] 10.10.2.41:3260,1 ${TARGET} (non-flash)`;
 
-/** Whether what a step looks at in the end is content with what a program prints. */
-function isContent(title: string, program: string, output: string): boolean {
+/** Whether the check of a step passes if a program prints this output, and the host has this block device. */
+function isContent(title: string, program: string, output: string, device = '/dev/mapper/kolab'): boolean {
   const design = engine.fromTemplate('san');
   if (!design) throw new Error('no SAN template');
   const { view } = engine.analyze(design);
@@ -30,7 +30,8 @@ function isContent(title: string, program: string, output: string): boolean {
     writeFileSync(join(folder, program), `#!/bin/sh\ncat <<'END'\n${output}\nEND\n`);
     chmodSync(join(folder, program), 0o755);
     const env = { ...process.env, PATH: `${folder}:${process.env['PATH']}` };
-    return spawnSync('bash', ['-euo', 'pipefail', '-c', `{\n${check}\n} || exit 1`], { env }).status === 0;
+    const devices = `function [ { if test "$1" = -b; then test "$2" = '${device}'; else builtin [ "$@"; fi; }`;
+    return spawnSync('bash', ['-euo', 'pipefail', '-c', `${devices}\n{\n${check}\n} || exit 1`], { env }).status === 0;
   });
 }
 
@@ -43,6 +44,10 @@ test.each<[string, string, boolean]>([
   ['nothing', '', false],
 ])('the paths of a LUN: %s', (_, output, is) => {
   expect(isContent('Check that kolab has 2 paths', 'multipath', output)).toBe(is);
+});
+
+test('a multipath map counts as available only once its device node exists', () => {
+  expect(isContent('Check that kolab has 2 paths', 'multipath', BOTH, '')).toBe(false);
 });
 
 test.each<[string, string, boolean]>([

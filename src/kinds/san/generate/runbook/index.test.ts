@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { byStepOrder } from '#bundle/runbook/order.ts';
 import { describe, expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
@@ -77,18 +76,6 @@ describe('steps', () => {
       'Check that kolab has 2 paths',
       'Rebuild the initramfs with the multipath and LVM settings',
     ]);
-  });
-
-  test('a multipath map counts as available only once its device node exists', () => {
-    const step = deployed(san()).steps.find(({ title }) => title === 'Check that kolab has 2 paths');
-    const isAvailable = (hasNode) =>
-      spawnSync('bash', [
-        '-c',
-        `multipath() { printf '%s\\n' 'kolab (3600140500000000000000000000000a1) dm-0' 'sda active ready ' 'sdb active ready '; }
-function [ { ${hasNode}; }
-${step?.check}`,
-      ]).status === 0;
-    expect([isAvailable(false), isAvailable(true)]).toEqual([false, true]);
   });
 
   test('Fibre Channel ports are checked before any change', () => {

@@ -8,3 +8,19 @@ export function quoteSystemd(word: string): string {
     .replace(/\p{Cc}/gu, (char) => `\\x${char.charCodeAt(0).toString(16).padStart(2, '0')}`);
   return `"${escaped}"`;
 }
+
+/** One argument of a command line, where systemd also expands variables (systemd.service(5)). */
+export function quoteSystemdArgument(word: string): string {
+  return quoteSystemd(word.replaceAll('$', () => '$$'));
+}
+
+/** The name of the mount unit for a path below the root directory (systemd.unit(5), "String escaping"). */
+export function mountUnitName(path: string): string {
+  const escapeBytes = (text: string): string =>
+    [...new TextEncoder().encode(text)].map((byte) => `\\x${byte.toString(16).padStart(2, '0')}`).join('');
+  const relative = path
+    .split('/')
+    .filter((name) => name !== '' && name !== '.')
+    .join('/');
+  return `${relative.replace(/^\.|[^\w:./]/gu, escapeBytes).replaceAll('/', '-')}.mount`;
+}

@@ -87,7 +87,7 @@ describe.each([
     const options = `${separate}context=system_u:object_r:mysqld_db_t:s0,noauto`;
     expect(fstab).toMatch(new RegExp(`^${device}/mysql/var/lib/mysql /var/lib/mysql \\w+ \\S+,${options} 0 0$`, 'm'));
     expect(fstab).toContain('\n/srv/kolab/www/var/www /var/www none bind,_netdev,noauto 0 0');
-    expect(stepsOf(design, /^Make mariadb require/)[0]?.run).toContain('RequiresMountsFor=/var/lib/mysql');
+    expect(stepsOf(design, /^Make mariadb require/)[0]?.run).toContain('systemctl start /var/lib/mysql');
     expect(stepsOf(design, /^Enable the SELinux boolean httpd/)).toMatchObject([{ run: `setsebool -P ${boolean} on` }]);
     expect(fileOf(design, '70-clients.sh')).not.toContain('label_data');
   });

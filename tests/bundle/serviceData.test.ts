@@ -45,6 +45,21 @@ function fileOf(design, ending) {
   return file.lines.map(({ text }) => text).join('\n');
 }
 
+test.each(['nas', 'glusterfs'])('on %s, a unit is already activating while it mounts its directories', (template) => {
+  const host = scratchHost(templateDesign(template), 'kolab1', MOCKS);
+  expect(run(host, '15-files.sh', /Make mariadb require/).status).toBe(0);
+  const dropIn = read(host, 'etc/systemd/system/mariadb.service.d/quorate-mounts.conf').replaceAll(host.root, '');
+  expect(dropIn.trimEnd().split('\n')).toEqual([
+    '[Unit]',
+    'ConditionPathIsMountPoint=/srv/kolab',
+    'RequiresMountsFor=/srv/kolab',
+    'After=var-lib-mysql.mount',
+    'PartOf=var-lib-mysql.mount',
+    '[Service]',
+    'ExecCondition=+/usr/bin/systemctl start /var/lib/mysql',
+  ]);
+});
+
 describe('a package update on a standby host', () => {
   test.each(Object.keys(TARGET_OS))('finds mount points and no symbolic links on %s', (targetOs) => {
     const design = { ...templateDesign('san'), targetOs };
@@ -253,7 +268,7 @@ describe('a service on a DRBD mount without a standby server or a cluster', () =
     expect(fileOf(design, 'alice/etc/drbd.d/switchover-kolab.sh')).toMatch(
       /stop mariadb\n.*umount \/var\/lib\/mysql\n.*umount \/srv\/kolab\n.*drbdadm secondary/,
     );
-    expect(stepsOf(design, /^Make mariadb require/)[0].run).not.toContain('RequiresMountsFor');
+    expect(stepsOf(design, /^Make mariadb require/)[0].run).not.toMatch(/RequiresMountsFor|ExecCondition/);
   });
 });
 

@@ -32,6 +32,9 @@ export function rejectedFiles(hosts: SystemState, nameOf: Moment['nameOf']): rea
   return [...hosts].flatMap(([id, items]) => corosyncProblems(items).map((text) => `On ${nameOf(id)}, ${text}.`));
 }
 
+/** A line of a drop-in that keeps its unit from starting without a mount. */
+const REQUIRED_MOUNT = /^(?:ConditionPathIsMountPoint=|ExecCondition=\S+systemctl start )(.*)$/gm;
+
 function unitProblems(hostId: ElementId, items: HostItems, { cluster, ends }: Moment): readonly string[] {
   // A new node runs nothing for its cluster until Pacemaker is started there.
   const [wasNode, isNode] = ends.map((end) => itemsOf(end.get(hostId), 'corosync').size > 0);
@@ -48,9 +51,7 @@ function unitProblems(hostId: ElementId, items: HostItems, { cluster, ends }: Mo
     const unit = /([^/]+)\.service\.d\/quorate-mounts\.conf$/.exec(path)?.[1] ?? '';
     const runs =
       items.has(`unit ${unit}`) || (!isOutside && cluster.units.has(unit) && ends[1].get(hostId)?.has(`file ${path}`));
-    const points = [...(runs ? value : '').matchAll(/^ConditionPathIsMountPoint=(.*)$/gm)].map(
-      ([, point = '']) => point,
-    );
+    const points = [...(runs ? value : '').matchAll(REQUIRED_MOUNT)].map(([, point = '']) => point);
     const isOnDemand = (point: string): boolean => !ends.some((end) => end.get(hostId)?.has(`mount ${point}`));
     return points.flatMap((point) =>
       isMounted(point) || (isOnDemand(point) && canMount(point))

@@ -53,7 +53,7 @@ export function dataBinds(service: Service, mount: Mount, paths: PathContext): r
     });
 }
 
-/** True if the bind mounts are fstab entries that the service's unit requires. An OCF service has no unit, so it uses cluster resources. */
+/** True if the bind mounts are fstab entries that the service's unit mounts. An OCF service has no unit, so it uses cluster resources. */
 export function areBindsInFstab(service: Service, mount: Mount, index: DesignIndex): boolean {
   const hasAgent = workloadOf(service, index.design.targetOs).agent !== undefined;
   return !hasAgent && !isFloating(mount) && !isClusterMount(mount, index);

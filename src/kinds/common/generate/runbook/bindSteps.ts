@@ -2,7 +2,7 @@ import type { RunbookStep } from '#bundle/runbook/deployment.ts';
 import { PHASES } from '#bundle/runbook/phases.ts';
 import { singleLine } from '#bundle/runbook/singleLine.ts';
 import { quoteShell } from '#formats/shell.ts';
-import { quoteSystemd } from '#formats/systemd.ts';
+import { mountUnitName, quoteSystemd, quoteSystemdArgument } from '#formats/systemd.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { areBindsInFstab, dataBinds } from '../../model/dataBinds.ts';
 import { isBelow } from '../../model/dataMount.ts';
@@ -23,9 +23,10 @@ export function bindSteps(context: ViewContext): readonly RunbookStep[] {
     const units = daemon === undefined ? [] : [daemon, ...companions.filter((name) => !name.endsWith('.socket'))];
     // A unit may trigger the mount only where this is safe: mounting a DRBD device would promote it.
     const mayMount = areBindsInFstab(at.service, at.mount, context.index) && at.mountedBy !== 'hand';
+    const dropIn = mayMount ? mountingDropIn(at.mount.path, bound) : guardDropIn([at.mount.path, ...bound]);
     const parts = [
       ...(directories.length === 0 ? [] : [preflightPart(at, daemon ?? label, context)]),
-      ...units.map((unit) => ({ ...dropInPart(unit, [at.mount.path, ...bound], mayMount), rank: at.rank + 0.5 })),
+      ...units.map((unit) => ({ ...dropInPart(unit, dropIn), rank: at.rank + 0.5 })),
       ...(daemon === undefined || bound.length === 0 ? [] : [verifyPart(daemon, bound)]),
     ];
     return parts.map((part) => ({ ...part, hostIds: [at.hostId], elementIds: [at.service.id, at.mount.id] }));
@@ -68,16 +69,35 @@ function preflightPart(at: DataPlace, unit: string, context: ViewContext): Part 
 }
 
 /**
- * A drop-in that keeps a unit from starting without its data (systemd.unit(5)). An assertion would also fail any package that starts the unit, as
- * Debian's dovecot-core does even when disabled. It is installed after the host's other files, because dscreate starts a new instance through its
- * unit while the data is still local.
+ * Keeps a unit from starting without its data (systemd.unit(5)). An assertion would also fail any package that starts the unit, as
+ * Debian's dovecot-core does even when disabled.
  */
-function dropInPart(unit: string, mountPoints: readonly string[], mayMount: boolean): Part {
+function guardDropIn(mountPoints: readonly string[]): readonly string[] {
+  return ['[Unit]', ...mountPoints.map((path) => `ConditionPathIsMountPoint=${quoteSystemd(path)}`)];
+}
+
+/**
+ * Makes a unit mount its directories as the first part of its own start. With `RequiresMountsFor=`, it would be inactive until they are mounted,
+ * and Pacemaker up to 3.0.0 fails a start if the unit is still inactive after 2 s. `ExecCondition=` runs before the package's `ExecStartPre=`.
+ */
+function mountingDropIn(storage: string, directories: readonly string[]): readonly string[] {
+  const base = [...guardDropIn([storage]), `RequiresMountsFor=${quoteSystemd(storage)}`];
+  if (directories.length === 0) return base;
+  const mountUnits = directories.map(mountUnitName).join(' ');
+  return [
+    ...base,
+    `After=${mountUnits}`,
+    `PartOf=${mountUnits}`,
+    '[Service]',
+    ...directories.map((path) => `ExecCondition=+/usr/bin/systemctl start ${quoteSystemdArgument(path)}`),
+  ];
+}
+
+/** The drop-in is installed after the host's other files, because dscreate starts a new instance through its unit while the data is still local. */
+function dropInPart(unit: string, lines: readonly string[]): Part {
   const folder = `/etc/systemd/system/${unit}.service.d`;
   const writes = `${folder}/quorate-mounts.conf`;
   const file = quoteShell(writes);
-  const settings = [...(mayMount ? ['RequiresMountsFor'] : []), 'ConditionPathIsMountPoint'];
-  const lines = ['[Unit]', ...settings.flatMap((name) => mountPoints.map((path) => `${name}=${quoteSystemd(path)}`))];
   const print = `printf '%s\\n' ${lines.map(quoteShell).join(' ')}`;
   return {
     phase: 'files',

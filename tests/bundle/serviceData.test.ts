@@ -47,6 +47,7 @@ function fileOf(design, ending) {
 
 test.each(['nas', 'glusterfs'])('on %s, a unit is already activating while it mounts its directories', (template) => {
   const host = scratchHost(templateDesign(template), 'kolab1', MOCKS);
+  host.put('state/mail/files', '');
   expect(run(host, '15-files.sh', /Make mariadb require/).status).toBe(0);
   const dropIn = read(host, 'etc/systemd/system/mariadb.service.d/quorate-mounts.conf').replaceAll(host.root, '');
   expect(dropIn.trimEnd().split('\n')).toEqual([

@@ -9,7 +9,13 @@ export const LAB_STATUS_HEADING = '## Tested on booted hosts';
 /** The storage types that the runs in docs/reference/lab.md have deployed and failed over. A test compares the two. */
 export const BOOTED_STORAGE: Readonly<Partial<Record<TargetOs, readonly string[]>>> = {
   'debian-12': ['DRBD 8.4 single-primary', 'iSCSI SAN'],
-  'debian-13': ['DRBD 8.4 dual-primary', 'DRBD 8.4 single-primary', 'NFS 4 filer', 'iSCSI SAN'],
+  'debian-13': [
+    'DRBD 8.4 dual-primary',
+    'DRBD 8.4 single-primary',
+    'GlusterFS replicate volume',
+    'NFS 4 filer',
+    'iSCSI SAN',
+  ],
 };
 
 /** States for each storage type of the design whether it has ever run on the target system. */

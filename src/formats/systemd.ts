@@ -1,3 +1,5 @@
+import { strToU8 } from 'fflate';
+
 /** One word of a list in a unit file: in double quotes where needed, with specifiers kept literal (systemd.syntax(7)). */
 export function quoteSystemd(word: string): string {
   const literal = word.replaceAll('%', '%%');
@@ -17,7 +19,7 @@ export function quoteSystemdArgument(word: string): string {
 /** The name of the mount unit for a path below the root directory (systemd.unit(5), "String escaping"). */
 export function mountUnitName(path: string): string {
   const escapeBytes = (text: string): string =>
-    [...new TextEncoder().encode(text)].map((byte) => `\\x${byte.toString(16).padStart(2, '0')}`).join('');
+    [...strToU8(text)].map((byte) => `\\x${byte.toString(16).padStart(2, '0')}`).join('');
   const relative = path
     .split('/')
     .filter((name) => name !== '' && name !== '.')

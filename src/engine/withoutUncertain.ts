@@ -3,7 +3,7 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { isAssumed, UNKNOWN_VALUE_RULE } from '#core/model/unknownFields.ts';
 import type { Finding, Rule } from '#core/rules/rule.ts';
 import { checkElement } from '#core/rules/runRules.ts';
-import { memoizeSteps, type Steps } from '#core/steps.ts';
+import type { Steps } from '#core/steps.ts';
 import type { Analysis } from './analysis.ts';
 import { contextOf } from './contextOf.ts';
 import type { GroupAnalysis } from './groupAnalysis.ts';
@@ -47,16 +47,8 @@ function* checkAgain(variant: Analysis, rule: Rule, elementId: string): Steps<re
   const element = variant.index.get(elementId);
   if (!element) return [];
   const isShared = variant.index.catalog.get(element.type)?.isShared === true;
-  if (rule.prepare) yield* preparations(variant)(rule);
+  // `prepare` is not called: it would do the work for all elements, and few of them are checked again.
   const context = cachedContextOf(rule.scope === 'design' || isShared ? variant : variant.groupOf(elementId));
   yield;
   return checkElement(rule, element, context);
 }
-
-/** Does the slow work of a rule in steps, once for each variant. */
-const preparations = memoize((variant: Analysis) =>
-  memoizeSteps(function* (rule: Rule): Steps<Rule> {
-    for (const group of variant.groups) if (rule.prepare) yield* rule.prepare(group);
-    return rule;
-  }),
-);

@@ -6,7 +6,7 @@ import { runSteps } from '../../src/core/steps.ts';
 import { contextOf } from '../../src/engine/contextOf.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Server } from '../../src/kinds/common/index.ts';
-import { outagesIn } from '../../src/kinds/common/rules/singlePoints.ts';
+import { simulateFailures } from '../../src/kinds/common/rules/singlePoints.ts';
 import { productionExamples } from '../../src/templates/production/index.ts';
 
 afterEach(() => vi.restoreAllMocks());
@@ -31,7 +31,7 @@ test('each step runs the rules of at most one element', () => {
 test('each step of the search for single points of failure simulates one failure', () => {
   const group = engine.analyze(groupware()).groups[1]!;
   const probe = vi.fn(group.probe);
-  const steps = outagesIn({ ...group, probe });
+  const steps = simulateFailures({ ...group, probe });
   let count = 0;
   while (!steps.next().done) expect(probe).toHaveBeenCalledTimes(count++);
   expect(count).toBeGreaterThan(5);

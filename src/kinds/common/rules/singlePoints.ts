@@ -1,11 +1,11 @@
-import { memoize } from '#core/lazy.ts';
+import { memoize, once } from '#core/lazy.ts';
 import { SEPARATION } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { formatName, formatNames } from '#core/rules/formatNames.ts';
 import type { GroupState, RuleContext, Violation } from '#core/rules/rule.ts';
-import { memoizeSteps, runSteps, type Steps } from '#core/steps.ts';
+import { memoizeSteps, type Steps } from '#core/steps.ts';
 import { candidateServersOf } from '../model/dataMount.ts';
 import { isEntryPoint, membersOf, neededMembers, withRequired, type Dependent } from '../model/dependencies.ts';
 import {
@@ -53,8 +53,8 @@ export function isStatedDependency(element: ElementBase): boolean {
 
 /** The finding for an element whose failure takes redundant services down. */
 export function reportSinglePoint(element: ElementBase, { groups, index }: RuleContext): readonly Violation[] {
-  const outages = outagesByCause(groups).get(element.id);
-  if (!outages) return [];
+  const outages = outagesOf(element.id, groups);
+  if (outages.length === 0) return [];
   const services = outages.map(({ service }) => service);
   const cause = describeCause(element, index);
   return [
@@ -67,16 +67,15 @@ export function reportSinglePoint(element: ElementBase, { groups, index }: RuleC
 
 /** The findings for a failure domain that takes down both one of a service's servers and storage that the service needs. */
 export function reportSharedFailureDomain(domain: ElementBase, { groups, index }: RuleContext): readonly Violation[] {
-  const byCause = outagesByCause(groups);
-  const outages = byCause.get(domain.id);
-  if (!outages) return [];
+  const outages = outagesOf(domain.id, groups);
+  if (outages.length === 0) return [];
   const fallen = failedWith(domain.id, index);
   const hit = outages.filter(({ serverIds }) => serverIds.some((id) => fallen.has(id)));
   return [...fallen].flatMap((id) => {
     const system = index.get(id);
     if (!system || isStatedDependency(system) || !('siteId' in (index.catalog.get(system.type)?.fields ?? {})))
       return [];
-    const lost = hit.filter(({ service }) => byCause.get(id)?.some((outage) => outage.service === service));
+    const lost = hit.filter(({ service }) => outagesOf(id, groups).some((outage) => outage.service === service));
     if (lost.length === 0) return [];
     const services = lost.map(({ service }) => service);
     const servers = [...new Set(lost.flatMap(({ serverIds }) => serverIds))].filter((one) => fallen.has(one));
@@ -96,21 +95,39 @@ function describeCause(element: ElementBase, index: DesignIndex): string {
 }
 
 interface Outage {
-  readonly causeId: ElementId;
   readonly service: ElementBase;
   /** The servers that can run the service. */
   readonly serverIds: readonly ElementId[];
 }
 
-const outagesByCause = memoize((groups: readonly GroupState[]) =>
+/** A failure that a group is checked for. It is simulated on first use. */
+interface Failure {
+  readonly causeId: ElementId;
+  readonly outages: () => readonly Outage[];
+}
+
+function outagesOf(causeId: ElementId, groups: readonly GroupState[]): readonly Outage[] {
+  return (failuresByCause(groups).get(causeId) ?? []).flatMap(({ outages }) => outages());
+}
+
+const failuresByCause = memoize((groups: readonly GroupState[]) =>
   groupBy(
-    groups.flatMap((group) => runSteps(outagesIn(group))),
+    groups.flatMap((group) => failuresIn(group)),
     ({ causeId }) => causeId,
   ),
 );
 
-/** Simulates the failure of each server, network, location and device in a group, one failure per step. */
-export const outagesIn = memoizeSteps(function* (group: GroupState): Steps<readonly Outage[]> {
+/** Simulates the failures of a group in advance, one per step. */
+export const simulateFailures = memoizeSteps(function* (group: GroupState): Steps<GroupState> {
+  for (const { outages } of failuresIn(group)) {
+    yield;
+    outages();
+  }
+  return group;
+});
+
+/** The failure of each server, network, location and device in a group. */
+const failuresIn = memoize((group: GroupState): readonly Failure[] => {
   const { index, paths } = group;
   if (index.elements.length > MAX_ELEMENTS) return [];
   // Skip services that are down or in a split brain from the start, or every element would be reported for them.
@@ -121,17 +138,19 @@ export const outagesIn = memoizeSteps(function* (group: GroupState): Steps<reado
     ({ element }) => !isDown(element, group),
   );
   if (subjects.length === 0) return [];
-  const outages: Outage[] = [];
-  for (const { id: causeId } of index.elements.filter((element) => isExamined(element, index))) {
-    yield;
+  const simulate = (causeId: ElementId): readonly Outage[] => {
     const after = group.probe(causeId, 0);
-    const lost = subjects
-      // A service without a standby server is not expected to survive the failure of its server.
-      .filter(({ serverIds }) => serverIds.length > 1 || !serverIds.some((id) => after.simulation.failed.has(id)))
-      .filter(({ element }) => isDown(element, after));
-    outages.push(...lost.map(({ element, serverIds }) => ({ causeId, service: element, serverIds })));
-  }
-  return outages;
+    return (
+      subjects
+        // A service without a standby server is not expected to survive the failure of its server.
+        .filter(({ serverIds }) => serverIds.length > 1 || !serverIds.some((id) => after.simulation.failed.has(id)))
+        .filter(({ element }) => isDown(element, after))
+        .map(({ element, serverIds }) => ({ service: element, serverIds }))
+    );
+  };
+  return index.elements
+    .filter((element) => isExamined(element, index))
+    .map(({ id }) => ({ causeId: id, outages: once(() => simulate(id)) }));
 });
 
 function isRedundant({ serverIds, stack }: ServiceSubject): boolean {

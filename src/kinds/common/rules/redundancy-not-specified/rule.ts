@@ -1,5 +1,5 @@
 import { defineRule } from '#core/rules/rule.ts';
-import { isStatedDependency, outagesIn, reportSinglePoint, SPECIFIC_RULES } from '../singlePoints.ts';
+import { isStatedDependency, simulateFailures, reportSinglePoint, SPECIFIC_RULES } from '../singlePoints.ts';
 
 export const rule = defineRule({
   id: 'common/redundancy-not-specified',
@@ -11,6 +11,6 @@ export const rule = defineRule({
   appliesTo: 'all',
   scope: 'design',
   yieldsTo: SPECIFIC_RULES,
-  prepare: outagesIn,
+  prepare: simulateFailures,
   check: (element, context) => (isStatedDependency(element) ? [] : reportSinglePoint(element, context)),
 });

@@ -1,6 +1,6 @@
 import { defineRule } from '#core/rules/rule.ts';
 import { FailureDomain, Site } from '../../model/elements/index.ts';
-import { outagesIn, reportSharedFailureDomain } from '../singlePoints.ts';
+import { simulateFailures, reportSharedFailureDomain } from '../singlePoints.ts';
 
 export const rule = defineRule<Site | FailureDomain>({
   id: 'common/storage-shares-fate',
@@ -12,6 +12,6 @@ export const rule = defineRule<Site | FailureDomain>({
   sources: [{ title: 'Clusters from Scratch, introduction' }],
   appliesTo: [Site, FailureDomain],
   scope: 'design',
-  prepare: outagesIn,
+  prepare: simulateFailures,
   check: reportSharedFailureDomain,
 });

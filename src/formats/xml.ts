@@ -1,3 +1,6 @@
+/** Control characters, unpaired surrogates, U+FFFE and U+FFFF. */
+const NOT_IN_XML = /[^\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
+
 /** Text inside a double-quoted XML attribute (XML 1.0, 2.4); characters that XML cannot hold become U+FFFD. */
 export function quoteXml(text: string): string {
   const escaped = text
@@ -6,9 +9,5 @@ export function quoteXml(text: string): string {
     .replaceAll('>', '&gt;')
     .replaceAll('"', '&quot;')
     .replace(/[\t\n\r]/g, (char) => `&#${char.charCodeAt(0)};`);
-  return [...escaped].map((char) => (isXmlChar(char.codePointAt(0) ?? 0) ? char : '\uFFFD')).join('');
-}
-
-function isXmlChar(code: number): boolean {
-  return code >= 0x20 && code !== 0xfffe && code !== 0xffff && !(code >= 0xd800 && code <= 0xdfff);
+  return escaped.replace(NOT_IN_XML, '\uFFFD');
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { renderDesign } from '../../src/api/renderDesign.ts';
+import { once } from '../../src/core/lazy.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
@@ -57,11 +58,13 @@ function collisions(picture: Picture): string[] {
 
 async function expectHeld(design: Design, style: string, view: string | undefined, most: number): Promise<void> {
   const healthy = await render(design, { style, view });
+  const healthyCollisions = once(() => collisions(healthy.picture));
   const { cards, boxes } = engine.draw(engine.analyze(design), []);
   const rows = new Set(cards.cards.flatMap((card) => card.rows.flatMap((row) => [row.id, row.elementId])));
   for (const elementId of failuresOf(design, most)) {
     const failure = await render(design, { style, view, fail: [elementId] });
     expect(failure.warnings, elementId).toEqual([]);
+    const now = once(() => engine.draw(engine.analyze(design, [{ type: 'fail', elementId }]), []).boxes);
     const isLeftOut = (id: string): boolean => {
       const element = design.elements[id.replace(/^(box|group)-/, '')];
       if (!element) return true;
@@ -72,25 +75,20 @@ async function expectHeld(design: Design, style: string, view: string | undefine
           (id.startsWith('box-') && !['box', 'tier'].includes(element.type))
         );
       // A box that has failed over either stays and names its server, or moves into room that the server has left for it.
-      const now = engine.draw(engine.analyze(design, [{ type: 'fail', elementId }]), []).boxes;
       const parentIn = (all: typeof boxes) => all.find((box) => box.elementId === element.id)?.parentId;
-      return !failure.svg.includes('now on') && parentIn(now) !== parentIn(boxes);
+      return !failure.svg.includes('now on') && parentIn(now()) !== parentIn(boxes);
     };
     const ids = [...healthy.picture.boxes.keys(), ...healthy.picture.ellipses.keys()].filter((id) => !isLeftOut(id));
     expectSamePlaces(failure.picture, healthy.picture, ids, elementId);
-    if (style === 'workbench') expect(collisions(failure.picture), elementId).toEqual(collisions(healthy.picture));
+    if (style === 'workbench') expect(collisions(failure.picture), elementId).toEqual(healthyCollisions());
   }
 }
 
 describe('boxes stay where they are in the healthy figure', () => {
-  test.each(TEMPLATES)(
-    '%s',
-    async (_id, design) => {
-      for (const view of [undefined, 'everything', 'overview']) await expectHeld(design, 'workbench', view, 3);
-      await expectHeld(design, 'docs', undefined, 4);
-    },
-    60_000,
-  );
+  test.each(TEMPLATES)('%s', async (_id, design) => {
+    for (const view of [undefined, 'everything', 'overview']) await expectHeld(design, 'workbench', view, 3);
+    await expectHeld(design, 'docs', undefined, 4);
+  });
 
   const seed = Number(process.env['QUORATE_DIAGRAM_SEED'] ?? 1);
   test.each(generatedDesigns(10, seed).map((design, at) => [at, design] as const))(
@@ -100,7 +98,6 @@ describe('boxes stay where they are in the healthy figure', () => {
       const design = { ...sketched, view: { ...sketched.view, clients: 'separate' as const } };
       for (const style of ['workbench', 'docs']) await expectHeld(design, style, undefined, 3);
     },
-    60_000,
   );
 });
 

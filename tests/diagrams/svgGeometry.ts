@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { loadResvg } from '../../src/api/loadResvg.ts';
+import { memoize, memoizeText } from '../../src/core/lazy.ts';
 
 type Point = readonly [number, number];
 export interface Rect {
@@ -110,7 +111,13 @@ export function readPicture(svg: string): Picture {
   return picture;
 }
 
-const segmentsOf = ({ points }: Line) => points.slice(1).map((to, at) => [points[at]!, to] as const);
+const segmentsOf = memoize(({ points }: Line) => points.slice(1).map((to, at) => [points[at]!, to] as const));
+/** A rectangle around a line, with a margin. The exact tests are skipped for what lies outside. */
+const boundsOf = memoize(({ points }: Line): Rect => {
+  const [xs, ys] = [points.map(([x]) => x), points.map(([, y]) => y)];
+  const [x, y] = [Math.min(...xs), Math.min(...ys)];
+  return grow({ x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y }, 3);
+});
 const grow = ({ x, y, width, height }: Rect, by: number): Rect => ({
   x: x - by,
   y: y - by,
@@ -123,6 +130,7 @@ const contains = (outer: Rect, { x, y, width, height }: Rect) =>
   holds(outer, [x, y]) && holds(outer, [x + width, y + height]);
 const overlap = (a: Rect, b: Rect) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+const elementIdOf = memoizeText((svgId: string) => svgId.replace(/^\w+-/, ''));
 const gap = (a: Point, b: Point) => Math.hypot(a[0] - b[0], a[1] - b[1]);
 const endsOf = ({ points }: Line) => [points[0]!, points.at(-1)!] as const;
 
@@ -136,6 +144,7 @@ function intersection([a, b]: readonly [Point, Point], [c, d]: readonly [Point, 
 }
 
 function passes(line: Line, rect: Rect): boolean {
+  if (!overlap(boundsOf(line), rect)) return false;
   const { x, y, width, height } = rect;
   const corners: Point[] = [
     [x, y],
@@ -169,20 +178,22 @@ const ARROWHEAD = 8;
 /** Everything that makes a diagram unfit for a document, other than crossings. */
 export function defects({ view, boxes, frames, lines, texts }: Picture): string[] {
   const found: string[] = [];
+  const all = [...boxes];
+  const isFrame = (id: string, rect: Rect) =>
+    all.some(
+      ([other, inner]) =>
+        other !== id &&
+        (other.startsWith('group-') || frames.has(id)) &&
+        inner.width < rect.width &&
+        contains(rect, inner),
+    );
   for (const line of lines) {
     const [start, end] = endsOf(line);
     for (const [id, rect] of boxes) {
+      if (id === line.id || !passes(line, grow(rect, -1))) continue;
       // A line is related to the frames around its ends, but must stay out of every card and row.
-      const isFrame = [...boxes].some(
-        ([other, inner]) =>
-          other !== id &&
-          (other.startsWith('group-') || frames.has(id)) &&
-          inner.width < rect.width &&
-          contains(rect, inner),
-      );
-      const isRelated =
-        id === line.id || (isFrame && [start, end].some((point) => holds(grow(rect, ARROWHEAD), point)));
-      if (!isRelated && passes(line, grow(rect, -1))) found.push(`${line.id} passes through ${id}`);
+      const isRelated = isFrame(id, rect) && [start, end].some((point) => holds(grow(rect, ARROWHEAD), point));
+      if (!isRelated) found.push(`${line.id} passes through ${id}`);
     }
     for (const { id, text, rect } of texts) {
       const isOwnBadge = id === line.id && /^[i!]$/.test(text);
@@ -200,12 +211,12 @@ export function defects({ view, boxes, frames, lines, texts }: Picture): string[
       if (overlap(rect, other.rect)) found.push(`"${text}" overlaps "${other.text}"`);
     // A badge sits on a corner.
     if (/^[i!]$/.test(text)) return;
+    const ownerId = id.startsWith('arrow-') ? undefined : elementIdOf(id);
     for (const [boxId, box] of boxes) {
-      const isOwn = !id.startsWith('arrow-') && boxId.replace(/^\w+-/, '') === id.replace(/^\w+-/, '');
+      const isOwn = elementIdOf(boxId) === ownerId;
       if ((isOwn || overlap(box, rect)) && !contains(box, rect)) found.push(`"${text}" crosses the border of ${boxId}`);
     }
   });
-  const all = [...boxes];
   all.forEach(([id, rect], at) => {
     for (const [otherId, other] of all.slice(at + 1)) {
       const isNested = contains(grow(rect, 0.1), other) || contains(grow(other, 0.1), rect);
@@ -215,7 +226,9 @@ export function defects({ view, boxes, frames, lines, texts }: Picture): string[
   return found;
 }
 
-function entersEllipse(line: Line, { x, y, width, height }: Rect): boolean {
+function entersEllipse(line: Line, rect: Rect): boolean {
+  if (!overlap(boundsOf(line), rect)) return false;
+  const { x, y, width, height } = rect;
   const isInside = ([px, py]: Point) => Math.hypot((2 * (px - x)) / width - 1, (2 * (py - y)) / height - 1) < 1;
   return segmentsOf(line).some(([from, to]) => {
     const steps = Math.ceil(gap(from, to)) + 1;

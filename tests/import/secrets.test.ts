@@ -24,7 +24,8 @@ import {
 } from './plantedSecrets.ts';
 import { importedCluster, importFiles, editedFiles } from './runningCluster.ts';
 
-const leaksIn = (text: string): string[] => text.match(new RegExp(`.{0,60}${MARK}.{0,20}`, 'g')) ?? [];
+const leaksIn = (text: string): string[] =>
+  [...text.matchAll(new RegExp(MARK, 'g'))].map(({ index }) => text.slice(Math.max(0, index - 60), index + 20));
 
 describe('the filter', () => {
   test.each(ORDINARY_LINES)('keeps %s', (line) => {

@@ -251,10 +251,19 @@ const HARMFUL = [
   ['S-22 600 random edges', randomGraph(300, 600)],
 ] as const;
 
+/** The entry points read a graph as the same design, and the layout of these is slow. */
+const harmfulExports = new Map<string, ReturnType<typeof exportsOf>>();
+
+function cachedExportsOf(design: Design): ReturnType<typeof exportsOf> {
+  const text = printDesign(design);
+  if (!harmfulExports.has(text)) harmfulExports.set(text, exportsOf(design));
+  return harmfulExports.get(text)!;
+}
+
 describe.each(Object.entries(ENTRY_POINTS))('a graph that attacks the layout by %s', (_entryPoint, open) => {
   test.each(HARMFUL)('%s: read or refused, and the next is right (S-23)', async (_what, figure) => {
     const opened = await open(figure);
-    if (opened.ok) expect((await exportsOf(opened.value)).dot).not.toMatch(/\b(sides|peripheries)=/);
+    if (opened.ok) expect((await cachedExportsOf(opened.value)).dot).not.toMatch(/\b(sides|peripheries)=/);
     else expect(opened.error[0]?.message).toMatch(/./);
     const next = await byText(diagramWith());
     expect(next.ok && Object.values(next.value.elements).filter(({ name }) => name === 'Data Disk')).toHaveLength(2);

@@ -251,24 +251,32 @@ const HARMFUL = [
   ['S-22 600 random edges', randomGraph(300, 600)],
 ] as const;
 
-/** The entry points read a graph as the same design, and the layout of these is slow. */
-const harmfulExports = new Map<string, ReturnType<typeof exportsOf>>();
-
-function cachedExportsOf(design: Design): ReturnType<typeof exportsOf> {
-  const text = printDesign(design);
-  if (!harmfulExports.has(text)) harmfulExports.set(text, exportsOf(design));
-  return harmfulExports.get(text)!;
-}
-
-describe.each(Object.entries(ENTRY_POINTS))('a graph that attacks the layout by %s', (_entryPoint, open) => {
-  test.each(HARMFUL)('%s: read or refused, and the next is right (S-23)', async (_what, figure) => {
-    const opened = await open(figure);
-    if (opened.ok) expect((await cachedExportsOf(opened.value)).dot).not.toMatch(/\b(sides|peripheries)=/);
-    else expect(opened.error[0]?.message).toMatch(/./);
+describe.each(HARMFUL)('a graph that attacks the layout: %s', (_what, figure) => {
+  async function expectNextIsRight() {
     const next = await byText(diagramWith());
     expect(next.ok && Object.values(next.value.elements).filter(({ name }) => name === 'Data Disk')).toHaveLength(2);
+  }
+
+  test('is read or refused by each entry point, and the next is right (S-23)', async () => {
+    // The layout is slow, so a design that two entry points agree on is exported once.
+    const exported = new Set<string>();
+    for (const [entryPoint, open] of Object.entries(ENTRY_POINTS)) {
+      const opened = await open(figure);
+      if (!opened.ok) expect(opened.error[0]?.message, entryPoint).toMatch(/./);
+      else if (!exported.has(withoutIds(opened.value))) {
+        exported.add(withoutIds(opened.value));
+        expect((await exportsOf(opened.value)).dot, entryPoint).not.toMatch(/\b(sides|peripheries)=/);
+      }
+      await expectNextIsRight();
+    }
   });
 });
+
+/** A design as text, with positions in place of its element ids. */
+function withoutIds(design: Design): string {
+  const positions = new Map(Object.keys(design.elements).map((id, at) => [id, at]));
+  return JSON.stringify(Object.values(design.elements), (_key, value) => positions.get(value) ?? value);
+}
 
 test.each([
   ['S-20 UTF-16 with half a character', [0xff, 0xfe, 0x7b, 0x00, 0x00, 0xd8], /UTF-16/],

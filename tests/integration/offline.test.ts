@@ -59,6 +59,7 @@ const MISTAKES: Readonly<Record<string, readonly [variant: string, path: RegExp,
   pcs: [
     ['san', /pcs-setup\.sh$/, /pcs constraint location g_kolab.*\n/, ''],
     ['san', /pcs-setup\.sh$/, /^pcs /m, 'crm_node -l\npcs '],
+    ['fence-sbd-watchdog', /default\/sbd$/, /WATCHDOG_TIMEOUT=.*/, 'WATCHDOG_TIMEOUT=30'],
   ],
   crm: [['san', /crm-commands\.txt$/, /location .*g_kolab 100.*\n/, '']],
   mkfs: [

@@ -16,13 +16,19 @@ const firstVariants = new Map(
   offlineValidators.map((judge) => [judge, variants.find((variant) => judge.appliesTo(variantBundle(variant)))]),
 );
 
+/** Further variants that a tool reads by default, because it checks something that only they have. */
+const SPECIAL_CASES = { shellcheck: 'drbd-o2cb', pcs: 'fence-sbd-watchdog' };
+
 /** By default the fast tools read the bundle of every template, and every tool reads at least one bundle. */
 const cases = variants
   .map((variant) => ({
     ...variant,
     judges: offlineValidators.filter(
       (judge) =>
-        isFull || firstVariants.get(judge) === variant || (templates.has(variant.id) && fastValidators.includes(judge)),
+        isFull ||
+        firstVariants.get(judge) === variant ||
+        SPECIAL_CASES[judge.id] === variant.id ||
+        (templates.has(variant.id) && fastValidators.includes(judge)),
     ),
   }))
   .filter(({ judges }) => judges.length > 0);

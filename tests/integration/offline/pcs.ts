@@ -18,11 +18,14 @@ export const pcs: OfflineValidator = {
   appliesTo: (files) => pcsScripts(files).length > 0,
   judge: async (folder, files) => {
     const cib = filled(textOf(files, 'cluster/cib.xml'));
+    const sbdConfig = filesLike(files, /\/etc\/(default|sysconfig)\/sbd$/)
+      .slice(0, 1)
+      .map(({ path }) => join(folder, path));
     const judged = await Promise.all(
       pcsScripts(files).map(async ({ path, text }) => {
         const built = join(folder, `${path}.built.xml`);
         writeFileSync(built, await emptyCib(cib));
-        const { code, stderr } = await replay(filled(text), built);
+        const { code, stderr } = await replay(filled(text), [built, ...sbdConfig]);
         const errors = linesIn(stderr).filter((line) => !line.startsWith('Warning: '));
         if (code !== 0 || errors.some((line) => line.startsWith('Error'))) {
           return [{ where: path, words: `exit ${code}: ${errors.join('\n')}` }];
@@ -54,10 +57,10 @@ export async function emptyCib(cib: string): Promise<string> {
 }
 
 /** The shell finds no command but pcs: a script that needs more than that says so by failing. */
-async function replay(script: string, built: string): Promise<Outcome> {
+async function replay(script: string, paths: readonly string[]): Promise<Outcome> {
   const collected = await execute('/bin/sh', ['-s'], { input: COLLECT + script, env: { PATH: '/nowhere' } });
   if (collected.code !== 0) return collected;
-  return execute(PYTHON, [REPLAY, built], { input: collected.stdout });
+  return execute(PYTHON, [REPLAY, ...paths], { input: collected.stdout });
 }
 
 /** What only one of two lists says. */

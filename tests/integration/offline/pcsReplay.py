@@ -1,5 +1,6 @@
 """Runs many calls of pcs on one CIB in one process: starting pcs anew for each takes most of the time.
 
+Arguments: the CIB, and the SBD configuration if the hosts have one.
 Standard input: for each call the number of its words, then its words, all ended by NUL.
 """
 
@@ -7,6 +8,7 @@ import re
 import sys
 
 from pcs import app, settings
+from pcs.lib import sbd
 
 
 def for_installed_pcs(words: list[str]) -> list[str]:
@@ -25,6 +27,10 @@ def for_installed_pcs(words: list[str]) -> list[str]:
 
 def main() -> None:
     cib, fields = sys.argv[1], sys.stdin.buffer.read().decode().split("\0")[:-1]
+    if len(sys.argv) > 2:
+        # pcs checks stonith-watchdog-timeout against the local SBD, which the runbook enables before it loads the CIB.
+        settings.sbd_config = sys.argv[2]
+        sbd.is_sbd_enabled = lambda _service_manager: True
     while fields:
         count = int(fields.pop(0))
         words, fields = fields[:count], fields[count:]

@@ -26,13 +26,19 @@ function moduleSteps(plan: ClusterPlan, index: DesignIndex): readonly RunbookSte
       stage: 'lock-modules',
       title: `Check that the kernel supports ${modules.join(' and ')}`,
       hostIds,
-      run: `for module in ${modules.join(' ')}; do
-  modinfo "$module" >/dev/null 2>&1 ||
-    fail "the running kernel has no module $module. Install its extra modules package, or boot the kernel that has it"
-done`,
+      // ShellCheck warns about a loop over one word (SC2043).
+      run:
+        modules.length === 1
+          ? requireModule(modules.join(''))
+          : `for module in ${modules.join(' ')}; do\n${requireModule('$module').replace(/^/gm, '  ')}\ndone`,
       elementIds: [plan.cluster.id],
     },
   ];
+}
+
+function requireModule(name: string): string {
+  return `modinfo "${name}" >/dev/null 2>&1 ||
+  fail "the running kernel has no module ${name}. Install its extra modules package, or boot the kernel that has it"`;
 }
 
 /**

@@ -74,6 +74,13 @@ describe('volume options', () => {
     expect(textOf(glusterDesign({ form: 'replicate', bricks: 3, ...options }), SETUP)).toContain(line);
   });
 
+  test.each([
+    [1, false],
+    [2, true],
+  ])('a pool of %i waits for its peers: %s', (bricks, waits) => {
+    expect(textOf(glusterDesign({ form: 'distribute', bricks }), SETUP).includes('sees_all')).toBe(waits);
+  });
+
   test('what glusterd has no such option for is left out', () => {
     const volume = { selfHeal: 'on', favoriteChild: 'size' } as const;
     const options = (form: GlusterDesign['form']): string[] =>

@@ -46,6 +46,7 @@ const FOR_EMPTY_VOLUMES: ReadonlySet<string> = new Set(['features.shard']);
 
 /** Shell that waits until every host is connected to all others, because glusterd contacts them all before it creates a volume. */
 function waitForPeers(hosts: readonly string[]): string {
+  if (hosts.length < 2) return '';
   return `
 sees_all() { [ "$(g --remote-host="$1" pool list | grep -c 'Connected')" -ge ${hosts.length} ]; }
 for host in ${hosts.join(' ')}; do

@@ -7,8 +7,11 @@ import { kolabActions } from '../../src/kinds/common/edits/kolabDaemons.ts';
 import { groupOf, Service } from '../../src/kinds/common/index.ts';
 import { planChange } from '../../src/plan/planChange.ts';
 import { productionExamples } from '../../src/templates/production/index.ts';
+import { patched, planOf, without } from '../plan/planning.ts';
 import { templateDesign } from '../support/drbdVariants.ts';
+import { reactorTieBreakerDesign } from '../support/reactorDesigns.ts';
 import { scratchHost } from '../support/scratchHost.ts';
+import { manualSwitchoverDesign } from '../variants/drbdVariants.ts';
 
 const BASIC = ['drbd-single-primary', 'drbd-cross-link', 'drbd-dual-primary', 'san', 'nas', 'glusterfs'];
 
@@ -100,6 +103,12 @@ describe('the address of LDAP', () => {
     expect(fileOf(templateDesign(id), 'runbook/README.md')).toContain(`with ${ip} instead of localhost`);
   });
 
+  test('is mentioned in the procedure for a manual switchover, unless the design cannot be Kolab', () => {
+    const design = manualSwitchoverDesign();
+    expect(fileOf(design, '92-manual-switchover.md')).toContain('/etc/kolab/kolab.conf');
+    expect(fileOf(without(design, 'service-ldap'), '92-manual-switchover.md')).not.toContain('kolab.conf');
+  });
+
   test('is not needed where all services move together', () => {
     expect(fileOf(templateDesign('drbd-single-primary'), 'runbook/README.md')).not.toContain('localhost');
   });
@@ -122,5 +131,37 @@ describe('a plan that hands the daemons over to a running cluster', () => {
     const stops = steps.filter(({ title }) => /^Stop .* until the cluster starts it/.test(title));
     expect(stops.map(({ impact }) => impact)).toEqual(Array(4).fill('interrupts'));
     expect(steps.filter(({ impact }) => impact === 'manual').map(({ title }) => title)).toEqual([]);
+  });
+});
+
+describe('a plan for services that Pacemaker does not manage', () => {
+  const reactor = reactorTieBreakerDesign();
+  const APPLY = 'Apply the drbd-reactor configuration of r0 by hand';
+
+  test('lets drbd-reactor start the daemons after their data is copied', () => {
+    const { steps } = planOf(reactor, withKolab(reactor));
+    const at = steps.findIndex(({ title }) => title === APPLY);
+    expect(steps[at]).toMatchObject({ impact: 'manual', hosts: ['alice', 'bob'] });
+    expect(steps[at].explanation).toMatch(/step: kolab-saslauthd, Guam, kolabd\..* restart --with-targets r0/);
+    expect(steps.slice(at).filter(({ title }) => /^(Edit|Stop|Copy|Create) /.test(title))).toEqual([]);
+  });
+
+  test('applies a start list that loses a service after its file is edited', () => {
+    const target = withKolab(reactor);
+    const kolabd = Object.values(target.elements).find(({ role }) => role === 'kolabd');
+    const titles = planOf(target, without(target, kolabd.id)).steps.map(({ title }) => title);
+    const edit = 'Edit /etc/drbd-reactor.d/r0.toml by hand';
+    expect(titles.filter((title) => title === edit || title === APPLY)).toEqual([edit, APPLY]);
+  });
+
+  test('leaves drbd-reactor alone if its files stay the same', () => {
+    const { steps } = planOf(reactor, patched(reactor, { 'server-alice': { note: 'Rack 4' } }));
+    expect(steps.map(({ title }) => title)).not.toContain(APPLY);
+  });
+
+  test('starts the daemons with the switchover script at its end', () => {
+    const { steps } = planOf(manualSwitchoverDesign(), withKolab(manualSwitchoverDesign()));
+    const starts = steps.filter(({ title }) => title === 'Start the new services by hand');
+    expect(starts).toEqual([steps.at(-1)]);
   });
 });

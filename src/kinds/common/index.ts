@@ -180,6 +180,7 @@ export { roleNamed } from './import/roleNamed.ts';
 export { dataPlaces } from './generate/runbook/dataPlaces.ts';
 export { filesystemStateKey, formatStep, mkfsLine } from './generate/runbook/formatStep.ts';
 export { isEnabledCheck } from './generate/runbook/isEnabledCheck.ts';
+export { KOLAB_CONF, mayBeKolab } from './generate/runbook/kolabSteps.ts';
 export { prepareLine } from './generate/runbook/prepareLine.ts';
 export { groupSteps } from './generate/runbook/groupSteps.ts';
 export { disableStep, verifyDisabledStep } from './generate/runbook/bootSteps.ts';

@@ -21,7 +21,7 @@ import { o2cbFiles } from './o2cbFiles.ts';
 import { pcsScript } from './pcsScript.ts';
 import type { ClusterPlan } from './planCluster.ts';
 import { plannedFilesystems } from './plannedFilesystems.ts';
-import { drbdNameOf, promoterToml, unitOf } from './promoterToml.ts';
+import { promoterPath, promoterToml, unitOf } from './promoterToml.ts';
 import { sbdFiles } from './sbdFiles.ts';
 
 /**
@@ -33,7 +33,7 @@ function reactorFiles(plan: ClusterPlan): readonly ConfigFragment[] {
   return [
     ...lists.flatMap((list) => {
       const lines = promoterToml(list, plan.cluster, plan.hostOf);
-      const path = `etc/drbd-reactor.d/${drbdNameOf(list.data)}.toml`;
+      const path = promoterPath(list.data);
       return list.serverIds.map((hostId) => ({ hostId, path, lines, exclusive: true }));
     }),
     ...plan.members.flatMap(({ member }) => dropIns(member.serverId, lists)),

@@ -43,6 +43,11 @@ export function drbdNameOf({ id, parameters }: ManagedResource): string {
   return parameters['drbd_resource'] ?? id;
 }
 
+/** The path of the promoter snippet of a replicated resource, without the leading slash. */
+export function promoterPath(data: ManagedResource): string {
+  return `etc/drbd-reactor.d/${drbdNameOf(data)}.toml`;
+}
+
 export function unitOf({ agent }: ManagedResource): string | undefined {
   return agent.standard === 'systemd' ? `${agent.type}.service` : undefined;
 }

@@ -17,6 +17,7 @@ import { corosyncSteps, type CorosyncChange } from './corosyncSteps.ts';
 import { cleanupSteps, expectedFaults, type ExpectedFaults } from './expectedFaults.ts';
 import { findNodeChange, otherNodes, type NodeChange } from './findNodeChange.ts';
 import { nodeSteps } from './nodeSteps.ts';
+import { reactorSteps } from './reactorSteps.ts';
 
 /** The mistakes of imported files whose correction is not a change to the CIB. */
 const NOT_IN_CIB =
@@ -64,7 +65,7 @@ export function plan(context: ChangeContext): ChangePart {
   const changing = clusters.flatMap(({ faults }) => faults.hosts);
   const joining = clusters.flatMap(({ node }) => node?.joining ?? []);
   return {
-    steps,
+    steps: [...steps, ...reactorSteps(context)],
     expected: clusters.flatMap(({ cib, corosync }) => [...cib.expected, ...corosync.expected]),
     health: clusters.flatMap((one) => healthChecks(one)),
     ...(clusters.length > 0 && {

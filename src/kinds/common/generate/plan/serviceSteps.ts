@@ -4,6 +4,7 @@ import type { RunbookStep } from '#bundle/runbook/deployment.ts';
 import { facts } from '#bundle/runbook/hostFact.ts';
 import { singleLine } from '#bundle/runbook/singleLine.ts';
 import type { ElementId } from '#core/model/element.ts';
+import { managerOn } from '#core/resources/managerOn.ts';
 import { quoteShell } from '#formats/shell.ts';
 import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
 import { candidateServersOf } from '../../model/dataMount.ts';
@@ -80,7 +81,24 @@ export function addServiceSteps(service: Service, context: ChangeContext): reado
     ...data,
     ...(hostIds.length > 1 ? [sameOwner] : []),
     ...(usesBinds(service, context) ? [] : [configure]),
+    ...(isNew ? switchoverStartSteps(service, context) : []),
   ];
+}
+
+/** Without a cluster manager, neither the boot nor the new switchover script starts the service by itself. */
+function switchoverStartSteps(service: Service, { after }: ChangeContext): readonly ChangeStep[] {
+  const hostIds = dataPlaces(after)
+    .filter((place) => place.service.id === service.id && place.mountedBy === 'hand')
+    .flatMap(({ hostId }) => (managerOn(hostId, after.managers) ? [] : hostId));
+  if (hostIds.length === 0) return [];
+  const step = manualStep('first', {
+    title: 'Start the new services by hand',
+    explanation:
+      'Run the switchover script with start on the current primary. Services that are running are not interrupted.',
+    hostIds,
+    elementIds: [service.id],
+  });
+  return [{ ...step, phase: 'clients', stage: 'start-services' }];
 }
 
 /** The time for the copy of the data and for the start of the daemons. */
@@ -89,7 +107,7 @@ const TAKE_OVER_SECONDS = 300;
 /** A Kolab daemon is new only to the design. It already serves clients when the plan stops it. */
 function takeOverSteps({ name }: Service, step: RunbookStep): readonly ChangeStep[] {
   if (step.stage !== 'stop-services') return [];
-  const explanation = `${name} is down from here until the cluster starts it later in this plan. Logins, IMAP or mail delivery fail meanwhile.`;
+  const explanation = `${name} is down from here until a later step lets the cluster start it. Logins, IMAP or mail delivery fail meanwhile.`;
   return [
     {
       ...fromRunbook(step),

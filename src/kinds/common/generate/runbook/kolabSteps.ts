@@ -11,7 +11,7 @@ import { staysWith } from '../../model/staysWith.ts';
 import { workloadOf } from '../../model/workload.ts';
 import { addressesFor } from '../connections.ts';
 
-const KOLAB_CONF = '/etc/kolab/kolab.conf';
+export const KOLAB_CONF = '/etc/kolab/kolab.conf';
 
 /** The services that read kolab.conf, and the settings in it that name the host of a service. All default to localhost. */
 const SETTINGS: readonly Setting[] = [
@@ -29,6 +29,12 @@ interface Setting {
 /** The checks for hosts on which the administrator has installed Kolab. */
 export function kolabSteps(index: DesignIndex): readonly RunbookStep[] {
   return [...installedSteps(index), ...unmanagedSteps(index), ...SETTINGS.flatMap((one) => addressSteps(one, index))];
+}
+
+/** True if the design has the two services that every Kolab installation has. */
+export function mayBeKolab(index: DesignIndex): boolean {
+  const roles = index.all(Service).map(({ role }) => role);
+  return roles.includes('ldap') && roles.includes('imap');
 }
 
 function installedSteps(index: DesignIndex): readonly RunbookStep[] {
@@ -100,9 +106,9 @@ const UNMANAGED = `unmanaged() {
 
 /** Names the address of a service for the readers that can run on another host, and warns if Kolab still uses localhost. */
 function addressSteps({ role, name, readers }: Setting, index: DesignIndex): readonly RunbookStep[] {
+  if (!mayBeKolab(index)) return [];
   const services = index.all(Service);
   const targets = services.filter((service) => service.role === role);
-  if (!services.some((one) => one.role === 'ldap') || !services.some((one) => one.role === 'imap')) return [];
   return services
     .filter((reader) => readers.includes(reader.role) && !targets.some((one) => staysWith(reader, one, index)))
     .flatMap((reader): RunbookStep[] => {

@@ -54,7 +54,7 @@ export function deploy(context: ViewContext): DeploymentPart {
     sections: [
       ...switchovers.map(switchoverUpdateSection),
       ...moduleUpdateSections(plans, context),
-      ...switchovers.map(switchoverSection),
+      ...switchovers.map((one) => switchoverSection(one, context)),
       ...plans.flatMap((plan) => [splitBrain(plan, context), teardown(plan)]),
     ],
     storageTypes: plans.map(({ resource }) => `DRBD ${resource.generation} ${resource.mode}`),

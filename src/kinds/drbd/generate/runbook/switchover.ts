@@ -2,7 +2,7 @@ import { linesOf } from '#bundle/files/configFragment.ts';
 import { recordDeployedCommand, deployedTestCommand } from '#bundle/runbook/deployedState.ts';
 import type { PackageNeed, RunbookSection, RunbookStep } from '#bundle/runbook/deployment.ts';
 import { escapeMarkdown } from '#formats/markdown.ts';
-import { TARGET_SYSTEMS } from '#kinds/common/index.ts';
+import { KOLAB_CONF, mayBeKolab, TARGET_SYSTEMS } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { needsAgent, type Switchover } from '../config/planSwitchovers.ts';
 import { preferredServerOf, withDisk } from './resourceHosts.ts';
@@ -40,15 +40,18 @@ export function firstStartSteps(switchover: Switchover, context: ViewContext): r
 }
 
 /** The procedures for a planned switchover, a failed primary and a reboot (DRBD user's guide, basic manual failover). */
-export function switchoverSection({ plans, path, hostIds }: Switchover): RunbookSection {
+export function switchoverSection({ plans, path, hostIds }: Switchover, { index }: ViewContext): RunbookSection {
   const names = plans.map(({ name }) => name);
   const hosts = withDisk(plans[0]).filter(({ replica }) => hostIds.includes(replica.serverId));
   const each = (command: string): string => names.map((name) => `\`drbdadm ${command} ${name}\``).join(' and ');
+  const kolab = mayBeKolab(index)
+    ? `\n\nServices on other hosts are clients too. Kolab names its LDAP, IMAP and database hosts in \`${KOLAB_CONF}\`, which does not move with the data.`
+    : '';
   const text = `## DRBD ${names.length === 1 ? 'resource' : 'resources'} ${names.map(escapeMarkdown).join(', ')}
 
 No cluster manager promotes a host or moves the services. The script \`/${path}\` is installed on
 ${hosts.map(({ host }) => `\`${host}\``).join(' and ')}. \`start\` promotes the host, mounts the filesystems and starts the services that have it
-as preferred or standby server. \`stop\` does the reverse. Stop any other service that uses the data before you run \`stop\`.
+as preferred or standby server. \`stop\` does the reverse. Stop any other service that uses the data before you run \`stop\`.${kolab}
 
 ### Planned switchover
 

@@ -56,28 +56,12 @@ const quiet = { quiet: true, killOnSignal: true, env: { FORCE_COLOR: '0', NO_COL
 
 // Slowest first, so that both workers finish at about the same time.
 const parts = [
-  [
-    'format',
-    () =>
-      runTool(
-        'prettier',
-        [
-          '--check',
-          '--log-level',
-          'warn',
-          '--cache',
-          '--cache-location',
-          'node_modules/.cache/prettier/formatted',
-          '.',
-        ],
-        quiet,
-      ),
-  ],
   ['types of the engine, without DOM', () => runTool('tsc', ['-p', 'tsconfig.core.json'], quiet)],
   // tsconfig.json also includes the tests, for editors and the type-aware lint rules.
   ['types of the source', () => runTool('tsc', ['-p', 'tsconfig.source.json'], quiet)],
   ['lint', () => runTool('oxlint', ['--type-aware', '--format', 'unix', '.'], quiet)],
   ['unused code', () => runTool('knip', ['--no-config-hints'], quiet)],
+  ['format', () => runTool('oxfmt', ['--check'], quiet)],
   ['import layers and cycles', checkImports],
   ['words', checkWords],
 ];

@@ -5,7 +5,8 @@ import type { DotGraph } from '#formats/dot/dotGraph.ts';
 
 /** A request from the page to the layout worker. */
 export type LayoutRequest =
-  { readonly ask: 'layout'; readonly jobs: readonly LayoutJob[] } | { readonly ask: 'read'; readonly dot: string };
+  | { readonly ask: 'layout'; readonly jobs: readonly LayoutJob[] }
+  | { readonly ask: 'read'; readonly dot: string };
 
 export type LayoutResponse =
   | { readonly ask: 'layout'; readonly layouts: readonly Result<Layout, string>[] }

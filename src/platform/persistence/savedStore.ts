@@ -14,7 +14,9 @@ export interface SavedRecord {
 
 /** The result of a lookup: a saved copy, a damaged record, or nothing. */
 export type LookupResult =
-  SavedRecord | { readonly state: 'broken'; readonly text: string } | { readonly state: 'none' };
+  | SavedRecord
+  | { readonly state: 'broken'; readonly text: string }
+  | { readonly state: 'none' };
 
 /**
  * The newest copy of a design, from the database or from the backup that a closing page saves in local storage.

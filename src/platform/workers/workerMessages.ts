@@ -6,4 +6,5 @@ export interface WorkerRequest<Question> {
 
 /** A message from a worker: any number of progress reports, then the answer. */
 export type WorkerMessage<Answer, Progress = never> =
-  { readonly serial: number; readonly progress: Progress } | { readonly serial: number; readonly answer: Answer };
+  | { readonly serial: number; readonly progress: Progress }
+  | { readonly serial: number; readonly answer: Answer };

@@ -9,7 +9,15 @@ import { workloadOf } from './workload.ts';
 /** A service field value that is written unquoted to files and scripts. */
 export interface ServiceText {
   readonly field:
-    'instanceName' | 'iqn' | 'allowedInitiators' | 'unit' | 'agent' | 'packages' | 'directories' | 'user' | 'ports';
+    | 'instanceName'
+    | 'iqn'
+    | 'allowedInitiators'
+    | 'unit'
+    | 'agent'
+    | 'packages'
+    | 'directories'
+    | 'user'
+    | 'ports';
   readonly text: string;
   readonly what: string;
   readonly grammar: string;

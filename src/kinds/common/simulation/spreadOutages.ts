@@ -13,7 +13,8 @@ import { Tier, type Box, type Service } from '../model/elements/index.ts';
 
 /** Why an element does not work. Following `dependency` ends at another cause, or at an element that works but is out of reach. */
 export type Outage =
-  { readonly cause: 'itself' | 'members' } | { readonly cause: 'dependency'; readonly dependency: Dependent };
+  | { readonly cause: 'itself' | 'members' }
+  | { readonly cause: 'dependency'; readonly dependency: Dependent };
 
 export type Outages = ReadonlyMap<ElementId, Outage>;
 

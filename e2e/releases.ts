@@ -15,6 +15,8 @@ export interface Release {
   /** Those that are designs. */
   readonly designs: readonly string[];
   read(this: void, path: string): string;
+  /** The design file that a file is, or from which an SVG was made. */
+  designIn(this: void, path: string): string;
 }
 
 export const releases: readonly Release[] = readdirSync(RELEASED, { withFileTypes: true })
@@ -24,12 +26,17 @@ export const releases: readonly Release[] = readdirSync(RELEASED, { withFileType
     const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((path) =>
       statSync(join(folder, path)).isFile(),
     );
+    const read = (path: string): string => readFileSync(join(folder, path), 'utf8');
     return {
       name,
       folder,
       files,
       designs: files.filter((path) => path.endsWith('.quorate.json')).sort(),
-      read: (path) => readFileSync(join(folder, path), 'utf8'),
+      read,
+      designIn: (path) => {
+        const design = path.replace('.svg', '.quorate.json');
+        return read(files.includes(design) ? design : `templates/${design}`);
+      },
     };
   });
 
@@ -39,6 +46,9 @@ export function releasesWith(path: string): readonly Release[] {
   if (found.length === 0) throw new Error(`No release has ${path}.`);
   return found;
 }
+
+/** The releases that left links, backups and the database unchanged, and have exports instead. */
+export const releasesWithExports = releases.filter(({ files }) => !files.includes('backup.json'));
 
 /** The content of a design file. Left out: format versions, which a migration may raise, and the page's schema address. */
 export function contentOf(text: string): unknown {

@@ -1,4 +1,5 @@
 import { progress } from './progress.ts';
+import { streams } from './streams.ts';
 
 /** Exit codes of all commands. */
 export const EXIT = {
@@ -33,5 +34,5 @@ export class Failure extends Error {
 /** Reports one line on standard error. Names in it may come from a file, so control characters are removed. */
 export function printError(message: string): void {
   progress.clear();
-  process.stderr.write(`quorate: ${message.replace(/\p{Cc}+/gu, ' ')}\n`);
+  streams().stderr.write(`quorate: ${message.replace(/\p{Cc}+/gu, ' ')}\n`);
 }

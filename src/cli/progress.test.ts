@@ -3,7 +3,7 @@ import { createStatusLine } from './progress.ts';
 
 function outputOf(isTTY: boolean, term: string, task = 'Checking') {
   const written: string[] = [];
-  const line = createStatusLine({ isTTY, columns: 20, write: (text) => written.push(text) }, term);
+  const line = createStatusLine(() => ({ isTTY, columns: 20, write: (text) => written.push(text) }), term);
   for (const done of [0.5, 0.501, 1]) line.show(task, done);
   line.clear();
   line.clear();

@@ -1,4 +1,4 @@
-import type { WriteStream } from 'node:tty';
+import { streams, type Streams } from './streams.ts';
 
 /** Moves to the start of the line and erases it. */
 const ERASE_LINE = '\r\x1b[K';
@@ -13,24 +13,24 @@ export interface StatusLine {
 
 /** Creates a status line that writes nothing unless the stream is a terminal with cursor control. */
 export function createStatusLine(
-  stream: Pick<WriteStream, 'isTTY' | 'columns'> & { write(text: string): unknown },
+  streamOf: () => Pick<Streams['stderr'], 'isTTY' | 'columns'> & { write(text: string): unknown },
   term: string | undefined,
 ): StatusLine {
   let shown = '';
   const replace = (text: string): void => {
-    if (text === shown || !stream.isTTY || term === 'dumb') return;
+    if (text === shown || !streamOf().isTTY || term === 'dumb') return;
     shown = text;
-    stream.write(ERASE_LINE + text);
+    streamOf().write(ERASE_LINE + text);
   };
   return {
     show: (task, done) => {
       const text = `${task.replace(/\p{Cc}+/gu, ' ')}...${done === undefined ? '' : ` ${Math.floor(done * 100)}%`}`;
       // Truncate to the terminal width, because a wrapped line cannot be erased.
-      replace(text.slice(0, (stream.columns || 80) - 1));
+      replace(text.slice(0, (streamOf().columns || 80) - 1));
     },
     clear: () => replace(''),
   };
 }
 
 /** The status line on standard error. */
-export const progress: StatusLine = createStatusLine(process.stderr, process.env['TERM']);
+export const progress: StatusLine = createStatusLine(() => streams().stderr, process.env['TERM']);

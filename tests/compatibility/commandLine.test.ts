@@ -1,23 +1,25 @@
+import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { describe, expect, test, vi } from 'vitest';
+import { resolve } from 'node:path';
+import { describe, expect, test } from 'vitest';
 import { releasesWith, type Release } from '../../e2e/releases.ts';
 import { callsFor, type Call } from './commands.ts';
 import { observe, type Observation } from './observe.ts';
+import { runIn } from '../cli/quorate.ts';
 
-const CLI = join(import.meta.dirname, '../../dist/cli/quorate.js');
 const RECORD_WITH = process.env['QUORATE_RECORD'];
 
 type Recorded = Call & Observation;
 
-vi.setConfig({ maxConcurrency: 2 });
+const runReleased = async (cwd, args, input) =>
+  spawnSync(process.execPath, [resolve(RECORD_WITH), ...args], { cwd, input, maxBuffer: 2 ** 28 });
 
 async function recordingOf(release: Release): Promise<readonly Recorded[]> {
   const file = `${release.folder}.cli.json`;
   if (RECORD_WITH !== undefined && !existsSync(file)) {
     const recorded: Recorded[] = [];
     for (const call of callsFor(release)) {
-      const { status, format, parts } = await observe(resolve(RECORD_WITH), release, call);
+      const { status, format, parts } = await observe(runReleased, release, call);
       recorded.push({ ...call, status, format, parts });
     }
     writeFileSync(file, `${JSON.stringify(recorded, null, 2)}\n`);
@@ -28,9 +30,9 @@ async function recordingOf(release: Release): Promise<readonly Recorded[]> {
 // The calls need this file.
 for (const release of releasesWith('waivers-and-options.quorate.json')) {
   const recording = await recordingOf(release);
-  describe.concurrent(`the command line of release ${release.name}`, () => {
+  describe(`the command line of release ${release.name}`, () => {
     test.each(recording.map((call) => [call.line, call] as const))('quorate %s', async (_, call) => {
-      const { status, format, parts, text } = await observe(CLI, release, call);
+      const { status, format, parts, text } = await observe(runIn, release, call);
       const matches = (pattern: string): boolean => new RegExp(pattern, 'm').test(text);
       expect({
         status,

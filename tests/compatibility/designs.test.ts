@@ -9,6 +9,7 @@ import { readDesignLink } from '../../src/formats/link/designLink.ts';
 /** The errors that the release itself reported for a design. */
 const ERRORS: Readonly<Record<string, readonly string[]>> = {
   'imported-with-unknowns.quorate.json': ['drbd/no-fencing-no-quorum'],
+  'imported-with-faults.quorate.json': ['cluster/member-without-fence-device', 'cluster/member-without-fence-device'],
 };
 
 function load(text: string): Design {

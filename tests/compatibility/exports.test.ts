@@ -1,13 +1,10 @@
-import { spawnSync } from 'node:child_process';
-import { join } from 'node:path';
-import { describe, expect, test } from 'vitest';
-import { contentOf, releasesWith } from '../../e2e/releases.ts';
+import { describe, expect } from 'vitest';
+import { contentOf, releasesWith, releasesWithExports } from '../../e2e/releases.ts';
 import { load } from '../../src/api/index.ts';
 import { printDesign } from '../../src/core/model/printDesign.ts';
 import { importedDot, topologyOf } from '../diagrams/importedDot.ts';
 import { fieldsOf } from './observe.ts';
-
-const CLI = join(import.meta.dirname, '../../dist/cli/quorate.js');
+import { runIn, test } from '../cli/quorate.ts';
 
 /** Each DOT export: its template, the parts of that which it does not draw, and the notes on what it draws. */
 const GRAPHS = {
@@ -28,8 +25,14 @@ const GRAPHS = {
     },
     notes: [],
   },
+  'web-application.workbench.dot': {
+    template: 'web-application',
+    hidden: { disks: ['db1/Data Disk 1 data', 'db2/Data Disk 1 data'] },
+    notes: [],
+  },
 };
 
+const WEB = 'templates/web-application.quorate.json';
 const POSTGRESQL = 'templates/postgresql-drbd.quorate.json';
 
 /** Each JSON output, with the exit status and the arguments of its command. Standard input is a changed `POSTGRESQL`. */
@@ -41,41 +44,61 @@ const OUTPUTS = {
   'plan.json': [0, `plan ${POSTGRESQL} -`],
 } as const;
 
-describe.each(releasesWith('analysis.json'))('the exports of release $name', ({ folder, files, designs, read }) => {
-  const present = <T>(table: Record<string, T>) => Object.entries(table).filter(([path]) => files.includes(path));
-  const images = files.filter((path) => path.endsWith('.svg'));
+/** Where a release made a file of the same name with another command. */
+const OWN_OUTPUTS = { '60c77e96': { 'simulation.json': [0, `simulate ${WEB} --fail web2`] } };
 
-  test('each of its files has a test', () => {
-    const tested = [...designs, ...images, ...Object.keys({ ...GRAPHS, ...OUTPUTS }), 'rule-ids.txt'];
-    expect(files.filter((path) => !tested.includes(path))).toEqual(['README.md']);
-  });
+describe.each(releasesWithExports)(
+  'the exports of release $name',
+  ({ name, folder, files, designs, read, designIn }) => {
+    const present = <T>(table: Record<string, T>) => Object.entries(table).filter(([path]) => files.includes(path));
+    const images = files.filter((path) => path.endsWith('.svg'));
 
-  test.each(images)('%s gives its whole design', (path) => {
-    expect(contentOf(printDesign(load(read(path))))).toEqual(contentOf(read(path.replace('.svg', '.quorate.json'))));
-  });
-
-  test.each(present(GRAPHS))(
-    '%s imports with the topology that it shows',
-    async (path, { template, hidden, notes }) => {
-      const { design, problems } = await importedDot(read(path));
-      expect(problems.filter((problem) => /^(node|edge|subgraph)/.test(problem))).toEqual(
-        notes.map((note) => expect.stringMatching(note)),
-      );
-      expect(topologyOf(design)).toEqual({
-        ...topologyOf(load(read(`templates/${template}.quorate.json`))),
-        ...hidden,
-      });
-    },
-  );
-
-  test.each(present(OUTPUTS))('the fields of %s remain', (path, [status, line]) => {
-    const run = spawnSync(process.execPath, [CLI, ...line.split(' '), '--format', 'json'], {
-      cwd: folder,
-      input: read(POSTGRESQL).replace('"stickiness": 200', '"stickiness": 500'),
-      encoding: 'utf8',
+    test('each of its files has a test', () => {
+      const tested = [
+        ...designs,
+        ...images,
+        ...Object.keys({ ...GRAPHS, ...OUTPUTS }),
+        'rule-ids.txt',
+        'view-files.txt',
+      ];
+      expect(files.filter((path) => !tested.includes(path))).toEqual(['README.md']);
     });
-    expect(run.status, run.stderr).toBe(status);
-    const fields = new Set(fieldsOf(JSON.parse(run.stdout), ''));
-    expect(fieldsOf(JSON.parse(read(path)), '').filter((field) => !fields.has(field))).toEqual([]);
-  });
-});
+
+    test.each(images)('%s gives its whole design', (path) => {
+      expect(contentOf(printDesign(load(read(path))))).toEqual(contentOf(designIn(path)));
+    });
+
+    test.each(present(GRAPHS))(
+      '%s imports with the topology that it shows',
+      async (path, { template, hidden, notes }) => {
+        const { design, problems } = await importedDot(read(path));
+        expect(problems.filter((problem) => /^(node|edge|subgraph)/.test(problem))).toEqual(
+          notes.map((note) => expect.stringMatching(note)),
+        );
+        expect(topologyOf(design)).toEqual({
+          ...topologyOf(load(read(`templates/${template}.quorate.json`))),
+          ...hidden,
+        });
+      },
+    );
+
+    test.each(present({ ...OUTPUTS, ...OWN_OUTPUTS[name] }))(
+      'the fields of %s remain',
+      async (path, [status, line]) => {
+        const input = read(POSTGRESQL).replace('"stickiness": 200', '"stickiness": 500');
+        const run = await runIn(folder, [...line.split(' '), '--format', 'json'], input);
+        expect(run.status, run.stderr.toString()).toBe(status);
+        const fields = new Set(fieldsOf(JSON.parse(run.stdout.toString()), ''));
+        expect(fieldsOf(JSON.parse(read(path)), '').filter((field) => !fields.has(field))).toEqual([]);
+      },
+    );
+  },
+);
+
+test.for(releasesWith('view-files.txt'))(
+  'the views of release $name keep their file names',
+  async ({ read }, { folder, quorate }) => {
+    expect(await quorate('render - --all-views --page md -o .', read(WEB))).toMatchObject({ status: 0 });
+    expect(folder.list()).toEqual(read('view-files.txt').trim().split('\n'));
+  },
+);

@@ -1,11 +1,9 @@
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { buffer } from 'node:stream/consumers';
 import { unzipSync } from 'fflate';
 import type { Release } from '../../e2e/releases.ts';
+import type { runIn } from '../cli/quorate.ts';
 import type { Call } from './commands.ts';
 
 /** What a script can rely on after a call. */
@@ -17,18 +15,17 @@ export interface Observation {
   readonly parts: readonly string[];
 }
 
-/** Runs the call with the given build, in a copy of the release's files. `text` is all that it printed and wrote. */
+/** Runs the call in a copy of the release's files. `text` is all that it printed and wrote. */
 export async function observe(
-  cli: string,
+  run: typeof runIn,
   release: Release,
   call: Call,
 ): Promise<Observation & { readonly text: string }> {
   const cwd = mkdtempSync(join(tmpdir(), 'quorate-released-'));
   try {
     prepare(cwd, release);
-    const child = spawn(process.execPath, [cli, ...call.line.split(' ')], { cwd });
-    child.stdin.end(call.input === undefined ? undefined : readFileSync(join(cwd, call.input)));
-    const [stdout, stderr] = await Promise.all([buffer(child.stdout), buffer(child.stderr), once(child, 'close')]);
+    const input = call.input === undefined ? '' : readFileSync(join(cwd, call.input));
+    const { status, stdout, stderr } = await run(cwd, call.line.split(' '), input);
     const files = readdirSync(join(cwd, 'out'), { recursive: true, encoding: 'utf8' })
       .filter((path) => statSync(join(cwd, 'out', path)).isFile())
       .map((path) => ({ path, bytes: readFileSync(join(cwd, 'out', path)) }));
@@ -36,7 +33,7 @@ export async function observe(
       path.startsWith('bundle/') ? [path] : [`${path}: ${formatOf(bytes)}`, ...pathsInZip(bytes)],
     );
     return {
-      status: child.exitCode,
+      status,
       format: formatOf(stdout),
       parts: [...new Set([...fieldsIn(stdout), ...pathsInZip(stdout), ...written])].sort(),
       text: [stdout, stderr, ...files.map(({ bytes }) => bytes)].join('\n'),

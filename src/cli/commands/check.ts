@@ -14,6 +14,7 @@ import { readDesignFile } from '../io/input.ts';
 import { isSameFile, requireDesignFileName, writeOutput } from '../io/output.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import { progress } from '../progress.ts';
+import { streams } from '../streams.ts';
 
 interface Options {
   readonly format: 'text' | 'json' | 'sarif';
@@ -112,7 +113,7 @@ async function checkFile(path: string, options: Options): Promise<CheckedFile> {
   const verb = options.isDryRun ? 'would fix' : 'fixed';
   const lines = done.map(({ ruleId, fix }) => `${verb} ${ruleId}: ${fix.label}.`);
   for (const line of lines.length > 0 ? lines : ['No safe fixes are available.']) {
-    process.stderr.write(`${`${options.hasSeveralFiles ? `${path}: ` : ''}${line}`.replace(/\p{Cc}+/gu, ' ')}\n`);
+    streams().stderr.write(`${`${options.hasSeveralFiles ? `${path}: ` : ''}${line}`.replace(/\p{Cc}+/gu, ' ')}\n`);
   }
   return result(target, design, isWritten ? text : original);
 }

@@ -8,6 +8,7 @@ import { readDesignInput } from '#import/readInput.ts';
 import { decodeFile, type DecodedFile } from '#platform/decodeFile.ts';
 import { Failure } from '../command.ts';
 import { reasonOf } from './systemError.ts';
+import { streams } from '../streams.ts';
 
 /** A design and the file that it was read from. */
 export interface DesignFile {
@@ -70,7 +71,7 @@ async function readBytes(path: string): Promise<Uint8Array> {
   if (!isStandardInput && (await stat(path)).size > MAX_FILE_BYTES) throw new Error(FILE_TOO_LARGE);
   const chunks: Buffer[] = [];
   let length = 0;
-  for await (const chunk of isStandardInput ? process.stdin : createReadStream(path, { highWaterMark: 1 << 20 })) {
+  for await (const chunk of isStandardInput ? streams().stdin : createReadStream(path, { highWaterMark: 1 << 20 })) {
     const bytes = chunk as Buffer;
     length += bytes.length;
     if (length > MAX_FILE_BYTES) throw new Error(FILE_TOO_LARGE);

@@ -1,10 +1,12 @@
 import { fstatSync, statSync, type BigIntStats } from 'node:fs';
+import type { Writable } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { BundleEntry } from '#bundle/files/bundleEntry.ts';
 import { Failure } from '../command.ts';
 import { writeFileAtomically, writeFolderAtomically } from './atomicWrite.ts';
 import { codeOf, reasonOf } from './systemError.ts';
 import { progress } from '../progress.ts';
+import { streams } from '../streams.ts';
 
 const STANDARD_OUTPUT = new Set(['-', '/dev/stdout', '/dev/fd/1', '/proc/self/fd/1']);
 const STANDARD_ERROR = new Set(['/dev/stderr', '/dev/fd/2', '/proc/self/fd/2']);
@@ -16,8 +18,8 @@ const INTERRUPTS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
  * @throws Failure that names the path and the cause.
  */
 export async function writeOutput(path: string | undefined, content: string | Uint8Array): Promise<void> {
-  if (path === undefined || isStandardOutput(path)) return writeStream(process.stdout, 'standard output', content);
-  if (STANDARD_ERROR.has(path)) return writeStream(process.stderr, 'standard error', content);
+  if (path === undefined || isStandardOutput(path)) return writeStream(streams().stdout, 'standard output', content);
+  if (STANDARD_ERROR.has(path)) return writeStream(streams().stderr, 'standard error', content);
   return writeToDisk(path, () => writeFileAtomically(path, content));
 }
 
@@ -56,7 +58,9 @@ export function requireDesignFileName(output: string | undefined): void {
 
 function statOf(path: string): BigIntStats | undefined {
   try {
-    return path === '-' ? fstatSync(0, { bigint: true }) : statSync(path, { bigint: true });
+    if (path !== '-') return statSync(path, { bigint: true });
+    const { fd } = streams().stdin;
+    return fd === undefined ? undefined : fstatSync(fd, { bigint: true });
   } catch {
     return undefined;
   }
@@ -81,7 +85,7 @@ async function writeToDisk(path: string, write: () => void): Promise<void> {
   }
 }
 
-function writeStream(stream: NodeJS.WriteStream, name: string, content: string | Uint8Array): Promise<void> {
+function writeStream(stream: Writable, name: string, content: string | Uint8Array): Promise<void> {
   progress.clear();
   return new Promise((resolve, reject) => {
     stream.write(content, (error) => {

@@ -1,6 +1,6 @@
 import { chmodSync, lstatSync, readFileSync, statSync } from 'node:fs';
-import { expect } from '@playwright/test';
-import { fixable, template, test } from './cli.ts';
+import { expect } from 'vitest';
+import { fixable, template, test } from './quorate.ts';
 
 const FIXED = /"protocol": "C"/;
 
@@ -36,11 +36,12 @@ test('a bundle fills the working directory, and creates parent folders', ({ fold
   expect(run).toMatchObject({ status: 0, out: expect.stringContaining('MANIFEST.sha256') });
 });
 
-test('--fix follows a symbolic link and keeps mode, encoding and line ends', ({ folder }) => {
+test('--fix follows a symbolic link and keeps mode, encoding and line ends', async ({ folder, quorate }) => {
   const windows = (text: string) => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le');
   folder.write('d.json', windows(fixable()));
   chmodSync(folder.path('d.json'), 0o640);
-  expect(folder.sh('mkdir sub; ln -s ../d.json sub/link; quorate check sub/link --fix').status).toBe(0);
+  folder.sh('mkdir sub; ln -s ../d.json sub/link');
+  expect((await quorate('check sub/link --fix')).status).toBe(0);
   expect(lstatSync(folder.path('sub/link')).isSymbolicLink()).toBe(true);
   expect(statSync(folder.path('d.json')).mode & 0o777).toBe(0o640);
   expect(readFileSync(folder.path('d.json'))).toEqual(windows(template('drbd-dual-primary')));
@@ -58,20 +59,21 @@ test('--fix keeps an access control list', ({ folder }) => {
   expect(folder.read('d.json')).toMatch(FIXED);
 });
 
-test('--fix with nothing to fix writes nothing, except to a separate output file', ({ folder }) => {
+test('--fix with nothing to fix writes nothing, except to a separate output file', async ({ folder, quorate }) => {
   const compact = JSON.stringify(JSON.parse(template('nas')));
   folder.write('d.json', compact);
   const { ino, mtimeMs } = statSync(folder.path('d.json'));
-  expect(folder.sh('quorate check d.json --fix -o ./d.json && quorate check d.json --fix -o copy.json').status).toBe(0);
-  expect(folder.sh('quorate check d.json --fix').err).toContain('No safe fixes are available');
+  expect((await quorate('check d.json --fix -o ./d.json')).status).toBe(0);
+  expect((await quorate('check d.json --fix -o copy.json')).status).toBe(0);
+  expect((await quorate('check d.json --fix')).err).toContain('No safe fixes are available');
   expect(statSync(folder.path('d.json'))).toMatchObject({ ino, mtimeMs, size: compact.length });
   expect(folder.read('copy.json')).toBe(template('nas'));
 });
 
-test('a duplicate key is an error, and --fix erases neither value', ({ folder }) => {
+test('a duplicate key is an error, and --fix erases neither value', async ({ folder, quorate }) => {
   const text = fixable().replace('"elements": {', '"elements": {\n"server-bob": { "name": "Backup" },');
   folder.write('d.json', text);
-  expect(folder.sh('quorate check d.json --fix')).toMatchObject({
+  expect(await quorate('check d.json --fix')).toMatchObject({
     status: 2,
     err: expect.stringMatching(/Duplicate key "server-bob": it is on line \d+ and again on line \d+/),
   });
@@ -108,15 +110,15 @@ test('without root, a read-only file is refused and a file in a read-only folder
   expect(folder.read('ro/d.json')).toBe(template('drbd-dual-primary'));
 });
 
-test('no command replaces its input with another format', ({ folder }) => {
+test('no command replaces its input with another format', async ({ folder, quorate }) => {
   folder.write('d.json', fixable());
-  folder.sh('quorate render d.json -o d.svg; quorate render d.json -o d.dot; cp d.json d.zip; ln -s d.json link');
+  for (const file of ['d.svg', 'd.dot']) await quorate(`render d.json -o ${file}`);
+  folder.sh('cp d.json d.zip; ln -s d.json link');
   const contents = () => folder.list().map((name) => folder.read(name));
   const before = contents();
   for (const command of [
     'render d.json -o d.json',
     'render d.json -o link',
-    'render - -o d.json < d.json',
     'render d.svg --only alice -o d.svg',
     'render d.svg --no-embed -o d.svg',
     'render d.svg --view power -o d.svg',
@@ -127,22 +129,26 @@ test('no command replaces its input with another format', ({ folder }) => {
     'import d.dot -o ./d.dot',
     'check d.svg --fix',
   ]) {
-    expect(folder.sh(`quorate ${command}`), command).toMatchObject({
+    expect(await quorate(`${command}`), command).toMatchObject({
       status: 2,
       err: expect.stringContaining('refusing'),
     });
   }
+  expect(folder.sh('quorate render - -o d.json < d.json')).toMatchObject({
+    status: 2,
+    err: expect.stringContaining('refusing'),
+  });
   expect(contents()).toEqual(before);
-  expect(folder.sh('quorate render d.svg --theme dark -o d.svg && quorate check d.svg --fix -o new.json').status).toBe(
-    0,
-  );
+  expect((await quorate('render d.svg --theme dark -o d.svg')).status).toBe(0);
+  expect((await quorate('check d.svg --fix -o new.json')).status).toBe(0);
   expect(folder.read('new.json')).toMatch(FIXED);
 });
 
-test('the name of the output file chooses the format', ({ folder }) => {
+test('the name of the output file chooses the format', async ({ folder, quorate }) => {
   folder.write('d.json', template('nas'));
-  expect(folder.sh('quorate render d.json -o x.PNG && quorate import x.PNG').out).toBe(template('nas'));
+  expect((await quorate('render d.json -o x.PNG')).status).toBe(0);
+  expect((await quorate('import x.PNG')).out).toBe(template('nas'));
   expect(readFileSync(folder.path('x.PNG')).toString('latin1', 1, 4)).toBe('PNG');
-  expect(folder.sh('quorate render d.json -o x.pdf')).toMatchObject({ status: 2, err: expect.stringContaining('PDF') });
+  expect(await quorate('render d.json -o x.pdf')).toMatchObject({ status: 2, err: expect.stringContaining('PDF') });
   expect(folder.list()).toEqual(['d.json', 'x.PNG']);
 });

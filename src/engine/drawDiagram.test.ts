@@ -5,6 +5,7 @@ import type { ScenarioEvent } from '#core/model/simulationState.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
 import { titleOf } from '#diagram/model/titleOf.ts';
 import { engine } from './engine.ts';
+import { sampleRuns } from '#tests/support/full.ts';
 
 function template(id: string): Design {
   const design = engine.fromTemplate(id);
@@ -124,7 +125,7 @@ test('the order of elements in the file changes nothing', () => {
       const shuffled = Object.entries(design.elements).sort(([a], [b]) => hash(a, seed) - hash(b, seed));
       expect(draw({ ...design, elements: Object.fromEntries(shuffled) })).toEqual(draw(design));
     }),
-    { numRuns: 60 },
+    { numRuns: sampleRuns(60) },
   );
 });
 

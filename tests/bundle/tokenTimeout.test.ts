@@ -4,7 +4,8 @@ import { engine } from '../../src/engine/engine.ts';
 import { generator } from '../../src/engine/generator.ts';
 import { Cluster } from '../../src/kinds/cluster/index.ts';
 import { tokenTimeout } from '../../src/kinds/cluster/model/tokenTimeout.ts';
-import { importedCluster, type FileEdits } from '../import/runningCluster.ts';
+import { type FileEdits } from '../import/editedFiles.ts';
+import { importedCluster } from '../import/runningCluster.ts';
 import { change, onTarget } from '../rules/designs.ts';
 
 function writtenTokens(design: Design): readonly string[] {

@@ -12,6 +12,7 @@ import { variants } from '../variants/index.ts';
 import { drawingOf, templateNamed, TEMPLATES } from './drawingOf.ts';
 import { fromWizard, withGlusterClients, withPool } from './generatedDesigns.ts';
 import { defects, readPicture } from './svgGeometry.ts';
+import { sampleRuns } from '../support/full.ts';
 
 const withView = (design: Design, view: Partial<ViewSettings>): Design => ({
   ...design,
@@ -224,6 +225,6 @@ test.each(TEMPLATES)('%s has no defect after any two failures', async (_id, temp
     fc.asyncProperty(fc.subarray(ids, { minLength: 1, maxLength: 2 }), async (failed) => {
       expect(defects(readPicture(writeSvg(await drawingOf(design, failed))))).toEqual([]);
     }),
-    { numRuns: 6 },
+    { numRuns: sampleRuns(6, 2) },
   );
 });

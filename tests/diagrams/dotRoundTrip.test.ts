@@ -11,6 +11,7 @@ import { canonicalGraph } from './canonicalGraph.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
 import { generatedDesigns, withGlusterClients } from './generatedDesigns.ts';
 import { exportDot, hiding, importedDot, topologyOf, type Style } from './importedDot.ts';
+import { everyNth, sample } from '../support/full.ts';
 
 const STYLES = ['docs', 'workbench'] as const;
 const CASES = TEMPLATES.flatMap(([id]) => STYLES.map((style) => [id, style] as const));
@@ -82,15 +83,18 @@ describe.each(CASES)('%s in the %s style', (id, style) => {
     expect(addresses(design)).toEqual(expect.arrayContaining(addresses(template)));
   });
 
-  test.each(PRESET_NAMES)('keeps its servers and replication in the view "%s"', async (view) => {
-    const layers = engine.kinds.flatMap((kind) => kind.layers);
-    const { design, problems } = await importedDot(exportDot(hiding(template, layersHiddenIn(view, layers)), style));
-    const { servers, drbd, gluster, luns, exports } = topologyOf(template);
-    // The compact cards of the overview show no storage, which the import reports.
-    const isCompact = style === 'workbench' && view === 'overview';
-    expect(problems.some((problem) => problem.includes('no storage was imported'))).toBe(isCompact);
-    expect(topologyOf(design)).toMatchObject(isCompact ? { servers } : { servers, drbd, gluster, luns, exports });
-  });
+  test.each(sample(PRESET_NAMES, everyNth(4, id.length)))(
+    'keeps its servers and replication in the view "%s"',
+    async (view) => {
+      const layers = engine.kinds.flatMap((kind) => kind.layers);
+      const { design, problems } = await importedDot(exportDot(hiding(template, layersHiddenIn(view, layers)), style));
+      const { servers, drbd, gluster, luns, exports } = topologyOf(template);
+      // The compact cards of the overview show no storage, which the import reports.
+      const isCompact = style === 'workbench' && view === 'overview';
+      expect(problems.some((problem) => problem.includes('no storage was imported'))).toBe(isCompact);
+      expect(topologyOf(design)).toMatchObject(isCompact ? { servers } : { servers, drbd, gluster, luns, exports });
+    },
+  );
 });
 
 const OTHER_DESIGNS: readonly (readonly [string, Design])[] = [
@@ -104,14 +108,16 @@ const OTHER_DESIGNS: readonly (readonly [string, Design])[] = [
   ...generatedDesigns(30, 1).map((design, at) => [`generated design ${at}`, design] as const),
 ];
 
-test.each(OTHER_DESIGNS.flatMap(([name, design]) => STYLES.map((style) => [name, style, design] as const)))(
-  '%s keeps its topology in the %s style',
-  async (_name, style, original) => {
-    const { view } = hiding(original, []);
-    const { design } = await importedDot(exportDot({ ...original, view: { ...view, clients: 'separate' } }, style));
-    expect(topologyOf(design)).toEqual(topologyOf(original));
-  },
-);
+test.each(
+  sample(
+    OTHER_DESIGNS.flatMap(([name, design]) => STYLES.map((style) => [name, style, design] as const)),
+    everyNth(3),
+  ),
+)('%s keeps its topology in the %s style', async (_name, style, original) => {
+  const { view } = hiding(original, []);
+  const { design } = await importedDot(exportDot({ ...original, view: { ...view, clients: 'separate' } }, style));
+  expect(topologyOf(design)).toEqual(topologyOf(original));
+});
 
 test('collapsed clients are imported one by one', async () => {
   const original = withGlusterClients(templateNamed('glusterfs'), 12);

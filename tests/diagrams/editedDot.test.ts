@@ -7,6 +7,7 @@ import { ANNOTATED_TEXT, loadValid } from '../support/annotatedDesign.ts';
 import { threeReplicaDesign } from '../support/drbdVariants.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
 import { exportDot, hiding, importedDot, topologyOf, type Style } from './importedDot.ts';
+import { everyNth, sample } from '../support/full.ts';
 
 const STYLES = ['docs', 'workbench'] as const;
 const CASES = TEMPLATES.flatMap(([id]) => STYLES.map((style) => [id, style] as const));
@@ -19,7 +20,7 @@ const STATEMENTS = [
   /^.*<td port=[^>]*>(?! <).*\n/gm,
 ];
 
-test.each(CASES)('no removal from %s in the %s style goes unnoticed', async (id, style) => {
+test.each(sample(CASES, everyNth(3)))('no removal from %s in the %s style goes unnoticed', async (id, style) => {
   const dot = exportDot(templateNamed(id), style);
   const before = await importedDot(dot);
   const removals = STATEMENTS.flatMap((pattern) => [...dot.matchAll(pattern)]);

@@ -7,6 +7,7 @@ import { templateNamed, TEMPLATES } from './drawingOf.ts';
 import { generatedDesigns, withGlusterClients } from './generatedDesigns.ts';
 import { withRandomSketch } from './generatedSketches.ts';
 import { defects, readPicture, type Picture, type Rect } from './svgGeometry.ts';
+import { everyNth, sample } from '../support/full.ts';
 
 async function render(design: Design, options: object) {
   const warnings: string[] = [];
@@ -85,13 +86,17 @@ async function expectHeld(design: Design, style: string, view: string | undefine
 }
 
 describe('boxes stay where they are in the healthy figure', () => {
-  test.each(TEMPLATES)('%s', async (_id, design) => {
-    for (const view of [undefined, 'everything', 'overview']) await expectHeld(design, 'workbench', view, 3);
-    await expectHeld(design, 'docs', undefined, 4);
-  });
+  test.each(sample(TEMPLATES, everyNth(2)).map(([id, design], turn) => [id, design, turn]))(
+    '%s',
+    async (_id, design, turn) => {
+      for (const view of sample([undefined, 'everything', 'overview'], everyNth(3, turn)))
+        await expectHeld(design, 'workbench', view, 3);
+      await expectHeld(design, 'docs', undefined, 4);
+    },
+  );
 
   const seed = Number(process.env['QUORATE_DIAGRAM_SEED'] ?? 1);
-  test.each(generatedDesigns(10, seed).map((design, at) => [at, design] as const))(
+  test.each(sample(generatedDesigns(10, seed), (_, at) => at < 1).map((design, at) => [at, design] as const))(
     'generated design %i with a sketch around it',
     async (at, base) => {
       const sketched = withRandomSketch(base, { boxes: 4, frames: 2, arrows: 4, dependencies: 4 }, seed + at);

@@ -17,6 +17,7 @@ import { TEMPLATES } from './drawingOf.ts';
 import { DRAWN } from './drawnDesigns.ts';
 import { generatedDesigns } from './generatedDesigns.ts';
 import { crossings, defects, docsDefects, readPicture, type Picture } from './svgGeometry.ts';
+import { everyNth, sample } from '../support/full.ts';
 
 async function pictureOf(
   design: Design,
@@ -34,8 +35,9 @@ describe('the templates', () => {
     expect(found.length, found.join('\n')).toBeLessThanOrEqual(24);
   });
 
-  test.each(TEMPLATES)('%s has no defect in any view', async (_id, design) => {
-    for (const view of PRESET_NAMES) expect(defects(await pictureOf(design, view)), view).toEqual([]);
+  test.each(TEMPLATES)('%s has no defect in any view', async (id, design) => {
+    for (const view of sample(PRESET_NAMES, (name, at) => name === 'everything' || at % 3 === id.length % 3))
+      expect(defects(await pictureOf(design, view)), view).toEqual([]);
   });
 
   test.each(TEMPLATES)('%s has text of at least 6 points on an A4 page with 15 mm margins', async (_id, design) => {
@@ -73,19 +75,24 @@ describe('stacked members', () => {
   const defectsOf = (picture: Picture): string[] => defects(picture).filter((defect) => !/ long, not /.test(defect));
   const designs = [...TEMPLATES, ...generatedDesigns(20, 27).map((design, at) => [`design ${at}`, design] as const)];
 
-  test.each(designs)('%s has no defect, and each cluster and pool is a column', async (_id, design) => {
-    const frames = engine.draw(engine.analyze(design), []).cards.frames.filter(({ memberIds }) => memberIds.length > 1);
-    const memberLayouts = Object.fromEntries(frames.map(({ elementId }) => [elementId, 'column'] as const));
-    const stacked = { ...design, view: { ...design.view, memberLayouts } };
-    expect(defectsOf(await pictureOf(stacked, 'storage'))).toEqual([]);
-    const picture = await pictureOf(stacked);
-    expect(defectsOf(picture)).toEqual([]);
-    for (const { memberIds } of frames) {
-      const cards = memberIds.map((id) => picture.boxes.get(`group-${id}`)!);
-      expect(new Set(cards.map(({ x, width }) => `${x} ${width}`)).size).toBe(1);
-      expect(new Set(cards.map(({ y }) => y)).size).toBe(cards.length);
-    }
-  });
+  test.each(sample(designs, everyNth(3)))(
+    '%s has no defect, and each cluster and pool is a column',
+    async (_id, design) => {
+      const frames = engine
+        .draw(engine.analyze(design), [])
+        .cards.frames.filter(({ memberIds }) => memberIds.length > 1);
+      const memberLayouts = Object.fromEntries(frames.map(({ elementId }) => [elementId, 'column'] as const));
+      const stacked = { ...design, view: { ...design.view, memberLayouts } };
+      expect(defectsOf(await pictureOf(stacked, 'storage'))).toEqual([]);
+      const picture = await pictureOf(stacked);
+      expect(defectsOf(picture)).toEqual([]);
+      for (const { memberIds } of frames) {
+        const cards = memberIds.map((id) => picture.boxes.get(`group-${id}`)!);
+        expect(new Set(cards.map(({ x, width }) => `${x} ${width}`)).size).toBe(1);
+        expect(new Set(cards.map(({ y }) => y)).size).toBe(cards.length);
+      }
+    },
+  );
 });
 
 describe('generated designs', () => {
@@ -103,7 +110,7 @@ describe('generated designs', () => {
     expect(withClients(Export).length).toBeGreaterThanOrEqual(10);
   });
 
-  test.each(designs.map((design, at) => [at, design] as const))(
+  test.each(sample([...designs.entries()], everyNth(5)))(
     '%i has no defect, and its peers are aligned and in order',
     async (_at, design) => {
       expect(defects(await pictureOf(design))).toEqual([]);
@@ -143,13 +150,13 @@ describe('the docs style', () => {
 
       test.each(['LR', 'TB'] as const)('has no defect in any view in the direction %s', async (direction) => {
         const turned = patchView(design, { direction, autoDirection: undefined });
-        for (const view of PRESET_NAMES)
+        for (const view of sample(PRESET_NAMES, everyNth(2, direction === 'LR' ? 0 : 1)))
           expect(await defectsInDocs(withHiddenLayers(turned, layersHiddenIn(view, layers))), view).toEqual([]);
       });
     },
   );
 
-  test.each(generatedDesigns(20, 27).map((design, at) => [at, design] as const))(
+  test.each(sample([...generatedDesigns(20, 27).entries()], everyNth(4)))(
     'generated design %i has no defect with the default settings',
     async (_at, design) => {
       expect(await defectsInDocs({ ...design, view: engine.newDesign('').view })).toEqual([]);

@@ -158,9 +158,9 @@ test('after any edits and failures, the incremental diagram equals that of the w
         }
       },
     ),
-    { numRuns: sampleRuns(60), endOnFailure: true },
+    { numRuns: sampleRuns(60, 3), endOnFailure: true },
   );
-  expect(sectioned).toBeGreaterThan(sampleRuns(40));
+  expect(sectioned).toBeGreaterThan(sampleRuns(40, 2));
 });
 
 const MIXED = withView(

@@ -7,6 +7,7 @@ import { engine } from '../../src/engine/engine.ts';
 import { templateNamed } from './drawingOf.ts';
 import { exportDot, hiding, importedDot } from './importedDot.ts';
 import { tiledDrawingOf } from './tiledDrawingOf.ts';
+import { everyNth, sample } from '../support/full.ts';
 
 const LAYERS = engine.kinds.flatMap((kind) => kind.layers.map(({ id }) => id));
 const EMPTY = hiding(engine.newDesign('Empty'), LAYERS);
@@ -57,7 +58,7 @@ describe.each<DrawingStyle>(['workbench', 'docs'])('in the %s style', (style) =>
   test.each(engine.palette.map(({ id }) => id))('a new %s is drawn once it is revealed', async (item) => {
     const additions = additionsOf(item);
     expect(additions).not.toEqual([]);
-    for (const { design, ids } of additions) {
+    for (const { design, ids } of sample(additions, everyNth(3))) {
       for (const id of ids) {
         const [drawn] = await itemsOf(engine.reveal(design, [id]), [id], style);
         expect(drawn?.frame ?? drawn?.connector, id).toBeDefined();

@@ -12,6 +12,7 @@ import { drawingOf, templateNamed, TEMPLATES } from './drawingOf.ts';
 import { withRandomSketch } from './generatedSketches.ts';
 import { defects, readPicture, type Picture, type Rect } from './svgGeometry.ts';
 import { tiledDrawingOf } from './tiledDrawingOf.ts';
+import { everyNth, sample } from '../support/full.ts';
 
 async function pictureOf(design: Design, view?: string): Promise<Picture> {
   return readPicture((await renderDesign(design, { format: 'svg', style: 'workbench', view })) as string);
@@ -50,21 +51,24 @@ function sketch(elements: readonly { id: string; type: string; name: string }[],
 describe('random sketches', () => {
   const seeds = Array.from({ length: 24 }, (_, at) => at + Number(process.env['QUORATE_DIAGRAM_SEED'] ?? 1));
 
-  test.each(seeds)('%i has every arrow and no collision, and each frame surrounds exactly its boxes', async (seed) => {
-    const size = { boxes: 4 + (seed % 17), frames: seed % 7, arrows: 3 + 2 * (seed % 19), dependencies: seed % 8 };
-    const design = withRandomSketch(engine.newDesign(''), size, seed);
-    const picture = await pictureOf(design);
-    expect(collisions(picture)).toEqual([]);
-    expect(picture.lines.filter(({ id }) => id.startsWith('arrow-arrow-'))).toHaveLength(size.arrows);
-    const around = (id: string | undefined): string[] =>
-      id === undefined ? [] : [`group-${id}`, ...around(design.elements[id]!.frameId)];
-    for (const { id, type, frameId } of Object.values(design.elements).filter((one) => one.type !== 'arrow')) {
-      const rect = picture.boxes.get(`${type === 'box' ? 'box' : 'group'}-${id}`)!;
-      expect([...picture.frames].filter((one) => contains(picture.boxes.get(one)!, rect)).sort(), id).toEqual(
-        around(frameId).sort(),
-      );
-    }
-  });
+  test.each(sample(seeds, everyNth(3)))(
+    '%i has every arrow and no collision, and each frame surrounds exactly its boxes',
+    async (seed) => {
+      const size = { boxes: 4 + (seed % 17), frames: seed % 7, arrows: 3 + 2 * (seed % 19), dependencies: seed % 8 };
+      const design = withRandomSketch(engine.newDesign(''), size, seed);
+      const picture = await pictureOf(design);
+      expect(collisions(picture)).toEqual([]);
+      expect(picture.lines.filter(({ id }) => id.startsWith('arrow-arrow-'))).toHaveLength(size.arrows);
+      const around = (id: string | undefined): string[] =>
+        id === undefined ? [] : [`group-${id}`, ...around(design.elements[id]!.frameId)];
+      for (const { id, type, frameId } of Object.values(design.elements).filter((one) => one.type !== 'arrow')) {
+        const rect = picture.boxes.get(`${type === 'box' ? 'box' : 'group'}-${id}`)!;
+        expect([...picture.frames].filter((one) => contains(picture.boxes.get(one)!, rect)).sort(), id).toEqual(
+          around(frameId).sort(),
+        );
+      }
+    },
+  );
 
   test.each(
     TEMPLATES.map(

@@ -7,6 +7,7 @@ import { drawContext } from '../../src/engine/drawDiagram.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { presetOf } from '../../src/kinds/common/index.ts';
 import { TEMPLATES } from '../diagrams/drawingOf.ts';
+import { addsFeature, sample } from '../support/full.ts';
 
 interface Line {
   readonly owner: ElementBase;
@@ -101,9 +102,14 @@ function errorsOf(design: Design): string[] {
 
 const drawn = (design: Design): string[] => [...new Set(linesOf(design).map(nameOf))].sort();
 
-describe.each(TEMPLATES)('in %s, one link restores', (_id, design) => {
-  const lines = linesOf(design).map((line) => [nameOf(line), line] as const);
-  test.each(lines)('%s', (_name, line) => {
+describe('one link restores', () => {
+  const lines = TEMPLATES.flatMap(([id, design]) =>
+    linesOf(design).map((line) => [nameOf(line), id, design, line] as const),
+  );
+  const isNewSort = addsFeature(([, id, , { owner, meaning, from, to }]) => [
+    [id, owner.type, meaning, from.type, to.type].join(),
+  ]);
+  test.each(sample(lines, isNewSort))('%s in %s', (_name, _id, design, line) => {
     const cut = without(design, line);
     expect(cut.elements).not.toEqual(design.elements);
     const ends = [endOf(line.from), endOf(line.to)] as const;

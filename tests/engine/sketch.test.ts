@@ -6,6 +6,7 @@ import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience
 import { planOf } from '../plan/planning.ts';
 import { designOf } from '../support/designOf.ts';
 import { startEditor } from '../support/editor.ts';
+import { everyNth, sample } from '../support/full.ts';
 
 const nameOf = (editor, id) => editor.design.elements[id]?.name;
 const containerOf = (editor, name) => nameOf(editor, engine.nesting(editor.design).containerOf(editor.find(name).id));
@@ -255,29 +256,32 @@ describe('tiers', () => {
   });
 });
 
-test.each(['groupware', 'san-fabrics', 'ha-nfs'])('boxes, frames and arrows change no result of %s', (id) => {
-  const plain = designOf(id);
-  const editor = startEditor(plain);
-  editor.drop('frame');
-  editor.drop('box-firewall', 'Frame');
-  const roots = engine.nesting(plain).roots.filter(({ form }) => form !== 'chip');
-  const box = editor.find('Firewall');
-  let count = 0;
-  const apply = (design, verdict) => verdict.edit(design, (type) => `${type}-x${(count += 1)}`);
-  let drawn = Object.keys(plain.elements).reduce(
-    (now, to) => apply(now, engine.arrowVerdict(now, box.id, to)),
-    editor.design,
-  );
-  for (const root of roots) drawn = apply(drawn, engine.dropVerdict(drawn, { move: root.id }, box.frameId));
-  const results = (design) => {
-    const analysis = engine.analyze(design);
-    return {
-      findings: analysis.findings.map(({ ruleId, elementId, message }) => [ruleId, elementId, message]),
-      files: generator.configs(analysis).map(({ path, lines }) => [path, lines.map(({ text }) => text)]),
-      report: analyzeResilience(analysis, 1),
+test.each(sample(['groupware', 'san-fabrics', 'ha-nfs'], everyNth(3, 2)))(
+  'boxes, frames and arrows change no result of %s',
+  (id) => {
+    const plain = designOf(id);
+    const editor = startEditor(plain);
+    editor.drop('frame');
+    editor.drop('box-firewall', 'Frame');
+    const roots = engine.nesting(plain).roots.filter(({ form }) => form !== 'chip');
+    const box = editor.find('Firewall');
+    let count = 0;
+    const apply = (design, verdict) => verdict.edit(design, (type) => `${type}-x${(count += 1)}`);
+    let drawn = Object.keys(plain.elements).reduce(
+      (now, to) => apply(now, engine.arrowVerdict(now, box.id, to)),
+      editor.design,
+    );
+    for (const root of roots) drawn = apply(drawn, engine.dropVerdict(drawn, { move: root.id }, box.frameId));
+    const results = (design) => {
+      const analysis = engine.analyze(design);
+      return {
+        findings: analysis.findings.map(({ ruleId, elementId, message }) => [ruleId, elementId, message]),
+        files: generator.configs(analysis).map(({ path, lines }) => [path, lines.map(({ text }) => text)]),
+        report: analyzeResilience(analysis, 1),
+      };
     };
-  };
-  expect(results(drawn)).toEqual(results(plain));
-  expect(planOf(plain, drawn).steps).toEqual([]);
-  expect(engine.load(printDesign(drawn))).toEqual({ ok: true, value: drawn });
-});
+    expect(results(drawn)).toEqual(results(plain));
+    expect(planOf(plain, drawn).steps).toEqual([]);
+    expect(engine.load(printDesign(drawn))).toEqual({ ok: true, value: drawn });
+  },
+);

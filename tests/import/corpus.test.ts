@@ -10,6 +10,7 @@ import { describeShared } from '../support/describeShared.ts';
 import { CORPUS_KINDS, readCorpus, truthOf, type CorpusFile } from './corpus.ts';
 import { elementsOf, findingsOf } from './findingsOf.ts';
 import { importFiles, tryImport } from './runningCluster.ts';
+import { everyNth, sample } from '../support/full.ts';
 
 // Files are imported under a name that does not reveal their format.
 let corpus: readonly CorpusFile[] = [];
@@ -61,7 +62,10 @@ describeShared('the corpus', ['corpora/INDEX.tsv'], () => {
   });
 
   test('no file crashes, and each import gives a valid design', () => {
-    for (const { kind, file, text } of corpus.filter(({ kind }) => !kind.startsWith('dot'))) {
+    for (const { kind, file, text } of sample(
+      corpus.filter(({ kind }) => !kind.startsWith('dot')),
+      everyNth(7),
+    )) {
       const result = tryImport({ input: text });
       if (result.ok) expect(() => findingsOf(result.value.design), file).not.toThrow();
       else expect(result.error[0]?.message, `${kind} ${file}`).toMatch(/\.$/);

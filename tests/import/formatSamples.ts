@@ -1,5 +1,3 @@
-import type { Format } from '../../src/import/config/formats.ts';
-
 /** The files of a correct two-node cluster, as an administrator would have written them. */
 export const RUNNING_CLUSTER: Readonly<Record<string, string>> = {
   'r0.res': `resource r0 {
@@ -64,7 +62,7 @@ rsc_defaults resource-stickiness=200
 };
 
 /** One text in each format. Together with those of `RUNNING_CLUSTER`, they describe the same hosts. */
-export const FORMAT_SAMPLES: Readonly<Record<Format, string>> = {
+export const FORMAT_SAMPLES = {
   drbd: RUNNING_CLUSTER['r0.res']!,
   corosync: RUNNING_CLUSTER['corosync.conf']!,
   crmsh: RUNNING_CLUSTER['crm.txt']!,

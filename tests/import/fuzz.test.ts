@@ -2,12 +2,12 @@ import { expect, test } from 'vitest';
 import { printDesign } from '../../src/core/model/printDesign.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { findDifferences } from '../../src/engine/findDifferences.ts';
-import { isFull } from '../support/full.ts';
+import { isFull, sampleRuns } from '../support/full.ts';
 import { drbdsetupShow, FORMAT_SAMPLES, RUNNING_CLUSTER } from './formatSamples.ts';
 import { tryImport } from './runningCluster.ts';
 
 /** For each format. `QUORATE_FUZZ_RUNS` overrides it. */
-const RUNS = Number(process.env['QUORATE_FUZZ_RUNS'] ?? (isFull ? 5_000 : 200));
+const RUNS = Number(process.env['QUORATE_FUZZ_RUNS'] ?? sampleRuns(5_000, 50));
 const SYNTAX = [
   '{',
   '}',
@@ -70,7 +70,7 @@ test.each(Object.entries(INPUTS))(
       let input = sample;
       for (let count = 1 + random(4); count > 0; count -= 1) input = mutate(input, random);
       // Some inputs are merged with other files, and their design is checked and compared. That takes far longer.
-      const isDeep = run % (run < 5_000 ? 10 : 200) === 0;
+      const isDeep = run % (isFull && run < 5_000 ? 10 : 200) === 0;
       try {
         const result = tryImport(isDeep ? { 'oak/input': input, ...RUNNING_CLUSTER } : { input });
         if (!result.ok) {

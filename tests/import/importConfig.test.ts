@@ -16,7 +16,8 @@ import { decodeConfigFiles } from '../../src/platform/decodeConfigFiles.ts';
 import { bundleText } from '../field/inspect.ts';
 import { elementsOf, findingsOf } from './findingsOf.ts';
 import { FORMAT_SAMPLES, RUNNING_CLUSTER } from './formatSamples.ts';
-import { editedFiles, importedCluster, importFiles, tryImport, type FileEdits } from './runningCluster.ts';
+import { editedFiles, type FileEdits } from './editedFiles.ts';
+import { importedCluster, importFiles, tryImport } from './runningCluster.ts';
 
 const differences = (a: Design, b: Design) =>
   findDifferences({ design: a, isConfig: false }, { design: b, isConfig: false });

@@ -9,7 +9,8 @@ import { keptValuesOf, removeSourceText } from '../../src/engine/keptValues.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
 import { bundleText } from '../field/inspect.ts';
 import { elementsOf } from './findingsOf.ts';
-import { completed, editedFiles, importedCluster, importFiles } from './runningCluster.ts';
+import { editedFiles } from './editedFiles.ts';
+import { completed, importedCluster, importFiles } from './runningCluster.ts';
 
 const edited = (...edits: [string, string][]) => importedCluster({ 'crm.txt': edits });
 const added = (statement: string): [string, string] => ['property ', `${statement}\nproperty `];

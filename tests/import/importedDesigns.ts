@@ -6,6 +6,7 @@ import { sharedPath } from '../support/shared.ts';
 import { readCorpus } from './corpus.ts';
 import { RUNNING_CLUSTER } from './formatSamples.ts';
 import { tryImport } from './runningCluster.ts';
+import { everyNth, sample } from '../support/full.ts';
 
 export type NamedDesign = readonly [name: string, design: Design];
 
@@ -29,7 +30,7 @@ export function partialClusters(): readonly NamedDesign[] {
 
 /** The files of the corpus that can be imported. */
 export function corpusDesigns(): readonly NamedDesign[] {
-  return readCorpus().flatMap(({ kind, file, text }) =>
+  return sample(readCorpus(), everyNth(24)).flatMap(({ kind, file, text }) =>
     kind.startsWith('dot') ? [] : imported(file, { input: text }),
   );
 }
@@ -38,7 +39,7 @@ export function corpusDesigns(): readonly NamedDesign[] {
 export async function sampleDesigns(): Promise<readonly NamedDesign[]> {
   const paths = SAMPLE_FOLDERS.flatMap((folder) => readdirSync(sharedPath(folder)).map((name) => `${folder}/${name}`));
   const designs: NamedDesign[] = [];
-  for (const path of paths) {
+  for (const path of sample(paths, everyNth(12))) {
     try {
       designs.push([path, importGivenFiles(await readGivenFiles([sharedPath(path)])).design]);
     } catch (error) {

@@ -7,7 +7,8 @@ import { findDifferences } from '../../src/engine/findDifferences.ts';
 import { generator } from '../../src/engine/generator.ts';
 import { iscsiDesign, targetWith } from '../variants/iscsiVariants.ts';
 import { elementsOf, findingsOf } from './findingsOf.ts';
-import { completed, editedFiles, importFiles, type FileEdits } from './runningCluster.ts';
+import { editedFiles, type FileEdits } from './editedFiles.ts';
+import { completed, importFiles } from './runningCluster.ts';
 
 const IQN = 'iqn.2024-01.org.example:store';
 const BLOCK = 'ocf:heartbeat:portblock params ip=192.0.2.10 portno=3260 protocol=tcp';

@@ -4,7 +4,8 @@ import { readInput } from '../../src/import/readInput.ts';
 import { sharedSuite } from '../support/shared.ts';
 import { readCorpus } from './corpus.ts';
 import { FORMAT_SAMPLES, RUNNING_CLUSTER } from './formatSamples.ts';
-import { editedFiles, importFiles, tryImport } from './runningCluster.ts';
+import { editedFiles } from './editedFiles.ts';
+import { importFiles, tryImport } from './runningCluster.ts';
 
 /** Describes a host, so that a file which describes none can be imported beside it. */
 const COMPANION = 'root@oak:~# cat /etc/fstab\nnas:/a /a nfs hard 0 0\n';

@@ -4,7 +4,8 @@ import { readConfig } from '../../src/import/config/readConfig.ts';
 import { pacemakerSettingsToCompare } from '../../src/kinds/cluster/import/config/mergePacemaker.ts';
 import { elementsOf, findingsOf } from './findingsOf.ts';
 import { FORMAT_SAMPLES } from './formatSamples.ts';
-import { editedFiles, importedCluster, importFiles, tryImport } from './runningCluster.ts';
+import { editedFiles } from './editedFiles.ts';
+import { importedCluster, importFiles, tryImport } from './runningCluster.ts';
 import { withoutHang } from '../support/withoutHang.ts';
 
 function read(text: string): { readonly config: PacemakerConfig; readonly remarks: string[] } {

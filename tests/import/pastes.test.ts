@@ -6,7 +6,8 @@ import type { Format } from '../../src/import/config/formats.ts';
 import { readConfig, type ParsedConfig } from '../../src/import/config/readConfig.ts';
 import { elementsOf, findingsOf } from './findingsOf.ts';
 import { drbdsetupShow, FORMAT_SAMPLES, RUNNING_CLUSTER } from './formatSamples.ts';
-import { editedFiles, importedCluster, importFiles, tryImport } from './runningCluster.ts';
+import { editedFiles } from './editedFiles.ts';
+import { importedCluster, importFiles, tryImport } from './runningCluster.ts';
 
 const R0 = RUNNING_CLUSTER['r0.res']!;
 const FORMATS = Object.keys(FORMAT_SAMPLES) as Format[];

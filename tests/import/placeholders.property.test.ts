@@ -10,7 +10,7 @@ import { fieldShape } from '../../src/core/model/fieldShape.ts';
 import { placeholderFields, withPlaceholders } from '../../src/core/model/unknownFields.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { describeShared } from '../support/describeShared.ts';
-import { everyNth, sample, sampleRuns } from '../support/full.ts';
+import { sampleRuns } from '../support/full.ts';
 import { elementsOf } from './findingsOf.ts';
 import { corpusDesigns, partialClusters, SAMPLE_FOLDERS, sampleDesigns, type NamedDesign } from './importedDesigns.ts';
 
@@ -119,7 +119,7 @@ describeShared(
     test(
       'in the corpus',
       () => {
-        expect(changedFacts(sample(corpusDesigns(), everyNth(6)), RUNS)).toEqual([]);
+        expect(changedFacts(corpusDesigns(), RUNS)).toEqual([]);
       },
       SLOW,
     );
@@ -127,7 +127,7 @@ describeShared(
     test(
       'in the samples',
       async () => {
-        expect(changedFacts(sample(await sampleDesigns(), everyNth(6)), RUNS)).toEqual([]);
+        expect(changedFacts(await sampleDesigns(), RUNS)).toEqual([]);
       },
       SLOW,
     );

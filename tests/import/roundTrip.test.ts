@@ -8,6 +8,7 @@ import { generator } from '../../src/engine/generator.ts';
 import { importConfig } from '../../src/engine/importConfig.ts';
 import { variants } from '../variants/index.ts';
 import { elementsOf, findingsOf } from './findingsOf.ts';
+import { everyNth, sample } from '../support/full.ts';
 
 /** The files of a bundle that are imported together. */
 const SELECTIONS = {
@@ -45,26 +46,30 @@ function imported(files: ReturnType<typeof filesOf>): Design {
 const drift = (design: Design, config: Design) =>
   findDifferences({ design, isConfig: false }, { design: config, isConfig: true });
 
-describe.each(variants)('$id', ({ id, design: make }) => {
-  test('its configuration files import without a difference and without new findings', () => {
-    const design = make();
-    const own = new Set(engine.analyze(design).findings.map(({ ruleId }) => ruleId));
-    const files = filesOf(design);
-    for (const [selection, pattern] of Object.entries(SELECTIONS)) {
-      const selected = files.filter(({ name }) => pattern.test(name));
-      if (selected.length === 0) continue;
-      const config = imported(selected);
-      const differences = drift(design, config).filter(
-        ({ field }) => !OVERRIDDEN.has(id) || (field !== 'serverId' && field !== 'role'),
-      );
-      expect(differences.map((one) => `${selection}: ${describeDifference(one, ['the design', 'the files'])}`)).toEqual(
-        [],
-      );
-      const added = findingsOf(config).filter(({ ruleId }) => !own.has(ruleId) && !FROM_PARTIAL_FILES.has(ruleId));
-      expect(added.map(({ ruleId, message }) => `${selection}: ${ruleId}: ${message}`)).toEqual([]);
-    }
-  });
-});
+describe.each(sample(variants, everyNth(2)).map((variant, turn) => ({ ...variant, turn })))(
+  '$id',
+  ({ id, design: make, turn }) => {
+    test('its configuration files import without a difference and without new findings', () => {
+      const design = make();
+      const own = new Set(engine.analyze(design).findings.map(({ ruleId }) => ruleId));
+      const files = filesOf(design);
+      const present = Object.entries(SELECTIONS).filter(([, pattern]) => files.some(({ name }) => pattern.test(name)));
+      // The sample has all files of its variants, and the other selections in turn.
+      for (const [selection, pattern] of sample(present, (_, at) => at === 0 || at === turn % 11)) {
+        const selected = files.filter(({ name }) => pattern.test(name));
+        const config = imported(selected);
+        const differences = drift(design, config).filter(
+          ({ field }) => !OVERRIDDEN.has(id) || (field !== 'serverId' && field !== 'role'),
+        );
+        expect(
+          differences.map((one) => `${selection}: ${describeDifference(one, ['the design', 'the files'])}`),
+        ).toEqual([]);
+        const added = findingsOf(config).filter(({ ruleId }) => !own.has(ruleId) && !FROM_PARTIAL_FILES.has(ruleId));
+        expect(added.map(({ ruleId, message }) => `${selection}: ${ruleId}: ${message}`)).toEqual([]);
+      }
+    });
+  },
+);
 
 describe('a change of the design after its bundle was generated', () => {
   const variant = (id: string): Design => variants.find((one) => one.id === id)!.design();

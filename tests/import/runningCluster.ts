@@ -4,25 +4,7 @@ import { importConfig, type ConfigImport } from '../../src/engine/importConfig.t
 import { sequentialIds } from '../../src/core/edits/sequentialIds.ts';
 import { UNKNOWN_VALUE_RULE } from '../../src/core/model/unknownFields.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { RUNNING_CLUSTER } from './formatSamples.ts';
-
-/** For each file: its new text, replacements in its text, or null to leave it out. */
-export type FileEdits = Readonly<Record<string, string | null | readonly (readonly [string, string])[]>>;
-
-export function editedFiles(edits: FileEdits = {}, base = RUNNING_CLUSTER): Record<string, string> {
-  const files = { ...base };
-  for (const [name, edit] of Object.entries(edits)) {
-    if (edit === null) delete files[name];
-    else if (typeof edit === 'string') files[name] = edit;
-    else {
-      for (const [from, to] of edit) {
-        if (!files[name]?.includes(from)) throw new Error(`${name} does not contain ${from}`);
-        files[name] = files[name].replace(from, to);
-      }
-    }
-  }
-  return files;
-}
+import { editedFiles, type FileEdits } from './editedFiles.ts';
 
 export function tryImport(files: Readonly<Record<string, string>>): ReturnType<typeof importConfig> {
   return importConfig(

@@ -22,7 +22,9 @@ import {
   plantedHostFiles,
   plantedParameter,
 } from './plantedSecrets.ts';
-import { importedCluster, importFiles, editedFiles } from './runningCluster.ts';
+import { editedFiles } from './editedFiles.ts';
+import { importedCluster, importFiles } from './runningCluster.ts';
+import { sampleRuns } from '../support/full.ts';
 
 const leaksIn = (text: string): string[] =>
   [...text.matchAll(new RegExp(MARK, 'g'))].map(({ index }) => text.slice(Math.max(0, index - 60), index + 20));
@@ -82,7 +84,7 @@ describe('planted secrets', () => {
         const isLeftOut = result.remarks.some(({ message }) => message.includes('needs a shell'));
         expect(JSON.stringify(kept).includes(NEIGHBOR)).toBe(parameter.value.includes(NEIGHBOR) && !isLeftOut);
       }),
-      { numRuns: 150 },
+      { numRuns: sampleRuns(150, 40) },
     );
   });
 
@@ -110,7 +112,7 @@ describe('planted secrets', () => {
             expect(leaksIn(text), name).toEqual([]);
           }
         }),
-        { numRuns: 2, endOnFailure: true },
+        { numRuns: sampleRuns(2), endOnFailure: true },
       );
     },
   );

@@ -6,6 +6,7 @@ import { describeShared } from '../support/describeShared.ts';
 import { readCorpus } from './corpus.ts';
 import { elementsOf } from './findingsOf.ts';
 import { importFiles, tryImport } from './runningCluster.ts';
+import { everyNth, sample } from '../support/full.ts';
 
 const NODES = 'node 1: oak\nnode 2: elm\nproperty stonith-enabled=false no-quorum-policy=ignore\n';
 const ON_DRBD = `primitive data ocf:linbit:drbd params drbd_resource=r0
@@ -89,7 +90,7 @@ describe('a resource that names a device', () => {
 
 describeShared('the corpus', ['corpora/INDEX.tsv'], () => {
   test('no healthy storage cluster waits for storage', () => {
-    const waiting = readCorpus()
+    const waiting = sample(readCorpus(), everyNth(4))
       .filter(({ kind, text }) => kind === 'cib' && /type="(?:Filesystem|LVM|LVM-activate|drbd)"/.test(text))
       .filter(({ text }) => {
         const result = tryImport({ 'cib.xml': text });

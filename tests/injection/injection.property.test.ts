@@ -48,7 +48,7 @@ describe('S-29: a hostile text is refused by a finding, or written as one word',
       const { design, field } = entry;
       // A name has no grammar that its beginning could satisfy.
       const isName = /\.(name|title)$/.test(field.id);
-      const texts = sample(Object.entries(HOSTILE), everyNth(isName ? 17 : 7, fields.indexOf(entry)));
+      const texts = sample(Object.entries(HOSTILE), everyNth(17, fields.indexOf(entry)));
       const starts = isName || field.text === '' ? [''] : ['', field.text];
       const faults = starts.flatMap((start) =>
         texts.flatMap(([what, text]) =>

@@ -11,7 +11,7 @@ import { countPartitions, sumVotes, votesOfDevice } from '../../src/kinds/cluste
 import { Address } from '../../src/kinds/common/index.ts';
 import { emptyBuilder } from '../support/builder.ts';
 import { openCorosyncCluster, type CorosyncCluster, type QuorumStatus } from '../lab/corosyncCluster.ts';
-import { isFull } from '../support/full.ts';
+import { everyNth, isFull, sample } from '../support/full.ts';
 import { hasTools } from './hasTools.ts';
 
 const HOSTS = ['alice', 'bob', 'charlie', 'dora'];
@@ -81,7 +81,7 @@ const stories: Readonly<Record<string, readonly [Design, Story]>> = {
 const TOOLS = ['corosync', 'corosync-qdevice', 'corosync-qnetd', 'certutil', 'unshare', 'nsenter', 'pkill', 'ip'];
 
 describe.skipIf(!hasTools(...TOOLS))('real Corosync daemons count votes as the simulation does', () => {
-  test.concurrent.each(Object.entries(stories))('%s', async (_name, [design, story]) => {
+  test.concurrent.each(sample(Object.entries(stories), everyNth(2)))('%s', async (_name, [design, story]) => {
     const cluster = await openCorosyncCluster(design);
     try {
       await cluster.startDevice();

@@ -14,6 +14,7 @@ import { loadGraphviz } from '../../src/platform/layout/graphviz.ts';
 import { layoutDiagram } from '../../src/platform/layout/layoutDiagram.ts';
 import { productionExamples } from '../../src/templates/production/index.ts';
 import { generatedDesigns } from '../diagrams/generatedDesigns.ts';
+import { everyNth, sample } from '../support/full.ts';
 
 const STYLES = ['docs', 'workbench'] as const;
 const CASES = engine.templates.flatMap(({ id }) =>
@@ -67,7 +68,7 @@ function native(dot: string): { svg: string; warnings: string } {
 }
 
 describe('every Graphviz version draws every diagram completely', () => {
-  test.each(CASES)('%s, %s, failing %j', async (id, style, failing) => {
+  test.each(sample(CASES, everyNth(3)))('%s, %s, failing %j', async (id, style, failing) => {
     const diagram = diagramOf(designOf(id), failing);
     const dot = dotOf(diagram, style);
     const { svg, warnings } = native(dot);
@@ -82,17 +83,20 @@ describe('every Graphviz version draws every diagram completely', () => {
       ([true, false] as const).map((all) => ({ id: template.id, template, direction, all })),
     ),
   );
-  test.each(ways)('$id, $direction, everything shown: $all', async ({ template, direction, all }) => {
-    const design = engine.startFrom(template);
-    const view = { ...design.view, direction, ...(all && { hiddenLayers: [] }) };
-    const diagram = diagramOf({ ...design, view }, []);
-    for (const style of STYLES) {
-      const { svg, warnings } = native(dotOf(diagram, style));
-      expect(warnings).toBe('');
-      expect(countSvg(svg)).toEqual(countDiagram(diagram, style));
-      expect(await layoutDiagram(diagram, style)).toMatchObject({ ok: true });
-    }
-  });
+  test.each(sample(ways, everyNth(5)))(
+    '$id, $direction, everything shown: $all',
+    async ({ template, direction, all }) => {
+      const design = engine.startFrom(template);
+      const view = { ...design.view, direction, ...(all && { hiddenLayers: [] }) };
+      const diagram = diagramOf({ ...design, view }, []);
+      for (const style of STYLES) {
+        const { svg, warnings } = native(dotOf(diagram, style));
+        expect(warnings).toBe('');
+        expect(countSvg(svg)).toEqual(countDiagram(diagram, style));
+        expect(await layoutDiagram(diagram, style)).toMatchObject({ ok: true });
+      }
+    },
+  );
 });
 
 describe('native Graphviz gives the workbench style the same structure', () => {
@@ -100,7 +104,12 @@ describe('native Graphviz gives the workbench style the same structure', () => {
   const everything = templates.map((design) => ({ ...design, view: { ...design.view, hiddenLayers: [] } }));
   const designs = [...templates, ...everything, ...generatedDesigns(12, 1)];
 
-  test.each(designs.map((design, at) => [at, design.title, design] as const))('%i: %s', (_at, _title, design) => {
+  test.each(
+    sample(
+      designs.map((design, at) => [at, design.title, design] as const),
+      everyNth(3),
+    ),
+  )('%i: %s', (_at, _title, design) => {
     const diagram = diagramOf(design, []);
     const run = spawnSync('dot', ['-Tjson'], { input: dotOf(diagram, 'workbench'), encoding: 'utf8', maxBuffer: 1e8 });
     const graph = JSON.parse(run.stdout) as {

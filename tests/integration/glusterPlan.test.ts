@@ -17,6 +17,7 @@ import { glusterDesign } from '../support/glusterDesign.ts';
 import { withFolderUntil, writeTextsTo } from '../support/writeBundle.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';
 import { hasTools } from './hasTools.ts';
+import { isFull } from '../support/full.ts';
 
 const COLLECT = readFileSync(join(import.meta.dirname, '../../src/import/config/collect.sh'), 'utf8');
 const SSH = join(import.meta.dirname, '../lab/fakeSsh.sh');
@@ -171,25 +172,26 @@ describe.skipIf(!hasTools('glusterd', 'mkfs.xfs', 'unshare', 'nsenter'))('a plan
 
   afterAll(() => lab?.close());
 
-  test('adds a third replica, and removes it again in an undo', async () => {
-    const brick = {
-      ...brickAt(pair, 1),
-      id: 'third',
-      name: 'Third',
-      position: 2,
-      serverId: SPARE,
-      backingId: 'spare-0',
-    };
-    const target = patched(adding(withSpare(pair, '/dev/vdb'), brick), { gv0: { setSize: 3 } });
-    const applied = await apply(pair, target);
-    expect(applied.code, applied.output).toBe(0);
-    expect(await gluster(lab, 'volume info gv0')).toContain('1 x 3 = 3');
-    expect(await mailIn(SPARE, FIRST)).toBe(mail);
-    const undone = await apply(pair, target, '--undo', '--yes');
-    expect(undone.code, undone.output).toBe(0);
-    expect(await gluster(lab, 'volume info gv0')).toContain('1 x 2 = 2');
-    expect(await gluster(lab, 'pool list')).not.toContain(SPARE);
-  });
+  if (isFull)
+    test('adds a third replica, and removes it again in an undo', async () => {
+      const brick = {
+        ...brickAt(pair, 1),
+        id: 'third',
+        name: 'Third',
+        position: 2,
+        serverId: SPARE,
+        backingId: 'spare-0',
+      };
+      const target = patched(adding(withSpare(pair, '/dev/vdb'), brick), { gv0: { setSize: 3 } });
+      const applied = await apply(pair, target);
+      expect(applied.code, applied.output).toBe(0);
+      expect(await gluster(lab, 'volume info gv0')).toContain('1 x 3 = 3');
+      expect(await mailIn(SPARE, FIRST)).toBe(mail);
+      const undone = await apply(pair, target, '--undo', '--yes');
+      expect(undone.code, undone.output).toBe(0);
+      expect(await gluster(lab, 'volume info gv0')).toContain('1 x 2 = 2');
+      expect(await gluster(lab, 'pool list')).not.toContain(SPARE);
+    });
 
   test('adds an arbiter on a new server, and sets and resets options', async () => {
     await expectApplied(pair, withArbiter);
@@ -225,17 +227,18 @@ describe.skipIf(!hasTools('glusterd', 'mkfs.xfs', 'unshare', 'nsenter'))('a plan
     expect(await gluster(lab, 'volume heal gv0 info')).not.toContain('/dirty');
   });
 
-  test('replaces a brick, leaves the old one in place, and can be run again', async () => {
-    const current = await collected();
-    const path = '/data/glusterfs/new/brick';
-    const target = await onNewDisk(current, { ...brickAt(current, 1), path }, '/dev/vdc');
-    await expectApplied(current, target);
-    expect(await mailIn('n2', path)).toBe(mail);
-    expect(await mailIn('n2', FIRST)).toBe(mail);
-    expect(await apply(current, target)).toMatchObject({ code: 0 });
-    expect((await apply(current, target, '--undo', '--yes')).output).toContain(`n2:${path} is in use`);
-    await succeed(lab, 'n2', 'grep /data/glusterfs/new /etc/fstab');
-  });
+  if (isFull)
+    test('replaces a brick, leaves the old one in place, and can be run again', async () => {
+      const current = await collected();
+      const path = '/data/glusterfs/new/brick';
+      const target = await onNewDisk(current, { ...brickAt(current, 1), path }, '/dev/vdc');
+      await expectApplied(current, target);
+      expect(await mailIn('n2', path)).toBe(mail);
+      expect(await mailIn('n2', FIRST)).toBe(mail);
+      expect(await apply(current, target)).toMatchObject({ code: 0 });
+      expect((await apply(current, target, '--undo', '--yes')).output).toContain(`n2:${path} is in use`);
+      await succeed(lab, 'n2', 'grep /data/glusterfs/new /etc/fstab');
+    });
 
   test('replaces the disk of a failed brick after a confirmation', async () => {
     const current = await collected();
@@ -266,13 +269,14 @@ describe.skipIf(!hasTools('glusterd', 'mkfs.xfs', 'unshare', 'nsenter'))('a plan
     expect(await gluster(lab, 'volume status gv0 detail')).not.toMatch(/^Online *: N/m);
   });
 
-  test('fills a blank disk that has the name of the failed one', async () => {
-    const current = await collected();
-    await crash('n3', BRICK_PIDS);
-    await succeed(lab, 'n3', 'until umount /data/glusterfs/gv0; do sleep 0.1; done; wipefs --all /dev/vdb');
-    await expectApplied(current, current, 'CONFIRM=gv0', 'REPLACED=n3:/dev/vdb');
-    expect(await succeed(lab, 'n3', `find ${FIRST}/user -type f -empty | wc -l`)).toBe('12\n');
-  });
+  if (isFull)
+    test('fills a blank disk that has the name of the failed one', async () => {
+      const current = await collected();
+      await crash('n3', BRICK_PIDS);
+      await succeed(lab, 'n3', 'until umount /data/glusterfs/gv0; do sleep 0.1; done; wipefs --all /dev/vdb');
+      await expectApplied(current, current, 'CONFIRM=gv0', 'REPLACED=n3:/dev/vdb');
+      expect(await succeed(lab, 'n3', `find ${FIRST}/user -type f -empty | wc -l`)).toBe('12\n');
+    });
 
   test('replaces a dead server, through which the client has mounted the volume', async () => {
     const current = await collected();

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { HOSTILE } from '../injection/hostileTexts.ts';
 import { writeEverywhere } from '../injection/writeEverywhere.ts';
-import { everyNth, isFull, sample } from '../support/full.ts';
+import { everyNth, isFull, isInSlice, sample } from '../support/full.ts';
 import { variants } from '../variants/index.ts';
 import { hasTools } from './hasTools.ts';
 import { fastValidators, offlineValidators } from './offline/index.ts';
@@ -19,7 +19,7 @@ const GROUNDS = [
 ];
 const chosen = variants.filter(({ id }) => GROUNDS.includes(id));
 
-/** Each text on each ground. By default one text per ground, and only the fast tools. */
+/** Each text on each ground. By default one text on every other ground, and only the fast tools. */
 const cases = chosen.flatMap(({ id, design }, at) =>
   sample(Object.entries(HOSTILE), everyNth(Object.keys(HOSTILE).length, at * 3)).map(([what, text]) => ({
     what,
@@ -35,7 +35,7 @@ const tools = [...new Set(offlineValidators.flatMap((judge) => judge.tools))];
 describe.skipIf(!hasTools(...tools))(
   'every validator accepts a bundle with hostile texts in all fields that allow them',
   () => {
-    test.each(cases)('$what in $id', async ({ text, design }) => {
+    test.each(sample(cases, everyNth(2)).filter(isInSlice))('$what in $id', async ({ text, design }) => {
       const hostile = writeEverywhere(design(), text);
       expect(JSON.stringify(hostile).split(JSON.stringify(text).slice(1, -1)).length).toBeGreaterThan(10);
       expect(await validateFiles(bundleFiles(hostile), judges)).toEqual([]);

@@ -5,7 +5,7 @@ import { patchElement } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { CHECKERS, PRIORITIZERS } from '../../src/kinds/san/model/multipathFields.ts';
-import { everyNth, sample } from '../support/full.ts';
+import { everyNth, isFull, sample } from '../support/full.ts';
 import { describeShared } from '../support/describeShared.ts';
 import { sharedPath } from '../support/shared.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';
@@ -69,6 +69,8 @@ describeShared('the tools of the SAN', [join(...CHECKER)], () => {
   const lacksTools = !hasTools('multipath', 'iscsiadm', 'targetcli', 'shellcheck');
   test.skipIf(lacksTools).each(sample(takes, everyNth(takes.length)))('take %s', async (_, design) => {
     const folder = writeConfigs(design);
+    // The files of the second host differ only in names.
+    if (!isFull) removeFolder(join(folder, 'hosts/kolab2'));
     const faults = await check(folder);
     removeFolder(folder);
     expect(faults).toEqual([]);
@@ -78,6 +80,8 @@ describeShared('the tools of the SAN', [join(...CHECKER)], () => {
     'make the target of a Linux host that is %s',
     async (_, array, warnings) => {
       const folder = writeConfigs(sanWith({ platform: 'linux-host', ...array }));
+      // The other test has given the files of the initiators to the tools.
+      if (!isFull) removeFolder(join(folder, 'hosts'));
       const script = join(folder, 'hosts/kolab1/lio-target.sh');
       mkdirSync(join(folder, 'hosts/kolab1'), { recursive: true });
       copyFileSync(join(folder, 'san/lio-SAN_Array.sh'), script);

@@ -3,10 +3,10 @@ import { sample } from '../support/full.ts';
 import { variants } from '../variants/index.ts';
 import { variantBundle } from '../variants/variantBundle.ts';
 import { hasTools } from './hasTools.ts';
-import { offlineValidators } from './offline/index.ts';
+import { fastValidators, offlineValidators } from './offline/index.ts';
 import { validateFiles } from './offline/validateBundle.ts';
 
-/** A mistake in one sort of file that is accepted without it (variants.judge.ts), for each judge: variant, files, and what stands where what should stand. */
+/** A mistake in one sort of file that is accepted without it (variants.test.ts), for each judge: variant, files, and what stands where what should stand. */
 const MISTAKES: Readonly<Record<string, readonly [variant: string, path: RegExp, right: RegExp, wrong: string][]>> = {
   stat: [['nas', /etc\/hosts$/, /\n/g, '\r\n']],
   sha256sum: [['nas', /design\.quorate\.json$/, /kolab1/, 'kolab3']],
@@ -111,13 +111,15 @@ const tools = [...new Set(offlineValidators.flatMap((judge) => judge.tools))];
 
 describe.skipIf(!hasTools(...tools))('a validator detects a mistake', () => {
   const cases = offlineValidators.flatMap((judge) =>
-    sample(MISTAKES[judge.id] ?? [], (_, at) => at === 0).map(([id, path, right, wrong]) => ({
-      judge,
-      id,
-      path,
-      right,
-      wrong,
-    })),
+    sample(MISTAKES[judge.id] ?? [], (_, at) => at === 0 && fastValidators.includes(judge)).map(
+      ([id, path, right, wrong]) => ({
+        judge,
+        id,
+        path,
+        right,
+        wrong,
+      }),
+    ),
   );
 
   test('of each sort', () => {

@@ -16,6 +16,7 @@ import { tryImport } from '../import/runningCluster.ts';
 import { describeShared } from '../support/describeShared.ts';
 import { writeTextsTo } from '../support/writeBundle.ts';
 import { ENVIRONMENT, hasTools } from './hasTools.ts';
+import { everyNth, isFull, sample } from '../support/full.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'quorate-facts-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -88,6 +89,7 @@ const CASES = [
     liveOf: configurationOf,
     changed: (text) => text.replace(/(<primitive [^>]*type=")/, '$1Other'),
     count: 76,
+    sampled: 11,
     // The import keeps one of two conflicting meta attributes, splits a constraint with two rules, and expands templates.
     rewritten: ['pcmk__215-promoted-12.xml', 'pcmk__215-promoted-demote.xml', 'pcmk__215-template-3.xml'],
   },
@@ -97,6 +99,7 @@ const CASES = [
     liveOf: unchanged,
     changed: (text) => text.replace(/^(\s*resource [^{]*\{)/gm, '$1 net { ko-count 123; }'),
     count: 35,
+    sampled: 10,
     // A design has one host for each `on` section, and one port for each resource.
     rewritten: ['drbdutils__man-v84-drbd-2.res', 'drbdutils__v9-adjust_tiebreaker_swap.res'],
   },
@@ -106,17 +109,21 @@ const CASES = [
     liveOf: unchanged,
     changed: (text) => text.replace(/^totem\s*\{/m, '$&\n  hold: 123'),
     count: 10,
+    sampled: 3,
     rewritten: [],
   },
 ];
 
 const corpusOf = (kind) =>
-  readCorpus().filter((one) => one.kind === kind && one.verdict === 'yes' && one.text.length < 100_000);
+  sample(
+    readCorpus().filter((one) => one.kind === kind && one.verdict === 'yes' && one.text.length < 100_000),
+    everyNth(kind === 'cib' ? 8 : 4),
+  );
 
 describeShared('the script of a plan', ['corpora/INDEX.tsv'], () => {
   test.each(CASES)(
     'accepts the imported $kind files of the corpus, and names a change to them',
-    ({ kind, title, liveOf, changed, count, rewritten }) => {
+    ({ kind, title, liveOf, changed, count, sampled, rewritten }) => {
       const results = corpusOf(kind).flatMap(({ file, text }) => {
         const parts = partsOf(file, text);
         const same = parts && driftOf(parts, title, liveOf(text));
@@ -125,8 +132,10 @@ describeShared('the script of a plan', ['corpora/INDEX.tsv'], () => {
           : [];
       });
       const namesOf = (list) => list.map(({ name }) => name);
-      expect(results).toHaveLength(count);
-      expect(namesOf(results.filter(({ same }) => same.length > 0))).toEqual(rewritten);
+      expect(results).toHaveLength(isFull ? count : sampled);
+      expect(namesOf(results.filter(({ same }) => same.length > 0))).toEqual(
+        sample(rewritten, (name) => namesOf(results).includes(name)),
+      );
       expect(namesOf(results.filter(({ same, other }) => same.length === 0 && other.length === 0))).toEqual([]);
     },
   );
@@ -150,7 +159,7 @@ describeShared('the script of a plan', ['corpora/INDEX.tsv'], () => {
       expect(results.filter(({ stdout }) => stdout !== '> ko-count 123;\n> out-of-sync "/bin/true # {;";\n')).toEqual(
         [],
       );
-      expect(results.length).toBeGreaterThan(15);
+      expect(results.length).toBeGreaterThan(isFull ? 15 : 3);
     },
   );
 });

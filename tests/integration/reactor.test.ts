@@ -5,7 +5,7 @@ import { engine } from '../../src/engine/engine.ts';
 import { Member } from '../../src/kinds/cluster/index.ts';
 import { designNear } from '../arbitraries/nearDesign.ts';
 import { extend } from '../rules/designs.ts';
-import { everyNth, isFull, sample } from '../support/full.ts';
+import { everyNth, isFull, sample, sampleRuns } from '../support/full.ts';
 import {
   reactorCrossLinkDesign,
   reactorThreeReplicaDesign,
@@ -30,7 +30,7 @@ const votingMember = extend(reactorTieBreakerDesign, (build) => {
 });
 
 /** Designs near these that are drawn; about a third of them are without errors and get to the tools. */
-const RUNS = isFull ? 600 : 15;
+const RUNS = sampleRuns(600, 8);
 
 describe.skipIf(!hasTools(...judges.flatMap(({ tools }) => tools)))('clusters that drbd-reactor manages', () => {
   const examples = [

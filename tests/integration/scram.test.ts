@@ -12,6 +12,7 @@ import { designOf } from '../support/designOf.ts';
 import { tierDesign, tierModels } from '../support/tierDesigns.ts';
 import { withFolder } from '../support/writeBundle.ts';
 import { hasTools } from './hasTools.ts';
+import { everyNth, sample, sampleRuns } from '../support/full.ts';
 
 const designs = [
   ...[...engine.templates, ...productionExamples].map(({ id }) => [id, () => designOf(id)]),
@@ -19,24 +20,27 @@ const designs = [
   ['a service that is down from the start', change('nas', { 'export-kolab': { clientIds: [] } })],
 ];
 
-test.skipIf(!hasTools('scram')).each(designs)('SCRAM gives the same static probability for %s', (_name, make) => {
-  const report = analyzeResilience(engine.analyze(make()));
-  const output = withFolder((folder) => {
-    writeFileSync(join(folder, 'model.xml'), printOpenPsa(report));
-    return execFileSync('scram', ['--bdd', '--probability', 'true', join(folder, 'model.xml')], {
-      encoding: 'utf8',
-      stdio: ['ignore', 'pipe', 'pipe'],
+test.skipIf(!hasTools('scram')).each(sample(designs, everyNth(5)))(
+  'SCRAM gives the same static probability for %s',
+  (_name, make) => {
+    const report = analyzeResilience(engine.analyze(make()));
+    const output = withFolder((folder) => {
+      writeFileSync(join(folder, 'model.xml'), printOpenPsa(report));
+      return execFileSync('scram', ['--bdd', '--probability', 'true', join(folder, 'model.xml')], {
+        encoding: 'utf8',
+        stdio: ['ignore', 'pipe', 'pipe'],
+      });
     });
-  });
-  expect(report.services.length).toBeGreaterThan(0);
-  report.services.forEach(({ staticUnavailability }, at) => {
-    const probability = new RegExp(`<sum-of-products name="service-${at + 1}-down"[^>]* probability="([^"]+)"`).exec(
-      output,
-    )?.[1];
-    // SCRAM prints six digits.
-    expect(Number(probability) / (staticUnavailability ?? 1)).toBeCloseTo(1, 4);
-  });
-});
+    expect(report.services.length).toBeGreaterThan(0);
+    report.services.forEach(({ staticUnavailability }, at) => {
+      const probability = new RegExp(`<sum-of-products name="service-${at + 1}-down"[^>]* probability="([^"]+)"`).exec(
+        output,
+      )?.[1];
+      // SCRAM prints six digits.
+      expect(Number(probability) / (staticUnavailability ?? 1)).toBeCloseTo(1, 4);
+    });
+  },
+);
 
 /** A fault tree that is written from the model with SCRAM's own at-least gates, and not from our cut sets. */
 function faultTreeOf(model, components) {
@@ -69,7 +73,7 @@ function faultTreeOf(model, components) {
 }
 
 test.skipIf(!hasTools('scram'))('SCRAM gives the same probability for tiers as k-of-n gates', () => {
-  for (const model of fc.sample(tierModels, { numRuns: 20, seed: 56 })) {
+  for (const model of fc.sample(tierModels, { numRuns: sampleRuns(20, 5), seed: 56 })) {
     const { services, components } = analyzeResilience(engine.analyze(tierDesign(model).design), 3);
     const { staticUnavailability, truncationBound } = services.find(({ role }) => role === 'users');
     const output = withFolder((folder) => {

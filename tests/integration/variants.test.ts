@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
-import { isFull } from '../support/full.ts';
+import { isFull, isInSlice } from '../support/full.ts';
 import { variants } from '../variants/index.ts';
 import { variantBundle } from '../variants/variantBundle.ts';
 import { hasTools } from './hasTools.ts';
@@ -34,7 +34,7 @@ const cases = variants
   .filter(({ judges }) => judges.length > 0);
 
 describe.skipIf(!hasTools(...tools))('every applicable validator accepts', () => {
-  test.each(cases)('$title', async (variant) => {
+  test.each(cases.filter(isInSlice))('$title', async (variant) => {
     expect(await validateFiles(variantBundle(variant), variant.judges)).toEqual([]);
   });
 });

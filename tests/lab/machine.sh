@@ -20,6 +20,8 @@ mkdir dev/pts dev/shm dev/mapper run/lock run/gluster
 mount -t devpts devpts dev/pts
 mount -t tmpfs shm dev/shm
 ln -s /proc/self/fd dev/fd
+# With gsyncd, each start of glusterd spends seconds on setting up geo-replication, which no bundle uses.
+rm -f usr/lib/glusterfs/gsyncd usr/lib/*/glusterfs/gsyncd usr/libexec/glusterfs/gsyncd
 rm -rf var/lib/glusterd var/log/glusterfs
 mkdir -p var/lib/glusterd var/log/glusterfs/bricks
 umount etc/hosts etc/resolv.conf etc/hostname 2>/dev/null || true

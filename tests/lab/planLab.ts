@@ -3,6 +3,7 @@ import { copyFileSync, chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, sy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { childOf, ended, execute, until, type Outcome } from './lab.ts';
+import { isFull } from '../support/full.ts';
 
 const STAND_INS =
   `apt-get attrd_updater chattr chronyc corosync corosync-cfgtool corosync-quorumtool crm_node crm_resource dpkg-query drbdadm drbdsetup
@@ -29,6 +30,7 @@ export async function withPlanLab<T>(hosts: readonly string[], use: (lab: PlanLa
   install('planSsh.sh', ssh);
   install('planStandIn.sh', join(shared, 'standIn.sh'));
   install('systemctl.sh', join(shared, 'systemctl.sh'));
+  if (!isFull) install('preloadedPcs.py', join(shared, 'bin/pcs'));
   for (const name of STAND_INS) symlinkSync('../standIn.sh', join(shared, 'bin', name));
   const namespaces = ['--mount', '--net', '--uts', '--pid'];
   const script = join(import.meta.dirname, 'planHosts.sh');

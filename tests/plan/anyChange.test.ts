@@ -1,12 +1,13 @@
 import { expect, test } from 'vitest';
 import { faultOf } from './faultOf.ts';
 import { outcomeOf, sampledEdits, SWEPT_DESIGNS } from './schemaEdits.ts';
+import { sampleRuns } from '../support/full.ts';
 
 test.each(Object.keys(SWEPT_DESIGNS))(
   'the plan for an edit of %s passes the verifier, has a step for a changed file, destroys no data and names no placeholder',
   (name) => {
     const design = SWEPT_DESIGNS[name]();
-    const faults = sampledEdits(design, 6).flatMap(({ what, make }) => {
+    const faults = sampledEdits(design, sampleRuns(60, 1)).flatMap(({ what, make }) => {
       const target = make();
       const fault = faultOf(design, target, outcomeOf(design, target));
       return fault === undefined ? [] : `${what}: ${fault}`;

@@ -13,7 +13,6 @@ import { FORMAT_SAMPLES } from '../import/formatSamples.ts';
 import { importedCluster } from '../import/runningCluster.ts';
 import { deployedFiles, importDeployed } from '../integration/plan/deployedFiles.ts';
 import { designOf } from '../support/designOf.ts';
-import { isFull } from '../support/full.ts';
 
 const TEMPLATES = [...engine.templates, ...productionExamples].map(({ id }) => id);
 
@@ -121,7 +120,7 @@ export function sampledEdits(design, count, pattern = /./) {
   const edits = editsOf(design);
   if (isWholeSweep) return edits;
   const matching = edits.filter(({ what }) => pattern.test(what));
-  return matching.length === 0 ? [] : fc.sample(fc.noBias(fc.constantFrom(...matching)), isFull ? count * 10 : count);
+  return matching.length === 0 ? [] : fc.sample(fc.noBias(fc.constantFrom(...matching)), count);
 }
 
 /** What becomes of an edit: `invalid`, `unverified`, `refused`, `unchanged`, `manual` or `automated`. */

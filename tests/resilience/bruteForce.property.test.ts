@@ -79,12 +79,22 @@ test('the pruned search finds the cut sets of brute force', () => {
     fc.property(designNear([() => smallerDesign(unfenced()), ...small]), (design) => {
       expect(search(design, 2)).toEqual(bruteForce(design, 2));
     }),
-    { numRuns: sampleRuns(40) },
+    { numRuns: sampleRuns(40, 2) },
   );
 });
 
 test('the same holds for three failures', () => {
-  const design = smallerDesign(change(threeReplicaDesign, { 'network-ring': null, 'network-client': null })());
+  const three = smallerDesign(change(threeReplicaDesign, { 'network-ring': null, 'network-client': null })());
+  // The time grows with the cube of the number of components.
+  const extras = Object.values(three.elements).filter(
+    ({ type, purpose }) => type === 'fence-device' || purpose === 'os',
+  );
+  const design = isFull
+    ? three
+    : engine.remove(
+        three,
+        extras.map(({ id }) => id),
+      );
   const expected = bruteForce(design, 3);
   expect(expected.flat()).toContainEqual(expect.stringMatching(/^\S+ \S+ \S+: /));
   expect(search(design, 3)).toEqual(expected);

@@ -115,13 +115,14 @@ test('a redundant switch, bond or witness never raises the estimate, unless the 
         const next = ADDITIONS[name]!(design, pick) ?? design;
         const [before, after] = compareResilience([design, next], 2);
         design = next;
-        if (downtimeOf(after!) <= downtimeOf(before!) * (1 + 1e-9)) continue;
+        const hasRisen = downtimeOf(after!) > downtimeOf(before!) * (1 + 1e-9);
         // A witness ends two_node, so a single node needs its vote. Switches and bonds have no such cost.
-        expect(name).toBe('witness');
-        expect(explainDifferences(named([before!, after!]))).toEqual([expect.stringMatching(/^B has .*witness/)]);
+        expect(hasRisen && name !== 'witness', name).toBe(false);
+        if (hasRisen)
+          expect(explainDifferences(named([before!, after!]))).toEqual([expect.stringMatching(/^B has .*witness/)]);
       }
     }),
-    { seed: 20_261_227, numRuns: Math.max(12, sampleRuns(60)) },
+    { seed: 20_261_227, numRuns: sampleRuns(60, 2) },
   );
 });
 

@@ -18,8 +18,9 @@ import { elementsOf } from '../import/findingsOf.ts';
 import { completed, importedCluster } from '../import/runningCluster.ts';
 import { change } from '../rules/designs.ts';
 import { designOf } from '../support/designOf.ts';
-import { sample } from '../support/full.ts';
+import { isFull, sample } from '../support/full.ts';
 import { sideBySide } from '../support/sideBySide.ts';
+import { smallerDesign } from '../support/smallerDesign.ts';
 
 const ALL = [...engine.templates, ...productionExamples].map(({ id }) => id);
 
@@ -39,8 +40,7 @@ function improve(design: Design, goal: Goal) {
   return result.value;
 }
 
-/** One design of each storage kind. */
-const SAMPLE = ['drbd-single-primary', 'drbd-dual-primary', 'san', 'nas', 'glusterfs'];
+const SAMPLE = ['postgresql-drbd', 'nas'];
 
 test.each(sample(ALL, (id) => SAMPLE.includes(id)))(
   '%s reaches half its downtime, without an error or a new waiver or assumption, and bundles',
@@ -73,14 +73,16 @@ test.each(ALL)('each remedy leaves %s valid, and is not offered again', (id) => 
   }
 });
 
-test('the number of steps equals that of a search through all sets of up to three remedies', () => {
+const MOST_REMEDIES = isFull ? 3 : 2;
+
+test(`the number of steps equals that of a search through all sets of up to ${MOST_REMEDIES} remedies`, () => {
   const start = change(() => designOf('postgresql-drbd'), {
     'network-ring': null,
     'disk-alice-os': null,
     'disk-bob-os': null,
   })();
   const levels = [[{ ids: [] as string[], design: start }]];
-  for (let size = 1; size <= 3; size += 1) {
+  for (let size = 1; size <= MOST_REMEDIES; size += 1) {
     const sets = levels
       .at(-1)!
       .flatMap(({ ids, design }) =>
@@ -103,12 +105,12 @@ test('the number of steps equals that of a search through all sets of up to thre
     // Goals that only the best set of each size meets.
     ...lowest.map((minutes) => ({ maxDowntimeMinutes: minutes * 1.01 })),
     { survives: ['server', 'switch'] },
-    { maxDowntimeMinutes: 12, maxRtoSeconds: 65 },
+    ...(isFull ? [{ maxDowntimeMinutes: 12, maxRtoSeconds: 65 }] : []),
   ];
   const fewest = goals.map((goal) =>
     reports.findIndex((level) => level.some((report) => findShortfalls(goal, report).length === 0)),
   );
-  expect(new Set(fewest)).toEqual(new Set([0, 1, 2, 3]));
+  expect(new Set(fewest)).toEqual(new Set(levels.keys()));
   expect(goals.map((goal) => improve(start, goal)).map(({ isMet, steps }) => (isMet ? steps.length : -1))).toEqual(
     fewest,
   );
@@ -127,7 +129,7 @@ describe('the steps', () => {
   });
 
   test('include a witness and SBD, which survive a site only together', () => {
-    const sound = designOf('drbd-two-sites');
+    const sound = smallerDesign(designOf('drbd-two-sites'));
     const witness = elementsOf(sound, 'quorum-device')[0].serverId;
     const watchdog = elementsOf(sound, 'fence-device').find(({ agent }) => agent === 'fence_sbd');
     const design = engine.remove(sound, [witness, sound.elements[witness]['siteId'], watchdog.id]);

@@ -30,9 +30,9 @@ function expectSameStates(design: Design, all: readonly (readonly number[])[]): 
 }
 
 test('the cache changes no state of a generated design', () => {
-  fc.assert(fc.property(nearDesign, sequences, expectSameStates), { numRuns: sampleRuns(100) });
+  fc.assert(fc.property(nearDesign, sequences, expectSameStates), { numRuns: sampleRuns(100, 6) });
 });
 
 test.each(productionExamples.map(({ id }) => id))('the cache changes no state of %s', (id) => {
-  fc.assert(fc.property(fc.constant(designOf(id)), sequences, expectSameStates), { numRuns: sampleRuns(10) });
+  fc.assert(fc.property(fc.constant(designOf(id)), sequences, expectSameStates), { numRuns: sampleRuns(10, 1) });
 });

@@ -4,11 +4,11 @@ import { patchElement } from '../../src/core/edits/edit.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { nearDesign } from '../arbitraries/nearDesign.ts';
 import { deepFreeze } from '../support/deepFreeze.ts';
-import { isFull } from '../support/full.ts';
+import { isFull, sampleRuns } from '../support/full.ts';
 import { template } from './designs.ts';
 import { factsOf, rewrittenFacts } from './rewrittenFacts.ts';
 
-const RUNS = { numRuns: isFull ? 3_000 : 150 };
+const RUNS = { numRuns: sampleRuns(3_000, 50) };
 const SLOW = isFull ? 1_800_000 : 60_000;
 
 test(

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { Rule } from '../../src/core/rules/rule.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { editedFiles, importedCluster, type FileEdits } from '../import/runningCluster.ts';
+import { editedFiles, type FileEdits } from '../import/editedFiles.ts';
+import { importedCluster } from '../import/runningCluster.ts';
 
 interface FileRuleTable {
   /** The edits that make the mistake, and text that the line of the finding contains. */

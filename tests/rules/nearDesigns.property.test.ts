@@ -10,9 +10,9 @@ import { generator } from '../../src/engine/generator.ts';
 import { productionExamples } from '../../src/templates/production/index.ts';
 import { nearDesign } from '../arbitraries/nearDesign.ts';
 import { deepFreeze } from '../support/deepFreeze.ts';
-import { isFull } from '../support/full.ts';
+import { isFull, sampleRuns } from '../support/full.ts';
 
-const RUNS = { numRuns: isFull ? 3_000 : 150 };
+const RUNS = { numRuns: sampleRuns(3_000, 50) };
 const SLOW = isFull ? 1_800_000 : 60_000;
 
 const errorsOf = (findings: readonly Finding[]): string[] =>

@@ -7,7 +7,10 @@ const PROBE = '((BASH_VERSINFO[0] >= 4)) && sed --version && stat --version';
 const hasHostShell = process.platform === 'linux' && childProcess.spawnSync('bash', ['-c', PROBE]).status === 0;
 
 function orSkip<Run extends (...args: never[]) => unknown>(run: Run): Run {
-  if (hasHostShell) return run;
+  // SHLVL keeps Bash from reading ~/.bashrc; see vitest.config.ts.
+  if (hasHostShell)
+    return ((command, args, options) =>
+      run(command, args, { ...options, env: { SHLVL: '1', ...(options?.env ?? process.env) } })) as Run;
   return ((...args) => {
     noteSkip('Tests of generated shell code need Linux, with Bash 4 and the GNU tools.');
     TestRunner.getCurrentTest()?.context.skip();

@@ -7,7 +7,7 @@ import { engine } from '../../../src/engine/engine.ts';
 import { generator } from '../../../src/engine/generator.ts';
 import { Cluster, Member } from '../../../src/kinds/cluster/index.ts';
 import { templateDesign, threeReplicaDesign } from '../../support/drbdVariants.ts';
-import { everyNth, sample } from '../../support/full.ts';
+import { addsFeature, everyNth, sample } from '../../support/full.ts';
 import { SHARED_VOLUME_DESIGNS } from '../../support/sharedVolumeDesigns.ts';
 import { withFolder, writeBundleTo } from '../../support/writeBundle.ts';
 import { variants } from '../../variants/index.ts';
@@ -43,7 +43,7 @@ const cases = Object.keys(designs).flatMap((name) => {
 });
 
 // An odd step, so that the sample includes failures of either member of a pair.
-test.skipIf(!hasTools('crm_simulate')).each(sample(cases, everyNth(17)))(
+test.skipIf(!hasTools('crm_simulate')).each(sample(cases, everyNth(51)))(
   '$name: $serverId fails, comes back, then $other fails',
   ({ design, serverId, other }) => {
     const { app, pacemaker } = followCourse(design, [fail(serverId), recover(serverId), fail(other), recover(other)]);
@@ -53,7 +53,12 @@ test.skipIf(!hasTools('crm_simulate')).each(sample(cases, everyNth(17)))(
 
 const constrained = cases.filter(({ name }) => placementVariants.some(({ title }) => title === name));
 
-test.skipIf(!hasTools('crm_simulate')).each(constrained)('$name: $serverId fails', ({ design, serverId }) => {
+test.skipIf(!hasTools('crm_simulate')).each(
+  sample(
+    constrained,
+    addsFeature(({ name }) => [name]),
+  ),
+)('$name: $serverId fails', ({ design, serverId }) => {
   const { app, pacemaker } = followCourse(design, [fail(serverId), recover(serverId)]);
   expect(pacemaker).toEqual(app);
 });

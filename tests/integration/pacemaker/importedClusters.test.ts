@@ -6,8 +6,9 @@ import { sharedSuite } from '../../support/shared.ts';
 import { hasTools } from '../hasTools.ts';
 import { compareWithPacemaker, type Outcome } from './importedClusters.ts';
 import { randomCib } from './randomCib.ts';
+import { everyNth, isFull, sample, sampleRuns } from '../../support/full.ts';
 
-const SEEDS = Array.from({ length: 100 }, (_, seed) => seed);
+const SEEDS = Array.from({ length: sampleRuns(100, 14) }, (_, seed) => seed);
 
 const compare = (name: string, cib: string) =>
   compareWithPacemaker(cib, importFiles({ [name]: cib }).design).map((outcome) => ({ ...outcome, name }));
@@ -47,14 +48,15 @@ describe.skipIf(suite.isSkipped || !hasTools('crm_simulate'))(suite.title, () =>
   const rows: number[][] = [];
 
   test('every disagreement on a storage cluster of the corpus has a caveat', () => {
-    const files = readCorpus().filter(
+    const clusters = readCorpus().filter(
       ({ kind, verdict, text }) =>
         kind === 'cib' && verdict === 'yes' && /type="(Filesystem|drbd|LVM|LVM-activate)"/.test(text),
     );
+    const files = sample(clusters, everyNth(6));
     const outcomes = files.flatMap(({ file, text }) => compare(file, text));
     all.push(...outcomes);
     rows.push(rowOf(files.length, outcomes));
-    expect(outcomes.length).toBeGreaterThan(100);
+    expect(outcomes.length).toBeGreaterThan(isFull ? 100 : files.length);
     expect(outcomes.filter(({ verdict, caveats }) => verdict === 'disagrees' && caveats.length === 0)).toEqual([]);
   });
 
@@ -73,10 +75,13 @@ describe.skipIf(suite.isSkipped || !hasTools('crm_simulate'))(suite.title, () =>
     expect(compare('opt-in.xml', randomCib(197)).filter(({ verdict }) => verdict === 'disagrees')).toEqual([]);
   });
 
-  test('95 % of all events agree, at most a fifth of those have a caveat, and the manual has the figures', () => {
-    const agreeing = all.filter(({ verdict }) => verdict === 'agrees');
-    expect(agreeing.length / all.filter(({ verdict }) => verdict !== 'tie').length).toBeGreaterThanOrEqual(0.95);
-    expect(agreeing.filter(({ caveats }) => caveats.length > 0).length).toBeLessThanOrEqual(agreeing.length / 5);
-    expect(checkedFigures('reference/import.md', 'tests/integration/pacemaker/importedClusters.test.ts')).toEqual(rows);
-  });
+  if (isFull)
+    test('95 % of all events agree, at most a fifth of those have a caveat, and the manual has the figures', () => {
+      const agreeing = all.filter(({ verdict }) => verdict === 'agrees');
+      expect(agreeing.length / all.filter(({ verdict }) => verdict !== 'tie').length).toBeGreaterThanOrEqual(0.95);
+      expect(agreeing.filter(({ caveats }) => caveats.length > 0).length).toBeLessThanOrEqual(agreeing.length / 5);
+      expect(checkedFigures('reference/import.md', 'tests/integration/pacemaker/importedClusters.test.ts')).toEqual(
+        rows,
+      );
+    });
 });

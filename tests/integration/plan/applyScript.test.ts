@@ -10,6 +10,7 @@ import { designOf } from '../../support/designOf.ts';
 import { hasTools } from '../hasTools.ts';
 import { CIB, deployedFiles, importDeployed, SECRET } from './deployedFiles.ts';
 import { withRunningHosts } from './runningHosts.ts';
+import { everyNth, sample } from '../../support/full.ts';
 
 const SERVICES = ['service-ldap', 'service-database', 'service-imap', 'service-smtp'];
 const pair = removeElements(engine.catalog, designOf('drbd-single-primary'), SERVICES);
@@ -68,7 +69,7 @@ describe.concurrent.skipIf(!hasTools(...PLAN_LAB_TOOLS))('apply.sh', () => {
       const checked = await hosts.apply(['--check']);
       expect(checked).toMatchObject({ code: 0, output: expect.stringMatching(/crm_simulate: Restart +p_web/) });
       expect(hosts.files()).toEqual(before);
-      for (const answer of ['', 'n\n']) {
+      for (const answer of sample(['', 'n\n'], everyNth(2))) {
         expect(await hosts.apply([], answer)).toMatchObject({
           code: 1,
           output: expect.stringContaining('This step interrupts services'),

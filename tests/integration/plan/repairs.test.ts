@@ -7,6 +7,7 @@ import { collectedFrom, pair as withService, planOf, withCarolFor, withThirdNode
 import { hasTools } from '../hasTools.ts';
 import { CIB, deployedFiles, SECRET } from './deployedFiles.ts';
 import { withRunningHosts } from './runningHosts.ts';
+import { isFull } from '../../support/full.ts';
 
 const pair = removeElements(engine.catalog, withService, ['service-web']);
 const DISK = '/dev/vg0/kolab';
@@ -89,19 +90,20 @@ describe.concurrent.skipIf(!hasTools(...PLAN_LAB_TOOLS))('apply.sh', () => {
     });
   });
 
-  test('adds a node without a replica, and nothing moves', () => {
-    const target = withThirdNode(pair);
-    return withHosts(target, async (hosts) => {
-      await hosts.run('carol', ': >/etc/hosts');
-      hosts.load(planOf(pair, target));
-      await expectApplied(hosts);
-      expect(hosts.takeLog()).not.toMatch(/action \w+ +p_/);
-      expect(hosts.files()[`carol/${COROSYNC}`]).not.toContain('two_node');
-      expect(await hosts.apply(['--undo', '--yes'])).toMatchObject({ code: 0 });
-      expect(hosts.files()[`alice/${COROSYNC}`]).toContain('two_node');
-      expect(hosts.files()[CIB]).not.toContain('uname="carol"');
+  if (isFull)
+    test('adds a node without a replica, and nothing moves', () => {
+      const target = withThirdNode(pair);
+      return withHosts(target, async (hosts) => {
+        await hosts.run('carol', ': >/etc/hosts');
+        hosts.load(planOf(pair, target));
+        await expectApplied(hosts);
+        expect(hosts.takeLog()).not.toMatch(/action \w+ +p_/);
+        expect(hosts.files()[`carol/${COROSYNC}`]).not.toContain('two_node');
+        expect(await hosts.apply(['--undo', '--yes'])).toMatchObject({ code: 0 });
+        expect(hosts.files()[`alice/${COROSYNC}`]).toContain('two_node');
+        expect(hosts.files()[CIB]).not.toContain('uname="carol"');
+      });
     });
-  });
 
   test('overwrites a disk with data only if confirmed, never the last copy, and again after a second failure', () =>
     withHosts(pair, async (hosts) => {

@@ -19,6 +19,7 @@ import { faultOf } from '../../plan/faultOf.ts';
 import { isWholeSweep, outcomeOf, sampledEdits, SWEPT_DESIGNS } from '../../plan/schemaEdits.ts';
 import { hasTools } from '../hasTools.ts';
 import { withOnlineNodes } from './runningHosts.ts';
+import { sample, sampleRuns } from '../../support/full.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'quorate-sweep-'));
 
@@ -112,22 +113,26 @@ async function unnamedRestarts(design, target) {
 const IN_CLUSTER = /^(?:service|guest|mount|floating-address|cluster|member|export|nfs-server)/;
 
 describe.skipIf(!hasTools('crm_simulate'))('Pacemaker restarts nothing that the plan does not name', () => {
-  test.for(Object.keys(SWEPT_DESIGNS))('%s', { timeout: isWholeSweep ? Infinity : undefined }, async (name) => {
-    const design = SWEPT_DESIGNS[name]();
-    const [faults, outcomes] = [[], {}];
-    for (const { what, make } of sampledEdits(design, 6, IN_CLUSTER)) {
-      const target = make();
-      const result = outcomeOf(design, target);
-      outcomes[result.outcome] = (outcomes[result.outcome] ?? 0) + 1;
-      const isPushed = result.plan?.steps.some(({ commands }) => /cib.push/.test(commands.join()));
-      const restarts = isPushed
-        ? await unnamedRestarts(design, target).catch((error) => [error.message.slice(0, 300)])
-        : [];
-      faults.push(
-        ...[faultOf(design, target, result) ?? [], restarts.slice(0, 3)].flat().map((fault) => `${what}: ${fault}`),
-      );
-    }
-    if (isWholeSweep) console.log(JSON.stringify({ name, outcomes, faults }));
-    expect(faults).toEqual([]);
-  });
+  test.for(sample(Object.keys(SWEPT_DESIGNS), (_, at) => isWholeSweep || at % 3 === 0))(
+    '%s',
+    { timeout: isWholeSweep ? Infinity : undefined },
+    async (name) => {
+      const design = SWEPT_DESIGNS[name]();
+      const [faults, outcomes] = [[], {}];
+      for (const { what, make } of sampledEdits(design, sampleRuns(60, 2), IN_CLUSTER)) {
+        const target = make();
+        const result = outcomeOf(design, target);
+        outcomes[result.outcome] = (outcomes[result.outcome] ?? 0) + 1;
+        const isPushed = result.plan?.steps.some(({ commands }) => /cib.push/.test(commands.join()));
+        const restarts = isPushed
+          ? await unnamedRestarts(design, target).catch((error) => [error.message.slice(0, 300)])
+          : [];
+        faults.push(
+          ...[faultOf(design, target, result) ?? [], restarts.slice(0, 3)].flat().map((fault) => `${what}: ${fault}`),
+        );
+      }
+      if (isWholeSweep) console.log(JSON.stringify({ name, outcomes, faults }));
+      expect(faults).toEqual([]);
+    },
+  );
 });

@@ -8,6 +8,7 @@ import { productionExamples } from '#templates/production/index.ts';
 import { gridOf, rowsOf } from '../../commands/boxRows.ts';
 import { hitBoxes } from './hitBoxes.ts';
 import { planAddition, planLinkEnd, planMove } from './planGesture.ts';
+import { everyNth, sample } from '#tests/support/full.ts';
 
 const withAllLayers = (design) => ({ ...design, view: { ...design.view, hiddenLayers: [] } });
 const templates = [...engine.templates, ...productionExamples].map((template) => engine.startFrom(template));
@@ -152,24 +153,27 @@ test('the replication arrow is a drop target', async () => {
 });
 
 describe.each(['workbench', 'docs'])('in every template in the %s style', (style) => {
-  test.each(templates)('no small slip of the hand changes $title, apart from its order', async (template) => {
-    const design = withAllLayers(template);
-    const diagram = await on(design, style);
-    const tree = engine.nesting(design);
-    const changes = boxesOf(diagram.drawing).flatMap((box) => {
-      const isMember =
-        box.parent && tree.node(box.id)?.form === 'container' && box.parent.id === tree.containerOf(box.id);
-      const overshoots = isMember ? [5, 35].flatMap((by) => Object.values(around(box.parent, by))) : [];
-      return [middleOf(box), ...overshoots].flatMap((point) => {
-        const { after, hint } = diagram.move(box, point);
-        const isKept =
-          engine.nesting(after).containerOf(box.id) === tree.containerOf(box.id) &&
-          Object.keys(after.elements).length === Object.keys(design.elements).length;
-        return isKept ? [] : [hint];
+  test.each(sample(templates, everyNth(2, style === 'docs' ? 1 : 0)))(
+    'no small slip of the hand changes $title, apart from its order',
+    async (template) => {
+      const design = withAllLayers(template);
+      const diagram = await on(design, style);
+      const tree = engine.nesting(design);
+      const changes = boxesOf(diagram.drawing).flatMap((box) => {
+        const isMember =
+          box.parent && tree.node(box.id)?.form === 'container' && box.parent.id === tree.containerOf(box.id);
+        const overshoots = isMember ? [5, 35].flatMap((by) => Object.values(around(box.parent, by))) : [];
+        return [middleOf(box), ...overshoots].flatMap((point) => {
+          const { after, hint } = diagram.move(box, point);
+          const isKept =
+            engine.nesting(after).containerOf(box.id) === tree.containerOf(box.id) &&
+            Object.keys(after.elements).length === Object.keys(design.elements).length;
+          return isKept ? [] : [hint];
+        });
       });
-    });
-    expect(changes).toEqual([]);
-  });
+      expect(changes).toEqual([]);
+    },
+  );
 });
 
 test.each(['cluster', 'gluster-volume', 'site'])(

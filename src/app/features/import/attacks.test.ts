@@ -21,6 +21,7 @@ import { readDot } from '#platform/layout/readDot.ts';
 import { importChoices } from '../../commands/openText.ts';
 import { dotOf } from '../export/dotOf.ts';
 import { readLink } from '../links/readLink.ts';
+import { isFull } from '#tests/support/full.ts';
 
 type Opened = Result<Design, readonly LoadProblem[]>;
 
@@ -248,7 +249,7 @@ const HARMFUL = [
   ['S-22 polygon of 99,999,999 sides', everywhere('shape=polygon, sides=99999999')],
   ['S-22 100,000 outlines', everywhere('peripheries=100000')],
   ['S-22 label of 2 MB', diagramWith({ label: `"${'x'.repeat(2_000_000)}"` })],
-  ['S-22 600 random edges', randomGraph(300, 600)],
+  ['S-22 random edges', isFull ? randomGraph(300, 600) : randomGraph(40, 80)],
 ] as const;
 
 describe.each(HARMFUL)('a graph that attacks the layout: %s', (_what, figure) => {

@@ -2,33 +2,25 @@ import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
 import { defineConfig } from '@playwright/test';
 import { findBrowser } from './scripts/findBrowser.mjs';
+import { isFull } from './tests/support/full.ts';
 
 /** Each run has its own server on a free port, so that it never tests another build. The workers inherit the variable. */
 const PORT = (process.env['QUORATE_PORT'] ??= String(await findFreePort()));
 /** Playwright empties its output folder, so each run of `.ci/run` has its own. */
 const RESULTS = process.env['QUORATE_RESULTS'] ?? 'test-results/e2e';
 
-/** The files that `npm test` runs. A test on data loss in any other file has `@core` in its title. */
-const CORE_FILES = [
-  // From the empty page to the bundle.
-  'firstDesign tutorial',
-  // Data loss.
-  'backup dataLoss designs fileDialogs files persistence safeWrites storage tabs versions',
-  // What earlier releases wrote.
-  'compatibility links',
-].flatMap((names) => names.split(' '));
-const CORE = new RegExp(` (${CORE_FILES.join('|')})\\.spec\\.ts |@core`);
-
-/** Tests of the production build: the web app in Chromium, and the command. */
+/** Tests of the production build in a browser. */
 export default defineConfig({
   testDir: 'e2e',
   testMatch: '**/*.spec.ts',
   projects: [
-    { name: 'core', grep: CORE },
-    { name: 'extended', grepInvert: CORE },
+    // `npm test` runs these: the way from the empty page to the bundle, and data loss.
+    { name: 'core', grep: /@core/ },
+    { name: 'extended', grepInvert: isFull ? /@core/ : /@core|@full/ },
   ],
   fullyParallel: true,
-  workers: 2,
+  // One more than the cores of CI, because tests of gestures wait for frames.
+  workers: 3,
   // These only end tests that hang, so they leave room for a slow or busy machine.
   timeout: 120_000,
   expect: { timeout: 30_000 },

@@ -1,10 +1,14 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { isFull } from './tests/support/full.ts';
+import { plainExports } from './tests/support/plainExports.ts';
 
 const INTEGRATION = 'tests/integration/**/*.test.ts';
 /** Tests that mock or reload modules. Each file gets its own worker, so that no other file sees its mocks. */
 const ISOLATED = '{src,lab,tests}/**/*.isolated.test.ts';
+
+/** The unit tests of `npm test`. The other folders of `tests` are the project `engine`. */
+const UNIT = ['{src,lab}/**/*.test.ts', 'tests/compatibility/*.test.ts', 'tests/engine/golden.test.ts'];
 
 /** Integration tests that start daemons on several hosts and mostly wait for them. They run beside the others. */
 const DAEMONS = [
@@ -29,6 +33,10 @@ const FULL_ONLY = isFull ? [] : ['anyVolume', 'glusterClients'].map((name) => `t
 const common = {
   environment: 'node',
   isolate: false,
+  // At level 0, Bash takes the socket that Node.js gives it for a remote login, and reads ~/.bashrc.
+  env: { SHLVL: '1' },
+  // Each module is compiled once for all projects and stages.
+  experimental: { fsModuleCache: true },
   expect: { requireAssertions: true },
   setupFiles: ['tests/support/seed.ts'],
   maxWorkers: Math.min(availableParallelism(), 4),
@@ -45,12 +53,23 @@ export default defineConfig({
       {
         test: {
           name: 'unit',
-          include: ['src/**/*.test.ts', 'lab/**/*.test.ts', 'tests/**/*.test.ts'],
-          exclude: [ISOLATED, INTEGRATION, '**/node_modules/**'],
+          include: UNIT,
+          exclude: [ISOLATED],
           ...common,
         },
       },
-      { test: { name: 'unit-isolated', include: [ISOLATED], ...common, isolate: true } },
+      {
+        test: { name: 'engine', include: ['tests/**/*.test.ts'], exclude: [...UNIT, ISOLATED, INTEGRATION], ...common },
+      },
+      {
+        test: {
+          name: 'components',
+          include: ['tests/components/*.test.tsx'],
+          ...common,
+          environment: './tests/components/environment.ts',
+        },
+      },
+      { test: { name: 'isolated', include: [ISOLATED], ...common, isolate: true } },
       {
         test: {
           name: 'integration',
@@ -59,7 +78,16 @@ export default defineConfig({
           ...common,
         },
       },
-      { test: { name: 'daemons', include: DAEMONS, exclude: FULL_ONLY, ...common } },
-    ],
+      {
+        test: {
+          name: 'daemons',
+          include: DAEMONS,
+          exclude: FULL_ONLY,
+          ...common,
+          maxWorkers: 3,
+          sequence: { groupOrder: 1 },
+        },
+      },
+    ].map((project) => ({ ...project, plugins: [plainExports] })),
   },
 });

@@ -7,15 +7,15 @@ const TEMPLATES = ['Kolab on all of them', 'DRBD, single-primary', 'DRBD, dual-p
 
 test.describe('axe reports no violation in any theme', () => {
   test('on the start page and the empty diagram', async ({ workbench }) => {
-    await workbench.expectAccessibleInAllLooks();
+    await workbench.expectAccessibleInAllLooks('html');
     await workbench.startEmpty();
-    await workbench.expectAccessibleInAllLooks();
+    await workbench.expectAccessibleInAllLooks('html');
   });
 
   test('on the tabs, with a selection and with a failure', async ({ workbench }) => {
     test.slow();
     await workbench.startFrom('DRBD, cross-link');
-    await workbench.expectAccessibleInAllLooks();
+    await workbench.expectAccessibleInAllLooks('html');
     await workbench.drawn(/^Data Disk, 50 GiB, .*Secondary/).click();
     await workbench.expectAccessibleInAllLooks(at(testIds.inspector));
     for (const tab of sample(TABS, everyNth(3, 1))) {
@@ -25,13 +25,13 @@ test.describe('axe reports no violation in any theme', () => {
     await workbench.openTab('Simulation');
     await workbench.part(testIds.failure).getByRole('button', { name: 'Simulate failure', exact: true }).click();
     await expect(workbench.failureSteps().first()).toBeVisible();
-    await workbench.expectAccessibleInAllLooks();
+    await workbench.expectAccessibleInAllLooks('html');
   });
 
   for (const title of TEMPLATES) {
-    test(`with the elements of ${title}`, async ({ workbench }) => {
+    test(`with the elements of ${title} @full`, async ({ workbench }) => {
       await workbench.startFrom(title);
-      await workbench.expectAccessibleInAllLooks();
+      await workbench.expectAccessibleInAllLooks('html');
     });
   }
 });
@@ -44,7 +44,7 @@ test('the editor is accessible on a narrow screen', async ({ workbench, page }) 
     .click();
   for (const name of ['Diagram', 'Details']) {
     await page.getByRole('tab', { name }).first().click();
-    await workbench.expectAccessibleInAllLooks();
+    await workbench.expectAccessibleInAllLooks('html');
   }
 });
 

@@ -97,8 +97,8 @@ test('the keyboard moves a box by one place or one row', async ({ workbench, pag
   await expect(workbench.part(testIds.status)).toContainText('charlie cannot move farther down.');
 });
 
-test.describe('with motion', () => {
-  test.use({ contextOptions: { reducedMotion: 'no-preference' } });
+test.describe('with motion @full', () => {
+  test.use({ isFresh: true, contextOptions: { reducedMotion: 'no-preference' } });
 
   test('after a drop, the other boxes glide to their places', async ({ workbench, page }) => {
     await restOf(workbench.box(CLUSTER));

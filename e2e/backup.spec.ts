@@ -9,7 +9,10 @@ async function restore(workbench: Workbench, bytes: Buffer): Promise<void> {
     .setInputFiles({ name: 'backup<b>.json', mimeType: 'application/json', buffer: bytes });
 }
 
-test('everything is backed up as one file and restored into an empty browser', async ({ workbench, page }) => {
+test('everything is backed up as one file and restored into an empty browser @fresh @core', async ({
+  workbench,
+  page,
+}) => {
   await workbench.startFrom('NAS');
   await page.getByLabel(NAME).fill('First');
   await page.getByRole('button', { name: 'Templates' }).click();

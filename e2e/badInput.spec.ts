@@ -1,6 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { dropFile } from './dropFile.ts';
 import { expect, test, type Workbench } from './workbench.ts';
+import { everyNth, sample } from '../tests/support/full.ts';
 
 const ELSEWHERE = 'https://elsewhere.example';
 
@@ -58,7 +59,7 @@ const DOORS: Record<'file' | 'paste' | 'Ctrl+V' | 'drop', (workbench: Workbench,
   drop: (workbench, text) => dropFile(workbench.part(testIds.start), '<b data-marker=1>.gv', text),
 };
 
-test('S-17: the page works under its Content Security Policy and contacts no other host', async ({
+test('S-17: the page works under its Content Security Policy and contacts no other host @fresh', async ({
   workbench,
   page,
   context,
@@ -76,7 +77,7 @@ test('S-17: the page works under its Content Security Policy and contacts no oth
   expect([...hosts].filter((host) => host !== '' && host !== new URL(page.url()).host)).toEqual([]);
 });
 
-for (const [door, bring] of Object.entries(DOORS)) {
+for (const [door, bring] of sample(Object.entries(DOORS), everyNth(3))) {
   test(`S-01 to S-06, S-08, S-09, S-11 to S-15, S-19: a hostile graph by ${door} becomes plain elements and a clean image`, async ({
     workbench,
     page,

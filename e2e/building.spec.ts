@@ -16,7 +16,7 @@ async function dragTwoServers(workbench: Workbench): Promise<void> {
   }
 }
 
-test('an architect builds master and slave from an empty page by mouse', async ({ workbench, page }) => {
+test('an architect builds master and slave from an empty page by mouse @full', async ({ workbench, page }) => {
   await dragTwoServers(workbench);
   await dragTo(
     page,
@@ -59,7 +59,7 @@ test('a refused drop shows the reason during the drag and on release, and change
   }
 });
 
-test('an architect builds master and slave by keyboard alone', async ({ workbench, page }) => {
+test('an architect builds master and slave by keyboard alone @full', async ({ workbench, page }) => {
   await tabTo(workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }));
   await page.keyboard.press('Enter');
   for (const item of ['cluster', 'server', 'disk-data', 'server', 'disk-data']) {
@@ -137,7 +137,7 @@ test('two disks are linked by clicks; dual-primary with ext4 is an error there, 
   await expect(page.getByRole('status').filter({ hasText: 'GFS2' })).not.toHaveCount(0);
 });
 
-test('menus replicate a server, add a peer and make a volume 2+1, and the diagram shows each change', async ({
+test('menus replicate a server, add a peer and make a volume 2+1, and the diagram shows each change @full', async ({
   workbench,
   page,
 }) => {
@@ -218,12 +218,6 @@ test('a rack is drawn around a server inside its cluster', async ({ workbench, p
     .getByLabel(/^Location/)
     .selectOption({ label: 'rack-1' });
   await expect(workbench.box(/^alice, Server in Cluster 1/)).toHaveAccessibleName(/in rack-1/);
-});
-
-test('a cluster without a manager named says that Pacemaker is the default', async ({ workbench, page }) => {
-  await workbench.startEmpty();
-  await workbench.palette('cluster').click();
-  await expect(page.getByLabel('Cluster manager').locator('option:checked')).toHaveText('Pacemaker (default)');
 });
 
 test('a design grows from element to element with Ctrl and the arrows, in the diagram and the outline', async ({

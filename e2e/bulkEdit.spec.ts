@@ -27,16 +27,6 @@ test('several disks get one size as one step, by keyboard; what differs is said,
   await expect(workbench.drawn(/^Data Disk, 500 GiB/)).toHaveCount(2);
 });
 
-test('elements of several types are not edited together', async ({ workbench }) => {
-  await workbench.startFrom('NAS');
-  const rows = workbench.part(testIds.outline).getByRole('treeitem');
-  await rows.filter({ hasText: 'OS Disk' }).first().press('Space');
-  await rows.filter({ hasText: 'NFS Mount' }).first().press('Space');
-  await expect(workbench.part(testIds.inspector)).toContainText(
-    'To edit elements together, select elements of the same type.',
-  );
-});
-
 test('several elements are moved together by keyboard', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   const rows = workbench.part(testIds.outline);

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
-import { expect, test } from './workbench.ts';
+import { at, expect, test } from './workbench.ts';
 
 const RESOURCE = 'hosts/alice/etc/drbd.d/kolab.res';
 
@@ -59,6 +59,7 @@ test('a search goes through all files, from hit to hit', async ({ workbench, pag
   await expect(text).toHaveAccessibleName(`Lines of ${RESOURCE}`);
   await expect(text.locator('mark[data-current]')).toHaveText('7788');
   await expect(text.locator('mark[data-current]')).toBeInViewport();
+  await workbench.expectAccessibleInAllLooks(at(testIds.files));
   const place = await page.getByRole('search', { name: 'Files' }).getByRole('status').textContent();
   await search.press('Enter');
   await expect(page.getByRole('search', { name: 'Files' }).getByRole('status')).not.toHaveText(place ?? '');

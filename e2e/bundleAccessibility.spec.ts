@@ -1,7 +1,10 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { at, expect, test } from './workbench.ts';
 
-test('axe reports no violation in any state of the bundle view, in any theme', async ({ workbench, page }) => {
+test('axe reports no violation in any state of the bundle view, in any theme @fresh @full', async ({
+  workbench,
+  page,
+}) => {
   test.slow();
   let start = (): void => {};
   const started = new Promise<void>((resolve) => (start = resolve));

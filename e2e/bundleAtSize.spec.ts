@@ -2,7 +2,10 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { example, manyPairs } from './examples.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
-test('the page stays responsive while a worker builds the bundle of a hundred servers', async ({ workbench, page }) => {
+test('the page stays responsive while a worker builds the bundle of a hundred servers @fresh @full', async ({
+  workbench,
+  page,
+}) => {
   test.slow();
   await workbench.openDesign(manyPairs(50));
   await expect(workbench.figure()).toBeVisible();
@@ -35,7 +38,7 @@ test('the page stays responsive while a worker builds the bundle of a hundred se
   await expect(workbench.part(testIds.fileHits)).toContainText('hosts/alice49/');
 });
 
-test('a newer design supersedes one whose bundle is being built', async ({ workbench }) => {
+test('a newer design supersedes one whose bundle is being built @full', async ({ workbench }) => {
   test.slow();
   await workbench.openDesign(manyPairs(50));
   await workbench.openTab('Files');
@@ -45,7 +48,7 @@ test('a newer design supersedes one whose bundle is being built', async ({ workb
   await expectBundleOfNas(workbench);
 });
 
-test('a newer design does not wait for a bundle that is never finished', async ({ workbench, page }) => {
+test('a newer design does not wait for a bundle that is never finished @fresh @full', async ({ workbench, page }) => {
   const silentWorker = { contentType: 'text/javascript', body: 'onmessage = () => {};' };
   await page.route('**/bundleWorker*', (route) => route.fulfill(silentWorker), { times: 1 });
   const firstWorker = page.waitForEvent('worker', (worker) => worker.url().includes('bundleWorker'));

@@ -21,7 +21,7 @@ test('a failure is simulated and undone by keyboard alone', async ({ workbench, 
   await expect(workbench.drawn(/failed/)).toHaveCount(0);
 });
 
-test('one server is exported with a title by keyboard alone', async ({ workbench, page }) => {
+test('one server is exported with a title by keyboard alone @full', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.box(/^bob, Server/).focus();
   await page.keyboard.press('Space');
@@ -37,7 +37,7 @@ test('one server is exported with a title by keyboard alone', async ({ workbench
   await expect(dialog).toHaveCount(0);
 });
 
-test('the page is printed, and everything backed up, by keyboard alone', async ({ workbench, page }) => {
+test('the page is printed, and everything backed up, by keyboard alone @fresh @full', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   await page.evaluate(() => {
     window.print = () => document.documentElement.setAttribute('data-printed', '');
@@ -95,7 +95,10 @@ test('keys act on what is selected, whether it was added, clicked in the diagram
   await expect(workbench.box(/^bob, Server/)).toBeFocused();
 });
 
-test('Enter takes the first target, and the menu of a row opens with a right click', async ({ workbench, page }) => {
+test('Enter takes the first target, and the menu of a row opens with a right click @fresh', async ({
+  workbench,
+  page,
+}) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.box(/^alice, Server/).focus();
   await page.keyboard.press('Insert');

@@ -54,7 +54,10 @@ async function delayCommands(page: Page): Promise<() => void> {
   return arrive;
 }
 
-test('what is typed before the list of commands has been fetched is searched for', async ({ workbench, page }) => {
+test('what is typed before the list of commands has been fetched is searched for @fresh', async ({
+  workbench,
+  page,
+}) => {
   const arrive = await delayCommands(page);
   await workbench.open();
   await page.keyboard.press('Control+k');
@@ -65,7 +68,7 @@ test('what is typed before the list of commands has been fetched is searched for
   await expect(workbench.part(testIds.diagram)).toContainText('LUN');
 });
 
-test('Enter before the list of commands has been fetched takes the first hit', async ({ workbench, page }) => {
+test('Enter before the list of commands has been fetched takes the first hit @fresh', async ({ workbench, page }) => {
   const arrive = await delayCommands(page);
   await workbench.open();
   await page.keyboard.press('Control+k');
@@ -182,7 +185,7 @@ test('commands are found by the words of the menus, and nothing is deleted by pa
 test.describe('on a phone', () => {
   test.use(PHONE);
 
-  test('elements and commands are found by taps', async ({ workbench, page }) => {
+  test('elements and commands are found by taps @full', async ({ workbench, page }) => {
     await startFrom(workbench, 'DRBD, single-primary');
     const find = async (words: string, name: RegExp): Promise<void> => {
       await page.getByRole('button', { name: 'Commands' }).tap();

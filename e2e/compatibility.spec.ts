@@ -1,8 +1,10 @@
 import { join } from 'node:path';
 import type { BrowserContextOptions } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { contentOf, LINKED_DESIGN, releasesWith } from './releases.ts';
+import { contentOf, LINKED_DESIGN, releasesWith, releasesWithExports } from './releases.ts';
 import { expect, test, Workbench } from './workbench.ts';
+
+test.use({ isFresh: true });
 
 const NAME = 'Design name';
 
@@ -80,7 +82,7 @@ for (const { name, folder, read } of releasesWith('backup.json')) {
       await expectSaved(workbench, saved);
     });
 
-    test('the browser database, which holds the designs of the backup', async ({ browser, baseURL }) => {
+    test('the browser database, which holds the designs of the backup @core', async ({ browser, baseURL }) => {
       const state = JSON.parse(read('storage-state.json')) as StorageState;
       const origins = state.origins.map((stored) => ({ ...stored, origin: new URL(baseURL ?? '').origin }));
       const context = await browser.newContext({ storageState: { ...state, origins } });
@@ -94,13 +96,13 @@ for (const { name, folder, read } of releasesWith('backup.json')) {
   });
 }
 
-for (const { name, folder, files, read } of releasesWith('analysis.json')) {
-  test(`the image and the imported designs of release ${name} open whole`, async ({ workbench }) => {
-    for (const file of files.filter((path) => /^imported-|\.svg$/.test(path))) {
+for (const { name, folder, files, designIn } of releasesWithExports) {
+  test(`the image and the imported and drawn designs of release ${name} open whole @full`, async ({ workbench }) => {
+    for (const file of files.filter((path) => /^(imported|drawn)-|\.svg$/.test(path))) {
       await workbench.part(testIds.fileInput).setInputFiles(join(folder, file));
       // Several of these designs have the same title, so the title does not show that the file is open.
       await expect(workbench.part(testIds.undo)).toHaveAccessibleName(new RegExp(`^Undo: \\w+ .*${file}`));
-      await expectOpen(workbench, read(file.replace('.svg', '.quorate.json')));
+      await expectOpen(workbench, designIn(file));
     }
   });
 }

@@ -1,28 +1,18 @@
-import { mkdirSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import AxeBuilder from '@axe-core/playwright';
 import { strToU8, zipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { FORMAT_SAMPLES } from '../tests/import/formatSamples.ts';
 import { CARRIERS, MARK } from '../tests/import/plantedSecrets.ts';
-import { editedFiles } from '../tests/import/runningCluster.ts';
-import { withFolder, type Folder } from './cli.ts';
+import { editedFiles } from '../tests/import/editedFiles.ts';
 import { dropFile, dropFiles } from './dropFile.ts';
-import { expect, test as base } from './workbench.ts';
-
-const test = base.extend<{ folder: Folder }>(withFolder);
+import { expect, test } from './workbench.ts';
 
 const FILES = {
   'r0.res': FORMAT_SAMPLES.drbd,
   'cib.xml': FORMAT_SAMPLES.cib,
   'corosync.conf': FORMAT_SAMPLES.corosync.replace('two_node: 1', 'two_node: 1\n  expected_votes: 3'),
 };
-
-function writeFiles(folder: Folder, name: string, files: Record<string, string>): string {
-  mkdirSync(folder.path(name));
-  for (const [file, text] of Object.entries(files)) folder.write(`${name}/${file}`, text);
-  return folder.path(name);
-}
 
 test('dropped files become one cluster, and a finding shows its source line', async ({ workbench, page }) => {
   await dropFiles(workbench.part(testIds.start), FILES);
@@ -127,7 +117,7 @@ test('the report, the command and the export dialog list the free text that was 
   await expect(kept).toHaveText(listed);
   expect([svg.includes('4711'), svg.includes(MARK)]).toEqual([true, false]);
 
-  writeFiles(folder, 'files', files);
+  folder.writeAll('files', files);
   const { err } = folder.sh('quorate import files -o design.json');
   expect(err).toContain('files/cib.xml:22: Kept in db: pin=4711');
   expect(err + folder.read('design.json')).not.toContain(MARK);
@@ -187,39 +177,13 @@ test('an archive, a paste and a folder give a preview', async ({ workbench, page
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download the script' }).click();
   expect((await download).suggestedFilename()).toBe('quorate-collect.sh');
-  await page.getByLabel('Folder', { exact: true }).setInputFiles(writeFiles(folder, 'forest', FILES));
+  await page.getByLabel('Folder', { exact: true }).setInputFiles(folder.writeAll('forest', FILES));
   await expectPreview('Import forest');
 });
 
-test('quorate plan prints the steps, writes their folder, and refuses a target with new errors', ({ folder }) => {
-  const filesWith = (crm: string) => ({
-    'r0.res': FORMAT_SAMPLES.drbd,
-    'corosync.conf': FORMAT_SAMPLES.corosync,
-    'crm.txt': crm,
-  });
-  writeFiles(folder, 'before', filesWith(FORMAT_SAMPLES.crmsh));
-  writeFiles(folder, 'after', filesWith(FORMAT_SAMPLES.crmsh.replace('stickiness=200', 'stickiness=500')));
-  writeFiles(folder, 'broken', filesWith(FORMAT_SAMPLES.crmsh.replace('Mandatory:', 'Optional:')));
-  expect(folder.sh('quorate plan before before')).toMatchObject({
-    status: 0,
-    out: expect.stringContaining('No changes.'),
-  });
-  const planned = folder.sh('quorate plan before after --format json -o plan');
-  expect(JSON.parse(planned.out).steps).toMatchObject([{ impact: 'none', hosts: ['oak'] }]);
-  expect(folder.sh('cat plan/plan.json').out).toBe(planned.out);
-  expect(folder.sh('plan/apply.sh --help')).toMatchObject({ status: 0, err: '' });
-  expect(folder.sh('shellcheck plan/apply.sh plan/steps/*.sh')).toEqual({ status: 0, out: '', err: '' });
-  expect(folder.sh('quorate plan before broken')).toMatchObject({
-    status: 1,
-    out: '',
-    err: expect.stringContaining('cluster/order-missing'),
-  });
-  expect(folder.sh('quorate plan before').status).toBe(2);
-});
-
 test('the page and the command list the same drift', async ({ workbench, page, folder }) => {
-  writeFiles(folder, 'before', FILES);
-  const after = writeFiles(folder, 'after', { ...FILES, 'r0.res': FILES['r0.res'].replaceAll('7789', '7790') });
+  folder.writeAll('before', FILES);
+  const after = folder.writeAll('after', { ...FILES, 'r0.res': FILES['r0.res'].replaceAll('7789', '7790') });
   const imported = folder.sh('quorate import before -o design.json');
   expect([imported.status, imported.err]).toEqual([
     0,
@@ -250,23 +214,4 @@ test('the page and the command list the same drift', async ({ workbench, page, f
   await expect(page.getByRole('list', { name: 'Differences' }).getByRole('listitem')).toHaveText([
     /^DRBD resource r0: TCP port is "7789" in the open design and "7790" in after\.after\/r0\.res:14/,
   ]);
-});
-
-test('the command follows no link out of a folder, and asks for unknown values before a bundle', ({ folder }) => {
-  writeFiles(folder, 'files', { 'r0.res': FORMAT_SAMPLES.drbd });
-  folder.write('outside.conf', FORMAT_SAMPLES.corosync);
-  symlinkSync('../outside.conf', folder.path('files/corosync.conf'));
-  expect(folder.sh('quorate import files -o design.json').err).toContain('files/corosync.conf: skipped');
-  expect(folder.read('design.json')).not.toContain('forest');
-  expect(folder.sh('quorate bundle design.json -o bundle')).toMatchObject({
-    status: 2,
-    err: expect.stringContaining('“Subnet” of network replication'),
-  });
-  expect(folder.sh('quorate import --collect-script').out).toMatch(/^#!\/bin\/sh\n/);
-});
-
-test('quorate diff names the files that it could not compare', ({ folder }) => {
-  writeFiles(folder, 'before', FILES);
-  writeFiles(folder, 'after', { ...FILES, 'dlm.conf': 'enable_fencing=0\n' });
-  expect(folder.sh('quorate diff before after').err).toContain('after/dlm.conf: Not compared');
 });

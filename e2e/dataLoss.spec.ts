@@ -2,6 +2,8 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { corruptSavedDesign, fillStore, makeRoom } from './browserStore.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
+test.use({ isFresh: true });
+
 const NAME = 'Design name';
 
 test.beforeEach(async ({ workbench }) => {
@@ -43,7 +45,7 @@ test.describe('S-31: an edit that could not be saved because the storage was ful
     await expect(workbench.part(testIds.banners)).toContainText('Browser storage is full');
   });
 
-  test('makes the browser ask before the page is left, and is in the backup', async ({ workbench, page }) => {
+  test('makes the browser ask before the page is left, and is in the backup @core', async ({ workbench, page }) => {
     const [question] = await Promise.all([page.waitForEvent('dialog'), page.close({ runBeforeUnload: true })]);
     expect(question.type()).toBe('beforeunload');
     await question.dismiss();
@@ -53,9 +55,11 @@ test.describe('S-31: an edit that could not be saved because the storage was ful
   });
 });
 
-test('S-32: a damaged design is opened in its last valid version', async ({ workbench, page }) => {
+test('S-32: a damaged design is opened in its last valid version @core', async ({ workbench, page }) => {
   await corruptSavedDesign(page);
   await page.reload();
+  await expect(page.getByRole('dialog', { name: 'Cannot open the saved design' })).toContainText('is intact');
+  await workbench.expectAccessible();
   await page.getByRole('button', { name: 'Open this version' }).press('Enter');
   await expect(workbench.box(/^bob, Server/)).toBeVisible();
   await expect(page.locator(':focus')).toHaveCount(1);

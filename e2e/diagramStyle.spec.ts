@@ -1,7 +1,6 @@
 import type { Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { example } from './examples.ts';
-import { templateNamed } from '../tests/diagrams/drawingOf.ts';
+import { example, template } from './examples.ts';
 import { restOf } from './gestures.ts';
 import { expect, test } from './workbench.ts';
 
@@ -23,7 +22,7 @@ async function watchMovements(page: Page): Promise<() => Promise<number[]>> {
 }
 
 test('the line and frame styles are saved with the design and apply to exports', async ({ workbench, page }) => {
-  await workbench.openDesign(templateNamed('drbd-two-sites'));
+  await workbench.openDesign(JSON.parse(template('drbd-two-sites')));
   const frame = workbench
     .drawn(/^Groupware/)
     .locator('rect')
@@ -48,7 +47,7 @@ test('the line and frame styles are saved with the design and apply to exports',
   await expect.poll(() => workbench.bow()).toBeLessThan(0.1);
 });
 
-test('a new layout is animated briefly, unless reduced motion is preferred', async ({ workbench, page }) => {
+test('a new layout is animated briefly, unless reduced motion is preferred @fresh', async ({ workbench, page }) => {
   await workbench.startFrom('SAN');
   const movements = await watchMovements(page);
   const show = async (view: string): Promise<void> => {
@@ -82,7 +81,7 @@ test('an element of the diagram has a menu, by pointer and by key', async ({ wor
   await expect(menu).toBeVisible();
 });
 
-test('a layout that failed can be tried again', async ({ workbench, page }) => {
+test('a layout that failed can be tried again @fresh', async ({ workbench, page }) => {
   await page.route(/layoutWorker/, (route) => route.abort());
   await page.reload();
   // With all layers, it does not have the stored layout of the template.

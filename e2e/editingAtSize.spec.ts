@@ -37,7 +37,7 @@ test('among 500 elements one server is dragged to another cluster, and a frame s
   await expect(workbench.part(testIds.inspector)).toContainText(/\d+ elements selected/);
 });
 
-test('a large diagram renders only what is in view, and keeps the focused box and reaches the others', async ({
+test('a large diagram renders only what is in view, and keeps the focused box and reaches the others @full', async ({
   workbench,
   page,
 }) => {

@@ -4,7 +4,7 @@ import { example } from './examples.ts';
 import { BROKEN, openFindings } from './findings.ts';
 import { at, expect, test, Workbench } from './workbench.ts';
 
-test('axe reports no violation on any screen, in any theme', async ({ workbench, page, context }) => {
+test('axe reports no violation on any screen, in any theme @fresh @full', async ({ workbench, page, context }) => {
   test.slow();
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const dialog = page.getByRole('dialog');

@@ -1,4 +1,6 @@
+import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { CLI } from '../tests/support/folder.ts';
 
 /** What the stories need of a design file. */
 export interface DesignFile {
@@ -52,4 +54,12 @@ export function manyPairs(count: number): DesignFile {
     title: `${2 * count} servers`,
     elements: Object.fromEntries(all.map((one) => [one.id, one])),
   } as DesignFile;
+}
+
+const templates = new Map<string, string>();
+
+/** The design file of any template, from the built command. */
+export function template(id: string): string {
+  if (!templates.has(id)) templates.set(id, execFileSync(process.execPath, [CLI, 'new', id], { encoding: 'utf8' }));
+  return templates.get(id)!;
 }

@@ -52,7 +52,7 @@ test('an architect exports the diagram as DOT, SVG and PNG', async ({ workbench,
   expect(rest.bytes.toString('utf8')).toContain('.. graphviz::');
 });
 
-test('an engineer exports the bundle, and it holds the files of every host', async ({ workbench }) => {
+test('an engineer exports the bundle, and it holds the files of every host @full', async ({ workbench }) => {
   await workbench.startFrom('DRBD, single-primary');
   const zip = await workbench.exportAs('bundle');
   expect(zip.name).toMatch(/\.zip$/);
@@ -77,7 +77,7 @@ test('an engineer exports the bundle, and it holds the files of every host', asy
   expect(names.every((name) => !name.startsWith('/') && !name.includes('..'))).toBe(true);
 });
 
-test('an exported image opens as a design and replaces the open one', async ({ workbench, page }) => {
+test('an exported image opens as a design and replaces the open one @full', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   const svg = await workbench.exportAs('SVG');
   await page.keyboard.press('Escape');

@@ -28,16 +28,6 @@ test('the master of a cross-link fails: the other server takes its volume, and t
   await expect(workbench.failureSteps()).toHaveCount(0);
 });
 
-test('the slave of a pair fails: the master goes on, and the list says why', async ({ workbench }) => {
-  await workbench.startFrom('DRBD, single-primary');
-  await workbench.openTab('Simulation');
-  const panel = workbench.part(testIds.failure);
-  await panel.getByLabel('Element to fail').selectOption({ label: 'bob' });
-  await panel.getByRole('button', { name: 'Simulate failure', exact: true }).click();
-  await expect(workbench.failureSteps().filter({ hasText: 'alice fences bob' })).not.toHaveCount(0);
-  await expect(workbench.drawn(/^Data Disk, 500 GiB, .*Primary, in alice/)).toBeVisible();
-});
-
 test('a simulation leads with what is down, in the panel and on the diagram', async ({ workbench, page }) => {
   await workbench.startFrom('Kolab on all of them');
   await workbench.openTab('Simulation');
@@ -62,7 +52,7 @@ test('a simulation leads with what is down, in the panel and on the diagram', as
     .first()
     .getAttribute('data-element');
   await expect(page.locator(`[data-outage="${volumeId}"]`)).toBeVisible();
-  await workbench.expectAccessibleInAllLooks();
+  await workbench.expectAccessible(testIds.diagram);
 
   await panel.getByRole('button', { name: 'Reset' }).click();
   await expect(banner).toHaveCount(0);

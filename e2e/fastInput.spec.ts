@@ -2,7 +2,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { at, expect, test } from './workbench.ts';
 
-test('a shortcut works as soon as the page is shown', async ({ workbench, page }) => {
+test('a shortcut works as soon as the page is shown @fresh', async ({ workbench, page }) => {
   await page.addInitScript((status) => {
     new MutationObserver((_, observer) => {
       if (!document.querySelector(status)) return;
@@ -16,7 +16,7 @@ test('a shortcut works as soon as the page is shown', async ({ workbench, page }
   await expect(page.getByRole('dialog', { name: 'Commands' })).toBeVisible();
 });
 
-test('a menu stays open while the element from the previous menu is drawn', async ({ workbench, page }) => {
+test('a menu stays open while the element from the previous menu is drawn @fresh', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('NAS');
   await page.evaluate(() => {
     const post = Reflect.get(Worker.prototype, 'postMessage');

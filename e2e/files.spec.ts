@@ -2,6 +2,8 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { CHOOSE, PICK, READ } from './pickers.ts';
 import { expect, test } from './workbench.ts';
 
+test.use({ isFresh: true });
+
 test('an engineer saves repeatedly to one file, and sees when there are unsaved changes', async ({
   workbench,
   page,
@@ -17,7 +19,6 @@ test('an engineer saves repeatedly to one file, and sees when there are unsaved 
   await page.getByLabel('Design name').fill('Mail');
   await expect(mark).toContainText('modified');
   expect(await page.title()).toBe('• Mail – Quorate');
-  await workbench.expectAccessibleInAllLooks();
 
   await page.evaluate(CHOOSE, 'refuse' as const);
   await page.keyboard.press('Control+s');

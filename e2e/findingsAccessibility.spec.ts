@@ -31,7 +31,7 @@ test.describe('axe reports no violation in any theme', () => {
     await workbench.expectAccessibleInAllLooks(at(testIds.findings));
   });
 
-  test('with findings: grouped, filtered, hidden', async ({ workbench, page }) => {
+  test('with findings: grouped, filtered, hidden @full', async ({ workbench, page }) => {
     await openFindings(workbench, SAME_PORT);
     for (const order of ['By rule', 'By element'] as const) {
       await groupBy(page, order);
@@ -44,12 +44,12 @@ test.describe('axe reports no violation in any theme', () => {
     await workbench.expectAccessibleInAllLooks(at(testIds.findings));
   });
 
-  test('with hundreds', async ({ workbench }) => {
+  test('with hundreds @full', async ({ workbench }) => {
     await openFindings(workbench, manyServers(100));
     await workbench.expectAccessibleInAllLooks(at(testIds.findings));
   });
 
-  test('on a narrow screen, where tapping is enough', async ({ workbench, page }) => {
+  test('on a narrow screen, where tapping is enough @full', async ({ workbench, page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     await workbench.openDesign(BROKEN);
     await page.getByRole('tab', { name: 'Details' }).click();

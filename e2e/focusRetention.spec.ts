@@ -147,7 +147,10 @@ test('the focus stays with the designs of the start page', async ({ workbench, p
   await expect(designs.getByRole('listitem').locator(':focus')).toHaveCount(1);
 });
 
-test('a notice stays while it has the focus or the pointer, and gives the focus back', async ({ workbench, page }) => {
+test('a notice stays while it has the focus or the pointer, and gives the focus back @fresh', async ({
+  workbench,
+  page,
+}) => {
   await page.clock.install();
   await workbench.startFrom('DRBD, cross-link');
   const row = workbench.part(testIds.outline).getByRole('treeitem').first();

@@ -43,7 +43,7 @@ test.describe('Kolab’s figures are drawn in the docs style', () => {
     expect(await actions()).toBeLessThanOrEqual(8);
   });
 
-  test('the cross-link in at most 14 actions', async ({ workbench }) => {
+  test('the cross-link in at most 14 actions @full', async ({ workbench }) => {
     const actions = await startInDocs(workbench);
     const { drop, link } = sketcher(workbench);
     const disk = (host: string, at: number): Locator =>
@@ -70,7 +70,7 @@ test.describe('Kolab’s figures are drawn in the docs style', () => {
     expect(await actions()).toBeLessThanOrEqual(14);
   });
 
-  test('GlusterFS in at most 20 actions', async ({ workbench }) => {
+  test('GlusterFS in at most 20 actions @full', async ({ workbench }) => {
     const actions = await startInDocs(workbench);
     const { drop, link, move } = sketcher(workbench);
     const [nodes, clients] = [
@@ -125,7 +125,7 @@ test.describe('from an empty design to the bundle', () => {
     ['iSCSI', /InitiatorName=iqn\.2024-05\.org\.example:bob/],
     ['Fibre Channel', /21:00:00:24:ff:00:00:04/],
   ] as const) {
-    test(`a SAN over ${transport}`, async ({ workbench }) => {
+    test(`a SAN over ${transport} @full`, async ({ workbench }) => {
       await workbench.startEmpty();
       const { drop, link } = sketcher(workbench);
       await drop('cluster');

@@ -1,8 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { withFolder, type Folder } from './cli.ts';
-import { expect, test as base } from './workbench.ts';
-
-const test = base.extend<{ folder: Folder }>(withFolder);
+import { expect, test } from './workbench.ts';
 
 test('a missed goal gives a warning, and its improvements are one undo step', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
@@ -53,7 +50,7 @@ test('Find improvements asks for a goal, explains an unknown RTO, and shows what
   await expect(switches).toHaveCount(0);
 });
 
-test('a long search shows its progress and can be canceled', async ({ workbench, page }) => {
+test('a long search shows its progress and can be canceled @full', async ({ workbench, page }) => {
   await workbench.startFrom('Kolab on all of them');
   await workbench.openTab('Resilience');
   await page.getByLabel('Most downtime per year').fill('0');
@@ -62,22 +59,4 @@ test('a long search shows its progress and can be canceled', async ({ workbench,
   await expect(progress).not.toHaveAttribute('value', '0');
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
   await expect.poll(() => page.workers().filter((worker) => /improve/.test(worker.url())).length).toBe(0);
-});
-
-test('quorate improve writes the design with its goal, and exits with 1 if the goal is out of reach', ({ folder }) => {
-  folder.sh('quorate new postgresql-drbd -o a.json');
-  expect(folder.sh('quorate improve a.json --max-downtime 30 -o b.json')).toMatchObject({
-    status: 0,
-    out: expect.stringMatching(
-      /1\. Add two redundant switches and bonds to the client network +2 × Network port, 2 × Switch +63 min/,
-    ),
-  });
-  expect(JSON.parse(folder.read('b.json')).goal).toEqual({ maxDowntimeMinutes: 30 });
-  expect(JSON.parse(folder.sh('quorate improve b.json --format json').out)).toMatchObject({ isMet: true, steps: [] });
-  expect(folder.sh('quorate improve b.json --max-rto 5')).toMatchObject({
-    status: 1,
-    out: expect.stringContaining('The longest phase is'),
-  });
-  for (const args of ['', '--max-rto -1', '--max-downtime ten', '--survive flood', '--max-rto 5 -o x.svg'])
-    expect(folder.sh(`quorate improve a.json ${args}`)).toMatchObject({ status: 2, out: '' });
 });

@@ -45,7 +45,10 @@ async function goToBox(workbench: Workbench, name: RegExp): Promise<Locator> {
   return box;
 }
 
-test('from the start page to a template, an element in the diagram, and the export', async ({ workbench, page }) => {
+test('from the start page to a template, an element in the diagram, and the export @full', async ({
+  workbench,
+  page,
+}) => {
   await start(workbench, 'DRBD, single-primary');
   const bob = await goToBox(workbench, /^bob, Server/);
   await tabTo(workbench.figure().getByRole('button'));

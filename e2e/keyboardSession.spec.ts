@@ -21,7 +21,7 @@ async function choose({ page }: Workbench, box: Locator, words: string): Promise
   await pickEntry(page, words);
 }
 
-test('an architect selects, renames, replicates, adds a peer and resizes panes by keyboard alone', async ({
+test('an architect selects, renames, replicates, adds a peer and resizes panes by keyboard alone @full', async ({
   workbench,
   page,
 }) => {
@@ -78,7 +78,7 @@ test('an architect selects, renames, replicates, adds a peer and resizes panes b
   }
 });
 
-test('an author configures and exports the diagram by keyboard alone', async ({ workbench, page, context }) => {
+test('an author configures and exports the diagram by keyboard alone @full', async ({ workbench, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await workbench.startFrom('DRBD, single-primary');
   /** Types what is wanted into a list of choices that has the focus. */
@@ -146,7 +146,7 @@ test('an author configures and exports the diagram by keyboard alone', async ({ 
   }
 });
 
-test('a writer chooses the theme, opens a recent file and takes over the design by keyboard alone', async ({
+test('a writer chooses the theme, opens a recent file and takes over the design by keyboard alone @fresh @full', async ({
   workbench,
   page,
   context,

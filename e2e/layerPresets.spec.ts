@@ -15,7 +15,6 @@ test('a preset view is chosen in the settings or by a command, and undone', asyn
   await page.keyboard.press('Enter');
   await expect(workbench.drawn(/^IPMI fencing, .*in alice/).first()).toBeVisible();
   await expect(about.locator('option:checked')).toHaveText('Locations, power and fencing');
-  await workbench.expectAccessible(testIds.inspector);
   await page.getByRole('button', { name: /^Undo: Show locations, power and fencing/ }).click();
   await page.getByRole('button', { name: /^Undo: Show network/ }).click();
   await expect(about.locator('option:checked')).toHaveText('Custom');

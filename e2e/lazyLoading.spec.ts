@@ -1,6 +1,8 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
+test.use({ isFresh: true });
+
 test('a dialog that fails to load shows an error and closes on Esc, and shortcuts keep working', async ({
   context,
 }) => {

@@ -1,9 +1,10 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test, Workbench } from './workbench.ts';
+import { everyNth, sample } from '../tests/support/full.ts';
 
 const NAME = 'Design name';
 
-test('an architect sends a link, and a colleague opens it beside her own design', async ({
+test('an architect sends a link, and a colleague opens it beside her own design @fresh', async ({
   workbench,
   page,
   context,
@@ -70,7 +71,7 @@ test.describe('S-25: a link that cannot be opened says why and what to do', () =
     ['newer', 'design=7.00000000.q1YqVrJSqgUA', /newer version of Quorate.*Update/],
     ['markup', 'design=<img src=x onerror="document.title=1">', /damaged/],
   ] as const;
-  for (const [what, fragment, message] of cases) {
+  for (const [what, fragment, message] of sample(cases, everyNth(3, 2))) {
     test(what, async ({ workbench, page }) => {
       await workbench.startFrom('NAS');
       await page.evaluate((text) => location.assign(`#${text}`), fragment);
@@ -84,7 +85,7 @@ test.describe('S-25: a link that cannot be opened says why and what to do', () =
   }
 });
 
-test('a link opens in a browser with no saved designs', async ({ workbench, page, browser }) => {
+test('a link opens in a browser with no saved designs @fresh @full', async ({ workbench, page, browser }) => {
   await workbench.startFrom('SAN');
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);

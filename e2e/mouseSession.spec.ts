@@ -54,7 +54,7 @@ test('an architect moves, cuts, replicates, links and resizes without a key', as
   await expect(workbench.drawn(/^NFS Mount, .*on (DRBD|Data Disk).*read-write/)).toHaveCount(1);
 });
 
-test('a reader resizes panes, chooses the diagram layers and exports the diagram by mouse alone', async ({
+test('a reader resizes panes, chooses the diagram layers and exports the diagram by mouse alone @fresh', async ({
   workbench,
   page,
 }) => {

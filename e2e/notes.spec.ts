@@ -21,7 +21,7 @@ test('notes are edited in the inspector, marked in the diagram and exported as t
   await expect(workbench.figure()).toContainText('For <b>ACME</b>');
   await alice.press('Escape');
   await expect(note).toHaveValue('For <b>ACME</b>');
-  await workbench.expectAccessible();
+  await workbench.expectAccessible(testIds.inspector);
 
   const html = (await workbench.exportAs('HTML page')).bytes.toString();
   expect(html).toContain('<td>For &lt;b&gt;ACME&lt;/b&gt;</td>');
@@ -29,16 +29,4 @@ test('notes are edited in the inspector, marked in the diagram and exported as t
   await page.keyboard.press('Escape');
   await note.fill('');
   await expect(workbench.figure()).not.toContainText('ACME');
-});
-
-test('the automatic setting for identical clients is not stored', async ({ workbench, page }) => {
-  await workbench.startFrom('DRBD, single-primary');
-  const storedAfter = async (choice: string): Promise<string> => {
-    await page.getByLabel('Identical clients', { exact: true }).selectOption(choice);
-    const svg = (await workbench.exportAs('SVG')).bytes.toString();
-    await page.keyboard.press('Escape');
-    return svg.replaceAll('&quot;', '"');
-  };
-  expect(await storedAfter('Separate')).toContain('"clients": "separate"');
-  expect(await storedAfter('Automatic')).not.toContain('"clients":');
 });

@@ -1,7 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
 
-test.use({ locale: 'de-DE' });
+test.use({ locale: 'de-DE', isFresh: true });
 
 test('sizes are entered and shown in the locale of the user, and diagrams keep the decimal point', async ({
   workbench,
@@ -21,7 +21,7 @@ test('sizes are entered and shown in the locale of the user, and diagrams keep t
   await expect(workbench.drawn(/^Data Disk, 1\.5 TiB/)).toBeVisible();
 });
 
-test('a wizard adds a deployment with the given sizes and addresses, once the subnets are large enough', async ({
+test('a wizard adds a deployment with the given sizes and addresses, once the subnets are large enough @full', async ({
   workbench,
   page,
 }) => {

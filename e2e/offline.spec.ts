@@ -47,6 +47,7 @@ class Site {
 const test = base.extend<{ site: Site; kept: Workbench }>({
   serviceWorkers: 'allow',
   hasTouch: true,
+  isFresh: true,
   site: async ({ baseURL }, use) => {
     const site = new Site(baseURL ?? '');
     await use(site);
@@ -60,74 +61,8 @@ const test = base.extend<{ site: Site; kept: Workbench }>({
   },
 });
 
-test('everything works with the network cut after the first load', async ({ kept, site, page }) => {
-  await kept.startFrom('DRBD, single-primary');
-  await kept.waitUntilSaved();
-  site.isCut = true;
-  await page.reload();
-  await expect(kept.drawn(/^Data Disk/).first()).toBeVisible();
-  await page.context().setOffline(true);
-  await expect(page.getByRole('contentinfo')).toContainText('working offline');
-  await kept.expectAccessibleInAllLooks('footer');
-  // Parts of the page that were never asked for before.
-  await kept.openTab('Files');
-  await expect(kept.part(testIds.fileTree)).toContainText('drbd');
-  const { bytes } = await kept.exportAs('SVG');
-  expect(bytes.toString()).toContain('<svg');
-});
-
-test('a newer build waits until the user asks for it, and nothing is lost @core', async ({ kept, site, page }) => {
-  await kept.startFrom('NAS');
-  site.build = 'newer-';
-  await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
-  const banners = kept.part(testIds.banners);
-  await expect(banners).toContainText('A new version of Quorate is available');
-  await kept.expectAccessible(testIds.banners);
-  await page.getByLabel('Design name').fill('Typed before the update');
-  await Promise.all([page.waitForEvent('load'), banners.getByRole('button', { name: 'Update now' }).click()]);
-  await expect(page.getByLabel('Design name')).toHaveValue('Typed before the update');
-  await expect(banners).toBeEmpty();
-  const builds = await page.evaluate(async () => (await caches.keys()).filter((name) => name.includes('newer-')));
-  expect(builds).toHaveLength(1);
-});
-
-test('a newer build is not loaded while there are unsaved changes @core', async ({ kept, site, page }) => {
-  await kept.startFrom('NAS');
-  await fillStore(page);
-  await page.getByLabel('Design name').fill('Precious');
-  site.build = 'newer-';
-  await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
-  const banners = kept.part(testIds.banners);
-  await banners.getByRole('button', { name: 'Update now' }).click();
-  await expect(kept.part(testIds.status)).toContainText('Your latest changes are not saved');
-  await expect(banners).not.toContainText('Your design is saved');
-  await kept.download(() => banners.getByRole('button', { name: 'Save design file' }).click());
-  await Promise.all([page.waitForEvent('load'), banners.getByRole('button', { name: 'Update now' }).click()]);
-});
-
-test('an update can be postponed, and a tab on the old build is notified', async ({ kept, site, page, context }) => {
-  await kept.startFrom('NAS');
-  await kept.waitUntilSaved();
-  const second = new Workbench(await context.newPage());
-  await second.page.goto(page.url());
-  await expect(second.part(testIds.banners)).toContainText('edited in another tab');
-  site.build = 'newer-';
-  await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
-  await kept.part(testIds.banners).getByRole('button', { name: 'Later' }).press('Enter');
-  await expect(kept.part(testIds.banners)).toBeEmpty();
-  await Promise.all([
-    second.page.waitForEvent('load'),
-    second.part(testIds.banners).getByRole('button', { name: 'Update now' }).tap(),
-  ]);
-  await expect(kept.part(testIds.banners)).toContainText('Quorate was updated in another tab');
-  await Promise.all([
-    page.waitForEvent('load'),
-    kept.part(testIds.banners).getByRole('button', { name: 'Reload' }).click(),
-  ]);
-  await expect(kept.drawn(/^Kolab Server 1/)).toBeVisible();
-});
-
-test('the page can be installed: name, start, and icons of the sizes that they claim', async ({ kept, page }) => {
+/** The manifest has a name, a start and icons of the sizes that they claim, and the browser accepts it. */
+async function expectInstallable(page) {
   const manifest: unknown = await page.evaluate(async () => {
     const link = document.querySelector<HTMLLinkElement>('link[rel="manifest"]');
     return (await fetch(link?.href ?? '')).json();
@@ -144,5 +79,67 @@ test('the page can be installed: name, start, and icons of the sizes that they c
     const png = readFileSync(`public/${file}`);
     expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([size, size]);
   }
-  await expect(kept.part(testIds.saveState)).toBeVisible();
+}
+
+test('the page can be installed, and works with the network cut after the first load', async ({ kept, site, page }) => {
+  await expectInstallable(page);
+  await kept.startFrom('DRBD, single-primary');
+  await kept.waitUntilSaved();
+  site.isCut = true;
+  await page.reload();
+  await expect(kept.drawn(/^Data Disk/).first()).toBeVisible();
+  await page.context().setOffline(true);
+  await expect(page.getByRole('contentinfo')).toContainText('working offline');
+  await kept.expectAccessibleInAllLooks('footer');
+  // Parts of the page that were never asked for before.
+  await kept.openTab('Files');
+  await expect(kept.part(testIds.fileTree)).toContainText('drbd');
+  const { bytes } = await kept.exportAs('SVG');
+  expect(bytes.toString()).toContain('<svg');
+});
+
+test('a newer build is not loaded while there are unsaved changes', async ({ kept, site, page }) => {
+  await kept.startFrom('NAS');
+  await fillStore(page);
+  await page.getByLabel('Design name').fill('Precious');
+  site.build = 'newer-';
+  await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
+  const banners = kept.part(testIds.banners);
+  await banners.getByRole('button', { name: 'Update now' }).click();
+  await expect(kept.part(testIds.status)).toContainText('Your latest changes are not saved');
+  await expect(banners).not.toContainText('Your design is saved');
+  await kept.download(() => banners.getByRole('button', { name: 'Save design file' }).click());
+  await Promise.all([page.waitForEvent('load'), banners.getByRole('button', { name: 'Update now' }).click()]);
+});
+
+test('an update waits until it is asked for, loses nothing, and is reported to a tab on the old build', async ({
+  kept,
+  site,
+  page,
+  context,
+}) => {
+  await kept.startFrom('NAS');
+  await kept.waitUntilSaved();
+  const second = new Workbench(await context.newPage());
+  await second.page.goto(page.url());
+  await expect(second.part(testIds.banners)).toContainText('edited in another tab');
+  site.build = 'newer-';
+  await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
+  const [banners, otherBanners] = [kept, second].map((tab) => tab.part(testIds.banners));
+  await expect(banners).toContainText('A new version of Quorate is available');
+  await kept.expectAccessible(testIds.banners);
+  await otherBanners.getByRole('button', { name: 'Later' }).press('Enter');
+  await expect(otherBanners).not.toContainText('A new version');
+
+  await page.getByLabel('Design name').fill('Typed before the update');
+  await Promise.all([page.waitForEvent('load'), banners.getByRole('button', { name: 'Update now' }).click()]);
+  await expect(page.getByLabel('Design name')).toHaveValue('Typed before the update');
+  await expect(banners).not.toContainText('A new version');
+  expect(await page.evaluate(async () => (await caches.keys()).filter((name) => name.includes('newer-')))).toHaveLength(
+    1,
+  );
+
+  await expect(otherBanners).toContainText('Quorate was updated in another tab');
+  await Promise.all([second.page.waitForEvent('load'), otherBanners.getByRole('button', { name: 'Reload' }).tap()]);
+  await expect(second.drawn(/^Kolab Server 1/)).toBeVisible();
 });

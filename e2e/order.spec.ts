@@ -54,7 +54,7 @@ test('Alt and the arrows change the order, on the diagram and in the outline; at
   await expect(workbench.part(testIds.status)).toContainText('alice is already first.');
 });
 
-test.describe('on a touch screen', () => {
+test.describe('on a touch screen @full', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 1180, height: 820 } });
 
   test('the menu of an element moves it forward and back', async ({ workbench, page }) => {

@@ -5,15 +5,16 @@ import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import { test, type Folder } from './cli.ts';
-import { Workbench } from './workbench.ts';
+import type { Folder } from '../tests/support/folder.ts';
+import { test, Workbench } from './workbench.ts';
 
 const PROJECT = resolve('.');
 const INSTALL = 'npm init -y > /dev/null && npm install --prefer-offline --no-audit --no-fund';
 
 const SOURCES = {
   'a tarball': `${INSTALL} "./$(npm pack --silent --ignore-scripts "${PROJECT}")"`,
-  'a git URL': `${INSTALL} "git+file://${PROJECT}"`,
+  // npm builds the project again.
+  'a git URL @full': `${INSTALL} "git+file://${PROJECT}"`,
 };
 
 const PROGRAM = `
@@ -31,7 +32,7 @@ console.log(findings.length > 0, load(png).title === load(svg).title, files.leng
 `;
 
 for (const [source, install] of Object.entries(SOURCES)) {
-  test(`installed from ${source}, the command, the API and the web app work`, async ({ folder, page }) => {
+  test(`the command, the API and the web app work when installed from ${source} @fresh`, async ({ folder, page }) => {
     test.setTimeout(900_000);
     expect(folder.sh(install)).toMatchObject({ status: 0 });
     expect(folder.list('node_modules/quorate')).toEqual(['LICENSE', 'README.md', 'dist', 'package.json']);

@@ -1,12 +1,13 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
 import { expect, test } from './workbench.ts';
+import { everyNth, sample } from '../tests/support/full.ts';
 
-test('a design survives the reload', async ({ workbench, page }) => {
+test('a design survives the reload @fresh @core', async ({ workbench, page }) => {
   await workbench.startFrom('GlusterFS');
   await page.getByLabel('Design name').fill('Mail for Example Ltd');
   await page.getByLabel('Design name').press('Enter');
-  await workbench.waitUntilSaved();
+  await expect(workbench.part(testIds.saveState)).toHaveText(/saved \d{1,2}:\d{2}/);
   await page.reload();
   await expect(page.getByLabel('Design name')).toHaveValue('Mail for Example Ltd');
   await expect(workbench.drawn(/^GFS Mount,/)).toHaveCount(2);
@@ -51,7 +52,7 @@ test.describe('a bad file is refused with its place, and the open design stays',
     ['a malformed graph', 'digraph { a -- b }', /syntax error/],
     ['markup', '<img src=x onerror="document.title=1">', /HTML or XML/],
   ] as const;
-  for (const [what, text, message] of cases) {
+  for (const [what, text, message] of sample(cases, everyNth(5))) {
     test(what, async ({ workbench, page }) => {
       await workbench.startFrom('NAS');
       await workbench
@@ -89,10 +90,9 @@ test('hostile names are shown as text everywhere', async ({ workbench, page }) =
   await workbench.openTab('DOT');
   await expect(workbench.part(testIds.dotText)).toContainText('&quot;document.title=1&quot;');
   expect(await page.title()).not.toBe('1');
-  await workbench.expectAccessibleInAllLooks();
 });
 
-test('the name cannot be edited until the design of the last visit is open', async ({ workbench, page }) => {
+test('the name cannot be edited until the design of the last visit is open @fresh', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   await workbench.waitUntilSaved();
   let release!: () => void;

@@ -26,7 +26,7 @@ test('the tour works by taps, and opens each pane that a phone shows separately'
   await expect(card).toHaveCount(0);
 });
 
-test('a SAN is added by a wizard and undone, and an element is renamed, by taps', async ({ workbench, page }) => {
+test('a SAN is added by a wizard and undone, and an element is renamed, by taps @full', async ({ workbench, page }) => {
   await startFrom(workbench, 'NAS');
   await page.getByRole('button', { name: 'Templates' }).tap();
   await page.getByRole('menuitem', { name: /^Insert into this design/ }).tap();
@@ -58,7 +58,7 @@ test('a SAN is added by a wizard and undone, and an element is renamed, by taps'
   await expect(workbench.box(/^system, Disk in Kolab Server 1/)).toBeVisible();
 });
 
-test('a failure is simulated and the image is saved by taps', async ({ workbench, page }) => {
+test('a failure is simulated and the image is saved by taps @full', async ({ workbench, page }) => {
   await startFrom(workbench, 'DRBD, single-primary');
   await show(workbench, 'Details');
   await page.getByRole('tab', { name: 'Simulation' }).tap();

@@ -34,7 +34,7 @@ test('a server is renamed, duplicated and deleted from its menu by taps', async 
   await expect(row(workbench, /^bob, Server/)).toBeVisible();
 });
 
-test('a server is replicated to its peer by taps', async ({ workbench }) => {
+test('a server is replicated to its peer by taps @full', async ({ workbench }) => {
   await workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }).tap();
   await workbench.palette('cluster').tap();
   await tapOutline(workbench);
@@ -49,7 +49,7 @@ test('a server is replicated to its peer by taps', async ({ workbench }) => {
   await expect(row(workbench, /DRBD resource/)).toBeVisible();
 });
 
-test('a service is cut here and pasted in another tab by taps', async ({ workbench, page, context }) => {
+test('a service is cut here and pasted in another tab by taps @full', async ({ workbench, page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await startFrom(workbench, 'NAS');
   await tapOutline(workbench);
@@ -68,7 +68,7 @@ test('a service is cut here and pasted in another tab by taps', async ({ workben
   await expect(row(workbench, /^IMAP, /)).toBeVisible();
 });
 
-test('two disks get one size by taps', async ({ workbench, page }) => {
+test('two disks get one size by taps @full', async ({ workbench, page }) => {
   await startFrom(workbench, 'DRBD, single-primary');
   const fingers = await Fingers.on(page);
   await page.getByRole('button', { name: 'Multi-select tool: click or tap to add elements' }).tap();
@@ -84,7 +84,7 @@ test('two disks get one size by taps', async ({ workbench, page }) => {
   await page.getByRole('button', { name: /^Undo: Set Size of 2 elements/ }).tap();
 });
 
-test('an invalid value is refused next to its field on a phone', async ({ workbench }) => {
+test('an invalid value is refused next to its field on a phone @full', async ({ workbench }) => {
   await startFrom(workbench, 'DRBD, single-primary');
   await tapOutline(workbench);
   await row(workbench, /^Data Disk, Disk/)
@@ -115,7 +115,10 @@ test('the palette row scrolls sideways, and an item is dragged up to the diagram
   await expect(workbench.box(/^Cluster 1, Cluster/)).toBeVisible();
 });
 
-test('a finding is waived with its reason, and an earlier version restored, by taps', async ({ workbench, page }) => {
+test('a finding is waived with its reason, and an earlier version restored, by taps @fresh @full', async ({
+  workbench,
+  page,
+}) => {
   await page.clock.install();
   await startFrom(workbench, 'DRBD, single-primary');
   await workbench.waitUntilSaved();
@@ -140,7 +143,7 @@ test('a finding is waived with its reason, and an earlier version restored, by t
   await expect(finding).toHaveCount(1);
 });
 
-test('the diagram is rearranged and a preset view is chosen by taps', async ({ workbench, page }) => {
+test('the diagram is rearranged and a preset view is chosen by taps @full', async ({ workbench, page }) => {
   await startFrom(workbench, 'DRBD, single-primary');
   await show(workbench, 'Details');
   const settings = workbench.part(testIds.inspector);
@@ -157,7 +160,7 @@ test('the diagram is rearranged and a preset view is chosen by taps', async ({ w
   await expect(workbench.drawn(/192\.0\.2\.10/)).toHaveCount(0);
 });
 
-test('a production example is printed and exported as a page by taps', async ({ workbench, page }) => {
+test('a production example is printed and exported as a page by taps @fresh @full', async ({ workbench, page }) => {
   await page.evaluate(() => {
     window.print = () => document.documentElement.setAttribute('data-printed', '');
   });
@@ -176,7 +179,7 @@ test('a production example is printed and exported as a page by taps', async ({ 
   expect(bytes.toString('utf8')).toContain('Kolab on all of them');
 });
 
-test('DOT is pasted, previewed and imported by taps', async ({ workbench, page }) => {
+test('DOT is pasted, previewed and imported by taps @full', async ({ workbench, page }) => {
   await startFrom(workbench, 'NAS');
   await page.getByRole('button', { name: 'File', exact: true }).tap();
   await page.getByRole('menuitem', { name: /^Paste text/ }).tap();
@@ -193,7 +196,7 @@ test('DOT is pasted, previewed and imported by taps', async ({ workbench, page }
   await expect(row(workbench, /^server-1, Server, active/)).toBeVisible();
 });
 
-test('a read-only tab takes over the design by a tap', async ({ workbench, page, context }) => {
+test('a read-only tab takes over the design by a tap @full', async ({ workbench, page, context }) => {
   await startFrom(workbench, 'NAS');
   await workbench.waitUntilSaved();
   const second = new Workbench(await context.newPage());

@@ -6,7 +6,7 @@ test.use(PHONE);
 
 const NAME = 'Design name';
 
-test('designs are saved, copied, deleted, restored and backed up by taps', async ({ workbench, page }) => {
+test('designs are saved, copied, deleted, restored and backed up by taps @full', async ({ workbench, page }) => {
   await startFrom(workbench, 'NAS');
   await page.getByLabel(NAME).fill('Mail');
   await page.getByRole('button', { name: 'Designs' }).tap();
@@ -27,7 +27,7 @@ test('designs are saved, copied, deleted, restored and backed up by taps', async
   await expect(page.getByLabel(NAME)).toHaveValue('Mail');
 });
 
-test('a design is saved by taps', async ({ workbench, page }) => {
+test('a design is saved by taps @fresh @full', async ({ workbench, page }) => {
   await startFrom(workbench, 'NAS');
   await workbench.waitUntilSaved();
   await page.evaluate(() => Object.defineProperty(window, 'showSaveFilePicker', { value: undefined }));
@@ -41,7 +41,11 @@ test('a design is saved by taps', async ({ workbench, page }) => {
   expect(file.name).toBe('nas.quorate.json');
 });
 
-test('a view-only link is looked at on a phone: a server fails by a tap', async ({ workbench, page, context }) => {
+test('a view-only link is looked at on a phone: a server fails by a tap @fresh @full', async ({
+  workbench,
+  page,
+  context,
+}) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await startFrom(workbench, 'DRBD, single-primary');
   await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).tap();
@@ -56,7 +60,7 @@ test('a view-only link is looked at on a phone: a server fails by a tap', async 
   await workbench.expectAccessibleInAllLooks();
 });
 
-test('the theme is chosen by taps', async ({ page }) => {
+test('the theme is chosen by taps @fresh @full', async ({ page }) => {
   await page.goto('./');
   const choose = async (choice: string): Promise<void> => {
     await page.getByRole('button', { name: 'Preferences' }).tap();

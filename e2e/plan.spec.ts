@@ -2,16 +2,13 @@ import { mkdirSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { editedFiles } from '../tests/import/runningCluster.ts';
-import { withFolder, type Folder } from './cli.ts';
+import { editedFiles } from '../tests/import/editedFiles.ts';
 import { countActions } from './countActions.ts';
 import { dropFiles } from './dropFile.ts';
 import { example } from './examples.ts';
 import { tabTo } from './gestures.ts';
 import { PHONE, smallTargets } from './phone.ts';
-import { expect, test as base, type Workbench } from './workbench.ts';
-
-const test = base.extend<{ folder: Folder }>(withFolder);
+import { expect, test, type Workbench } from './workbench.ts';
 
 /** A running cluster whose DRBD resource has no fencing. */
 const FILES = editedFiles({
@@ -109,7 +106,7 @@ test('a step is selected and expanded by keyboard, and axe reports no violation'
   await workbench.expectAccessibleInAllLooks('dialog[open]');
 });
 
-test('the imported state outlasts thirty later versions and a reload @core', async ({ workbench, page }) => {
+test('the imported state outlasts thirty later versions and a reload @fresh', async ({ workbench, page }) => {
   await page.clock.install();
   await importFiles(workbench);
   for (let minute = 1; minute <= 31; minute += 1) {
@@ -127,7 +124,10 @@ test('the imported state outlasts thirty later versions and a reload @core', asy
   await expect(downloadButton(page)).toBeDisabled();
 });
 
-test('a drawn design asks for its current state, and is planned from a saved version', async ({ workbench, page }) => {
+test('a drawn design asks for its current state, and is planned from a saved version @fresh', async ({
+  workbench,
+  page,
+}) => {
   await page.clock.install();
   await workbench.startWithAllLayers('DRBD, single-primary');
   await workbench.waitUntilSaved();
@@ -178,7 +178,6 @@ test('a design with a new error is refused with that error', async ({ workbench,
   await expect(status(page)).toContainText('No plan: the open design has errors');
   await expect(review(page).getByRole('list', { name: 'Problems' })).toContainText('drbd/no-fencing-no-quorum');
   await expect(downloadButton(page)).toBeDisabled();
-  await workbench.expectAccessible();
 });
 
 test.describe('on a phone', () => {

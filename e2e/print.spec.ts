@@ -1,7 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
 
-test('an architect prints the diagram, the simulated failure and the findings in any theme', async ({
+test('an architect prints the diagram, the simulated failure and the findings in any theme @fresh', async ({
   workbench,
   page,
 }) => {

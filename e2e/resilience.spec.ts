@@ -1,5 +1,4 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { template, test as cliTest } from './cli.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
 async function downtimeOf(workbench: Workbench): Promise<number> {
@@ -97,32 +96,6 @@ test('a long analysis shows its progress and can be canceled', async ({ workbenc
   await expect.poll(() => page.workers().filter((worker) => /resilience/.test(worker.url())).length).toBe(0);
 });
 
-cliTest('quorate analyze prints one design in each format, and compares several', ({ folder }) => {
-  folder.write('a.json', template('drbd-single-primary'));
-  folder.write('b.json', template('nas'));
-  const { services, capacity } = JSON.parse(folder.sh('quorate analyze a.json --format json').out);
-  expect(services[0]).toMatchObject({
-    singlePointsOfFailure: expect.arrayContaining(['network-client']),
-    rpoSeconds: 0,
-  });
-  expect(services[0].cutSets).toContainEqual(['server-alice', 'server-bob']);
-  expect(capacity).toMatchObject([{ rawBytes: 1_000 * 1024 ** 3 }]);
-  expect(folder.sh('quorate analyze a.json --order 1')).toMatchObject({
-    status: 0,
-    err: '',
-    out: expect.stringContaining('Fix first'),
-  });
-  expect(folder.sh('quorate analyze a.json --order 1 --format html').out).toMatch(
-    /<svg[^]*<h2>Hosts[^]*<h2>Findings[^]*<h2>Assumptions/,
-  );
-  expect(folder.sh('quorate analyze a.json b.json --order 1').out).toMatch(
-    /^IMAP: downtime per year +[\d.]+ min +[\d.]+ min$/m,
-  );
-  for (const args of ['a.json --order 4', 'a.json b.json --format open-psa', 'missing.json', 'a.json -o a.json']) {
-    expect(folder.sh(`quorate analyze ${args}`)).toMatchObject({ status: 2, out: '' });
-  }
-});
-
 test('the connection between two sites is cut, and then a whole site is cut off', async ({ workbench, page }) => {
   await workbench.startFrom('Two sites and a quorum device');
   await workbench.openTab('Simulation');
@@ -141,12 +114,4 @@ test('the connection between two sites is cut, and then a whole site is cut off'
   await page.keyboard.press('Shift+F10');
   await page.getByRole('menuitem', { name: 'Cut off from the network' }).click();
   await expect(events).toContainText('bob fences alice using fence_alice.');
-});
-
-cliTest('quorate simulate --isolate cuts off one location, or two from each other', ({ folder }) => {
-  folder.write('a.json', template('drbd-two-sites'));
-  const fencedBy = (names: string): unknown =>
-    JSON.parse(folder.sh(`quorate simulate a.json --isolate ${names} --format json`).out).fenced;
-  expect([fencedBy('North'), fencedBy('North,South')]).toEqual([['server-alice'], ['server-bob']]);
-  expect(folder.sh('quorate simulate a.json --isolate IMAP')).toMatchObject({ status: 2, out: '' });
 });

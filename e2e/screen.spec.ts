@@ -45,7 +45,7 @@ test('the palette shows half of its items at once and can be searched', async ({
   await expect(items).toHaveText(['GlusterFS volume']);
   await search.fill('no such thing');
   await expect(workbench.part(testIds.palette)).toContainText('No matching elements.');
-  await workbench.expectAccessible();
+  await workbench.expectAccessible(testIds.palette);
   await search.fill('filer');
   await page.keyboard.press('Enter');
   await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/filer/);

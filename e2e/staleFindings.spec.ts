@@ -2,7 +2,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
 import { expect, test } from './workbench.ts';
 
-test('the findings of an earlier design do not enable the download of a bundle', async ({ workbench, page }) => {
+test('the findings of an earlier design do not enable the download of a bundle @fresh', async ({ workbench, page }) => {
   await page.clock.install();
   await workbench.openDesign(example('drbd-cross-link', { 'drbd-imap': { port: 7788 }, 'drbd-ldap': { port: 7788 } }));
   await workbench.openTab('Findings');

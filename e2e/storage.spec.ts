@@ -1,10 +1,13 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { corruptSavedDesign, fillStore, makeRoom, waitUntilRefused } from './browserStore.ts';
 import { expect, test, Workbench } from './workbench.ts';
+import { everyNth, sample } from '../tests/support/full.ts';
+
+test.use({ isFresh: true });
 
 const NAME = 'Design name';
 
-for (const name of ['QuotaExceededError', 'NS_ERROR_DOM_QUOTA_REACHED']) {
+for (const name of sample(['QuotaExceededError', 'NS_ERROR_DOM_QUOTA_REACHED'], everyNth(2, 1))) {
   test(`S-31: full storage is reported, and the design can still be saved: ${name}`, async ({ workbench, page }) => {
     await workbench.startFrom('NAS');
     await workbench.waitUntilSaved();
@@ -69,7 +72,7 @@ test.describe('S-32: a saved copy that cannot be opened is shown, can be downloa
     ['a record of another shape', { colour: 'red' }, '{"colour":"red"}'],
     ['no record at all', 7, '7'],
   ] as const;
-  for (const [what, value, saved] of cases) {
+  for (const [what, value, saved] of sample(cases, everyNth(3, 1))) {
     test(what, async ({ workbench, page }) => {
       await workbench.startFrom('NAS');
       await workbench.waitUntilSaved();

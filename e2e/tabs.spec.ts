@@ -2,6 +2,8 @@ import type { Route } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
+test.use({ isFresh: true });
+
 const NAME = 'Design name';
 
 test('S-33: a second tab follows read-only, takes over, and nothing is lost', async ({ workbench, page, context }) => {
@@ -90,7 +92,11 @@ test('an unresponsive tab is overridden, and keeps its edits as a separate desig
   await expect(second.page.getByLabel(NAME)).toHaveValue('By the second');
 });
 
-test('S-33: a tab that is killed in the middle of an edit loses nothing', async ({ workbench, page, context }) => {
+test('S-33: a tab that is killed in the middle of an edit loses nothing @core', async ({
+  workbench,
+  page,
+  context,
+}) => {
   await workbench.startFrom('NAS');
   await workbench.waitUntilSaved();
   const client = await context.newCDPSession(page);
@@ -109,11 +115,6 @@ test('S-33: a tab that is killed in the middle of an edit loses nothing', async 
   await second.open();
   await expect(second.page.getByLabel(NAME)).toHaveValue(typed);
   await expect(second.drawn(/^NFS Mount,/)).toHaveCount(2);
-});
-
-test('the status bar shows when the design was saved', async ({ workbench }) => {
-  await workbench.startFrom('NAS');
-  await expect(workbench.part(testIds.saveState)).toHaveText(/saved \d{1,2}:\d{2}/);
 });
 
 test('undoing back to a design that another tab has changed shows the changes of that tab', async ({

@@ -136,7 +136,7 @@ test('a thumb that rests on the diagram zooms nothing while a finger drags from 
   await expect(workbench.box(/^Data Disk, Disk in Kolab Server 2/)).toBeVisible();
 });
 
-test('holding a finger on an element opens its menu, and a tap there acts', async ({ workbench, page }) => {
+test('holding a finger on an element opens its menu, and a tap there acts @fresh', async ({ workbench, page }) => {
   await page.clock.install();
   const fingers = await Fingers.on(page);
   await workbench.startWithAllLayers('NAS');
@@ -154,7 +154,7 @@ test('holding a finger on an element opens its menu, and a tap there acts', asyn
   await expect(menu, 'a finger that rests and then drags means the drag').toHaveCount(0);
 });
 
-test('a cluster of two servers is built and linked by taps alone', async ({ workbench, page }) => {
+test('a cluster of two servers is built and linked by taps alone @full', async ({ workbench, page }) => {
   await workbench.startEmpty();
   await workbench.palette('cluster').tap();
   for (const host of ['alice', 'bob']) {
@@ -263,7 +263,7 @@ test('several elements are selected by taps, and by a frame that a finger draws'
   await expect.poll(async () => (await palette.boundingBox())?.width).toBeCloseTo(width + 50, 0);
 });
 
-test('several elements are dragged together with a finger', async ({ workbench, page }) => {
+test('several elements are dragged together with a finger @full', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
   await workbench.startWithAllLayers('NAS');
   await page.getByRole('button', { name: 'Multi-select tool: click or tap to add elements' }).tap();
@@ -296,7 +296,7 @@ test('a tap on a row brings its element into view in the diagram', async ({ work
   await expect(place).toBeInViewport({ ratio: 1 });
 });
 
-test('what is tapped is 44 pixels high and wide: on a tablet and on a phone, in menus and dialogs', async ({
+test('what is tapped is 44 pixels high and wide: on a tablet and on a phone, in menus and dialogs @full', async ({
   workbench,
   page,
 }) => {

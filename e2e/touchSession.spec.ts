@@ -5,7 +5,7 @@ import { CHOOSE } from './pickers.ts';
 import { Fingers } from './touchInput.ts';
 import { expect, test } from './workbench.ts';
 
-test.describe('on a tablet', () => {
+test.describe('on a tablet @full', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 1180, height: 820 } });
 
   test('an architect moves, renames, replicates and adds peers with one finger', async ({ workbench, page }) => {
@@ -47,10 +47,10 @@ test.describe('on a tablet', () => {
   });
 });
 
-test.describe('on a phone', () => {
+test.describe('on a phone @full', () => {
   test.use({ ...PHONE, permissions: ['clipboard-read', 'clipboard-write'] });
 
-  test('an author reads the diagram, exports the failed part and shares the design by taps', async ({
+  test('an author reads the diagram, exports the failed part and shares the design by taps @fresh', async ({
     workbench,
     page,
   }) => {

@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test } from './workbench.ts';
+import { at, expect, test } from './workbench.ts';
 
 const TITLES = ['Build', 'Connect', 'Edit', 'Check', 'Simulate', 'Generate'];
 
@@ -7,11 +7,11 @@ test('a newcomer takes the tour by keyboard; it is offered once', async ({ workb
   await page.getByRole('region', { name: 'Tour' }).getByRole('button', { name: 'Take the tour' }).focus();
   await page.keyboard.press('Enter');
   const card = workbench.part(testIds.tour);
-  for (const [at, title] of TITLES.entries()) {
+  for (const [step, title] of TITLES.entries()) {
     await expect(card.getByRole('heading')).toHaveText(title);
     await expect(card).toBeFocused();
-    if (at === 0) await workbench.expectAccessibleInAllLooks();
-    await card.getByRole('button', { name: at === TITLES.length - 1 ? 'Get started' : 'Next' }).focus();
+    if (step === 0) await workbench.expectAccessibleInAllLooks(at(testIds.tour));
+    await card.getByRole('button', { name: step === TITLES.length - 1 ? 'Get started' : 'Next' }).focus();
     await page.keyboard.press('Enter');
   }
   await expect(card).toHaveCount(0);

@@ -6,7 +6,7 @@ import { expect, test } from './workbench.ts';
 
 const IMAGES = join(import.meta.dirname, '../docs/guide/images');
 
-test('the steps of docs/guide/first-design.md', async ({ workbench, page }, testInfo) => {
+test('the steps of docs/guide/first-design.md @fresh @core', async ({ workbench, page }, testInfo) => {
   // `npm run screenshots` writes into the guide. Other runs leave the checkout unchanged.
   const folder = testInfo.config.updateSnapshots === 'changed' ? IMAGES : testInfo.outputDir;
   const screenshot = async (name: string): Promise<void> => {

@@ -4,7 +4,7 @@ import { expect, test } from './workbench.ts';
 
 const NAME = 'Design name';
 
-test('an earlier version is looked at, restored as one step, and undone: by mouse, then by keyboard', async ({
+test('an earlier version is looked at, restored as one step, and undone: by mouse, then by keyboard @fresh', async ({
   workbench,
   page,
 }) => {
@@ -45,9 +45,20 @@ test('an earlier version is looked at, restored as one step, and undone: by mous
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
   await page.keyboard.press('Control+z');
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(1);
+
+  await page.getByRole('button', { name: 'Templates' }).click();
+  await page.getByRole('menuitem', { name: /^SAN/ }).click();
+  await expect(page.getByLabel(NAME)).toHaveValue(/^SAN/);
+  await expect(workbench.part(testIds.saveState)).toHaveAttribute('data-phase', 'saved');
+  await page.getByRole('button', { name: 'File', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Version history' }).click();
+  await expect(versions, 'another design has its own versions').toHaveCount(1);
 });
 
-test('thirty versions of a design are kept, each design has its own, and none twice', async ({ workbench, page }) => {
+test('thirty versions of a design are kept, each design has its own, and none twice @fresh @full', async ({
+  workbench,
+  page,
+}) => {
   await page.clock.install();
   await workbench.startFrom('NAS');
   for (let minute = 1; minute <= 33; minute += 1) {

@@ -5,6 +5,8 @@ import { example } from './examples.ts';
 import { restOf } from './gestures.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
+test.use({ isFresh: true });
+
 /** What the export dialog puts on the clipboard under this name. */
 async function copyFromExport(workbench: Workbench, name: string): Promise<string> {
   const { page } = workbench;
@@ -53,7 +55,7 @@ test('a view-only link shows findings and failures, allows no edit and saves not
   await context.close();
 });
 
-test('S-13, S-15: markup in names is text by link, in the viewer and in the embedded diagram', async ({
+test('S-13, S-15: markup in names is text by link, in the viewer and in the embedded diagram @full', async ({
   workbench,
   page,
 }) => {

@@ -1,9 +1,8 @@
 import { unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { template, withFolder, type Folder } from './cli.ts';
-import { expect, test as base, Workbench } from './workbench.ts';
-
-const test = base.extend<{ folder: Folder }>(withFolder);
+import { expect, test, Workbench } from './workbench.ts';
+import type { Folder } from '../tests/support/folder.ts';
+import { template } from './examples.ts';
 
 const tabsOf = ({ page }: Workbench) => page.getByRole('tablist', { name: 'Views' }).getByRole('tab');
 const tab = (workbench: Workbench, name: string) => tabsOf(workbench).filter({ hasText: name });
@@ -51,7 +50,7 @@ test('three views follow a rename, and --check fails until they are exported aga
   await failAlice(workbench);
   await addView(workbench, 'Failover');
   await expect(workbench.drawn(/^Data Disk, .*Primary, in bob/)).toBeVisible();
-  await workbench.expectAccessible();
+  await workbench.expectAccessible(testIds.diagram);
   await tab(workbench, 'Main').click();
   await expect(workbench.drawn(/^Data Disk, .*Primary, in alice/)).toBeVisible();
 
@@ -122,7 +121,7 @@ test('a view keeps its selection, reports a deletion, and is edited with undo', 
   await expect(page.getByRole('tab', { name: 'Second node', selected: true })).toBeVisible();
 });
 
-test('the review, the printed sheet and the viewer show the views of an example', async ({
+test('the review, the printed sheet and the viewer show the views of an example @fresh', async ({
   workbench,
   page,
   context,
@@ -151,32 +150,4 @@ test('the review, the printed sheet and the viewer show the views of an example'
   await expect(viewer.drawn(/^alice, (failed|fenced)/)).toBeVisible();
   await expect(viewer.page.getByText('One server of the pair fails')).toBeVisible();
   await expect(viewer.page.getByRole('button', { name: /view…$/ })).toHaveCount(0);
-});
-
-test('--all-views stays in its folder, touches no other file, and --check writes nothing', ({ folder }) => {
-  const design = { ...JSON.parse(template('nas')), views: [{ name: '../up' }, { name: '/tmp/x.svg' }] };
-  folder.write('design.json', JSON.stringify(design));
-  const run = (options = '') => folder.sh(`quorate render design.json --all-views -o out ${options}`);
-  expect(run('--check')).toMatchObject({
-    status: 1,
-    out: 'out/main.svg: missing\nout/up.svg: missing\nout/tmp-x-svg.svg: missing\n',
-  });
-  expect(folder.list()).toEqual(['design.json']);
-  folder.sh('mkdir out && echo mine > out/old.svg && echo mine > out/figures.md');
-  expect(run().status).toBe(0);
-  expect(folder.list()).toEqual(['design.json', 'out']);
-  expect(folder.list('out')).toEqual(['figures.md', 'main.svg', 'old.svg', 'tmp-x-svg.svg', 'up.svg']);
-  const state = () => folder.sh('stat -c "%n %i %y" out/*; cat out/old.svg out/figures.md').out;
-  const before = state();
-  expect(before).toMatch(/mine\nmine\n$/);
-  expect([run().status, run('--check').status, run('--check --legend').status]).toEqual([0, 0, 1]);
-  expect(state()).toBe(before);
-  for (const options of ['--fail x', '--view up', '--page pdf', '-o design.json'])
-    expect(run(options).status, options).toBe(2);
-
-  folder.sh('quorate render design.json -o out/main.svg');
-  expect(folder.sh('quorate render out/main.svg --all-views -o out')).toMatchObject({
-    status: 2,
-    err: expect.stringContaining('refusing to replace the input file'),
-  });
 });

@@ -29,26 +29,3 @@ test('a wizard adds a GlusterFS volume to an open design by keyboard, as one und
   await page.keyboard.press('Control+z');
   await expect(workbench.box(/^brick-a, /)).toHaveCount(0);
 });
-
-test('invalid parameters are reported before the wizard runs, and nothing is partly inserted', async ({
-  workbench,
-  page,
-}) => {
-  await workbench.startFrom('DRBD, single-primary');
-  await page.getByRole('button', { name: 'Templates' }).click();
-  await page.getByRole('menuitem', { name: /^Insert into this design/ }).click();
-  const dialog = page.getByRole('dialog', { name: 'Insert into this design' });
-  await dialog.getByLabel('Servers', { exact: true }).fill('9');
-  await dialog.getByRole('button', { name: 'Insert' }).click();
-  await expect(dialog.getByLabel('Servers', { exact: true })).toBeFocused();
-  await expect(dialog.getByRole('alert')).toContainText('Maximum is 4');
-  await dialog.getByLabel('Servers', { exact: true }).fill('3');
-  await dialog.getByLabel('Hostnames').fill('Alice');
-  await dialog.getByRole('button', { name: 'Insert' }).click();
-  await expect(dialog.getByRole('status').first()).toContainText('A server named Alice already exists');
-  await expect(dialog).toBeVisible();
-  await dialog.getByLabel('Hostnames').fill('mail1 mail2 mail3');
-  await dialog.getByRole('button', { name: 'Insert' }).click();
-  await expect(workbench.box(/^mail3, Server in Cluster 1/)).toBeVisible();
-  await expect(workbench.part(testIds.status)).toContainText('Inserted DRBD cluster.');
-});

@@ -1,10 +1,12 @@
 import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
-import { expect, test as base, type Download, type Locator, type Page } from '@playwright/test';
+import { expect, test as base, type BrowserContext, type Download, type Locator, type Page } from '@playwright/test';
 import { paletteTestId, testIds } from '../src/app/ui/testIds.ts';
 import { restOf } from './gestures.ts';
 import { addJitter, hasJitter } from './jitter.ts';
-import { isFull } from '../tests/support/full.ts';
+import { everyNth, isFull, sample } from '../tests/support/full.ts';
+import { describePage, openSharedPage, resetPage } from './sharedPage.ts';
+import { type Folder, withFolder } from '../tests/support/folder.ts';
 
 const AXE_TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 
@@ -223,18 +225,18 @@ export class Workbench {
   }
 
   /**
-   * The same in light, and then the colours in dark and in both with high contrast, where a text has to stand out by 7 to 1,
-   * or 4.5 to 1 if it is large (WCAG 2.2, 1.4.6): looks differ in nothing else. By default one of these three is taken in
-   * turn, in full runs each. `coloured`: a selector of the part whose colours are looked at.
+   * The same in the light theme, and then the colors in dark and in both with high contrast, where text needs a ratio of 7 to 1,
+   * or 4.5 to 1 if it is large (WCAG 2.2, 1.4.6). That is the full run. The sample scans the page in the light theme or, with a
+   * `selector`, only that part, in the light theme and one other in turn.
    */
-  async expectAccessibleInAllLooks(coloured?: string): Promise<void> {
+  async expectAccessibleInAllLooks(selector?: string): Promise<void> {
     const { page } = this;
-    await this.expectAccessible();
-    const looks = isFull ? OTHER_LOOKS : [OTHER_LOOKS[(this.looked += 1) % OTHER_LOOKS.length]!];
+    expect(await this.violations((axe) => axe.withTags(AXE_TAGS), isFull ? undefined : selector)).toEqual([]);
+    const looks = sample(OTHER_LOOKS, selector ? everyNth(OTHER_LOOKS.length, (this.looked += 1)) : () => false);
     for (const [colorScheme, contrast, rule] of looks) {
       await page.emulateMedia({ colorScheme, contrast });
       await expect(page.locator('html')).toHaveAttribute('data-contrast', contrast === 'more' ? 'more' : 'normal');
-      const faint = await this.violations((axe) => axe.withRules([rule, 'link-in-text-block']), coloured);
+      const faint = await this.violations((axe) => axe.withRules([rule, 'link-in-text-block']), selector);
       expect(faint, `${colorScheme}, contrast: ${contrast}`).toEqual([]);
     }
     await page.emulateMedia({ colorScheme: null, contrast: null });
@@ -280,25 +282,74 @@ function bowOf(path: string): number {
   return bow;
 }
 
-/** Stories get an open workbench; an error in any tab, on the console or not, or a breach of the content policy fails them. */
-export const test = base.extend<{ workbench: Workbench }>({
-  workbench: async ({ page, context }, use) => {
-    const troubles: string[] = [];
-    context.on('console', (message) => {
-      if (message.text() === WORKER_BLOCKED) return;
-      if (message.type() === 'error' || message.type() === 'warning') troubles.push(message.text());
+/** A page of a worker, and what it showed when it was loaded. */
+interface SharedPage {
+  readonly page: Page;
+  readonly startPage: string;
+}
+
+const sharedPages = new Map<string, SharedPage>();
+
+/** The errors and warnings of each context since its last test, including breaches of the content security policy. */
+const troubles = new WeakMap<BrowserContext, string[]>();
+
+async function watch(context: BrowserContext): Promise<void> {
+  const seen: string[] = [];
+  troubles.set(context, seen);
+  context.on('console', (message) => {
+    if (message.text() === WORKER_BLOCKED) return;
+    if (message.type() === 'error' || message.type() === 'warning') seen.push(message.text());
+  });
+  context.on('weberror', (error) => seen.push(error.error().message));
+  await context.addInitScript(() => {
+    document.addEventListener('securitypolicyviolation', (event) => {
+      console.error(`content policy: ${event.violatedDirective} ${event.blockedURI}`);
     });
-    context.on('weberror', (error) => troubles.push(error.error().message));
-    await context.addInitScript(() => {
-      document.addEventListener('securitypolicyviolation', (event) => {
-        console.error(`content policy: ${event.violatedDirective} ${event.blockedURI}`);
-      });
-    });
-    if (hasJitter) await addJitter(context);
+  });
+  if (hasJitter) await addJitter(context);
+}
+
+/**
+ * `workbench` is the app on its start page. An error or warning in any tab fails a test that uses it.
+ * A test gets a browser context of its own if it is tagged `@fresh` or sets `isFresh`, and in the full run.
+ */
+export const test = base.extend<{
+  isFresh: boolean;
+  shared: SharedPage | undefined;
+  workbench: Workbench;
+  folder: Folder;
+}>({
+  ...withFolder,
+  isFresh: [isFull, { option: true }],
+  shared: async ({ browser, isFresh, hasTouch, isMobile, viewport, permissions }, use, info) => {
+    if (isFresh || info.tags.includes('@fresh')) return use(undefined);
+    const device = JSON.stringify([hasTouch, isMobile && viewport]);
+    if (!sharedPages.has(device)) {
+      const context = await browser.newContext();
+      await watch(context);
+      const page = await openSharedPage(context);
+      await new Workbench(page).open();
+      sharedPages.set(device, { page, startPage: await describePage(page) });
+    }
+    const shared = sharedPages.get(device)!;
+    await shared.page.setViewportSize(viewport!);
+    if (permissions) await shared.page.context().grantPermissions(permissions);
+    await use(shared);
+    // After a failure, Playwright starts a new worker.
+    if (info.status !== 'passed') return;
+    await shared.page.setViewportSize(viewport!);
+    await resetPage(shared.page, shared.startPage);
+  },
+  context: ({ shared, context }, use) => use(shared?.page.context() ?? context),
+  page: async ({ shared, context }, use) => use(shared?.page ?? (await context.newPage())),
+  workbench: async ({ shared, page, context }, use) => {
     const workbench = new Workbench(page);
-    await workbench.open();
+    if (!shared) {
+      await watch(context);
+      await workbench.open();
+    }
     await use(workbench);
-    expect(troubles).toEqual([]);
+    expect(troubles.get(context)!.splice(0)).toEqual([]);
   },
 });
 

@@ -3,14 +3,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, sep } from 'node:path';
 import { parseSync } from 'oxc-parser';
-import { isTest, LAYERS, RESTRICTIONS, TEST_RESTRICTIONS } from './importRules.mjs';
+import { E2E_HELPERS, isTest, LAYERS, RESTRICTIONS, TEST_RESTRICTIONS } from './importRules.mjs';
 
 /** All imports below `root` as `{ from, to }`: paths relative to `root`, or a package name. */
 export function readImports(root) {
-  const files = ['src', 'e2e', 'lab'].flatMap((folder) =>
+  const files = ['src', 'e2e', 'lab', 'tests'].flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true })
       .filter((path) => /\.tsx?$/.test(path))
-      .map((path) => posix.join(folder, ...path.split(sep))),
+      .map((path) => posix.join(folder, ...path.split(sep)))
+      .filter((file) => folder !== 'tests' || E2E_HELPERS.test(file)),
   );
   return files.flatMap((from) =>
     specifiersIn(from, readFileSync(join(root, from), 'utf8')).map((specifier) => ({

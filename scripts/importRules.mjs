@@ -76,6 +76,11 @@ export const RESTRICTIONS = [
         to,
       ),
   },
+  {
+    reason: 'stores are made with createStore, so that tests can reset them',
+    from: /^src\/app\/(?!ui\/createStore\.ts$)/,
+    to: /^zustand$/,
+  },
   { reason: 'the app runs in a browser', from: /^src\/(app\/|\w+\.tsx$)/, to: /^node:|^src\/(api|cli)\// },
   {
     reason: 'the app generates bundles in a worker',
@@ -89,14 +94,25 @@ export const RESTRICTIONS = [
   },
 ];
 
+/** The files in `tests` that e2e tests may import. The rules for e2e tests apply to them too. */
+export const E2E_HELPERS =
+  /^tests\/(support\/(folder|full|skips)|import\/(editedFiles|formatSamples|plantedSecrets))\.ts$/;
+const E2E = new RegExp(`^e2e/|${E2E_HELPERS.source}`);
+
 /** Tests are exempt from the layers and from the restrictions above. These apply to them instead. */
 export const TEST_RESTRICTIONS = [
   { reason: 'only tests of the app import the app', from: /^src\/(?!app\/)/, to: /^src\/app\// },
   {
     reason: 'e2e tests use the built product, not its source',
-    from: /^e2e\//,
+    from: E2E,
     to: /^src\/(?!app\/ui\/testIds\.ts$)/,
+  },
+  {
+    reason: 'e2e tests use the built product, so they import only the helpers that do not load its source',
+    from: E2E,
+    to: /^tests\//,
+    except: (_, to) => E2E_HELPERS.test(to),
   },
 ];
 
-export const isTest = (file) => TEST.test(file) || file.startsWith('e2e/');
+export const isTest = (file) => TEST.test(file) || E2E.test(file);

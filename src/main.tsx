@@ -1,4 +1,5 @@
 import { startTransition } from 'react';
+import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { App } from './app/shell/App.tsx';
 import { watchForLinks } from './app/features/links/incomingLink.ts';
@@ -6,8 +7,9 @@ import { preloadEditor } from './app/shell/LazyEditor.tsx';
 import { setEditorLoader } from './app/state/editorLoader.ts';
 import { openDialog } from './app/state/shellState.ts';
 import { startTheme } from './app/state/theme.ts';
-import { startAutosave } from './app/state/saving.ts';
+import { saveNow, startAutosave } from './app/state/saving.ts';
 import { watchForUpdates } from './app/state/updating.ts';
+import { resetState } from './app/ui/createStore.ts';
 import { lastOpenId } from './platform/persistence/lastOpen.ts';
 import './app/theme.css';
 
@@ -25,3 +27,15 @@ const page = createRoot(root);
 startTransition(() => page.render(<App />));
 // The files of the dev server change constantly, so only a production build is cached for offline use.
 if (import.meta.env.PROD) watchForUpdates();
+if (navigator.webdriver) Object.assign(window, { restartApp });
+
+/** Lets the browser tests share one load of the app; see e2e/sharedPage.ts. They empty the storage in `whileStopped`. */
+async function restartApp(whileStopped: () => Promise<void>): Promise<void> {
+  flushSync(() => page.render(null));
+  resetState();
+  await saveNow();
+  await whileStopped();
+  // Again, because the preferences are read from the storage.
+  resetState();
+  flushSync(() => page.render(<App />));
+}

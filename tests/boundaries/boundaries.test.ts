@@ -10,7 +10,12 @@ const project = join(import.meta.dirname, '../..');
 function scratchProject(files: Record<string, string>): string {
   const root = mkdtempSync(join(tmpdir(), 'quorate-boundaries-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
-  for (const [file, source] of Object.entries({ 'e2e/empty.ts': '', 'lab/empty.ts': '', ...files })) {
+  for (const [file, source] of Object.entries({
+    'e2e/empty.ts': '',
+    'lab/empty.ts': '',
+    'tests/empty.ts': '',
+    ...files,
+  })) {
     mkdirSync(dirname(join(root, file)), { recursive: true });
     writeFileSync(join(root, file), source);
   }
@@ -94,6 +99,9 @@ test.each([
   ['src/app/ui/x.ts', 'vitest', 'test code'],
   ['src/core/model/x.test.ts', 'src/app/state/store.ts', 'tests of the app'],
   ['e2e/x.spec.ts', 'src/engine/engine.ts', 'built product'],
+  ['e2e/x.spec.ts', 'tests/import/runningCluster.ts', 'built product'],
+  ['tests/support/folder.ts', 'src/cli/run.ts', 'built product'],
+  ['src/app/state/x.ts', 'zustand', 'createStore'],
 ])('%s must not import %s', (from, to, reason) => {
   expect(importProblems([{ from, to }])).toContainEqual(expect.stringContaining(reason));
 });

@@ -1,6 +1,6 @@
-import { create } from 'zustand';
 import type { ElementId } from '#core/model/element.ts';
 import { testIds } from '../ui/testIds.ts';
+import { createStore } from '../ui/createStore.ts';
 
 interface FocusRequest {
   readonly id: ElementId;
@@ -8,7 +8,9 @@ interface FocusRequest {
 }
 
 /** The pending focus request. The diagram handles it once the current design is drawn. */
-export const useFocusRequest = create<{ readonly request: FocusRequest | undefined }>(() => ({ request: undefined }));
+export const useFocusRequest = createStore<{ readonly request: FocusRequest | undefined }>(() => ({
+  request: undefined,
+}));
 
 /** Moves the keyboard focus to an element in the diagram once it is drawn, unless `isWanted` is false by then. */
 export function focusBox(id: ElementId, isWanted = (): boolean => true): void {

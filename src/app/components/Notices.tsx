@@ -1,6 +1,5 @@
 import { CircleAlert, CircleCheck, Undo2, X } from 'lucide-react';
 import { useEffect, useRef, useState, type RefObject } from 'react';
-import { create } from 'zustand';
 import { undoStep, useEditor, type Notice } from '../state/store.ts';
 import { Button } from '../ui/Button.tsx';
 import { focusLocation, returnFocus, type FocusLocation } from '../ui/focusLocation.ts';
@@ -10,12 +9,13 @@ import { testIds } from '../ui/testIds.ts';
 import { toPastTense } from '../ui/toPastTense.ts';
 import { useCoversFocus } from '../ui/useCoversFocus.ts';
 import { useFullScreen } from '../ui/useFullScreen.ts';
+import { createStore } from '../ui/createStore.ts';
 
 /** How long a notice is shown, in milliseconds. Errors stay longer. */
 const SHOWN = { good: 5_000, bad: 12_000 };
 
 /** The serial number of the notice whose display time has expired. */
-const useGone = create<{ readonly serial: number }>(() => ({ serial: 0 }));
+const useGone = createStore<{ readonly serial: number }>(() => ({ serial: 0 }));
 
 /** Where notices are shown: in the free part of the status bar, at the bottom of a page, in a dialog, or over the full-screen diagram. */
 type Place = 'status bar' | 'page' | 'dialog' | 'figure';

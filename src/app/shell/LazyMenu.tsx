@@ -1,13 +1,13 @@
 import { cloneElement, useEffect, useState, type ComponentProps, type ReactElement } from 'react';
-import { create } from 'zustand';
 import { notify } from '../state/store.ts';
 import type * as topBarMenus from './topBarMenus.tsx';
+import { createStore } from '../ui/createStore.ts';
 
 type Menus = typeof topBarMenus;
 
 const OPENING_KEYS = new Set(['Enter', ' ', 'ArrowDown']);
 
-const useMenus = create<{ readonly menus: Menus | undefined }>(() => ({ menus: undefined }));
+const useMenus = createStore<{ readonly menus: Menus | undefined }>(() => ({ menus: undefined }));
 
 /** Preloads the menus of the top bar. Rejects if the download fails. */
 export async function preloadMenus(): Promise<void> {

@@ -8,9 +8,11 @@ import { testIds } from '../ui/testIds.ts';
 import { isWide } from '../ui/useWide.ts';
 import { panes } from './commands/paneCommands.ts';
 import { Drawer, EDITING, Inspector, Outline, Palette } from './lazyEditorParts.tsx';
+import { onReset } from '../ui/createStore.ts';
 
 /** The height that the drawer opens to, in percent of the column. It is the last height that left room for the diagram. */
 let openHeight = 50;
+onReset(() => (openHeight = 50));
 
 /** Keeps the size of the drawer's panel and the drawer state in sync, both ways. Returns the panel's `onResize` handler. */
 function useDrawerSize(): (size: PanelSize, id: unknown, previous: PanelSize | undefined) => void {

@@ -1,10 +1,10 @@
-import { create } from 'zustand';
 import { afterTyping, isTypingEdit } from './afterTyping.ts';
+import { createStore } from '../ui/createStore.ts';
 
 /** The longest that the rest of the page waits for the diagram, whose layout can be slow. */
 const MAX_WAIT_MS = 250;
 
-const useDiagramBusy = create<boolean>(() => false);
+const useDiagramBusy = createStore<boolean>(() => false);
 
 /** Called by the diagram pane. The pane is busy while it shows an older state of the design. */
 export function reportDiagramBusy(isBusy: boolean): void {

@@ -1,4 +1,3 @@
-import { create } from 'zustand';
 import { titleWithSuffix, type Design } from '#core/model/design.ts';
 import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
 import { printDesign } from '#core/model/printDesign.ts';
@@ -12,6 +11,7 @@ import { trackSavedCopy, untrackSavedCopy, reopen, saveNow } from './saving.ts';
 import { isEditedElsewhere } from './sharing.ts';
 import { openDialog, showStart, startEmpty } from './shellState.ts';
 import { commit, currentDesign, notify, openDesign, useEditor } from './store.ts';
+import { createStore } from '../ui/createStore.ts';
 
 /** A saved design as the start page lists it. The design is undefined if the saved text cannot be opened. */
 export interface ListedDesign extends SavedDesign {
@@ -26,7 +26,7 @@ interface DesignList {
 }
 
 /** The designs saved in this browser, newest first. */
-export const useDesignList = create<DesignList>(() => ({ state: 'loading', listed: [], deleted: undefined }));
+export const useDesignList = createStore<DesignList>(() => ({ state: 'loading', listed: [], deleted: undefined }));
 
 /** Saves the open design, then reloads the list. */
 export async function refreshDesignList(): Promise<void> {

@@ -1,8 +1,8 @@
-import { create } from 'zustand';
 import { viewAt } from '#core/model/views.ts';
 import type { DrawingStyle } from '#diagram/model/theme.ts';
 import { patchShownView, shownView } from './shownView.ts';
 import { commit, currentDesign, useEditor } from './store.ts';
+import { createStore } from '../ui/createStore.ts';
 
 interface DiagramChoices {
   readonly style: DrawingStyle;
@@ -10,7 +10,7 @@ interface DiagramChoices {
 }
 
 /** The style of the diagram on the screen, and whether its legend is shown. */
-export const useDiagramStyle = create<DiagramChoices>(() => ({ style: 'workbench', hasLegend: false }));
+export const useDiagramStyle = createStore<DiagramChoices>(() => ({ style: 'workbench', hasLegend: false }));
 
 // The style follows the view. The only view of a design need not have one, and then the style lasts until the page is closed.
 useEditor.subscribe((now, before) => {

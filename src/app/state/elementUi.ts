@@ -1,4 +1,3 @@
-import { create } from 'zustand';
 import type { Allowed } from '#core/edits/verdict.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
@@ -6,6 +5,7 @@ import { engine } from '#engine/editorEngine.ts';
 import { showEditingPane } from './shellState.ts';
 import { commit, currentDesign, refuseIfReadOnly, notify, select } from './store.ts';
 import { validateName } from './validateName.ts';
+import { createStore } from '../ui/createStore.ts';
 
 /** A context menu at a window position, for an element or, without an id, for the background. */
 export interface MenuAt {
@@ -38,7 +38,7 @@ interface ElementUi {
   readonly renaming: { readonly elementId: ElementId; readonly place: Place } | undefined;
 }
 
-export const useElementUi = create<ElementUi>(() => ({
+export const useElementUi = createStore<ElementUi>(() => ({
   menu: undefined,
   choiceMenu: undefined,
   targets: undefined,

@@ -1,5 +1,5 @@
-import { create } from 'zustand';
 import type { Design } from '#core/model/design.ts';
+import { createStore } from '../ui/createStore.ts';
 
 /** A file that a design was saved to, and the design that it contains. */
 export interface FileOnDisk {
@@ -8,7 +8,7 @@ export interface FileOnDisk {
 }
 
 /** The files that designs were saved to since the page was opened, by design id. */
-export const useFiles = create<{ readonly files: ReadonlyMap<string, FileOnDisk> }>(() => ({ files: new Map() }));
+export const useFiles = createStore<{ readonly files: ReadonlyMap<string, FileOnDisk> }>(() => ({ files: new Map() }));
 
 export function fileOf(designId: string): FileOnDisk | undefined {
   return useFiles.getState().files.get(designId);

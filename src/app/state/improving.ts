@@ -1,8 +1,8 @@
-import { create } from 'zustand';
 import { showTab } from './shellState.ts';
+import { createStore } from '../ui/createStore.ts';
 
 /** True from the command "Find improvements" until its dialog, which belongs to the Resilience tab, is closed. */
-export const useImprovementsWanted = create<boolean>(() => false);
+export const useImprovementsWanted = createStore<boolean>(() => false);
 
 export function findImprovements(): void {
   showTab('resilience');

@@ -1,5 +1,5 @@
-import { create } from 'zustand';
 import type { Design } from '#core/model/design.ts';
+import { createStore } from '../ui/createStore.ts';
 
 /** The baseline for showing changes, and the event that set it: "kolab.quorate.json was saved". */
 export interface LastSave {
@@ -8,7 +8,7 @@ export interface LastSave {
 }
 
 /** The design as it was last saved to a file, opened or created. Undefined until there is a design. */
-export const useLastSave = create<{ readonly save: LastSave | undefined }>(() => ({ save: undefined }));
+export const useLastSave = createStore<{ readonly save: LastSave | undefined }>(() => ({ save: undefined }));
 
 const saved = new WeakSet<Design>();
 

@@ -1,4 +1,3 @@
-import { create } from 'zustand';
 import { shownTitle, titleWithSuffix, type Design } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { newId } from '#platform/newId.ts';
@@ -15,6 +14,7 @@ import { hasUnsavedChanges, pendingWrites } from './pendingWrites.ts';
 import { broadcastSaved, lockDesign, startTabCoordination } from './sharing.ts';
 import { continueUnderNewId, followDesign, notify, openDesign, useEditor, type EditorState } from './store.ts';
 import { saveVersion } from './versions.ts';
+import { createStore, onReset } from '../ui/createStore.ts';
 
 /** The state of the autosave. It is `restoring` until the design of the last visit has been looked up. */
 export type SavePhase = 'restoring' | 'saved' | 'pending' | 'failed';
@@ -41,7 +41,7 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 let cancelParking = (): void => {};
 let writing: Promise<void> = Promise.resolve();
 
-export const useSaving = create<SavingState>(() => ({ phase: 'restoring' }));
+export const useSaving = createStore<SavingState>(() => ({ phase: 'restoring' }));
 
 /**
  * Restores the design of the last visit and starts the autosave. If the saved text cannot be opened, `onBroken` receives it and
@@ -73,6 +73,7 @@ export async function startAutosave(onBroken: (text: string, id: string) => void
 /** Saves the open design after every change from now on. */
 function watch(): void {
   useEditor.subscribe(follow);
+  onReset(() => useSaving.setState({ phase: 'saved' }));
   useLastSave.subscribe(({ save }) => {
     // If the browser refuses this write, the baseline is lost on reload. The autosave already reports such failures.
     if (save)

@@ -3,9 +3,11 @@ import type { ElementId } from '#core/model/element.ts';
 import { isProgrammaticFocus } from '../ui/moveFocus.ts';
 import { shownAs } from './shownDrawing.ts';
 import { currentDesign, notify, select, useEditor } from './store.ts';
+import { onReset } from '../ui/createStore.ts';
 
 /** The element that the user has focused since the selection last changed. */
 let reachedId: ElementId | undefined;
+onReset(() => (reachedId = undefined));
 
 /** Tracks the element that the user focuses by keyboard. Focus moves made by the app are ignored. */
 export function useFocusTracking(): void {

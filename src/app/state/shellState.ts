@@ -1,10 +1,10 @@
-import { create } from 'zustand';
 import type { Design } from '#core/model/design.ts';
 import type { LoadProblem } from '#core/model/integrity.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import type { ConfigImport } from '#engine/importConfig.ts';
 import type { ImportChoice } from '#import/draft.ts';
 import type { FixPlan } from './findings/planFix.ts';
+import { createStore } from '../ui/createStore.ts';
 
 export type DetailTab = 'inspector' | 'findings' | 'failure' | 'resilience' | 'dot' | 'files';
 export type NarrowTab = 'diagram' | 'details';
@@ -53,7 +53,7 @@ interface ShellState {
 }
 
 /** The UI state of the shell, such as the open tab and dialog. It is not saved with the design. */
-export const useShell = create<ShellState>(() => ({
+export const useShell = createStore<ShellState>(() => ({
   detailTab: 'inspector',
   drawerTab: 'findings',
   drawer: 'closed',

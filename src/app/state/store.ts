@@ -1,4 +1,3 @@
-import { create } from 'zustand';
 import type { Edit } from '#core/edits/edit.ts';
 import { designBeforeEdit, pushHistory, redo, startHistory, undo, type History } from '#core/edits/history.ts';
 import type { Verdict } from '#core/edits/verdict.ts';
@@ -14,6 +13,7 @@ import { rememberFile } from './fileOnDisk.ts';
 import { firstView, followViews, goToView } from './followViews.ts';
 import { rememberSave } from './lastSave.ts';
 import { sessionAfterEdit, sessionAfterUndo, pruneSession, type Session } from './sessionHistory.ts';
+import { createStore } from '../ui/createStore.ts';
 
 /** The document with its undo history, plus the selection and the scenario. Edits are defined elsewhere. */
 export interface EditorState {
@@ -43,7 +43,7 @@ const NOTHING: readonly ElementId[] = [];
 /** The id under which each design in the history is saved, because undo can return to a replaced design. */
 const savedUnder = new WeakMap<Design, string>();
 
-export const useEditor = create<EditorState>(() => ({
+export const useEditor = createStore<EditorState>(() => ({
   history: startHistory(blankAppDesign()),
   designId: newId('design'),
   readOnly: false,

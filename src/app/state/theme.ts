@@ -1,7 +1,7 @@
 import { useSyncExternalStore } from 'react';
-import { create } from 'zustand';
 import { readPreference, savePreference } from '#platform/persistence/preferences.ts';
 import { textScale } from '../ui/textScale.ts';
+import { createStore, onReset } from '../ui/createStore.ts';
 
 export type Theme = 'light' | 'dark';
 export type ThemeChoice = Theme | 'system';
@@ -22,7 +22,7 @@ interface Choices {
   readonly density: Density;
 }
 
-const useChoice = create<Choices>(() => ({
+const useChoice = createStore<Choices>(() => ({
   choice: readPreference(KEY, ['light', 'dark'], 'system'),
   contrast: readPreference(CONTRAST_KEY, ['normal', 'more'], 'system'),
   density: readPreference(DENSITY_KEY, ['roomy'], 'dense'),
@@ -89,6 +89,7 @@ export function startTheme(): void {
   document.documentElement.style.setProperty('--text-scale', String(textScale));
   markPage();
   systemStrong.addEventListener('change', markPage);
+  onReset(markPage);
 }
 
 function markPage(): void {

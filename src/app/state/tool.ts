@@ -1,9 +1,9 @@
-import { create } from 'zustand';
+import { createStore } from '../ui/createStore.ts';
 
 /** The pointer mode of the diagram: select and move boxes; add to the selection by click, tap or marquee; or pan. */
 export type Tool = 'select' | 'several' | 'hand';
 
-const useToolState = create<{ readonly tool: Tool }>(() => ({ tool: 'select' }));
+const useToolState = createStore<{ readonly tool: Tool }>(() => ({ tool: 'select' }));
 
 /** The active pointer tool. */
 export function useTool(): Tool {

@@ -1,8 +1,8 @@
-import { create } from 'zustand';
 import { registerWorker } from '#platform/offline/registerWorker.ts';
 import { hasUnsavedChanges } from './pendingWrites.ts';
 import { saveNow } from './saving.ts';
 import { notify } from './store.ts';
+import { createStore } from '../ui/createStore.ts';
 
 interface UpdateState {
   /** Activates the newer build. Undefined if there is none. */
@@ -15,7 +15,7 @@ interface UpdateState {
 let isAskedFor = false;
 
 /** Whether a newer build of the app is waiting to be activated. */
-export const useUpdate = create<UpdateState>(() => ({ activate: undefined, isReplaced: false, isPutOff: false }));
+export const useUpdate = createStore<UpdateState>(() => ({ activate: undefined, isReplaced: false, isPutOff: false }));
 
 /** Registers the service worker for offline use, and reports a newer build. It never reloads without being asked. */
 export function watchForUpdates(): void {

@@ -1,11 +1,11 @@
 import { startTransition, useEffect, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { create } from 'zustand';
 import type { ElementId } from '#core/model/element.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { afterDiagram } from './afterDiagram.ts';
 import { useEditor } from './store.ts';
 import { useAnalysis } from './useAnalysis.ts';
+import { createStore } from '../ui/createStore.ts';
 
 /** The design and the selection that a pane shows. They always belong together. */
 export interface ShownState {
@@ -14,7 +14,7 @@ export interface ShownState {
 }
 
 /** The number of calls of `showCurrentState`. */
-const useCatchUps = create<number>(() => 0);
+const useCatchUps = createStore<number>(() => 0);
 
 /**
  * Updates the panes that still wait for the diagram. Call it before moving the focus into a pane: its controls may belong to

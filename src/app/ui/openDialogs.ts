@@ -1,7 +1,7 @@
-import { create } from 'zustand';
+import { createStore } from './createStore.ts';
 
 /** The number of open modal dialogs. The page behind them is inert. */
-export const useOpenDialogs = create<{ readonly count: number }>(() => ({ count: 0 }));
+export const useOpenDialogs = createStore<{ readonly count: number }>(() => ({ count: 0 }));
 
 /** Counts an opened dialog. Returns the function to call when it closes. */
 export function trackOpenDialog(): () => void {

@@ -1,8 +1,11 @@
+import { onReset } from './createStore.ts';
+
 /** The longest pause between two letters of a type-ahead word, in milliseconds. */
 const PAUSE = 700;
 
 /** The current type-ahead text, shared by all lists. */
 let word = { text: '', until: 0 };
+onReset(() => (word.until = 0));
 
 type Press = Pick<KeyboardEvent, 'key' | 'timeStamp'>;
 

@@ -1,12 +1,12 @@
-import { create } from 'zustand';
 import { readPreference, savePreference } from '#platform/persistence/preferences.ts';
+import { createStore } from './createStore.ts';
 
 /** What the wheel does over the diagram without a modifier. With Ctrl, Cmd or Alt it always zooms. */
 export type WheelChoice = 'scrolls' | 'zooms';
 
 const KEY = 'quorate-wheel';
 
-const useWheel = create<{ readonly choice: WheelChoice }>(() => ({
+const useWheel = createStore<{ readonly choice: WheelChoice }>(() => ({
   choice: readPreference(KEY, ['zooms'], 'scrolls'),
 }));
 

@@ -1,6 +1,6 @@
-import { create } from 'zustand';
 import { foldersOf } from './fileRows.ts';
 import type { Hit, Search } from './searchFiles.ts';
+import { createStore } from '../../ui/createStore.ts';
 
 /** The UI state of the bundle view. It is not saved with the design. */
 interface BundleView {
@@ -19,7 +19,7 @@ interface BundleView {
   readonly showsChanges: boolean;
 }
 
-export const useBundleView = create<BundleView>(() => ({
+export const useBundleView = createStore<BundleView>(() => ({
   path: undefined,
   line: 0,
   jump: 0,

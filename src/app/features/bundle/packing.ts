@@ -1,8 +1,10 @@
-import { create } from 'zustand';
 import type { BundleProgress } from '#bundle/printBundle.ts';
+import { createStore } from '../../ui/createStore.ts';
 
 /** The progress of the bundle that is being packed for download, if any. */
-export const usePacking = create<{ readonly progress: BundleProgress | undefined }>(() => ({ progress: undefined }));
+export const usePacking = createStore<{ readonly progress: BundleProgress | undefined }>(() => ({
+  progress: undefined,
+}));
 
 export function setPackingProgress(progress: BundleProgress | undefined): void {
   usePacking.setState({ progress });

@@ -1,9 +1,9 @@
-import { create } from 'zustand';
 import type { Payload } from '#core/edits/verdict.ts';
 import type { Position } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { Rect } from '#diagram/layout/scene.ts';
 import type { Box } from '#diagram/tiles/boxes.ts';
+import { createStore } from '../../ui/createStore.ts';
 
 /** The gesture in progress on the diagram. `start` is where the pointer went down, in diagram points. */
 export type Gesture =
@@ -31,7 +31,7 @@ interface GestureState {
 }
 
 /** The gesture state, shared by the palette and the diagram. */
-export const useGesture = create<GestureState>(() => ({ gesture: undefined, point: undefined, over: undefined }));
+export const useGesture = createStore<GestureState>(() => ({ gesture: undefined, point: undefined, over: undefined }));
 
 /** Starts a gesture, or ends it (undefined). */
 export function setGesture(gesture: Gesture | undefined): void {

@@ -1,4 +1,4 @@
-import { create } from 'zustand';
+import { createStore } from '../../ui/createStore.ts';
 
 /** What an exported image discloses besides the diagram. */
 export interface ImageContent {
@@ -7,4 +7,4 @@ export interface ImageContent {
 }
 
 /** Kept after the Export dialog closes, so that the next image does not silently include content that the user turned off. */
-export const useImageContent = create<ImageContent>(() => ({ hasBadges: true, embedsDesign: true }));
+export const useImageContent = createStore<ImageContent>(() => ({ hasBadges: true, embedsDesign: true }));

@@ -1,10 +1,10 @@
-import { create } from 'zustand';
 import { allow } from '#core/edits/verdict.ts';
 import { engine } from '#engine/editorEngine.ts';
 import type { CellChanges } from '#hosts/hostTable.ts';
 import { planHostChanges } from '#hosts/planHostChanges.ts';
 import type { Paste } from '#hosts/readPaste.ts';
 import { applyVerdict, currentDesign, useEditor } from '../../state/store.ts';
+import { createStore } from '../../ui/createStore.ts';
 
 /** What was entered in the host table and is not applied yet, because some of it is invalid. */
 export type PendingChanges = Paste;
@@ -12,7 +12,7 @@ export type PendingChanges = Paste;
 const NONE: PendingChanges = { changes: new Map(), unplaced: [] };
 
 /** The pending changes by design id. They are kept when the dialog closes, so that no input is lost. */
-const usePending = create<Readonly<Record<string, PendingChanges>>>(() => ({}));
+const usePending = createStore<Readonly<Record<string, PendingChanges>>>(() => ({}));
 
 export function usePendingChanges(): PendingChanges {
   const designId = useEditor((state) => state.designId);

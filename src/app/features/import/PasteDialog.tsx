@@ -1,13 +1,13 @@
 import { useId, useState } from 'react';
-import { create } from 'zustand';
 import { openText } from '../../commands/openText.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { INPUT_CLASSES } from '../inspector/TextBox.tsx';
+import { createStore } from '../../ui/createStore.ts';
 
 /** The pasted text that could not be opened, kept so that the user can correct it. */
-const useRefused = create<{ readonly text: string }>(() => ({ text: '' }));
+const useRefused = createStore<{ readonly text: string }>(() => ({ text: '' }));
 
 async function openPasted(text: string): Promise<void> {
   useRefused.setState({ text });

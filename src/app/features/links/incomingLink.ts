@@ -1,8 +1,8 @@
-import { create } from 'zustand';
 import { isDesignLink } from '#formats/link/linkPrefix.ts';
+import { createStore } from '../../ui/createStore.ts';
 
 /** The URL fragment of a share link that the user has not yet accepted or dismissed, if any. */
-export const useIncomingLink = create<{ readonly fragment: string | undefined }>(() => ({ fragment: undefined }));
+export const useIncomingLink = createStore<{ readonly fragment: string | undefined }>(() => ({ fragment: undefined }));
 
 /** Detects share links in the initial URL and in later changes of its fragment. */
 export function watchForLinks(): void {

@@ -1,10 +1,10 @@
 import { useCallback, useRef, type ComponentProps, type PointerEvent } from 'react';
-import { create } from 'zustand';
 import type { PaletteItem } from '#core/edits/verdict.ts';
 import { notify } from '../../state/store.ts';
 import { dropZone } from '../editing/dropZone.ts';
 import { setGesture } from '../editing/gesture.ts';
 import { onEscape } from '../editing/onEscape.ts';
+import { createStore } from '../../ui/createStore.ts';
 
 /** Pixels that the pointer moves before a press becomes a drag. */
 const THRESHOLD = 5;
@@ -12,7 +12,7 @@ const THRESHOLD = 5;
 const PICK_UP_MS = 220;
 
 /** The item under the pointer while it is dragged. */
-export const useGhost = create<{
+export const useGhost = createStore<{
   readonly ghost: { readonly item: PaletteItem; readonly x: number; readonly y: number } | undefined;
 }>(() => ({ ghost: undefined }));
 

@@ -1,8 +1,8 @@
-import { create } from 'zustand';
 import { isTourSeen, rememberTour } from '#platform/persistence/tourSeen.ts';
 import { startFromTemplate } from '../../commands/startFrom.ts';
 import { showStart } from '../../state/shellState.ts';
 import { currentDesign } from '../../state/store.ts';
+import { createStore } from '../../ui/createStore.ts';
 
 interface TourState {
   /** The step that is shown, from 0; undefined while there is no tour. */
@@ -11,7 +11,7 @@ interface TourState {
   readonly isOffered: boolean;
 }
 
-export const useTour = create<TourState>(() => ({ step: undefined, isOffered: !isTourSeen() }));
+export const useTour = createStore<TourState>(() => ({ step: undefined, isOffered: !isTourSeen() }));
 
 /** Starts the tour on the open design, or on a template if there is none. */
 export async function startTour(): Promise<void> {

@@ -1,4 +1,3 @@
-import { create } from 'zustand';
 import type { Design } from '#core/model/design.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import type { CheckedAnalysis, Engine } from '#engine/addRules.ts';
@@ -6,13 +5,14 @@ import { afterDiagram } from '../afterDiagram.ts';
 import { afterEdit } from '../afterEdit.ts';
 import { afterFirstDiagram } from '../firstDiagram.ts';
 import { currentDesign, notify, useEditor } from '../store.ts';
+import { createStore } from '../../ui/createStore.ts';
 
 const NO_FINDINGS: readonly Finding[] = [];
 /** A check yields to input after this many milliseconds. */
 const SLICE_MS = 2;
 
 /** The newest analysis on which the rules have run. It lags behind the design after an edit, and is undefined at first. */
-export const useCheckedAnalysis = create<{ readonly analysis: CheckedAnalysis | undefined }>(() => ({
+export const useCheckedAnalysis = createStore<{ readonly analysis: CheckedAnalysis | undefined }>(() => ({
   analysis: undefined,
 }));
 

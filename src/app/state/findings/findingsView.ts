@@ -1,4 +1,3 @@
-import { create } from 'zustand';
 import { toSearchText } from '#core/rules/searchRules.ts';
 import type { CheckedAnalysis } from '#engine/addRules.ts';
 import {
@@ -9,6 +8,7 @@ import {
   type RuleTexts,
 } from './arrangeFindings.ts';
 import { findingRows, type FindingRow, type TouchedGroups } from './findingRows.ts';
+import { createStore } from '../../ui/createStore.ts';
 
 /** The UI state of the findings panel. It is not saved with the design. */
 interface FindingsView {
@@ -37,7 +37,7 @@ export const EMPTY_FILTER: FindingsFilter = {
   showsWaived: true,
 };
 
-export const useFindingsView = create<FindingsView>(() => ({
+export const useFindingsView = createStore<FindingsView>(() => ({
   filter: EMPTY_FILTER,
   grouping: 'none',
   touched: new Map(),

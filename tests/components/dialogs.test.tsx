@@ -1,0 +1,56 @@
+import { screen, waitFor } from '@testing-library/react';
+import { expect, test, vi } from 'vitest';
+import { WizardDialog } from '#app/features/wizards/WizardDialog.tsx';
+import { CommandList } from '#app/shell/commands/CommandList.tsx';
+import { HelpSheet } from '#app/shell/commands/HelpSheet.tsx';
+import { currentDesign, useEditor } from '#app/state/store.ts';
+import { field, fill, renderEditor, user } from './renderEditor.tsx';
+
+const KEYS = {
+  Redo: 'Ctrl+Shift+Z or Ctrl+Y',
+  'Select all links': 'Ctrl+Shift+E',
+  'Save as…': 'Ctrl+Shift+S',
+  'Next finding': 'F8',
+  'Group into…': 'Ctrl+G',
+};
+
+test('the help lists shortcuts and gestures', async () => {
+  await renderEditor('nas', <HelpSheet onClose={vi.fn()} />);
+  expect(document.body.textContent).toContain('All data stays in this browser.');
+  const entries = screen.getAllByRole('term').map((term) => [term.textContent, term.nextElementSibling.textContent]);
+  expect(Object.fromEntries(entries)).toMatchObject({
+    ...KEYS,
+    'Replicate a data disk': 'Drag a data disk onto another',
+    'Explain the impact, with references': 'E',
+    'Go to the next or previous match': 'F3, Shift+F3',
+  });
+});
+
+test('the list of commands shows the first shortcut of each', async () => {
+  await renderEditor('nas', <CommandList onClose={vi.fn()} />);
+  for (const [name, keys] of Object.entries(KEYS)) {
+    await fill(screen.getByRole('combobox'), name);
+    await waitFor(() => expect(screen.getAllByRole('option')[0].textContent).toBe(name + keys.replace(/ or .*/, '')));
+  }
+});
+
+test('invalid parameters are reported before the wizard runs, and nothing is partly inserted', async () => {
+  const onClose = vi.fn();
+  await renderEditor('drbd-single-primary', <WizardDialog target="open design" onClose={onClose} />);
+  const before = currentDesign();
+  const insert = () => user.click(screen.getByRole('button', { name: 'Insert' }));
+  await fill(field('Servers'), '9');
+  await insert();
+  expect(document.activeElement).toBe(field('Servers'));
+  expect(screen.getByRole('alert').textContent).toContain('Maximum is 4');
+  await fill(field('Servers'), '3');
+  await fill(field('Hostnames'), 'Alice');
+  await insert();
+  expect(screen.getAllByRole('status')[0].textContent).toContain('A server named Alice already exists');
+  expect(onClose).not.toHaveBeenCalled();
+  expect(currentDesign()).toBe(before);
+  await fill(field('Hostnames'), 'mail1 mail2 mail3');
+  await insert();
+  expect(Object.values(currentDesign().elements)).toContainEqual(expect.objectContaining({ hostName: 'mail3' }));
+  expect(useEditor.getState().notice.text).toContain('Inserted DRBD cluster.');
+});

@@ -1,0 +1,54 @@
+import { act, cleanup, configure, render, screen } from '@testing-library/react';
+import { userEvent } from '@testing-library/user-event';
+import type { ReactNode } from 'react';
+import { onTestFinished } from 'vitest';
+import { commands } from '#app/shell/commands/commands.ts';
+import { useShortcuts } from '#app/shell/commands/useShortcuts.ts';
+import { withAppTargetOs } from '#app/state/appDefaults.ts';
+import { startChecking, withFindings } from '#app/state/findings/checkedAnalysis.ts';
+import { reportFirstDiagram } from '#app/state/firstDiagram.ts';
+import { currentDesign, openDesign, select } from '#app/state/store.ts';
+import { resetState } from '#app/ui/createStore.ts';
+import type { Design } from '#core/model/design.ts';
+import { templateNamed } from '../diagrams/drawingOf.ts';
+
+// The time limit only ends tests that hang. There are no styles, so nothing is gained by computing what is hidden.
+configure({ testIdAttribute: 'data-test', asyncUtilTimeout: 30_000, defaultHidden: true });
+
+export const user = userEvent.setup();
+
+function Shortcuts() {
+  useShortcuts(commands);
+  return null;
+}
+
+/** Renders parts of the editor for a design or a template, with the shortcuts and the checks running. */
+export async function renderEditor(design: Design | string, parts: ReactNode) {
+  openDesign(typeof design === 'string' ? withAppTargetOs(templateNamed(design)) : design, 'design');
+  reportFirstDiagram();
+  const stopChecking = startChecking();
+  onTestFinished(() => {
+    cleanup();
+    stopChecking();
+    resetState();
+  });
+  await currentFindings();
+  render(<Shortcuts />);
+  return render(parts);
+}
+
+export const currentFindings = () => new Promise((resolve) => withFindings(({ findings }) => resolve(findings)));
+
+/** Selects the first element of each of these types or names. */
+export function selectElements(...wanted: string[]): void {
+  const elements = Object.values(currentDesign().elements);
+  act(() => select(wanted.map((word) => elements.find(({ type, name }) => type === word || name === word)!.id)));
+}
+
+export const field = (label: string) => screen.getByLabelText<HTMLInputElement>(label);
+
+/** Replaces the text of a field in one step. */
+export async function fill(input: HTMLElement, text: string): Promise<void> {
+  await user.tripleClick(input);
+  await user.paste(text);
+}

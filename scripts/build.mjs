@@ -1,4 +1,5 @@
-import { join } from 'node:path';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { project, runTool } from './run.mjs';
 
 const PLAIN = { quiet: true, env: { NO_COLOR: '1', FORCE_COLOR: '0' } };
@@ -17,6 +18,28 @@ export async function build() {
     }
   }
   return true;
+}
+
+/** Like `build`, unless both dist and its sources are as the last call left them. */
+export async function buildIfOutdated() {
+  const stamp = join(project, 'node_modules/.cache/quorate/built');
+  const sources =
+    listChanges('.', false) + ['src', 'public', 'scripts', 'docs'].map((name) => listChanges(name)).join('');
+  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === sources + listChanges('dist')) return true;
+  if (!(await build())) return false;
+  mkdirSync(dirname(stamp), { recursive: true });
+  writeFileSync(stamp, sources + listChanges('dist'));
+  return true;
+}
+
+/** One line for each file in a folder, except tests, with the time of its last change. */
+function listChanges(folder, recursive = true) {
+  if (!existsSync(join(project, folder))) return '';
+  return readdirSync(join(project, folder), { recursive, withFileTypes: true })
+    .filter((entry) => entry.isFile() && !/\.test\.tsx?$/.test(entry.name))
+    .map((entry) => join(entry.parentPath, entry.name))
+    .map((path) => `${path} ${statSync(path).mtimeMs}\n`)
+    .join('');
 }
 
 /**

@@ -1,13 +1,15 @@
 // npm test: checks, builds, and runs the unit tests and the core browser tests. It installs only npm packages and a browser.
 // Usage: node scripts/test.mjs [unit | integration | e2e] [--full] [filters and options for Vitest or Playwright]
+//        node scripts/test.mjs --part NAME
 // `remaining` continues `npm test` with all other tests, and prints the summary of both.
-import { appendFileSync, existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { build } from './build.mjs';
+import { appendFileSync, mkdirSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { buildIfOutdated } from './build.mjs';
 import { installDependencies } from './install.mjs';
 import { installBrowser, installFirefox } from './installBrowsers.mjs';
 import { installTools, TOOL_PATH } from './installTools.mjs';
 import { project, run, runTool } from './run.mjs';
+import { PARTS } from './testParts.mjs';
 import {
   printSummary,
   readPlaywrightReport,
@@ -18,14 +20,24 @@ import {
   unexpectedSkips,
 } from './testReport.mjs';
 
+/** The budgets of the stages in minutes, on 2 cores of 2 GHz. They are reported, and never fail a run. */
+const BUDGETS = { check: 1.5, unit: 3.5, 'e2e, core': 1, engine: 6, integration: 7, 'e2e, extended': 11 };
+
 const isCi = process.env['CI'] === 'true';
 const results = join(project, 'test-results');
 const savedRun = join(results, 'npm-test.json');
 const skipLog = join(results, 'skips.txt');
-const buildStamp = join(project, 'node_modules/.cache/quorate/built');
 
-const [only, ...filters] = process.argv.slice(2).filter((arg) => arg !== '--full');
-const isFull = process.argv.includes('--full');
+const words = process.argv.slice(2).filter((arg) => arg !== '--full');
+const isPart = words[0] === '--part';
+if (isPart && !Object.hasOwn(PARTS, words[1])) {
+  console.error(`Name one part: npm run test:full -- --part NAME\n${Object.keys(PARTS).join(' ')}`);
+  process.exit(2);
+}
+const fullPart = isPart ? PARTS[words[1]] : undefined;
+if (fullPart?.slice) process.env['QUORATE_SLICE'] = fullPart.slice;
+const [only, ...filters] = fullPart ? [fullPart.plan, ...fullPart.args, ...words.slice(2)] : words;
+const isFull = isPart || process.argv.includes('--full');
 if (isFull) process.env['QUORATE_FULL'] = 'true';
 process.env['QUORATE_SKIP_LOG'] = skipLog;
 
@@ -37,8 +49,9 @@ async function stage(name, work) {
   console.log(`\n=== ${name}`);
   const started = Date.now();
   const { files = [], problems = [] } = await work();
-  stages.push({ name, seconds: (Date.now() - started) / 1000, files, problems });
-  return problems.length === 0;
+  const budget = isFull || filters.length > 0 ? undefined : BUDGETS[name];
+  stages.push({ name, seconds: (Date.now() - started) / 1000, budget, files, problems });
+  return problems.length === 0 && files.every(({ failed }) => failed === 0);
 }
 
 /** A missing tool or browser is a warning, but a failure with CI=true. */
@@ -71,28 +84,7 @@ async function vitest(projects, { quiet = false } = {}) {
   return testOutcome('Vitest', code, readVitestReport(report));
 }
 
-/** Whether this script has built dist since the last change to a file that goes into it. */
-function isBuildCurrent() {
-  if (!existsSync(buildStamp) || !existsSync(join(project, 'dist'))) return false;
-  const built = statSync(buildStamp).mtimeMs;
-  const below = (folder) => readdirSync(join(project, folder), { recursive: true }).map((path) => join(folder, path));
-  const rootFiles = readdirSync(project, { withFileTypes: true }).flatMap((entry) =>
-    entry.isFile() ? entry.name : [],
-  );
-  return [...rootFiles, ...['src', 'public', 'scripts', 'docs'].flatMap(below)]
-    .filter((path) => !path.endsWith('.test.ts'))
-    .every((path) => statSync(join(project, path)).mtimeMs < built);
-}
-
-const buildStage = () =>
-  stage('build', async () => {
-    if (only !== undefined && isBuildCurrent()) return {};
-    rmSync(buildStamp, { force: true });
-    if (!(await build())) return { problems: ['the build'] };
-    mkdirSync(dirname(buildStamp), { recursive: true });
-    writeFileSync(buildStamp, '');
-    return {};
-  });
+const buildStage = () => stage('build', async () => ({ problems: (await buildIfOutdated()) ? [] : ['the build'] }));
 
 const checkStage = () =>
   stage('check', async () => {
@@ -129,7 +121,11 @@ const firefoxStage = () =>
     problems: (await installFirefox()) ? [] : missingBrowser('FIREFOX_PATH', 'One test needs Firefox', false),
   }));
 
-const unitStage = () => stage('unit', () => vitest(['unit', 'unit-isolated']));
+const vitestStage =
+  (name, ...projects) =>
+  () =>
+    stage(name, () => vitest(projects));
+const ENGINE = ['engine', 'components', 'isolated'];
 
 /** The daemon tests mostly wait, so they run beside the other integration tests. */
 const integrationStage = together(
@@ -154,13 +150,15 @@ function together(...steps) {
   return async () => (await Promise.all(steps.map((step) => step()))).every(Boolean);
 }
 
-const DEFAULT = [together(checkStage, buildStage, chromiumStage), unitStage, e2eStage('core')];
-const REMAINING = [toolsStage, firefoxStage, integrationStage, e2eStage('extended')];
+const DEFAULT = [together(checkStage, buildStage, chromiumStage), vitestStage('unit', 'unit'), e2eStage('core')];
+const REMAINING = [vitestStage('engine', ...ENGINE), toolsStage, firefoxStage, integrationStage, e2eStage('extended')];
 
 /** The steps of each command, cheapest first. A run stops at the first step that fails. */
 const PLANS = {
-  unit: [buildStage, unitStage],
-  integration: [toolsStage, integrationStage],
+  unit: [buildStage, vitestStage('unit and engine', 'unit', ...ENGINE)],
+  integration: [toolsStage, buildStage, integrationStage],
+  tools: [toolsStage, buildStage, vitestStage('integration', 'integration')],
+  daemons: [toolsStage, vitestStage('integration with daemons', 'daemons')],
   e2e: [chromiumStage, firefoxStage, buildStage, e2eStage()],
   remaining: [chromiumStage, buildStage, ...REMAINING],
 };
@@ -183,7 +181,7 @@ for (const step of [npmStage, ...(PLANS[only] ?? [...DEFAULT, ...(isFull ? REMAI
 const seconds = earlier.seconds + (Date.now() - started) / 1000;
 if (only === undefined) saveRun(savedRun, stages, seconds);
 if (only === undefined && !isFull) {
-  console.log('\nFor the other browser tests, use npm run test:e2e.');
+  console.log('\nFor the other tests, use npm run test:unit and npm run test:e2e.');
   console.log('For the tests with cluster software, use npm run test:integration, which installs that software.');
 }
 process.exitCode = printSummary([...earlier.stages, ...stages], seconds, readSkipReasons(skipLog)) ? 0 : 1;

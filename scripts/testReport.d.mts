@@ -11,6 +11,8 @@ export interface FileResult {
 export interface StageResult {
   readonly name: string;
   readonly seconds: number;
+  /** In minutes. */
+  readonly budget?: number;
   readonly files: readonly FileResult[];
   readonly problems: readonly string[];
 }

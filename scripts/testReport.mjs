@@ -114,8 +114,11 @@ function formatDuration(seconds) {
   return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, '0')}`.padStart(7);
 }
 
+const formatShare = (seconds, total) =>
+  formatDuration(seconds) + `${Math.round((100 * seconds) / total)} %`.padStart(7);
+
 /**
- * Prints the slowest files, the duration and counts of each stage, the first failure in each file, and the totals as the last line.
+ * Prints the slowest files, the duration, budget and counts of each stage, the first failure in each file, and the totals as the last line.
  * @param {StageResult[]} stages
  * @param {number} seconds the duration of the whole run
  * @param {readonly string[]} [skipReasons]
@@ -132,13 +135,16 @@ export function printSummary(stages, seconds, skipReasons = []) {
   for (const slow of files.toSorted((a, b) => b.seconds - a.seconds).slice(0, SLOWEST_FILES)) {
     console.log(`${formatDuration(slow.seconds)}  ${slow.file}`);
   }
-  console.log('\n=== Stages (min:s; some overlap)');
+  console.log('\n=== Stages (min:s; some overlap)\n   time  share  budget  share');
+  const budget = stages.reduce((total, stage) => total + (stage.budget ?? 0), 0);
+  const columns = (part) =>
+    `${formatShare(part.seconds, seconds)} ${part.budget ? formatShare(part.budget * 60, budget * 60) : ' '.repeat(14)}`;
   for (const stage of stages) {
     const status = stage.problems.length > 0 ? 'failed' : 'ok';
     const outcome = stage.files.length > 0 ? formatCounts(stage.files, stage.problems) : status;
-    console.log(`${formatDuration(stage.seconds)}  ${stage.name}: ${outcome}`);
+    console.log(`${columns(stage)}  ${stage.name}: ${outcome}`);
   }
-  console.log(`${formatDuration(seconds)}  total\n`);
+  console.log(`${columns({ seconds, budget })}  total\n`);
   for (const reason of skipReasons) console.log(`SKIPPED: ${reason}`);
   for (const { file, cause } of files.filter(({ failed }) => failed > 0)) console.log(`FAILED: ${file}: ${cause}`);
   for (const problem of problems) console.log(`FAILED: ${problem}`);

@@ -37,7 +37,7 @@ const RUNNERS = {
   Playwright: (titles: readonly string[]) => {
     const specs = [{ title: 'a test', tests: [{ status: 'skipped', results: [] }] }];
     const suites = titles.map((title) => ({ title, specs }));
-    return readPlaywrightReport(scratchFile({ suites: [{ title: 'file', file: 'kolabImport.spec.ts', suites }] }));
+    return readPlaywrightReport(scratchFile({ suites: [{ title: 'file', file: 'files.spec.ts', suites }] }));
   },
 };
 
@@ -104,4 +104,17 @@ test('a run that skips every test fails, unless the platform is the reason', () 
   silenced('log');
   const stages = [{ name: 'unit', seconds: 1, problems: [], files: RUNNERS.Vitest(['left out by a filter']) }];
   expect([printSummary(stages, 1), printSummary(stages, 1, ['They need root.'])]).toEqual([false, true]);
+});
+
+test('the summary shows the share of each stage beside its budget, and passes above the budget', () => {
+  const printed = silenced('log');
+  const files = [{ file: 'a.ts', seconds: 1, passed: 1, failed: 0, skipped: 0, excused: 0, cause: '' }];
+  const stages = [
+    { name: 'unit', seconds: 450, budget: 1, files, problems: [] },
+    { name: 'check', seconds: 150, budget: 4, files: [], problems: [] },
+  ];
+  expect(printSummary(stages, 600)).toBe(true);
+  expect(printed.join('\n')).toMatch(
+    /7:30 +75 % +1:00 +20 % +unit.*\n +2:30 +25 % +4:00 +80 % +check.*\n +10:00 +100 % +5:00 +100 % +total/,
+  );
 });

@@ -1,0 +1,28 @@
+// The parts of `npm run test:full`, each of which fits in an hour on 2 cores.
+
+/** Paths in tests/integration that have parts of their own, with the number of slices. A sliced file uses `isInSlice`. */
+const LONG = {
+  'plan/': 1,
+  'pacemaker/': 1,
+  'reactor.test': 1,
+  'variants.test': 2,
+  'injection.test': 2,
+  'anyDesign.test': 8,
+};
+
+/** By name: the plan of scripts/test.mjs, the arguments for its runner, and the value of QUORATE_SLICE. */
+export const PARTS = {
+  unit: { plan: 'unit', args: ['--exclude=tests/import/**'] },
+  import: { plan: 'unit', args: ['tests/import/'] },
+  e2e: { plan: 'e2e', args: [] },
+  daemons: { plan: 'daemons', args: [] },
+  tools: { plan: 'tools', args: Object.keys(LONG).map((path) => `--exclude=tests/integration/${path}*`) },
+  ...Object.fromEntries(
+    Object.entries(LONG).flatMap(([path, count]) =>
+      Array.from({ length: count }, (_, at) => [
+        path.replace(/\W.*/, count > 1 ? `-${at + 1}` : ''),
+        { plan: 'tools', args: [`tests/integration/${path}`], slice: `${at + 1}/${count}` },
+      ]),
+    ),
+  ),
+};

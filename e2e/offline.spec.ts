@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import type { Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { fillStore } from './browserStore.ts';
 import { expect, test as base, Workbench } from './workbench.ts';
@@ -61,6 +62,17 @@ const test = base.extend<{ site: Site; kept: Workbench }>({
   },
 });
 
+/** Waits until the browser has stored all its files, which takes long on a busy machine. */
+async function publishNewerBuild(site: Site, page: Page): Promise<void> {
+  site.build = 'newer-';
+  await page.evaluate(async () => {
+    const { installing } = await (await navigator.serviceWorker.ready).update();
+    if (installing) await new Promise((resolve) => installing.addEventListener('statechange', resolve));
+  });
+}
+
+test.slow();
+
 /** The manifest has a name, a start and icons of the sizes that they claim, and the browser accepts it. */
 async function expectInstallable(page) {
   const manifest: unknown = await page.evaluate(async () => {
@@ -102,8 +114,7 @@ test('a newer build is not loaded while there are unsaved changes', async ({ kep
   await kept.startFrom('NAS');
   await fillStore(page);
   await page.getByLabel('Design name').fill('Precious');
-  site.build = 'newer-';
-  await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
+  await publishNewerBuild(site, page);
   const banners = kept.part(testIds.banners);
   await banners.getByRole('button', { name: 'Update now' }).click();
   await expect(kept.part(testIds.status)).toContainText('Your latest changes are not saved');
@@ -123,8 +134,7 @@ test('an update waits until it is asked for, loses nothing, and is reported to a
   const second = new Workbench(await context.newPage());
   await second.page.goto(page.url());
   await expect(second.part(testIds.banners)).toContainText('edited in another tab');
-  site.build = 'newer-';
-  await page.evaluate(async () => (await navigator.serviceWorker.ready).update());
+  await publishNewerBuild(site, page);
   const [banners, otherBanners] = [kept, second].map((tab) => tab.part(testIds.banners));
   await expect(banners).toContainText('A new version of Quorate is available');
   await kept.expectAccessible(testIds.banners);

@@ -107,7 +107,7 @@ describe('one link restores', () => {
     linesOf(design).map((line) => [nameOf(line), id, design, line] as const),
   );
   const isNewSort = addsFeature(([, id, , { owner, meaning, from, to }]) => [
-    [id, owner.type, meaning, from.type, to.type].join(),
+    [id, owner.type, meaning, from.type, to.type, owner['callsIds']?.length].join(),
   ]);
   test.each(sample(lines, isNewSort))('%s in %s', (_name, _id, design, line) => {
     const cut = without(design, line);

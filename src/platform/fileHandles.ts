@@ -56,7 +56,8 @@ export async function reopenFile(handle: FileSystemFileHandle): Promise<File | u
 export function handleOfDrop(item: DataTransferItem | undefined): Promise<FileSystemFileHandle | undefined> {
   const asked = item?.getAsFileSystemHandle?.() ?? Promise.resolve(null);
   return asked.then(
-    (handle) => (handle instanceof FileSystemFileHandle ? handle : undefined),
+    // On a page without TLS, there is no handle, and the class is not defined.
+    (handle) => (handle && handle instanceof FileSystemFileHandle ? handle : undefined),
     () => undefined,
   );
 }

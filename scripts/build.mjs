@@ -2,7 +2,8 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import { dirname, join } from 'node:path';
 import { project, runTool } from './run.mjs';
 
-const PLAIN = { quiet: true, env: { NO_COLOR: '1', FORCE_COLOR: '0' } };
+// With another NODE_ENV, such as that of a test runner, Vite would bundle React's development build.
+const PLAIN = { quiet: true, env: { NODE_ENV: 'production', NO_COLOR: '1', FORCE_COLOR: '0' } };
 
 /**
  * Builds the app into dist, then the command into dist/cli and the API into dist/api. Tells what went wrong, if something did.

@@ -1,13 +1,21 @@
 import { once } from 'node:events';
 import { createServer, type AddressInfo } from 'node:net';
+import { setFlagsFromString } from 'node:v8';
 import { defineConfig } from '@playwright/test';
 import { findBrowser } from './scripts/findBrowser.mjs';
 import { isFull } from './tests/support/full.ts';
+
+// The workers mostly wait for the browser, and optimizing their code would take a core from it.
+setFlagsFromString('--no-turbo-inlining');
 
 /** Each run has its own server on a free port, so that it never tests another build. The workers inherit the variable. */
 const PORT = (process.env['QUORATE_PORT'] ??= String(await findFreePort()));
 /** Playwright empties its output folder, so each run of `.ci/run` has its own. */
 const RESULTS = process.env['QUORATE_RESULTS'] ?? 'test-results/e2e';
+
+/** Less compiling and collecting in the background, which takes time from the other workers. */
+const V8_FLAGS =
+  '--no-turbofan --no-maglev-inlining --liftoff-only --min-semi-space-size=32 --no-flush-bytecode --single-threaded-gc';
 
 /** Tests of the production build in a browser. */
 export default defineConfig({
@@ -35,7 +43,7 @@ export default defineConfig({
     // Tests wait for animations to end. The test of motion turns them on.
     contextOptions: { reducedMotion: 'reduce' },
     screenshot: 'only-on-failure',
-    launchOptions: { executablePath: findBrowser() ?? '' },
+    launchOptions: { executablePath: findBrowser() ?? '', args: isFull ? [] : [`--js-flags=${V8_FLAGS}`] },
   },
   webServer: {
     command: `"${process.execPath}" dist/cli/quorate.js serve --port ${PORT}`,

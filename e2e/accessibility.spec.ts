@@ -9,7 +9,7 @@ test.describe('axe reports no violation in any theme', () => {
   test('on the start page and the empty diagram', async ({ workbench }) => {
     await workbench.expectAccessibleInAllLooks('html');
     await workbench.startEmpty();
-    await workbench.expectAccessibleInAllLooks('html');
+    await workbench.expectAccessibleInAllLooks('[data-test="diagram"]');
   });
 
   test('on the tabs, with a selection and with a failure', async ({ workbench }) => {
@@ -44,7 +44,7 @@ test('the editor is accessible on a narrow screen', async ({ workbench, page }) 
     .click();
   for (const name of ['Diagram', 'Details']) {
     await page.getByRole('tab', { name }).first().click();
-    await workbench.expectAccessibleInAllLooks('html');
+    await workbench.expectAccessibleInAllLooks();
   }
 });
 

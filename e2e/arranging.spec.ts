@@ -1,6 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { dragTo, restOf, titleOf } from './gestures.ts';
 import { expect, test } from './workbench.ts';
+import { isFull } from '../tests/support/full.ts';
 
 const CLUSTER = /^kolab, Cluster/;
 const CHARLIE = /^charlie, Server/;
@@ -62,7 +63,7 @@ test('a top-level box keeps the place it is dragged to, after a reload and in th
   await page.keyboard.press('Escape');
 
   await workbench.waitUntilSaved();
-  await page.reload();
+  if (isFull) await page.reload();
   expect(await placeOf(workbench)).toBe('above');
   await page.getByRole('button', { name: 'Auto-arrange' }).click();
   await expect.poll(() => placeOf(workbench)).not.toBe('above');

@@ -1,7 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { dropFile } from './dropFile.ts';
 import { expect, test, type Workbench } from './workbench.ts';
-import { everyNth, sample } from '../tests/support/full.ts';
+import { everyNth, isFull, sample } from '../tests/support/full.ts';
 
 const ELSEWHERE = 'https://elsewhere.example';
 
@@ -59,14 +59,14 @@ const DOORS: Record<'file' | 'paste' | 'Ctrl+V' | 'drop', (workbench: Workbench,
   drop: (workbench, text) => dropFile(workbench.part(testIds.start), '<b data-marker=1>.gv', text),
 };
 
-test('S-17: the page works under its Content Security Policy and contacts no other host @fresh', async ({
+test('S-17: the page works under its Content Security Policy and contacts no other host', async ({
   workbench,
   page,
   context,
 }) => {
   const hosts = new Set<string>();
   context.on('request', (request) => hosts.add(new URL(request.url()).host));
-  await page.reload();
+  if (isFull) await page.reload();
   await workbench.startFrom('GlusterFS');
   await workbench.openTab('Files');
   await workbench.exportAs('PNG');
@@ -113,7 +113,7 @@ for (const [door, bring] of sample(Object.entries(DOORS), everyNth(3))) {
   });
 
   test(`invalid input by ${door} is reported as text and has no effect`, async ({ workbench, page }) => {
-    for (const [what, text, message] of REFUSED) {
+    for (const [what, text, message] of sample(REFUSED, everyNth(2, door === 'file' ? 0 : 1))) {
       await test.step(what, async () => {
         await bring(workbench, text);
         const dialog = page.getByRole('dialog', { name: /^Cannot open/ });

@@ -207,17 +207,17 @@ test('a client of an export is added by clicks, and joins no cluster', async ({ 
 });
 
 test('a rack is drawn around a server inside its cluster', async ({ workbench, page }) => {
-  await dragTwoServers(workbench);
+  await workbench.startWithAllLayers('DRBD, single-primary');
   await workbench.part(testIds.outline).getByRole('treeitem').first().focus();
   await page.keyboard.press('Escape');
   await workbench.palette('rack').click();
   await expect(workbench.drawn(/^rack-1/)).toBeVisible();
-  await workbench.clickCard(/^alice, in Cluster 1/);
+  await workbench.clickCard(/^alice, .*in kolab/);
   await workbench
     .part(testIds.inspector)
     .getByLabel(/^Location/)
     .selectOption({ label: 'rack-1' });
-  await expect(workbench.box(/^alice, Server in Cluster 1/)).toHaveAccessibleName(/in rack-1/);
+  await expect(workbench.box(/^alice, Server in kolab/)).toHaveAccessibleName(/in rack-1/);
 });
 
 test('a design grows from element to element with Ctrl and the arrows, in the diagram and the outline', async ({

@@ -1,4 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
+import { waitForFrames } from './frames.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
 /** Runs a command of the list by what it is called. */
@@ -95,10 +96,7 @@ test('keys act on what is selected, whether it was added, clicked in the diagram
   await expect(workbench.box(/^bob, Server/)).toBeFocused();
 });
 
-test('Enter takes the first target, and the menu of a row opens with a right click @fresh', async ({
-  workbench,
-  page,
-}) => {
+test('Enter takes the first target, and the menu of a row opens with a right click', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.box(/^alice, Server/).focus();
   await page.keyboard.press('Insert');
@@ -108,9 +106,8 @@ test('Enter takes the first target, and the menu of a row opens with a right cli
   await expect(dialog).toHaveCount(0);
   await expect(workbench.box(/^Data Disk 2, Disk in alice|^Data Disk, Disk in alice/)).toHaveCount(2);
   const row = workbench.part(testIds.outline).getByRole('treeitem', { name: /^bob, Server/ });
-  await page.clock.install();
   await row.click({ button: 'right' });
   // The menu stays open after pending focus timers have fired.
-  await page.clock.runFor(200);
+  await waitForFrames(page, 12);
   await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions for bob');
 });

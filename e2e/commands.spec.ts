@@ -54,7 +54,7 @@ async function delayCommands(page: Page): Promise<() => void> {
   return arrive;
 }
 
-test('what is typed before the list of commands has been fetched is searched for @fresh', async ({
+test('what is typed before the list of commands has been fetched is searched for @fresh @full', async ({
   workbench,
   page,
 }) => {

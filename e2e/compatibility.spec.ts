@@ -4,8 +4,6 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { contentOf, LINKED_DESIGN, releasesWith, releasesWithExports } from './releases.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
-test.use({ isFresh: true });
-
 const NAME = 'Design name';
 
 type StorageState = Exclude<BrowserContextOptions['storageState'], string | undefined>;
@@ -62,7 +60,7 @@ for (const { name, folder, read } of releasesWith('backup.json')) {
       }
     });
 
-    test('a link and a view-only link', async ({ workbench, page }) => {
+    test('a link and a view-only link @fresh', async ({ workbench, page }) => {
       const fragment = read('permalink-fragment.txt').trim();
       await page.goto(`./${read('view-only-link.txt').trim()}`);
       await expect(page.getByRole('heading', { level: 1 })).toHaveText((JSON.parse(linked) as SavedDesign).title);
@@ -77,7 +75,7 @@ for (const { name, folder, read } of releasesWith('backup.json')) {
       }
     });
 
-    test('a backup', async ({ workbench }) => {
+    test('a backup @full', async ({ workbench }) => {
       await workbench.part(testIds.backupInput).setInputFiles(join(folder, 'backup.json'));
       await expectSaved(workbench, saved);
     });

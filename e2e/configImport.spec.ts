@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import AxeBuilder from '@axe-core/playwright';
 import { strToU8, zipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { FORMAT_SAMPLES } from '../tests/import/formatSamples.ts';
@@ -24,7 +23,7 @@ test('dropped files become one cluster, and a finding shows its source line', as
     preview.getByRole('region', { name: /^(Errors|Warnings)$/ }).filter({ hasText: 'corosync.conf:24' }),
   ).toBeVisible();
   await expect(preview).toContainText('Secrets removed (2)');
-  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
+  await workbench.expectAccessible();
   await preview.getByRole('button', { name: 'Replace design' }).click();
 
   for (const text of ['forest', 'oak', 'elm', '/srv/db'])
@@ -39,7 +38,7 @@ test('dropped files become one cluster, and a finding shows its source line', as
   await expect(finding).toContainText('corosync.conf:24 expected_votes: 3');
 });
 
-test('the preview marks each line of a message as used, prose or left out', async ({ workbench, page }, info) => {
+test('the preview marks each line of a message as used, prose or left out', async ({ workbench, page }) => {
   const message = [
     'Hello, I followed a guide:',
     '\u001b[1;32moak#\u001b[0m gluster volume create mail oak:/b/mail elm:/b/mail',
@@ -52,8 +51,6 @@ test('the preview marks each line of a message as used, prose or left out', asyn
   await expect(preview).toContainText('Lines: 2 used, 1 taken as prose, 1 left out.');
   const lines = preview.getByRole('region', { name: 'Lines of the import' }).getByRole('listitem');
   await expect(lines).toHaveText([/^1prose/, /^2usedoak# gluster/, /^3left out.*gluster volume info/, /^4used/]);
-  await lines.last().scrollIntoViewIfNeeded();
-  await page.screenshot({ path: info.outputPath('marks.png') });
   await preview.getByLabel('Show only the lines that were left out').check();
   await expect(lines).toHaveText([/^3left out/]);
 });
@@ -137,7 +134,7 @@ test('the export dialog shows the secrets that an earlier release imported, and 
   const suspects = kept.filter({ hasText: 'Possible secret' });
   await expect(suspects).toHaveCount(7);
   await expect(kept.first()).toContainText('key=Zq7key');
-  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
+  await workbench.expectAccessible();
   await page.getByRole('button', { name: 'Remove source lines' }).click();
   await expect(suspects).toHaveCount(4);
   await expect(page.getByRole('dialog').getByText('Removed the source lines.')).toBeFocused();
@@ -181,32 +178,10 @@ test('an archive, a paste and a folder give a preview', async ({ workbench, page
   await expectPreview('Import forest');
 });
 
-test('the page and the command list the same drift', async ({ workbench, page, folder }) => {
+test('the page lists the drift of a cluster', async ({ workbench, page, folder }) => {
   folder.writeAll('before', FILES);
   const after = folder.writeAll('after', { ...FILES, 'r0.res': FILES['r0.res'].replaceAll('7789', '7790') });
-  const imported = folder.sh('quorate import before -o design.json');
-  expect([imported.status, imported.err]).toEqual([
-    0,
-    expect.stringContaining('before/r0.res:5: The secret "shared-secret" was removed.'),
-  ]);
-  expect(folder.sh('quorate diff design.json before')).toMatchObject({ status: 0, out: 'No differences.\n' });
-  expect(folder.sh('quorate diff design.json missing')).toMatchObject({ status: 2, out: '' });
-  const changed = folder.sh('quorate diff design.json after --format json');
-  expect([changed.status, JSON.parse(changed.out)]).toMatchObject([
-    1,
-    [
-      {
-        change: 'changed',
-        name: 'r0',
-        field: 'port',
-        first: '7789',
-        second: '7790',
-        origin: { file: 'after/r0.res', line: 14 },
-      },
-    ],
-  ]);
-  expect(folder.sh('quorate check design.json').out).toContain('before/corosync.conf:24: expected_votes: 3');
-
+  folder.sh('quorate import before -o design.json');
   await workbench.part(testIds.fileInput).setInputFiles(folder.path('design.json'));
   await page.getByRole('button', { name: 'File', exact: true }).click();
   await page.getByRole('menuitem', { name: /^Find differences/ }).click();

@@ -2,8 +2,6 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { corruptSavedDesign, fillStore, makeRoom } from './browserStore.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
-test.use({ isFresh: true });
-
 const NAME = 'Design name';
 
 test.beforeEach(async ({ workbench }) => {
@@ -45,7 +43,10 @@ test.describe('S-31: an edit that could not be saved because the storage was ful
     await expect(workbench.part(testIds.banners)).toContainText('Browser storage is full');
   });
 
-  test('makes the browser ask before the page is left, and is in the backup @core', async ({ workbench, page }) => {
+  test('makes the browser ask before the page is left, and is in the backup @core @fresh', async ({
+    workbench,
+    page,
+  }) => {
     const [question] = await Promise.all([page.waitForEvent('dialog'), page.close({ runBeforeUnload: true })]);
     expect(question.type()).toBe('beforeunload');
     await question.dismiss();
@@ -65,7 +66,7 @@ test('S-32: a damaged design is opened in its last valid version @core', async (
   await expect(page.locator(':focus')).toHaveCount(1);
 });
 
-test('a name that is being typed is kept when the page is hidden and then killed', async ({
+test('a name that is being typed is kept when the page is hidden and then killed @fresh', async ({
   workbench,
   page,
   context,

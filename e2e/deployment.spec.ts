@@ -124,5 +124,5 @@ test('boxes, frames, arrows and tiers work by keyboard, and axe finds nothing', 
   await expect(box('Firewall tier, Tier in Frame')).toBeVisible();
   await expect(workbench.figure().locator('[data-kind="arrow"]')).toHaveCount(2);
   await expect(workbench.figure()).toContainText('logs');
-  await workbench.expectAccessibleInAllLooks();
+  await workbench.expectAccessibleInAllLooks('[data-test="inspector"]');
 });

@@ -47,7 +47,7 @@ test('the line and frame styles are saved with the design and apply to exports',
   await expect.poll(() => workbench.bow()).toBeLessThan(0.1);
 });
 
-test('a new layout is animated briefly, unless reduced motion is preferred @fresh', async ({ workbench, page }) => {
+test('a new layout is animated briefly, unless reduced motion is preferred', async ({ workbench, page }) => {
   await workbench.startFrom('SAN');
   const movements = await watchMovements(page);
   const show = async (view: string): Promise<void> => {

@@ -2,6 +2,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { waitForFrames } from './frames.ts';
 import { dragTo, emptyCorner, restOf } from './gestures.ts';
 import { expect, test } from './workbench.ts';
+import { isFull } from '../tests/support/full.ts';
 
 test('the pan tool moves the view from any point, and the wheel follows the preference', async ({
   workbench,
@@ -58,7 +59,7 @@ test('the pan tool moves the view from any point, and the wheel follows the pref
   const dense = (await workbench.palette('server').boundingBox()).height;
   await page.getByRole('button', { name: 'Preferences' }).click();
   await page.getByRole('menuitemradio', { name: 'Comfortable' }).click();
-  await page.reload();
+  if (isFull) await page.reload();
   await page.getByRole('button', { name: 'Preferences' }).click();
   await expect(page.getByRole('menuitemradio', { name: 'Zoom', exact: true })).toBeChecked();
   await expect(page.getByRole('menuitemradio', { name: 'Comfortable' })).toBeChecked();

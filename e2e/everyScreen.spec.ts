@@ -3,6 +3,7 @@ import { corruptSavedDesign } from './browserStore.ts';
 import { example } from './examples.ts';
 import { BROKEN, openFindings } from './findings.ts';
 import { at, expect, test, Workbench } from './workbench.ts';
+import { isFull } from '../tests/support/full.ts';
 
 test('axe reports no violation on any screen, in any theme @fresh @full', async ({ workbench, page, context }) => {
   test.slow();
@@ -82,5 +83,5 @@ test('dragging a file over the page shows the drop zone, and lines are labeled b
     diagram.dispatchEvent(new DragEvent('dragover', { dataTransfer, bubbles: true, cancelable: true }));
   });
   await expect(page.getByText('Drop a design, configuration files or a DOT graph')).toBeVisible();
-  await workbench.expectAccessibleInAllLooks();
+  if (isFull) await workbench.expectAccessibleInAllLooks();
 });

@@ -16,7 +16,7 @@ test('a shortcut works as soon as the page is shown @fresh', async ({ workbench,
   await expect(page.getByRole('dialog', { name: 'Commands' })).toBeVisible();
 });
 
-test('a menu stays open while the element from the previous menu is drawn @fresh', async ({ workbench, page }) => {
+test('a menu stays open while the element from the previous menu is drawn', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('NAS');
   await page.evaluate(() => {
     const post = Reflect.get(Worker.prototype, 'postMessage');

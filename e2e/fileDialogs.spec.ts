@@ -2,8 +2,6 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
 import { expect, test } from './workbench.ts';
 
-test.use({ isFresh: true });
-
 test.use({ hasTouch: true });
 
 test('designs and backups are chosen in the dialog of the browser: by a click, by a key and by a tap', async ({

@@ -2,8 +2,6 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { CHOOSE, PICK, READ } from './pickers.ts';
 import { expect, test } from './workbench.ts';
 
-test.use({ isFresh: true });
-
 test('an engineer saves repeatedly to one file, and sees when there are unsaved changes', async ({
   workbench,
   page,
@@ -81,7 +79,7 @@ test('a file that was opened is saved into, and is found again among the recent 
   await page.getByRole('button', { name: 'File', exact: true }).click();
   const recent = page.getByRole('group', { name: 'Recent files' }).getByRole('menuitem');
   await expect(recent).toHaveCount(1);
-  await workbench.expectAccessibleInAllLooks();
+  await workbench.expectAccessibleInAllLooks('[role="menu"]');
   await recent.click();
   await expect(page.getByLabel('Design name')).toHaveValue('Mail');
 

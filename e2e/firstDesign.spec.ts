@@ -36,7 +36,7 @@ async function openHosts({ page }: Workbench): Promise<void> {
 
 for (const [route, buttons] of [
   ['the wizard', [/^Create with the wizard$/, /^Create$/]],
-  ['a template', [/^DRBD, single-primary/]],
+  ['a template @full', [/^DRBD, single-primary/]],
 ] as const) {
   test(`${route} leads to a bundle with the user's own values in at most 10 actions`, async ({ workbench, page }) => {
     const actions = await countActions(page);

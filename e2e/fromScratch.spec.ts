@@ -27,7 +27,7 @@ const osDisks = (...hosts: string[]): string[] => hosts.map((host) => `OS Disk, 
 const REPLICATION = 'One-Way Replication, Data Disk to Data Disk';
 
 test.describe('Kolab’s figures are drawn in the docs style', () => {
-  test('master and slave in at most 8 actions', async ({ workbench }) => {
+  test('master and slave in at most 8 actions @full', async ({ workbench }) => {
     const actions = await startInDocs(workbench);
     const { drop, link } = sketcher(workbench);
     for (const host of ['alice', 'bob']) {
@@ -168,7 +168,7 @@ test('a link with two meanings asks, and Esc changes nothing', async ({ workbenc
     /^Add a replica of kolab on charlie/,
     /^Add a diskless tiebreaker/,
   ]);
-  await workbench.expectAccessible();
+  await workbench.expectAccessibleInAllLooks('[role="menu"]');
   await page.keyboard.press('Escape');
   await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Add a server');
   await link('Data Disk, Disk in bob', 'charlie, Server');

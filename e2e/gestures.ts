@@ -1,6 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { waitForFrames } from './frames.ts';
 
 /** A point of the page in CSS pixels. */
 export interface Point {
@@ -10,17 +9,19 @@ export interface Point {
 
 /** The middle of something, and its upper edge, once it has come to rest (views fit themselves after an edit). */
 export async function restOf(locator: Locator): Promise<Point & { readonly top: number }> {
-  let last = await locator.boundingBox();
-  let still = 0;
+  // On a busy machine, the view begins to fit itself a moment after the edit.
   for (let round = 0; round < 50; round += 1) {
-    await waitForFrames(locator.page(), 6);
-    const now = await locator.boundingBox();
-    still = now && last && now.x === last.x && now.y === last.y && now.width === last.width ? still + 1 : 0;
-    // Twice: on a busy machine the view begins to fit itself a moment after the edit.
-    if (now && still === 2) return { x: now.x + now.width / 2, y: now.y + now.height / 2, top: now.y };
-    last = now;
+    const box = (await locator.evaluate(staysInPlace, 12)) && (await locator.boundingBox());
+    if (box) return { x: box.x + box.width / 2, y: box.y + box.height / 2, top: box.y };
   }
   throw new Error('It does not come to rest.');
+}
+
+/** Runs in the page. */
+async function staysInPlace(element: Element, frames: number): Promise<boolean> {
+  const before = JSON.stringify(element.getBoundingClientRect());
+  for (let frame = 0; frame < frames; frame += 1) await new Promise(requestAnimationFrame);
+  return element.isConnected && JSON.stringify(element.getBoundingClientRect()) === before;
 }
 
 /** Presses, moves in a few steps and lets go, as a hand does. */

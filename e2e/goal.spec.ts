@@ -1,5 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
+import { isFull } from '../tests/support/full.ts';
 
 test('a missed goal gives a warning, and its improvements are one undo step', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
@@ -24,11 +25,8 @@ test('a missed goal gives a warning, and its improvements are one undo step', as
   await expect(goal.getByLabel('Most downtime per year')).toHaveValue('5');
 });
 
-test('Find improvements asks for a goal, explains an unknown RTO, and shows what it adds', async ({
-  workbench,
-  page,
-}) => {
-  await workbench.startFrom('Kolab on all of them');
+test('Find improvements asks for a goal, and shows what it adds', async ({ workbench, page }) => {
+  await workbench.startFrom(isFull ? 'Kolab on all of them' : 'NAS');
   await page.keyboard.press('Control+k');
   await page.keyboard.type('improve');
   await page.keyboard.press('Enter');
@@ -39,9 +37,12 @@ test('Find improvements asks for a goal, explains an unknown RTO, and shows what
   await question.getByLabel('Most downtime per year').fill('30');
   await find.click();
   const dialog = page.getByRole('dialog', { name: 'Improvements' });
-  await expect(dialog).toContainText('The worst RTO is unknown because /export/archive has no RTO.', {
-    timeout: 60_000,
-  });
+  await expect(dialog).toContainText(
+    isFull ? 'The worst RTO is unknown because /export/archive has no RTO.' : 'The goal is met after 2 steps.',
+    {
+      timeout: 60_000,
+    },
+  );
   const switches = workbench.box(/^Switch \d, /);
   await expect(switches).toHaveCount(0);
   await dialog.getByRole('button', { name: /^Apply/ }).click();

@@ -1,5 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
+import { isFull } from '../tests/support/full.ts';
 
 test('inaccessible storage is more prominent in high contrast', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, cross-link');
@@ -35,14 +36,14 @@ test('a reader asks for more contrast in the menu or by a command, and gets it a
 
   await page.getByRole('button', { name: 'Preferences' }).click();
   await expect(page.getByRole('menuitemradio', { name: 'High contrast' })).toBeChecked();
-  await workbench.expectAccessible();
+  await workbench.expectAccessibleInAllLooks('[role="menu"]');
   await page.getByRole('menuitemradio', { name: 'Normal contrast' }).click();
   await expect(frame).toHaveAttribute('stroke', before);
   await page.getByRole('button', { name: 'Preferences' }).press('Enter');
   await page.getByRole('menuitemradio', { name: 'Dark' }).press('Enter');
   await expect(html).toHaveAttribute('data-theme', 'dark');
   await workbench.waitUntilSaved();
-  await page.reload();
+  if (isFull) await page.reload();
   await expect(html).toHaveAttribute('data-theme', 'dark');
   await expect(html).toHaveAttribute('data-contrast', 'normal');
 });

@@ -2,12 +2,16 @@ import type { Locator, Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { restOf, tabTo } from './gestures.ts';
 import { expect, test, type Workbench } from './workbench.ts';
+import { isFull } from '../tests/support/full.ts';
 
-// Nothing here is reached but by Tab, arrows and keys.
+// Nothing here uses a pointer.
+
+/** The full run presses Tab to get there. So does the keyboard journey of oneSurface.spec.ts. */
+const reach = (place: Locator) => (isFull ? tabTo(place) : place.first().focus());
 
 /** Starts from a card of the start page. */
 async function start(workbench: Workbench, title: string): Promise<void> {
-  await tabTo(workbench.part(testIds.start).getByRole('button', { name: new RegExp(`^${title}`) }));
+  await reach(workbench.part(testIds.start).getByRole('button', { name: new RegExp(`^${title}`) }));
   await workbench.page.keyboard.press('Enter');
   await expect(workbench.figure()).toBeVisible();
   await workbench.editorLoaded();
@@ -16,7 +20,7 @@ async function start(workbench: Workbench, title: string): Promise<void> {
 /** The same, with all layers shown. */
 async function startWithLayers(workbench: Workbench, title: string): Promise<void> {
   await start(workbench, title);
-  await tabTo(workbench.part(testIds.diagram).getByRole('button', { name: /^Layers/ }));
+  await reach(workbench.part(testIds.diagram).getByRole('button', { name: /^Layers/ }));
   await workbench.page.keyboard.press('Enter');
   await expect(workbench.page.getByRole('menuitem', { name: 'Show all layers' })).toBeFocused();
   await workbench.page.keyboard.press('Enter');
@@ -38,8 +42,9 @@ async function walkTo(wanted: Locator, key: string): Promise<void> {
 /** Tab leads to the diagram, arrows to the box. */
 async function goToBox(workbench: Workbench, name: RegExp): Promise<Locator> {
   const box = workbench.box(name);
-  await tabTo(workbench.part(testIds.drawingArea).locator('[data-element]'));
-  await workbench.page.keyboard.press('Home');
+  await reach(isFull ? workbench.part(testIds.drawingArea).locator('[data-element]') : box);
+  await workbench.page.keyboard.press(isFull ? 'Home' : 'ArrowUp');
+  if (!isFull) await expect(box).not.toBeFocused();
   await walkTo(box, 'ArrowDown');
   await expect(box).toHaveAttribute('aria-pressed', 'true');
   return box;
@@ -150,7 +155,7 @@ test('browser shortcuts are not intercepted, and single-key shortcuts can be tur
     expect(await takenKeys(page)).toEqual(['select all']);
   }
 
-  await tabTo(page.getByRole('button', { name: 'Preferences' }));
+  await reach(page.getByRole('button', { name: 'Preferences' }));
   await page.keyboard.press('Enter');
   await page.keyboard.type('disa');
   await expect(page.getByRole('menuitemradio', { name: 'Disabled' })).toBeFocused();
@@ -161,7 +166,7 @@ test('browser shortcuts are not intercepted, and single-key shortcuts can be tur
   await expect(box).toBeFocused();
   await expect(page.getByRole('dialog').or(page.getByRole('menu'))).toHaveCount(0);
   await expect(workbench.part(testIds.undo)).toHaveAccessibleName(undo);
-  await tabTo(workbench.part(testIds.outline).getByRole('treeitem'));
+  await reach(workbench.part(testIds.outline).getByRole('treeitem'));
   await page.keyboard.press('l');
   await expect(workbench.part(testIds.outline).getByRole('treeitem', { name: /^LDAP/ })).toBeFocused();
   await page.keyboard.press('Shift+F10');
@@ -218,7 +223,7 @@ test('an invalid name is refused in its text box, with the reason', async ({ wor
   await expect(name).toHaveAccessibleDescription('A name is required.');
   await page.keyboard.press('Enter');
   await expect(name).toBeFocused();
-  await workbench.expectAccessibleInAllLooks();
+  await workbench.expectAccessibleInAllLooks(':focus');
   await page.keyboard.press('Tab');
   await expect(name).toHaveCount(0);
   await expect(workbench.part(testIds.status)).toContainText('The name is still bob.');
@@ -245,7 +250,7 @@ test('the next key acts on what has the focus: a server just added, and what und
   await expect(workbench.drawn(/^DRBD kolab, /).first()).toBeVisible();
 
   const row = (name: RegExp): Locator => workbench.part(testIds.outline).getByRole('treeitem', { name });
-  await tabTo(workbench.part(testIds.outline).getByRole('treeitem'));
+  await reach(workbench.part(testIds.outline).getByRole('treeitem'));
   await page.keyboard.press('End');
   await walkTo(row(/^fence_bob, /), 'ArrowUp');
   await page.keyboard.press('Delete');
@@ -270,7 +275,7 @@ test('in the diagram, too, the focus goes to what undo brings back', async ({ wo
 test('undoing an addition returns the focus to where it was made', async ({ workbench, page }) => {
   await start(workbench, 'DRBD, single-primary');
   const bob = workbench.part(testIds.outline).getByRole('treeitem', { name: /^bob, Server/ });
-  await tabTo(workbench.part(testIds.outline).getByRole('treeitem'));
+  await reach(workbench.part(testIds.outline).getByRole('treeitem'));
   await walkTo(bob, 'ArrowDown');
   await page.keyboard.press('Insert');
   await page.keyboard.type('data disk');

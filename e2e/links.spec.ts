@@ -4,7 +4,7 @@ import { everyNth, sample } from '../tests/support/full.ts';
 
 const NAME = 'Design name';
 
-test('an architect sends a link, and a colleague opens it beside her own design @fresh', async ({
+test('an architect sends a link, and a colleague opens it beside her own design', async ({
   workbench,
   page,
   context,

@@ -3,7 +3,7 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { fillStore } from './browserStore.ts';
+import { fillStore, makeRoom } from './browserStore.ts';
 import { expect, test as base, Workbench } from './workbench.ts';
 
 /** The built page as a server gives it that can be switched off and can carry a newer build. */
@@ -93,24 +93,28 @@ async function expectInstallable(page) {
   }
 }
 
-test('the page can be installed, and works with the network cut after the first load', async ({ kept, site, page }) => {
-  await expectInstallable(page);
-  await kept.startFrom('DRBD, single-primary');
-  await kept.waitUntilSaved();
+async function expectToWorkOffline(kept: Workbench, site: Site) {
+  const { page } = kept;
   site.isCut = true;
   await page.reload();
-  await expect(kept.drawn(/^Data Disk/).first()).toBeVisible();
+  await expect(kept.drawn(/^NFS Mount/).first()).toBeVisible();
   await page.context().setOffline(true);
   await expect(page.getByRole('contentinfo')).toContainText('working offline');
   await kept.expectAccessibleInAllLooks('footer');
   // Parts of the page that were never asked for before.
   await kept.openTab('Files');
-  await expect(kept.part(testIds.fileTree)).toContainText('drbd');
-  const { bytes } = await kept.exportAs('SVG');
-  expect(bytes.toString()).toContain('<svg');
-});
+  await expect(kept.part(testIds.fileTree)).toContainText('hosts');
+  expect((await kept.exportAs('SVG')).bytes.toString()).toContain('<svg');
+  await page.keyboard.press('Escape');
+  await page.context().setOffline(false);
+  site.isCut = false;
+}
 
-test('a newer build is not loaded while there are unsaved changes', async ({ kept, site, page }) => {
+test('with full storage, a newer build is loaded only after the design was saved to a file @full', async ({
+  kept,
+  site,
+  page,
+}) => {
   await kept.startFrom('NAS');
   await fillStore(page);
   await page.getByLabel('Design name').fill('Precious');
@@ -123,7 +127,7 @@ test('a newer build is not loaded while there are unsaved changes', async ({ kep
   await Promise.all([page.waitForEvent('load'), banners.getByRole('button', { name: 'Update now' }).click()]);
 });
 
-test('an update waits until it is asked for, loses nothing, and is reported to a tab on the old build', async ({
+test('the page works offline, and an update waits until it is asked for, loses nothing, and is reported to other tabs', async ({
   kept,
   site,
   page,
@@ -131,6 +135,9 @@ test('an update waits until it is asked for, loses nothing, and is reported to a
 }) => {
   await kept.startFrom('NAS');
   await kept.waitUntilSaved();
+  await expectInstallable(page);
+  await expectToWorkOffline(kept, site);
+
   const second = new Workbench(await context.newPage());
   await second.page.goto(page.url());
   await expect(second.part(testIds.banners)).toContainText('edited in another tab');
@@ -141,6 +148,12 @@ test('an update waits until it is asked for, loses nothing, and is reported to a
   await otherBanners.getByRole('button', { name: 'Later' }).press('Enter');
   await expect(otherBanners).not.toContainText('A new version');
 
+  await fillStore(page);
+  await page.getByLabel('Design name').fill('Precious');
+  await banners.getByRole('button', { name: 'Update now' }).click();
+  await expect(kept.part(testIds.status)).toContainText('Your latest changes are not saved');
+  await expect(banners).not.toContainText('Your design is saved');
+  await makeRoom(page);
   await page.getByLabel('Design name').fill('Typed before the update');
   await Promise.all([page.waitForEvent('load'), banners.getByRole('button', { name: 'Update now' }).click()]);
   await expect(page.getByLabel('Design name')).toHaveValue('Typed before the update');

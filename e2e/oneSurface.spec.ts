@@ -180,7 +180,10 @@ test('undo after a drop brings the whole diagram back into view', async ({ workb
   for (const box of [/^alice, Server/, /^bob, Server/]) await expect(workbench.box(box)).toBeInViewport({ ratio: 1 });
 });
 
-test('a read-only tab refuses a drag before it is released, and opens no name box', async ({ workbench, context }) => {
+test('a read-only tab refuses a drag before it is released, opens no name box, and cannot delete the design', async ({
+  workbench,
+  context,
+}) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.waitUntilSaved();
   const second = new Workbench(await context.newPage());
@@ -196,4 +199,12 @@ test('a read-only tab refuses a drag before it is released, and opens no name bo
   await second.page.mouse.dblclick(to.x, to.y);
   await expect(second.box(/^bob, Server/)).toHaveAttribute('aria-pressed', 'true');
   await expect(second.page.getByRole('textbox', { name: /^New name/ })).toHaveCount(0);
+
+  await second.page.getByRole('button', { name: 'Dismiss' }).click();
+  await second.page.getByRole('button', { name: 'Designs' }).click();
+  const kept = second.part(testIds.keptDesigns);
+  await kept.getByRole('button', { name: /^More actions for/ }).click();
+  await second.page.getByRole('menuitem', { name: 'Delete' }).click();
+  await expect(second.part(testIds.status)).toContainText('being edited in another tab');
+  await expect(kept.getByRole('heading', { level: 4 })).toHaveCount(1);
 });

@@ -1,11 +1,12 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync } from 'node:fs';
+import { cpSync, readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import type { Folder } from '../tests/support/folder.ts';
+import { isFull } from '../tests/support/full.ts';
 import { test, Workbench } from './workbench.ts';
 
 const PROJECT = resolve('.');
@@ -73,9 +74,14 @@ async function expectWebApp(folder: Folder, page: Page) {
     expect(headers['content-security-policy']).toMatch(/^default-src 'none'.*frame-ancestors 'none'$/);
     expect(headers).toMatchObject({ 'x-content-type-options': 'nosniff', 'referrer-policy': 'no-referrer' });
     const workbench = new Workbench(page);
-    await workbench.startFrom('NAS');
-    const { bytes } = await workbench.exportAs('bundle');
-    expect(Object.keys(unzipSync(bytes))).toContain('nas/MANIFEST.sha256');
+    await expect(page.getByRole('button', { name: 'Import a cluster' })).toBeVisible();
+    const assets = (root) => readdirSync(`${root}/dist/assets`);
+    expect(assets(folder.path('node_modules/quorate'))).toEqual(assets(PROJECT));
+    if (isFull) {
+      await workbench.startFrom('NAS');
+      const { bytes } = await workbench.exportAs('bundle');
+      expect(Object.keys(unzipSync(bytes))).toContain('nas/MANIFEST.sha256');
+    }
 
     const get = (path: string, init?: RequestInit) => fetch(`http://127.0.0.1:${port}${path}`, init);
     const policyOf = async (path: string) => (await get(path)).headers.get('content-security-policy');

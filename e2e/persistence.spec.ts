@@ -109,3 +109,38 @@ test('the name cannot be edited until the design of the last visit is open @fres
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
   await expect(name).toHaveValue('Renamed');
 });
+
+// A reload is slow, so the tests of these features reload only in the full run.
+test('preferences, pane sizes and the declined tour survive a reload', async ({ workbench, page }) => {
+  const button = (name) => page.getByRole('button', { name, exact: true });
+  const choices = ['Dark', 'High contrast', 'Zoom', 'Comfortable'].map((name) =>
+    page.getByRole('menuitemradio', { name, exact: true }),
+  );
+  const paletteWidth = async () => Math.round((await workbench.part(testIds.palette).boundingBox()).width);
+  await button('Not now').click();
+  await workbench.startFrom('NAS');
+  for (const choice of choices) {
+    await button('Preferences').click();
+    await choice.click();
+    await expect(button('Preferences')).toBeFocused();
+  }
+  const narrow = await paletteWidth();
+  await page.getByRole('separator', { name: 'Palette width' }).press('ArrowRight');
+  await expect.poll(paletteWidth).toBeGreaterThan(narrow);
+  const wide = await paletteWidth();
+  await workbench.openTab('Findings');
+  await button('Maximize panel').click();
+  await expect(button('Restore panel')).toBeVisible();
+  await workbench.waitUntilSaved();
+
+  await page.reload();
+  await expect(button('Restore panel')).toBeVisible();
+  await expect.poll(paletteWidth).toBe(wide);
+  await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+  await button('Preferences').click();
+  for (const choice of choices) await expect(choice).toBeChecked();
+  await page.keyboard.press('Escape');
+  await button('Designs').click();
+  await expect(workbench.part(testIds.keptDesigns)).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Tour' })).toHaveCount(0);
+});

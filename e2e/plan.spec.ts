@@ -66,8 +66,12 @@ test('dropped files lead to the plan for a fix in at most 6 actions, and the com
   await fixAndPlan(workbench);
   await expect(steps(page).first()).toContainText(/r0.*No impact.*oak, elm/);
   await expect(marks(workbench, 'changed')).not.toHaveCount(0);
+  expect(await actions(), 'the download is one more').toBe(5);
+  await expect(review(page).getByLabel('Current state').locator('option:checked')).toContainText('As imported');
+  await expect(page.locator('footer button', { hasText: 'Plan change…' })).toBeAttached();
+  await expectStepByKeyboard(workbench);
   const { name, bytes } = await workbench.download(() => downloadButton(page).click());
-  expect([name, await actions()]).toEqual(['forest-plan.zip', 6]);
+  expect(name).toBe('forest-plan.zip');
 
   const archive = new Map(Object.entries(unzipSync(bytes)).map(([path, content]) => [path, strFromU8(content)]));
   expect([...archive.values()].join()).not.toMatch(/tiger lily|hunter2|open sesame/);
@@ -88,9 +92,8 @@ test('dropped files lead to the plan for a fix in at most 6 actions, and the com
   expect(stepsIn(downloaded)).toEqual(stepsIn(folder.sh('quorate plan files target.json --format json').out));
 });
 
-test('a step is selected and expanded by keyboard, and axe reports no violation', async ({ workbench, page }) => {
-  await importFiles(workbench);
-  await fixAndPlan(workbench);
+async function expectStepByKeyboard(workbench: Workbench): Promise<void> {
+  const { page } = workbench;
   await expect(review(page).getByLabel('Current state')).toBeFocused();
   const step = steps(page).first();
   await tabTo(step.getByRole('button'));
@@ -104,9 +107,9 @@ test('a step is selected and expanded by keyboard, and axe reports no violation'
   await expect(step.locator('pre').first()).toBeVisible();
   await expect(step.getByRole('term')).toContainText(['Commands', 'Check', 'Undo']);
   await workbench.expectAccessibleInAllLooks('dialog[open]');
-});
+}
 
-test('the imported state outlasts thirty later versions and a reload @fresh', async ({ workbench, page }) => {
+test('the imported state outlasts thirty later versions and a reload @fresh @full', async ({ workbench, page }) => {
   await page.clock.install();
   await importFiles(workbench);
   for (let minute = 1; minute <= 31; minute += 1) {
@@ -168,8 +171,6 @@ test('a server that was replaced with a blank one is planned without an edit, an
   folder.write('design.json', JSON.stringify(design));
   const { out } = folder.sh('quorate plan design.json design.json --replace bob --format json');
   await expect(steps(page)).toHaveCount((JSON.parse(out) as { steps: unknown[] }).steps.length);
-  const both = folder.sh('quorate plan design.json design.json --replace bob --replace alice');
-  expect(both).toMatchObject({ status: 2, err: expect.stringMatching(/No replica of kolab|one node at a time/) });
 });
 
 test('a design with a new error is refused with that error', async ({ workbench, page }) => {

@@ -1,4 +1,3 @@
-import AxeBuilder from '@axe-core/playwright';
 import { strFromU8, unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { FORMAT_SAMPLES } from '../tests/import/formatSamples.ts';
@@ -24,7 +23,7 @@ test('the unknown values of an import are entered in the list, and then the down
   const { list, download } = await openList(page);
   await expect(list).toContainText(/\d+ items block the bundle/);
   await expect(download).toBeDisabled();
-  expect((await new AxeBuilder({ page }).include('dialog').analyze()).violations).toEqual([]);
+  await workbench.expectAccessible();
 
   await list.getByLabel('Target OS').selectOption('debian-12');
   await expect(list.getByRole('listitem').first().getByRole('img')).toHaveAccessibleName('done');

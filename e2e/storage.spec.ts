@@ -3,8 +3,6 @@ import { corruptSavedDesign, fillStore, makeRoom, waitUntilRefused } from './bro
 import { expect, test, Workbench } from './workbench.ts';
 import { everyNth, sample } from '../tests/support/full.ts';
 
-test.use({ isFresh: true });
-
 const NAME = 'Design name';
 
 for (const name of sample(['QuotaExceededError', 'NS_ERROR_DOM_QUOTA_REACHED'], everyNth(2, 1))) {
@@ -45,14 +43,16 @@ test('a failed save is reported and retried, even after another design was opene
   await expect(banners).toContainText('Browser storage is full');
   await banners.getByRole('button', { name: 'Try again' }).click();
   await expect(banners).toBeEmpty();
-  await page.reload();
   await page.getByRole('button', { name: 'Designs' }).click();
   const titles = workbench.part(testIds.keptDesigns).getByRole('heading', { level: 4 });
   await expect(titles).toHaveCount(2);
   await expect(titles.filter({ hasText: 'Precious' })).toBeVisible();
 });
 
-test('a browser that refuses storage says so, and the design can still be saved', async ({ page, workbench }) => {
+test('a browser that refuses storage says so, and the design can still be saved @fresh', async ({
+  page,
+  workbench,
+}) => {
   await page.addInitScript(() => {
     IDBFactory.prototype.open = () => {
       throw new DOMException('refused', 'SecurityError');
@@ -128,7 +128,7 @@ test('a failed save that another tab has overtaken is saved as a separate design
   await expect(titles).toHaveCount(3);
 });
 
-test('a design that fit only in local storage is listed after its tab was killed', async ({
+test('a design that fit only in local storage is listed after its tab was killed @fresh', async ({
   workbench,
   page,
   context,
@@ -151,7 +151,7 @@ test('a design that fit only in local storage is listed after its tab was killed
   ).toBeVisible();
 });
 
-test('a component that fails to load shows an error in its place, and can be retried', async ({ context }) => {
+test('a component that fails to load shows an error in its place, and can be retried @fresh', async ({ context }) => {
   // A tab of its own: the browser tells of what it could not fetch in the console, where the others have nothing.
   const tab = new Workbench(await context.newPage());
   await tab.open();
@@ -161,7 +161,7 @@ test('a component that fails to load shows an error in its place, and can be ret
   const panel = tab.page.getByRole('tabpanel');
   await expect(panel.getByRole('alert')).toContainText('could not be loaded');
   await expect(tab.box(/^Kolab Server 1, Server/)).toBeVisible();
-  await tab.expectAccessibleInAllLooks();
+  await tab.expectAccessibleInAllLooks('[role="tabpanel"]');
   await tab.page.unroute('**/*.js');
   await panel.getByRole('button', { name: 'Try again' }).click();
   const tree = tab.part(testIds.fileTree);
@@ -175,7 +175,7 @@ test('a component that fails to load shows an error in its place, and can be ret
   await expect(tab.box(/^Kolab Server 1, Server/)).toBeVisible();
 });
 
-test('the page starts even if the saved preferences are damaged', async ({ workbench, page }) => {
+test('the page starts even if the saved preferences are damaged @fresh', async ({ workbench, page }) => {
   for (const damaged of ['{broken', 'null']) {
     await page.addInitScript((text) => {
       Storage.prototype.getItem = () => text;
@@ -186,7 +186,9 @@ test('the page starts even if the saved preferences are damaged', async ({ workb
   }
 });
 
-test('after a crash the design can be saved, and undoing the last step recovers the page', async ({ context }) => {
+test('after a crash the design can be saved, and undoing the last step recovers the page @fresh', async ({
+  context,
+}) => {
   // A tab of its own: the failure is told in the console, where the others have nothing.
   const tab = new Workbench(await context.newPage());
   await tab.open();

@@ -2,11 +2,13 @@ import type { Route } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
-test.use({ isFresh: true });
-
 const NAME = 'Design name';
 
-test('S-33: a second tab follows read-only, takes over, and nothing is lost', async ({ workbench, page, context }) => {
+test('S-33: a second tab follows read-only, takes over, and nothing is lost @fresh', async ({
+  workbench,
+  page,
+  context,
+}) => {
   await workbench.startFrom('NAS');
   await workbench.waitUntilSaved();
   const second = new Workbench(await context.newPage());
@@ -44,20 +46,13 @@ test('S-33: a second tab follows read-only, takes over, and nothing is lost', as
   await expect(workbench.part(testIds.banners)).toContainText('being edited in another tab');
   await second.page.getByLabel(NAME).fill('Changed by the second');
   await expect(page.getByLabel(NAME)).toHaveValue('Changed by the second');
+
+  await second.page.close();
+  await expect(workbench.part(testIds.status)).toContainText('You can now edit this design in this tab');
+  await expect(workbench.part(testIds.banners)).toBeEmpty();
 });
 
-test('a read-only tab becomes editable when the other is closed', async ({ workbench, page, context }) => {
-  await workbench.startFrom('NAS');
-  await workbench.waitUntilSaved();
-  const second = new Workbench(await context.newPage());
-  await second.open();
-  await expect(second.part(testIds.banners)).toContainText('being edited in another tab');
-  await page.close();
-  await expect(second.part(testIds.status)).toContainText('You can now edit this design in this tab');
-  await expect(second.part(testIds.banners)).toBeEmpty();
-});
-
-test('an unresponsive tab is overridden, and keeps its edits as a separate design', async ({
+test('an unresponsive tab is overridden, and keeps its edits as a separate design @fresh', async ({
   workbench,
   page,
   context,
@@ -92,7 +87,7 @@ test('an unresponsive tab is overridden, and keeps its edits as a separate desig
   await expect(second.page.getByLabel(NAME)).toHaveValue('By the second');
 });
 
-test('S-33: a tab that is killed in the middle of an edit loses nothing @core', async ({
+test('S-33: a tab that is killed in the middle of an edit loses nothing @core @fresh', async ({
   workbench,
   page,
   context,

@@ -2,6 +2,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { restOf } from './gestures.ts';
 import { PHONE, show, smallTargets } from './phone.ts';
 import { Fingers } from './touchInput.ts';
+import { waitForFrames } from './frames.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
 test.use({ hasTouch: true, isMobile: true, viewport: { width: 1180, height: 820 } });
@@ -136,8 +137,7 @@ test('a thumb that rests on the diagram zooms nothing while a finger drags from 
   await expect(workbench.box(/^Data Disk, Disk in Kolab Server 2/)).toBeVisible();
 });
 
-test('holding a finger on an element opens its menu, and a tap there acts @fresh', async ({ workbench, page }) => {
-  await page.clock.install();
+test('holding a finger on an element opens its menu, and a tap there acts', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
   await workbench.startWithAllLayers('NAS');
   const at = await restOf(workbench.box(/^Kolab Server 1, Server/));
@@ -147,7 +147,7 @@ test('holding a finger on an element opens its menu, and a tap there acts @fresh
   await menu.getByRole('menuitem', { name: 'Duplicate' }).tap();
   await expect(workbench.box(/^Kolab Server 3, Server/)).toBeVisible();
   await expect(menu).toHaveCount(0);
-  await page.clock.runFor(1_000);
+  await waitForFrames(page, 60);
   await expect(menu, 'lifting the finger does not open it again').toHaveCount(0);
   const disk = await restOf(workbench.box(/^OS Disk, Disk in Kolab Server 1/));
   await fingers.drag(disk, { x: disk.x + 40, y: disk.y + 40 }, menu);

@@ -4,8 +4,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
 import { restOf } from './gestures.ts';
 import { expect, test, Workbench } from './workbench.ts';
-
-test.use({ isFresh: true });
+import { isFull } from '../tests/support/full.ts';
 
 /** What the export dialog puts on the clipboard under this name. */
 async function copyFromExport(workbench: Workbench, name: string): Promise<string> {
@@ -44,7 +43,7 @@ test('a view-only link shows findings and failures, allows no edit and saves not
   await viewer.part(testIds.failure).getByRole('button', { name: 'Simulate failure', exact: true }).click();
   await expect(viewer.failureSteps().first()).toContainText('alice');
   await expect(viewer.drawn('alice, failed')).toBeVisible();
-  await viewer.expectAccessibleInAllLooks();
+  if (isFull) await viewer.expectAccessibleInAllLooks();
   const kept = await viewer.page.evaluate(async () => [(await indexedDB.databases()).length, localStorage.length]);
   expect(kept).toEqual([0, 0]);
   const [opened] = await Promise.all([
@@ -55,7 +54,7 @@ test('a view-only link shows findings and failures, allows no edit and saves not
   await context.close();
 });
 
-test('S-13, S-15: markup in names is text by link, in the viewer and in the embedded diagram @full', async ({
+test('S-13, S-15: markup in names is text by link, in the viewer and in the embedded diagram @full @fresh', async ({
   workbench,
   page,
 }) => {
@@ -77,16 +76,18 @@ test('S-13, S-15: markup in names is text by link, in the viewer and in the embe
   }
 });
 
-test('S-25: the viewer says what is wrong with a link, and shows the next one', async ({ workbench, page }) => {
+test('S-25: the viewer says what is wrong with a link, and shows the next one', async ({ workbench, context }) => {
   await workbench.startFrom('NAS');
   const link = await copyFromExport(workbench, 'view-only link');
+  const page = await context.newPage();
+  const viewer = new Workbench(page);
   await page.goto(link.replace(/#.*/, ''));
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('No design to display');
-  await workbench.expectAccessibleInAllLooks();
+  await viewer.expectAccessibleInAllLooks();
   await page.evaluate((hash) => location.assign(hash), new URL(link).hash.slice(0, -9));
   await expect(page.getByRole('list', { name: 'Problems' })).toContainText('damaged or truncated');
   await page.evaluate((hash) => location.assign(hash), new URL(link).hash);
-  await expect(workbench.figure()).toBeVisible();
+  await expect(viewer.figure()).toBeVisible();
 });
 
 test('the viewer can be embedded by another host, and the editor cannot be framed', async ({

@@ -3,6 +3,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test, Workbench } from './workbench.ts';
 import type { Folder } from '../tests/support/folder.ts';
 import { template } from './examples.ts';
+import { isFull } from '../tests/support/full.ts';
 
 const tabsOf = ({ page }: Workbench) => page.getByRole('tablist', { name: 'Views' }).getByRole('tab');
 const tab = (workbench: Workbench, name: string) => tabsOf(workbench).filter({ hasText: name });
@@ -80,7 +81,7 @@ test('three views follow a rename, and --check fails until they are exported aga
     out: expect.stringMatching(/main.svg: stale[^]*network.svg: stale[^]*failover.svg: stale/),
   });
   store(second);
-  expect(check()).toEqual({ status: 0, out: '', err: '' });
+  if (isFull) expect(check()).toEqual({ status: 0, out: '', err: '' });
 });
 
 test('a view keeps its selection, reports a deletion, and is edited with undo', async ({ workbench, page }) => {
@@ -110,7 +111,7 @@ test('a view keeps its selection, reports a deletion, and is edited with undo', 
   await failAlice(workbench);
   await page.getByRole('button', { name: 'Save in view' }).click();
   await workbench.waitUntilSaved();
-  await page.reload();
+  if (isFull) await page.reload();
   await expect(workbench.drawn(/^Data Disk, .*Primary, in bob/)).toBeVisible();
   await workbench.editorLoaded();
   await page.getByRole('button', { name: 'Edit view…' }).click();
@@ -121,7 +122,7 @@ test('a view keeps its selection, reports a deletion, and is edited with undo', 
   await expect(page.getByRole('tab', { name: 'Second node', selected: true })).toBeVisible();
 });
 
-test('the review, the printed sheet and the viewer show the views of an example @fresh', async ({
+test('the review, the printed sheet and the viewer show the views of an example', async ({
   workbench,
   page,
   context,

@@ -17,6 +17,8 @@ const OTHER_LOOKS = [
   ['light', 'more', 'color-contrast-enhanced'],
 ] as const;
 
+const DIALOG = 'dialog[open]';
+
 /** Milliseconds. */
 const LONGEST_TRANSITION = 3_000;
 
@@ -226,13 +228,16 @@ export class Workbench {
 
   /**
    * The same in the light theme, and then the colors in dark and in both with high contrast, where text needs a ratio of 7 to 1,
-   * or 4.5 to 1 if it is large (WCAG 2.2, 1.4.6). That is the full run. The sample scans the page in the light theme or, with a
-   * `selector`, only that part, in the light theme and one other in turn.
+   * or 4.5 to 1 if it is large (WCAG 2.2, 1.4.6). That is the full run. The sample scans only the part that `selector` names,
+   * in the light theme. With `html`, it adds one other theme in turn.
    */
   async expectAccessibleInAllLooks(selector?: string): Promise<void> {
     const { page } = this;
     expect(await this.violations((axe) => axe.withTags(AXE_TAGS), isFull ? undefined : selector)).toEqual([]);
-    const looks = sample(OTHER_LOOKS, selector ? everyNth(OTHER_LOOKS.length, (this.looked += 1)) : () => false);
+    const looks = sample(
+      OTHER_LOOKS,
+      selector === 'html' ? everyNth(OTHER_LOOKS.length, (this.looked += 1)) : () => false,
+    );
     for (const [colorScheme, contrast, rule] of looks) {
       await page.emulateMedia({ colorScheme, contrast });
       await expect(page.locator('html')).toHaveAttribute('data-contrast', contrast === 'more' ? 'more' : 'normal');
@@ -251,7 +256,9 @@ export class Workbench {
     const axe = choose(
       new AxeBuilder({ page: this.page, ...kept }).options({ resultTypes: ['violations'] }),
     ).setLegacyMode();
-    const { violations } = await (selector === undefined ? axe : axe.include(selector)).analyze();
+    // The page behind a dialog has its own scan.
+    const part = selector ?? (!isFull && (await this.page.locator(DIALOG).count()) > 0 ? DIALOG : undefined);
+    const { violations } = await (part === undefined ? axe : axe.include(part)).analyze();
     return violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(' | ')}`);
   }
 
@@ -340,7 +347,12 @@ export const test = base.extend<{
     await shared.page.setViewportSize(viewport!);
     await resetPage(shared.page, shared.startPage);
   },
-  context: ({ shared, context }, use) => use(shared?.page.context() ?? context),
+  context: async ({ shared, browser }, use) => {
+    if (shared) return use(shared.page.context());
+    const context = await browser.newContext();
+    await use(context);
+    await context.close();
+  },
   page: async ({ shared, context }, use) => use(shared?.page ?? (await context.newPage())),
   workbench: async ({ shared, page, context }, use) => {
     const workbench = new Workbench(page);

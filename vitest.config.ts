@@ -41,7 +41,12 @@ const common = {
   setupFiles: ['tests/support/seed.ts'],
   maxWorkers: Math.min(availableParallelism(), 4),
   // The engine allocates many short-lived objects. A larger young generation saves most of their collections.
-  execArgv: ['--max-semi-space-size=64'],
+  // It also has thousands of warm functions. With full inlining, V8 spends as long on compiling them as on running them.
+  execArgv: [
+    '--max-semi-space-size=64',
+    '--max-inlined-bytecode-size=60',
+    '--max-inlined-bytecode-size-cumulative=100',
+  ],
   // These only end tests that hang, so they leave room for a slow or busy machine.
   testTimeout: isFull ? 3_600_000 : 600_000,
   hookTimeout: 600_000,
@@ -76,6 +81,9 @@ export default defineConfig({
           include: [INTEGRATION],
           exclude: [...DAEMONS, ISOLATED, '**/node_modules/**'],
           ...common,
+          // The tools also wait.
+          maxWorkers: common.maxWorkers + 1,
+          sequence: { groupOrder: 1 },
         },
       },
       {
@@ -85,7 +93,7 @@ export default defineConfig({
           exclude: FULL_ONLY,
           ...common,
           maxWorkers: 3,
-          sequence: { groupOrder: 1 },
+          sequence: { groupOrder: 2 },
         },
       },
     ].map((project) => ({ ...project, plugins: [plainExports] })),

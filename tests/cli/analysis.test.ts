@@ -48,7 +48,7 @@ test('quorate improve writes the design with its goal, and exits with 1 if the g
   });
   expect(JSON.parse(folder.read('b.json')).goal).toEqual({ maxDowntimeMinutes: 30 });
   expect(JSON.parse((await quorate('improve b.json --format json')).out)).toMatchObject({ isMet: true, steps: [] });
-  expect(await quorate('improve b.json --max-rto 5')).toMatchObject({
+  expect(await quorate('improve a.json --max-rto 5')).toMatchObject({
     status: 1,
     out: expect.stringContaining('The longest phase is'),
   });

@@ -12,7 +12,7 @@ import { variants } from '../variants/index.ts';
 import { drawingOf, templateNamed, TEMPLATES } from './drawingOf.ts';
 import { fromWizard, withGlusterClients, withPool } from './generatedDesigns.ts';
 import { defects, readPicture } from './svgGeometry.ts';
-import { sampleRuns } from '../support/full.ts';
+import { everyNth, sample, sampleRuns } from '../support/full.ts';
 
 const withView = (design: Design, view: Partial<ViewSettings>): Design => ({
   ...design,
@@ -217,7 +217,7 @@ describe('notes', () => {
   );
 });
 
-test.each(TEMPLATES)('%s has no defect after any two failures', async (_id, template) => {
+test.each(sample(TEMPLATES, everyNth(2, 1)))('%s has no defect after any two failures', async (_id, template) => {
   const design = everything(template);
   const { index } = engine.analyze(design);
   const ids = index.elements.flatMap(({ id, type }) => (index.catalog.get(type)?.canFail ? [id] : []));

@@ -6,6 +6,7 @@ import { readCorpus } from './corpus.ts';
 import { FORMAT_SAMPLES, RUNNING_CLUSTER } from './formatSamples.ts';
 import { editedFiles } from './editedFiles.ts';
 import { importFiles, tryImport } from './runningCluster.ts';
+import { everyNth, isFull, sample } from '../support/full.ts';
 
 /** Describes a host, so that a file which describes none can be imported beside it. */
 const COMPANION = 'root@oak:~# cat /etc/fstab\nnas:/a /a nfs hard 0 0\n';
@@ -136,7 +137,7 @@ const suite = sharedSuite('the lines of the corpus', ['corpora']);
 describe.skipIf(suite.isSkipped)(suite.title, () => {
   test('each line that is not blank has exactly one mark, unless its file is skipped or refused with a reason', () => {
     let count = 0;
-    for (const { file, text } of readCorpus()) {
+    for (const { file, text } of sample(readCorpus(), everyNth(4))) {
       const result = tryImport({ [file]: text, companion: COMPANION });
       const whole = result.ok ? result.value.skipped : result.error;
       const lines = result.ok ? result.value.lines.filter((line) => line.file === file) : [];
@@ -154,6 +155,6 @@ describe.skipIf(suite.isSkipped)(suite.title, () => {
       ).toEqual([]);
       count += lines.length;
     }
-    expect(count).toBeGreaterThan(20_000);
+    expect(count).toBeGreaterThan(isFull ? 20_000 : 5_000);
   });
 });

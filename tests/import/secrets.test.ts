@@ -24,7 +24,7 @@ import {
 } from './plantedSecrets.ts';
 import { editedFiles } from './editedFiles.ts';
 import { importedCluster, importFiles } from './runningCluster.ts';
-import { sampleRuns } from '../support/full.ts';
+import { everyNth, sample, sampleRuns } from '../support/full.ts';
 
 const leaksIn = (text: string): string[] =>
   [...text.matchAll(new RegExp(MARK, 'g'))].map(({ index }) => text.slice(Math.max(0, index - 60), index + 20));
@@ -88,7 +88,7 @@ describe('planted secrets', () => {
     );
   });
 
-  test.each(['cib', 'crmsh', 'pcs'] as const)(
+  test.each(sample(['cib', 'crmsh', 'pcs'] as const, everyNth(3)))(
     'in %s and the host files are in no image, link or bundle',
     async (format) => {
       await fc.assert(

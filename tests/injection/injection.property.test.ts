@@ -50,7 +50,8 @@ describe('S-29: a hostile text is refused by a finding, or written as one word',
       const isName = /\.(name|title)$/.test(field.id);
       const texts = sample(Object.entries(HOSTILE), everyNth(17, fields.indexOf(entry)));
       const starts = isName || field.text === '' ? [''] : ['', field.text];
-      const faults = starts.flatMap((start) =>
+      // A text is less often refused behind a valid value, so the sample puts it there.
+      const faults = sample(starts, (start) => start === starts.at(-1)).flatMap((start) =>
         texts.flatMap(([what, text]) =>
           readBack(design, field, start, text).faults.map((fault) => `${what}: ${fault}`),
         ),

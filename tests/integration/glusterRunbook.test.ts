@@ -104,13 +104,13 @@ function withSmallDisks(design: Design, bricks: number): Design {
 /** A disk with something on it that no tool knows stays as it is until a person names it. */
 async function refuseWithoutConfirm(lab: Lab, scripts: readonly string[]): Promise<void> {
   await succeed(lab, 'n1', `head -c 1M /dev/urandom | dd of=${DISK} conv=notrunc status=none`);
-  const sum = await succeed(lab, 'n1', `sha256sum <${DISK}`);
+  const sum = await succeed(lab, 'n1', `cksum <${DISK}`);
   for (const script of scripts.filter((name) => name < '30')) await runOn(lab, ['n1'], script);
   for (const confirm of ['', '/dev/vdc', `${DISK}1`]) {
     const { code, output } = await runScript(lab, 'n1', '30-storage.sh', confirm);
     expect(code, output).not.toBe(0);
     expect(output).toContain(`CONFIRM=${DISK}`);
-    expect(await succeed(lab, 'n1', `sha256sum <${DISK}`)).toBe(sum);
+    expect(await succeed(lab, 'n1', `cksum <${DISK}`)).toBe(sum);
   }
 }
 

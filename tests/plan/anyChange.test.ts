@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { faultOf } from './faultOf.ts';
 import { outcomeOf, sampledEdits, SWEPT_DESIGNS } from './schemaEdits.ts';
-import { sampleRuns } from '../support/full.ts';
+import { everyNth, sample, sampleRuns } from '../support/full.ts';
 
-test.each(Object.keys(SWEPT_DESIGNS))(
+test.each(sample(Object.keys(SWEPT_DESIGNS), everyNth(2)))(
   'the plan for an edit of %s passes the verifier, has a step for a changed file, destroys no data and names no placeholder',
   (name) => {
     const design = SWEPT_DESIGNS[name]();

@@ -40,7 +40,7 @@ function improve(design: Design, goal: Goal) {
   return result.value;
 }
 
-const SAMPLE = ['postgresql-drbd', 'nas'];
+const SAMPLE = ['nas'];
 
 test.each(sample(ALL, (id) => SAMPLE.includes(id)))(
   '%s reaches half its downtime, without an error or a new waiver or assumption, and bundles',
@@ -104,8 +104,7 @@ test(`the number of steps equals that of a search through all sets of up to ${MO
   const goals: Goal[] = [
     // Goals that only the best set of each size meets.
     ...lowest.map((minutes) => ({ maxDowntimeMinutes: minutes * 1.01 })),
-    { survives: ['server', 'switch'] },
-    ...(isFull ? [{ maxDowntimeMinutes: 12, maxRtoSeconds: 65 }] : []),
+    ...(isFull ? [{ survives: ['server', 'switch'] }, { maxDowntimeMinutes: 12, maxRtoSeconds: 65 }] : []),
   ];
   const fewest = goals.map((goal) =>
     reports.findIndex((level) => level.some((report) => findShortfalls(goal, report).length === 0)),
@@ -233,6 +232,12 @@ describe('a goal that is out of reach', () => {
     expect(limits).toEqual([expect.stringContaining('The longest phase is')]);
     expect(steps.every(({ after }) => after.worstRtoSeconds! < 61)).toBe(true);
   });
+});
+
+test('an unknown worst RTO is explained', () => {
+  expect(improve(designOf('groupware'), { maxDowntimeMinutes: 10_000 }).warnings).toContainEqual(
+    expect.stringContaining('The worst RTO is unknown because /export/archive has no RTO.'),
+  );
 });
 
 test('an empty or a very large design is refused', () => {

@@ -7,7 +7,7 @@ import { isolationsOf } from '../../src/engine/resilience/isolationsOf.ts';
 import { productionExamples } from '../../src/templates/production/index.ts';
 import { nearDesign } from '../arbitraries/nearDesign.ts';
 import { designOf } from '../support/designOf.ts';
-import { sampleRuns } from '../support/full.ts';
+import { everyNth, sample, sampleRuns } from '../support/full.ts';
 
 /** Sequences of failures, as positions in the list of components. They share one cache. */
 const sequences = fc.array(fc.array(fc.nat(), { minLength: 1, maxLength: 4 }), { minLength: 40, maxLength: 40 });
@@ -33,6 +33,6 @@ test('the cache changes no state of a generated design', () => {
   fc.assert(fc.property(nearDesign, sequences, expectSameStates), { numRuns: sampleRuns(100, 6) });
 });
 
-test.each(productionExamples.map(({ id }) => id))('the cache changes no state of %s', (id) => {
+test.each(sample(productionExamples, everyNth(2, 1)).map(({ id }) => id))('the cache changes no state of %s', (id) => {
   fc.assert(fc.property(fc.constant(designOf(id)), sequences, expectSameStates), { numRuns: sampleRuns(10, 1) });
 });

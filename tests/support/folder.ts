@@ -32,9 +32,9 @@ export class Folder {
     return readdirSync(this.path(name)).toSorted();
   }
 
-  /** Runs a Bash script here; `quorate` is the built command. */
+  /** Runs a Bash script here; `quorate` is the built command. The flag saves compile time; see vitest.config.ts. */
   sh(script: string): { status: number | null; out: string; err: string } {
-    const run = spawnSync('bash', ['-c', `quorate() { "$NODE" "$CLI" "$@"; }\n${script}`], {
+    const run = spawnSync('bash', ['-c', `quorate() { "$NODE" --no-turbo-inlining "$CLI" "$@"; }\n${script}`], {
       cwd: this.root,
       env: { ...process.env, FORCE_COLOR: undefined, NODE: process.execPath, CLI },
       encoding: 'utf8',

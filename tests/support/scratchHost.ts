@@ -26,13 +26,22 @@ export interface ScratchHost {
   run(shell: string): ShellResult;
 }
 
+let last = { key: '', files: [] };
+
+/** The tests of a file mostly use one design. */
+function configsOf(design: Design) {
+  const key = JSON.stringify(design);
+  if (last.key !== key) last = { key, files: generator.configs(engine.analyze(design)) };
+  return last.files;
+}
+
 /** `mocks` is shell that defines functions in place of the host's programs. */
 export function scratchHost(design: Design, hostName: string, mocks: string): ScratchHost {
   const root = mkdtempSync(join(tmpdir(), 'quorate-host-'));
   onTestFinished(() => {
     rmSync(root, { recursive: true });
   });
-  const files = generator.configs(engine.analyze(design));
+  const files = configsOf(design);
   const put = (path: string, text: string): void => {
     mkdirSync(dirname(join(root, path)), { recursive: true });
     writeFileSync(join(root, path), text, { mode: 0o755 });

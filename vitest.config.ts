@@ -24,7 +24,9 @@ const DAEMONS = [
 ].map((name) => `tests/integration/${name}.test.ts`);
 
 /** Files that only the full run has. Other tests of the default run use the same tools. */
-const FULL_ONLY = isFull ? [] : ['anyVolume', 'glusterClients'].map((name) => `tests/integration/${name}.test.ts`);
+const FULL_ONLY = isFull
+  ? []
+  : ['anyVolume', 'glusterClients', 'sharedCheckers'].map((name) => `tests/integration/${name}.test.ts`);
 
 /**
  * The engine has no state, so the files of one worker share one load of it; loading it for each file would take most of the
@@ -41,7 +43,7 @@ const common = {
   setupFiles: ['tests/support/seed.ts'],
   maxWorkers: Math.min(availableParallelism(), 4),
   // The engine allocates many short-lived objects. A larger young generation saves most of their collections.
-  // It also has thousands of warm functions. With full inlining, V8 spends as long on compiling them as on running them.
+  // It also has thousands of warm functions. With full inlining, V8 takes much longer to warm up.
   execArgv: [
     '--max-semi-space-size=64',
     '--max-inlined-bytecode-size=60',
@@ -79,7 +81,7 @@ export default defineConfig({
         test: {
           name: 'integration',
           include: [INTEGRATION],
-          exclude: [...DAEMONS, ISOLATED, '**/node_modules/**'],
+          exclude: [...DAEMONS, ...FULL_ONLY, ISOLATED, '**/node_modules/**'],
           ...common,
           // The tools also wait.
           maxWorkers: common.maxWorkers + 1,

@@ -44,7 +44,7 @@ test('Ctrl+D duplicates, Ctrl+X moves to another place, and one undo step takes 
   await expect(workbench.box(/^Data Disk 2, Disk in alice/)).toBeVisible();
 });
 
-test('a pair is pasted into another tab, with what is replicated between its servers', async ({
+test('a pair is pasted into another tab, with what is replicated between its servers @full', async ({
   workbench,
   page,
   context,

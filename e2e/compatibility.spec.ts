@@ -60,7 +60,7 @@ for (const { name, folder, read } of releasesWith('backup.json')) {
       }
     });
 
-    test('a link and a view-only link @fresh', async ({ workbench, page }) => {
+    test('a link and a view-only link @fresh @full', async ({ workbench, page }) => {
       const fragment = read('permalink-fragment.txt').trim();
       await page.goto(`./${read('view-only-link.txt').trim()}`);
       await expect(page.getByRole('heading', { level: 1 })).toHaveText((JSON.parse(linked) as SavedDesign).title);

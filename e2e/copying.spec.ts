@@ -4,7 +4,7 @@ import { expect, test } from './workbench.ts';
 
 test.use({ hasTouch: true, permissions: ['clipboard-read', 'clipboard-write'] });
 
-test('an author chooses what the diagram shows, and copies it for any text: by mouse, by keyboard, by taps', async ({
+test('an author chooses what the diagram shows, and copies it for any text: by mouse, by keyboard, by taps @full', async ({
   workbench,
   page,
 }) => {

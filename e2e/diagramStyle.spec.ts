@@ -64,7 +64,7 @@ test('a new layout is animated briefly, unless reduced motion is preferred', asy
   expect(Math.max(...glides)).toBeLessThanOrEqual(300);
 });
 
-test('an element of the diagram has a menu, by pointer and by key', async ({ workbench, page }) => {
+test('an element of the diagram has a menu, by pointer and by key @full', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   const menu = page.getByRole('menu', { name: 'Actions for NFS Mount' });
   await workbench

@@ -142,7 +142,7 @@ test('a link that is drawn to an empty place offers what could be there', async 
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });
 
-test('single keys can be switched off', async ({ workbench, page }) => {
+test('single keys can be switched off @full', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('NAS');
   await page.getByRole('button', { name: 'Preferences' }).click();
   await page.getByRole('menuitemradio', { name: 'Disabled' }).click();

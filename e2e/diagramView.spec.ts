@@ -126,7 +126,7 @@ test('a frame that begins at the edge does not move the view', async ({ workbenc
   await page.mouse.up();
 });
 
-test('keys zoom and fit the diagram, also in full screen', async ({ workbench, page }) => {
+test('keys zoom and fit the diagram, also in full screen @full', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('NAS');
   const zoom = async () => (await workbench.view()).zoom;
   await workbench.box(/^Kolab Server 1, Server/).focus();

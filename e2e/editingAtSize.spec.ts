@@ -60,7 +60,7 @@ test('a large diagram renders only what is in view, and keeps the focused box an
   await expect(clusters).toHaveCount(30);
 });
 
-test('findings are marked on a small screen, and a 4K screen is used', async ({ workbench, page }) => {
+test('findings are marked on a small screen, and a 4K screen is used @full', async ({ workbench, page }) => {
   await page.setViewportSize({ width: 1180, height: 820 });
   await workbench.openDesign(example('san', { 'service-imap': { dataPath: '/elsewhere' } }));
   await workbench.showLayers();

@@ -1,7 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
 
-test('the master of a cross-link fails: the other server takes its volume, and the colors swap', async ({
+test('the master of a cross-link fails: the other server takes its volume, and the colors swap @full', async ({
   workbench,
 }) => {
   await workbench.startFrom('DRBD, cross-link');

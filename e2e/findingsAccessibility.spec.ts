@@ -4,7 +4,7 @@ import { BROKEN, dialog, group, groupBy, openFindings, PROTOCOL, SAME_PORT } fro
 import { at, expect, test } from './workbench.ts';
 
 test.describe('axe reports no violation in any theme', () => {
-  test('without design, without findings', async ({ workbench }) => {
+  test('without design, without findings @full', async ({ workbench }) => {
     await workbench.startEmpty();
     await workbench.openTab('Findings');
     await expect(workbench.part(testIds.findings)).toContainText('The design is empty');

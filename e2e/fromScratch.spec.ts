@@ -142,7 +142,7 @@ test.describe('from an empty design to the bundle', () => {
     });
   }
 
-  test('a NAS with two web servers', async ({ workbench, page }) => {
+  test('a NAS with two web servers @full', async ({ workbench, page }) => {
     await workbench.startEmpty();
     const { box, drop, link } = sketcher(workbench);
     await drop('server');

@@ -48,7 +48,7 @@ test('the page offers each graph of a document, and all of them', async ({ workb
   await expect(workbench.drawn(/^Shared files,/)).toHaveCount(2);
 });
 
-test('the page opens a UTF-16 design and a PNG from the command, whatever their names', async ({
+test('the page opens a UTF-16 design and a PNG from the command, whatever their names @full', async ({
   workbench,
   folder,
 }) => {

@@ -8,13 +8,13 @@ test('notes are edited in the inspector, marked in the diagram and exported as t
   const alice = workbench.box(/^alice, Server/);
   await alice.click({ position: { x: 60, y: 8 } });
   await expect(note).toHaveValue('');
-  await note.pressSequentially('Rack A\nUnit 12');
+  await note.pressSequentially('A\n12');
   await expect(alice).toHaveAccessibleName(/has a note$/);
-  await expect(workbench.figure()).toContainText(/\[1\] alice.*Rack A\s*Unit 12/);
+  await expect(workbench.figure()).toContainText(/\[1\] alice.*A\s*12/);
   await page.keyboard.press('Control+z');
   await expect(note).toHaveValue('');
   await page.keyboard.press('Control+Shift+z');
-  await expect(note).toHaveValue('Rack A\nUnit 12');
+  await expect(note).toHaveValue('A\n12');
 
   await note.fill('x'.repeat(1_001));
   await expect(page.getByText('Enter at most 1,000 characters. The note was not saved.')).toBeVisible();
@@ -25,7 +25,7 @@ test('notes are edited in the inspector, marked in the diagram and exported as t
 
   const html = (await workbench.exportAs('HTML page')).bytes.toString();
   expect(html).toContain('<td>For &lt;b&gt;ACME&lt;/b&gt;</td>');
-  expect(html).toContain('<td>alice (Server)</td><td>Rack A\nUnit 12</td>');
+  expect(html).toContain('<td>alice (Server)</td><td>A\n12</td>');
   await page.keyboard.press('Escape');
   await note.fill('');
   await expect(workbench.figure()).not.toContainText('ACME');

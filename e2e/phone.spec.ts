@@ -101,7 +101,7 @@ test('a finger pans the diagram, and a tap shows the fields of the element', asy
   await expect(workbench.box(/^Mail, Disk/)).toBeVisible();
 });
 
-test('a tap on a badge shows the findings that it counts', async ({ workbench, page }) => {
+test('a tap on a badge shows the findings that it counts @full', async ({ workbench, page }) => {
   await workbench.openDesign(example('drbd-single-primary', { 'drbd-kolab': { protocol: 'A' } }));
   const findings = page.getByRole('tab', { name: /^Findings/ });
   const badgeIn = (part: string): ReturnType<Workbench['part']> =>

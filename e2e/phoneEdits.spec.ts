@@ -19,7 +19,7 @@ async function choose(workbench: Workbench, name: RegExp, entry: string | RegExp
   await workbench.part(testIds.menu).getByRole('menuitem', { name: entry }).tap();
 }
 
-test('a server is renamed, duplicated and deleted from its menu by taps', async ({ workbench, page }) => {
+test('a server is renamed, duplicated and deleted from its menu by taps @full', async ({ workbench, page }) => {
   await startFrom(workbench, 'DRBD, single-primary');
   await tapOutline(workbench);
   await choose(workbench, /^alice, Server/, 'Rename');

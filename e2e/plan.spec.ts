@@ -9,6 +9,7 @@ import { example } from './examples.ts';
 import { tabTo } from './gestures.ts';
 import { PHONE, smallTargets } from './phone.ts';
 import { expect, test, type Workbench } from './workbench.ts';
+import { isFull } from '../tests/support/full.ts';
 
 /** A running cluster whose DRBD resource has no fencing. */
 const FILES = editedFiles({
@@ -167,6 +168,7 @@ test('a server that was replaced with a blank one is planned without an edit, an
   await review(page).getByRole('checkbox', { name: 'bob', exact: true }).check();
   await expect(steps(page).filter({ hasText: 'Synchronize kolab from alice to bob' })).toHaveCount(1);
   await expect(downloadButton(page)).toBeEnabled();
+  if (!isFull) return;
   await workbench.expectAccessible();
   folder.write('design.json', JSON.stringify(design));
   const { out } = folder.sh('quorate plan design.json design.json --replace bob --format json');

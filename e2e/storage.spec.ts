@@ -100,7 +100,7 @@ test.describe('S-32: a saved copy that cannot be opened is shown, can be downloa
   }
 });
 
-test('a failed save that another tab has overtaken is saved as a separate design', async ({
+test('a failed save that another tab has overtaken is saved as a separate design @full', async ({
   workbench,
   page,
   context,

@@ -25,11 +25,11 @@ test('S-33: a second tab follows read-only, takes over, and nothing is lost @fre
   await expect(second.page.getByLabel(NAME)).toHaveValue('Seen in both');
   // Slowly, so that the other tab looks while some letters are put aside only.
   await page.clock.install();
-  for (const letter of ', letter by letter') {
+  for (const letter of ', slowly') {
     await page.getByLabel(NAME).pressSequentially(letter);
     await page.clock.runFor(90);
   }
-  await expect(second.page.getByLabel(NAME)).toHaveValue('Seen in both, letter by letter');
+  await expect(second.page.getByLabel(NAME)).toHaveValue('Seen in both, slowly');
   // Its card among the designs is no way around the lock.
   await second.page.getByRole('button', { name: 'Designs' }).click();
   await second

@@ -44,7 +44,7 @@ function promised(id: string): readonly string[] {
 }
 
 describe('every file that the bundle refers to is in the bundle', () => {
-  test.each(sample(variants, everyNth(3)).map(({ id }) => id))('%s', (id) => {
+  test.each(sample(variants, everyNth(6)).map(({ id }) => id))('%s', (id) => {
     expect(promised(id)).toEqual([]);
   });
 });

@@ -28,11 +28,10 @@ test('a bundle that fails leaves nothing behind', ({ folder }) => {
   expect([folder.list(), folder.list('empty')]).toEqual([['d.json', 'empty'], []]);
 });
 
-test('a bundle fills the working directory, and creates parent folders', ({ folder }) => {
+test('a bundle fills the working directory, and creates parent folders', async ({ folder, quorate }) => {
   folder.write('d.json', template('nas'));
-  const run = folder.sh(
-    'quorate bundle d.json -o a/b/ && mkdir c && cd c && quorate bundle ../d.json -o . && diff -r . ../a/b && ls',
-  );
+  await quorate('bundle d.json -o a/b/');
+  const run = folder.sh('mkdir c && cd c && quorate bundle ../d.json -o . && diff -r . ../a/b && ls');
   expect(run).toMatchObject({ status: 0, out: expect.stringContaining('MANIFEST.sha256') });
 });
 

@@ -83,7 +83,7 @@ describe.each(CASES)('%s in the %s style', (id, style) => {
     expect(addresses(design)).toEqual(expect.arrayContaining(addresses(template)));
   });
 
-  test.each(sample(PRESET_NAMES, everyNth(4, id.length)))(
+  test.each(sample(PRESET_NAMES, everyNth(PRESET_NAMES.length, id.length)))(
     'keeps its servers and replication in the view "%s"',
     async (view) => {
       const layers = engine.kinds.flatMap((kind) => kind.layers);

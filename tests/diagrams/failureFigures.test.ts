@@ -86,7 +86,7 @@ async function expectHeld(design: Design, style: string, view: string | undefine
 }
 
 describe('boxes stay where they are in the healthy figure', () => {
-  test.each(sample(TEMPLATES, everyNth(2)).map(([id, design], turn) => [id, design, turn]))(
+  test.each(sample(TEMPLATES, everyNth(4)).map(([id, design], turn) => [id, design, turn]))(
     '%s',
     async (_id, design, turn) => {
       for (const view of sample([undefined, 'everything', 'overview'], everyNth(3, turn)))

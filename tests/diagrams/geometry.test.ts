@@ -36,7 +36,7 @@ describe('the templates', () => {
   });
 
   test.each(TEMPLATES)('%s has no defect in any view', async (id, design) => {
-    for (const view of sample(PRESET_NAMES, (name, at) => name === 'everything' || at % 3 === id.length % 3))
+    for (const view of sample(PRESET_NAMES, (name, at) => name === 'everything' || at % 6 === id.length % 6))
       expect(defects(await pictureOf(design, view)), view).toEqual([]);
   });
 
@@ -75,7 +75,7 @@ describe('stacked members', () => {
   const defectsOf = (picture: Picture): string[] => defects(picture).filter((defect) => !/ long, not /.test(defect));
   const designs = [...TEMPLATES, ...generatedDesigns(20, 27).map((design, at) => [`design ${at}`, design] as const)];
 
-  test.each(sample(designs, everyNth(3)))(
+  test.each(sample(designs, everyNth(6)))(
     '%s has no defect, and each cluster and pool is a column',
     async (_id, design) => {
       const frames = engine

@@ -112,7 +112,11 @@ test.each(STARTS.map((design, at) => [design.title, design, at] as const))(
         design = next;
       }
     });
-    fc.assert(property, { numRuns: at === 0 ? sampleRuns(160) : sampleRuns(32, 2), seed: 55 + at, endOnFailure: true });
+    fc.assert(property, {
+      numRuns: at === 0 ? sampleRuns(160, 10) : sampleRuns(32, 1),
+      seed: 55 + at,
+      endOnFailure: true,
+    });
   },
   300_000,
 );

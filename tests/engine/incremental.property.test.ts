@@ -81,7 +81,7 @@ test('after any sequence of edits and failures, the incremental results equal th
         expect(resultsOf(engine.analyze(design, events))).toEqual(resultsOf(fresh));
       }
     }),
-    { numRuns: sampleRuns(120, 5) },
+    { numRuns: sampleRuns(120, 3) },
   );
 });
 
@@ -109,7 +109,7 @@ describe('the groups together behave as the design does when it is not split', (
   test('after edits and failures', () => {
     fc.assert(
       fc.property(sessionOf(6), (steps) => expectSameAsUnsplit(steps.at(-1)!)),
-      { numRuns: sampleRuns(400, 30) },
+      { numRuns: sampleRuns(400, 15) },
     );
   });
 

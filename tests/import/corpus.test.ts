@@ -1,5 +1,6 @@
 import { parseXml, XmlElement } from '@rgrove/parse-xml';
 import { beforeAll, expect, test } from 'vitest';
+import { memoize } from '../../src/core/lazy.ts';
 import { pacemakerSettingsToCompare } from '../../src/kinds/cluster/import/config/mergePacemaker.ts';
 import { describeDifference, findDifferences } from '../../src/engine/findDifferences.ts';
 import type { PacemakerConfig } from '../../src/formats/pacemaker/pacemakerConfig.ts';
@@ -15,7 +16,8 @@ import { everyNth, sample } from '../support/full.ts';
 // Files are imported under a name that does not reveal their format.
 let corpus: readonly CorpusFile[] = [];
 const ofKind = (...kinds: string[]) => corpus.filter(({ kind }) => kinds.includes(kind));
-const imports = ({ text }: CorpusFile): boolean => tryImport({ input: text }).ok;
+const importOf = memoize(({ text }: CorpusFile) => tryImport({ input: text }));
+const imports = (file: CorpusFile): boolean => importOf(file).ok;
 const sorted = (texts: Iterable<string>): string[] => [...new Set(texts)].sort((a, b) => a.localeCompare(b));
 const matches = (text: string, pattern: RegExp): string[] =>
   sorted([...text.matchAll(pattern)].map((match) => match[1]!));
@@ -64,7 +66,7 @@ describeShared('the corpus', ['corpora/INDEX.tsv'], () => {
   test('no file crashes, and each import gives a valid design', () => {
     for (const { kind, file, text } of sample(
       corpus.filter(({ kind }) => !kind.startsWith('dot')),
-      everyNth(7),
+      everyNth(14),
     )) {
       const result = tryImport({ input: text });
       if (result.ok) expect(() => findingsOf(result.value.design), file).not.toThrow();

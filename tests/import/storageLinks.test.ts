@@ -90,7 +90,7 @@ describe('a resource that names a device', () => {
 
 describeShared('the corpus', ['corpora/INDEX.tsv'], () => {
   test('no healthy storage cluster waits for storage', () => {
-    const waiting = sample(readCorpus(), everyNth(4))
+    const waiting = sample(readCorpus(), everyNth(8))
       .filter(({ kind, text }) => kind === 'cib' && /type="(?:Filesystem|LVM|LVM-activate|drbd)"/.test(text))
       .filter(({ text }) => {
         const result = tryImport({ 'cib.xml': text });

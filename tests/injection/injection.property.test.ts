@@ -42,21 +42,20 @@ describe('S-29: a hostile text is refused by a finding, or written as one word',
     expect(wanted.filter((id) => !ids.includes(id))).toEqual([]);
   });
 
-  test.each(fields.map((entry) => [entry.field.id, entry.variant, entry] as const))(
-    '%s of %s',
-    (_id, _variant, entry) => {
-      const { design, field } = entry;
-      // A name has no grammar that its beginning could satisfy.
-      const isName = /\.(name|title)$/.test(field.id);
-      const texts = sample(Object.entries(HOSTILE), everyNth(17, fields.indexOf(entry)));
-      const starts = isName || field.text === '' ? [''] : ['', field.text];
-      // A text is less often refused behind a valid value, so the sample puts it there.
-      const faults = sample(starts, (start) => start === starts.at(-1)).flatMap((start) =>
-        texts.flatMap(([what, text]) =>
-          readBack(design, field, start, text).faults.map((fault) => `${what}: ${fault}`),
-        ),
-      );
-      expect(faults).toEqual([]);
-    },
-  );
+  test.each(
+    sample(fields, ({ field }, at) => !/^[^.]+\.name$/.test(field.id) || at % 3 === 0).map(
+      (entry) => [entry.field.id, entry.variant, entry] as const,
+    ),
+  )('%s of %s', (_id, _variant, entry) => {
+    const { design, field } = entry;
+    // A name has no grammar that its beginning could satisfy.
+    const isName = /\.(name|title)$/.test(field.id);
+    const texts = sample(Object.entries(HOSTILE), everyNth(17, fields.indexOf(entry)));
+    const starts = isName || field.text === '' ? [''] : ['', field.text];
+    // A text is less often refused behind a valid value, so the sample puts it there.
+    const faults = sample(starts, (start) => start === starts.at(-1)).flatMap((start) =>
+      texts.flatMap(([what, text]) => readBack(design, field, start, text).faults.map((fault) => `${what}: ${fault}`)),
+    );
+    expect(faults).toEqual([]);
+  });
 });

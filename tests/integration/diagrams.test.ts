@@ -68,7 +68,7 @@ function native(dot: string): { svg: string; warnings: string } {
 }
 
 describe('every Graphviz version draws every diagram completely', () => {
-  test.each(sample(CASES, everyNth(3)))('%s, %s, failing %j', async (id, style, failing) => {
+  test.each(sample(CASES, everyNth(9)))('%s, %s, failing %j', async (id, style, failing) => {
     const diagram = diagramOf(designOf(id), failing);
     const dot = dotOf(diagram, style);
     const { svg, warnings } = native(dot);

@@ -56,7 +56,7 @@ const targets: readonly [string, Record<string, unknown>, readonly string[]][] =
 
 /** What the checker says against the files of the folder. */
 async function check(folder: string): Promise<readonly string[]> {
-  // The checker would only lint these, as it does in sharedCheckers.test.ts.
+  // The checker would only lint these, as variants.test.ts does.
   if (!isFull) for (const name of ['runbook', 'ansible']) removeFolder(join(folder, name));
   return (await checkShared(sharedPath(...CHECKER), folder, '--no-lint', '--no-gluster')).faults;
 }

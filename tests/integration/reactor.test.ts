@@ -30,7 +30,7 @@ const votingMember = extend(reactorTieBreakerDesign, (build) => {
 });
 
 /** Designs near these that are drawn; about a third of them are without errors and get to the tools. */
-const RUNS = sampleRuns(600, 8);
+const RUNS = sampleRuns(600, 4);
 
 describe.skipIf(!hasTools(...judges.flatMap(({ tools }) => tools)))('clusters that drbd-reactor manages', () => {
   const examples = [
@@ -39,7 +39,7 @@ describe.skipIf(!hasTools(...judges.flatMap(({ tools }) => tools)))('clusters th
     ['with two resources', reactorCrossLinkDesign],
     ['with a tie-breaker that is a member', votingMember],
   ] as const;
-  test.each(sample(examples, everyNth(4)))('%s', async (_, design) => {
+  test.each(sample(examples, everyNth(8)))('%s', async (_, design) => {
     expect(await validateFiles(bundleFiles(design()), judges)).toEqual([]);
   });
 

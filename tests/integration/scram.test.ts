@@ -20,7 +20,7 @@ const designs = [
   ['a service that is down from the start', change('nas', { 'export-kolab': { clientIds: [] } })],
 ];
 
-test.skipIf(!hasTools('scram')).each(sample(designs, everyNth(5)))(
+test.skipIf(!hasTools('scram')).each(sample(designs, everyNth(10)))(
   'SCRAM gives the same static probability for %s',
   (_name, make) => {
     const report = analyzeResilience(engine.analyze(make()));

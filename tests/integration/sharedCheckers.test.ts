@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
 import { templateDesign } from '../support/drbdVariants.ts';
-import { isFull, sample } from '../support/full.ts';
 import { describeShared } from '../support/describeShared.ts';
 import { sharedPath } from '../support/shared.ts';
 import { withFolderUntil, writeTextsTo } from '../support/writeBundle.ts';
@@ -25,32 +24,28 @@ const WARNED_OF: Readonly<Record<string, readonly string[]>> = {
 const templates = variants.filter(({ id }) => engine.templates.some((template) => template.id === id));
 const drbd = variants.filter(({ id }) => /^drbd-(9|8\.4|tie-breaker|three-replicas|metadata-apart)/.test(id));
 
-// variants.test.ts gives the same files to the same tools.
-if (isFull)
-  describeShared('the checker of DRBD bundles', [join(...DRBD)], () => {
-    test
-      .skipIf(!hasTools('drbdadm', 'corosync', 'pcs', 'crm'))
-      .each([...templates, ...drbd].map(({ title, design }) => [title, design] as const))(
-      'finds no fault in %s',
-      async (_title, design) => {
-        await withFolderUntil(async (folder) => {
-          writeTextsTo(folder, bundleFiles(design()));
-          // It takes commands of crmsh by their ending.
-          const commands = join(folder, 'cluster/crm-commands.txt');
-          if (existsSync(commands)) copyFileSync(commands, join(folder, 'cluster/crm-commands.crm'));
-          const { faults, passed } = await checkShared(sharedPath(...DRBD), folder);
-          expect(faults).toEqual([]);
-          expect(passed).toBeGreaterThan(20);
-        });
-      },
-    );
-  });
+describeShared('the checker of DRBD bundles', [join(...DRBD)], () => {
+  test
+    .skipIf(!hasTools('drbdadm', 'corosync', 'pcs', 'crm'))
+    .each([...templates, ...drbd].map(({ title, design }) => [title, design] as const))(
+    'finds no fault in %s',
+    async (_title, design) => {
+      await withFolderUntil(async (folder) => {
+        writeTextsTo(folder, bundleFiles(design()));
+        // It takes commands of crmsh by their ending.
+        const commands = join(folder, 'cluster/crm-commands.txt');
+        if (existsSync(commands)) copyFileSync(commands, join(folder, 'cluster/crm-commands.crm'));
+        const { faults, passed } = await checkShared(sharedPath(...DRBD), folder);
+        expect(faults).toEqual([]);
+        expect(passed).toBeGreaterThan(20);
+      });
+    },
+  );
+});
 
 describeShared('the checker of shared storage bundles', [join(...SHARED)], () => {
   const lacksTools = !hasTools('glusterd', 'multipath', 'exportfs', 'iscsiadm', 'shellcheck');
-  test
-    .skipIf(lacksTools)
-    .each(sample(templates, ({ id }) => id === 'nas').map(({ id, title, design }) => [title, id, design] as const))(
+  test.skipIf(lacksTools).each(templates.map(({ id, title, design }) => [title, id, design] as const))(
     'finds no fault in %s',
     async (_title, id, design) => {
       await withFolderUntil(async (folder) => {
@@ -62,7 +57,6 @@ describeShared('the checker of shared storage bundles', [join(...SHARED)], () =>
     },
   );
 
-  if (!isFull) return;
   test.skipIf(lacksTools)('finds the fault that was put in', async () => {
     await withFolderUntil(async (folder) => {
       writeTextsTo(folder, bundleFiles(templateDesign('nas')));

@@ -79,7 +79,7 @@ test('the pruned search finds the cut sets of brute force', () => {
     fc.property(designNear([() => smallerDesign(unfenced()), ...small]), (design) => {
       expect(search(design, 2)).toEqual(bruteForce(design, 2));
     }),
-    { numRuns: sampleRuns(40, 2) },
+    { numRuns: sampleRuns(40, 1) },
   );
 });
 

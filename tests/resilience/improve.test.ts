@@ -18,7 +18,7 @@ import { elementsOf } from '../import/findingsOf.ts';
 import { completed, importedCluster } from '../import/runningCluster.ts';
 import { change } from '../rules/designs.ts';
 import { designOf } from '../support/designOf.ts';
-import { isFull, sample } from '../support/full.ts';
+import { addsFeature, isFull, sample } from '../support/full.ts';
 import { sideBySide } from '../support/sideBySide.ts';
 import { smallerDesign } from '../support/smallerDesign.ts';
 
@@ -63,7 +63,12 @@ test.each(sample(ALL, (id) => SAMPLE.includes(id)))(
   },
 );
 
-test.each(ALL)('each remedy leaves %s valid, and is not offered again', (id) => {
+test.each(
+  sample(
+    ALL,
+    addsFeature((id) => remediesOf(designOf(id)).map((remedy) => remedy.id.split(' ')[0])),
+  ),
+)('each remedy leaves %s valid, and is not offered again', (id) => {
   const design = designOf(id);
   for (const remedy of remediesOf(design)) {
     const after = remedy.edit(design, sequentialIds(design.elements));
@@ -73,7 +78,7 @@ test.each(ALL)('each remedy leaves %s valid, and is not offered again', (id) => 
   }
 });
 
-const MOST_REMEDIES = isFull ? 3 : 2;
+const MOST_REMEDIES = isFull ? 3 : 1;
 
 test(`the number of steps equals that of a search through all sets of up to ${MOST_REMEDIES} remedies`, () => {
   const start = change(() => designOf('postgresql-drbd'), {

@@ -12,7 +12,7 @@ import { nearDesign } from '../arbitraries/nearDesign.ts';
 import { deepFreeze } from '../support/deepFreeze.ts';
 import { isFull, sampleRuns } from '../support/full.ts';
 
-const RUNS = { numRuns: sampleRuns(3_000, 50) };
+const RUNS = { numRuns: sampleRuns(3_000, 30) };
 const SLOW = isFull ? 1_800_000 : 60_000;
 
 const errorsOf = (findings: readonly Finding[]): string[] =>

@@ -63,12 +63,15 @@ test.skipIf(!hasTools('crm_simulate')).each(
   expect(pacemaker).toEqual(app);
 });
 
-test.skipIf(!hasTools('crm_simulate')).each(linkVariants)('$title: links fail and recover', ({ design }) => {
-  const [alice, bob] = ['address-alice-client', 'address-bob-client'];
-  const { app, pacemaker } = followCourse(design(), [fail(alice), fail(bob), recover(alice), recover(bob)]);
-  expect(pacemaker).toEqual(app);
-  expect(app.map((roles) => roles['p_postgresql']?.started)).toEqual([['alice'], ['bob'], [], ['alice'], ['alice']]);
-});
+test.skipIf(!hasTools('crm_simulate')).each(sample(linkVariants, everyNth(3)))(
+  '$title: links fail and recover',
+  ({ design }) => {
+    const [alice, bob] = ['address-alice-client', 'address-bob-client'];
+    const { app, pacemaker } = followCourse(design(), [fail(alice), fail(bob), recover(alice), recover(bob)]);
+    expect(pacemaker).toEqual(app);
+    expect(app.map((roles) => roles['p_postgresql']?.started)).toEqual([['alice'], ['bob'], [], ['alice'], ['alice']]);
+  },
+);
 
 test.skipIf(!hasTools('crm_simulate'))('a primary that loses its disk gives way to the secondary', () => {
   const { app, pacemaker } = followCourse(templateDesign('drbd-single-primary'), [

@@ -8,7 +8,7 @@ import { compareWithPacemaker, type Outcome } from './importedClusters.ts';
 import { randomCib } from './randomCib.ts';
 import { everyNth, isFull, sample, sampleRuns } from '../../support/full.ts';
 
-const SEEDS = Array.from({ length: sampleRuns(100, 14) }, (_, seed) => seed);
+const SEEDS = Array.from({ length: sampleRuns(100, 7) }, (_, seed) => seed);
 
 const compare = (name: string, cib: string) =>
   compareWithPacemaker(cib, importFiles({ [name]: cib }).design).map((outcome) => ({ ...outcome, name }));
@@ -52,7 +52,7 @@ describe.skipIf(suite.isSkipped || !hasTools('crm_simulate'))(suite.title, () =>
       ({ kind, verdict, text }) =>
         kind === 'cib' && verdict === 'yes' && /type="(Filesystem|drbd|LVM|LVM-activate)"/.test(text),
     );
-    const files = sample(clusters, everyNth(6));
+    const files = sample(clusters, everyNth(12));
     const outcomes = files.flatMap(({ file, text }) => compare(file, text));
     all.push(...outcomes);
     rows.push(rowOf(files.length, outcomes));

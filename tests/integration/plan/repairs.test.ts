@@ -71,24 +71,25 @@ describe.concurrent.skipIf(!hasTools(...PLAN_LAB_TOOLS))('apply.sh', () => {
     return withHosts(pair, use, files);
   });
 
-  test('skips a dead server that it replaces', () => {
-    const target = withCarolFor(pair, 'bob');
-    return withHosts(target, async (hosts) => {
-      await hosts.run('alice', `${simulate('--node-down bob')} && : >/shared/dead-bob`);
-      await hosts.run('carol', `${newDisk(DISK)} && : >/run/dstate && : >/etc/hosts`);
-      const plan = planOf(pair, target);
-      hosts.load(plan);
-      // The file that stands in for the disk is no block device.
-      const disk = plan.steps.findIndex(({ title }) => title.includes('exists and is empty')) + 1;
-      await hosts.run('carol', `sed -i 's/^step_${disk}_run() {/& return/' /shared/plan/steps/run.sh`);
-      expect(await expectApplied(hosts, ['QUORATE_WAIT=1'])).toContain('bob cannot be reached');
-      const [files, wanted] = [hosts.files(), deployedFiles(target)];
-      const words = (text) => text.split(/\s+/).join(' ');
-      for (const path of [`alice/${RESOURCE}`, `carol/${RESOURCE}`, `alice/${COROSYNC}`, `carol/${COROSYNC}`])
-        expect(words(files[path])).toBe(words(wanted[path]));
-      expect(files[CIB]).not.toMatch(/uname="bob"|primitive [^>]*"fence_bob"/);
+  if (isFull)
+    test('skips a dead server that it replaces', () => {
+      const target = withCarolFor(pair, 'bob');
+      return withHosts(target, async (hosts) => {
+        await hosts.run('alice', `${simulate('--node-down bob')} && : >/shared/dead-bob`);
+        await hosts.run('carol', `${newDisk(DISK)} && : >/run/dstate && : >/etc/hosts`);
+        const plan = planOf(pair, target);
+        hosts.load(plan);
+        // The file that stands in for the disk is no block device.
+        const disk = plan.steps.findIndex(({ title }) => title.includes('exists and is empty')) + 1;
+        await hosts.run('carol', `sed -i 's/^step_${disk}_run() {/& return/' /shared/plan/steps/run.sh`);
+        expect(await expectApplied(hosts, ['QUORATE_WAIT=1'])).toContain('bob cannot be reached');
+        const [files, wanted] = [hosts.files(), deployedFiles(target)];
+        const words = (text) => text.split(/\s+/).join(' ');
+        for (const path of [`alice/${RESOURCE}`, `carol/${RESOURCE}`, `alice/${COROSYNC}`, `carol/${COROSYNC}`])
+          expect(words(files[path])).toBe(words(wanted[path]));
+        expect(files[CIB]).not.toMatch(/uname="bob"|primitive [^>]*"fence_bob"/);
+      });
     });
-  });
 
   if (isFull)
     test('adds a node without a replica, and nothing moves', () => {
@@ -179,21 +180,22 @@ describe.concurrent.skipIf(!hasTools(...PLAN_LAB_TOOLS))('apply.sh', () => {
     return withHosts(pair, use, { ...deployedFiles(pair), [`alice/${RESOURCE}`]: text });
   });
 
-  test('continues after it was killed in a step and in a check', () => {
-    const target = patchElement(patchElement(pair, 'cluster-kolab', { token: 5000, stickiness: 500 }), 'drbd-kolab', {
-      protocol: 'B',
+  if (isFull)
+    test('continues after it was killed in a step and in a check', () => {
+      const target = patchElement(patchElement(pair, 'cluster-kolab', { token: 5000, stickiness: 500 }), 'drbd-kolab', {
+        protocol: 'B',
+      });
+      return withHosts(pair, async (hosts) => {
+        hosts.load(planOf(pair, target));
+        for (const program of ['corosync-cfgtool', 'crm_resource']) {
+          await hosts.run('alice', `: >/shared/kill-${program}`);
+          const { code, output } = await hosts.apply();
+          expect(code).not.toBe(0);
+          expect(output).not.toContain('apply.sh:');
+        }
+        await expectApplied(hosts);
+        expect(hosts.files()[`bob/${RESOURCE}`]).toContain('protocol B');
+        expect(hosts.files()[`bob/${COROSYNC}`]).toContain('token: 5000');
+      });
     });
-    return withHosts(pair, async (hosts) => {
-      hosts.load(planOf(pair, target));
-      for (const program of ['corosync-cfgtool', 'crm_resource']) {
-        await hosts.run('alice', `: >/shared/kill-${program}`);
-        const { code, output } = await hosts.apply();
-        expect(code).not.toBe(0);
-        expect(output).not.toContain('apply.sh:');
-      }
-      await expectApplied(hosts);
-      expect(hosts.files()[`bob/${RESOURCE}`]).toContain('protocol B');
-      expect(hosts.files()[`bob/${COROSYNC}`]).toContain('token: 5000');
-    });
-  });
 });

@@ -113,7 +113,7 @@ async function unnamedRestarts(design, target) {
 const IN_CLUSTER = /^(?:service|guest|mount|floating-address|cluster|member|export|nfs-server)/;
 
 describe.skipIf(!hasTools('crm_simulate'))('Pacemaker restarts nothing that the plan does not name', () => {
-  test.for(sample(Object.keys(SWEPT_DESIGNS), (_, at) => isWholeSweep || at % 3 === 0))(
+  test.for(sample(Object.keys(SWEPT_DESIGNS), (_, at) => isWholeSweep || at % 6 === 0))(
     '%s',
     { timeout: isWholeSweep ? Infinity : undefined },
     async (name) => {

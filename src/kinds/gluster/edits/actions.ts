@@ -9,7 +9,7 @@ import { Brick, GlusterVolume, Peer, Pool } from '../model/elements.ts';
 import { brickVerdict, mountGluster } from './bricks.ts';
 import { dropMoved, dropNew } from './drop.ts';
 import { brickAdditions } from './newBricks.ts';
-import { fillBrickSet } from './volumes.ts';
+import { fillBrickSet, whyServerCannotJoin } from './volumes.ts';
 
 /** The menu actions for pools, volumes and bricks, and for the disks that can become bricks. */
 export function actions(element: ElementBase, context: EditContext): readonly Action[] {
@@ -92,7 +92,9 @@ export function arbiterActions(volume: GlusterVolume, index: DesignIndex): Actio
       builder.patch(volume, { form: 'arbiter', setSize: 3, redundancy: 0 });
       fillBrickSet(builder, volume.id, { count: 3, ...(serverId === undefined ? {} : { firstId: serverId }) });
     });
-  const others = index.all(Server).filter((server) => !busy.has(server.id));
+  const others = index
+    .all(Server)
+    .filter(({ id }) => !busy.has(id) && whyServerCannotJoin(index, volume.poolId, id) === undefined);
   return [
     { id: 'add-arbiter', label: 'Add an arbiter on a new server', edit: addTo(undefined) },
     ...others.slice(0, MAX_TARGETS).map((server) => ({

@@ -13,11 +13,11 @@ import {
 } from '#kinds/common/index.ts';
 import { maxBricksPerServer } from '../model/serversOverBrickLimit.ts';
 import { Pool, type GlusterVolume } from '../model/elements.ts';
-import { addBrick, bricksInSameSet, brickWithoutDisk, growthSuffix } from './volumes.ts';
+import { addBrick, bricksInSameSet, brickWithoutDisk, growthSuffix, whyServerCannotJoin } from './volumes.ts';
 
 /** Turns a data disk into a brick of the volume. */
 export function brickVerdict(disk: Disk, volume: GlusterVolume, index: DesignIndex): Verdict {
-  const why = whyDiskIsTaken(index, disk);
+  const why = whyDiskIsTaken(index, disk) ?? whyServerCannotJoin(index, volume.poolId, disk.serverId);
   if (why !== undefined) return refuse(why);
   const server = index.find(Server, disk.serverId)?.name ?? 'The server';
   const { length } = bricksInSameSet(index, volume).filter((brick) => brick.serverId === disk.serverId);

@@ -18,6 +18,7 @@ import {
   leavePool,
   referenceDisk,
   growthSuffix,
+  whyServerCannotJoin,
 } from './volumes.ts';
 
 /** Decides what dropping a new palette item on `target` does: the resulting edit, or the reason why it is refused. */
@@ -146,6 +147,8 @@ function moveServer(
 }
 
 function takeIn(server: Server, pool: Pool, index: DesignIndex): Verdict {
+  const why = whyServerCannotJoin(index, pool.id, server.id);
+  if (why !== undefined) return refuse(why);
   const volume = growingVolume(pool, index);
   const disk = volume && fittingDisk(index, referenceDisk(index, volume), server.id);
   const brick = disk ? ` with a brick of ${volume.name}` : '';

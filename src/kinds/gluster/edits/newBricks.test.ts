@@ -51,3 +51,16 @@ test('a brick is refused without a volume, on an OS disk, and twice on one serve
   expect(brickServers(editor)).toEqual(['alice']);
   expect(editor.whyNotDrop('brick', 'alice')).toContain('already has a brick in this set');
 });
+
+test('no edit takes a server with a brick into another pool', () => {
+  const editor = emptyVolume();
+  editor.act('gv0', 'complete-set');
+  editor.drop('gluster-volume');
+  editor.act('gv1', 'complete-set');
+  expect(editor.actionIds('gv1').filter((id) => id.startsWith('add-arbiter'))).toEqual(['add-arbiter']);
+
+  editor.drop('disk-data', 'gluster1');
+  const why = 'gluster1 has a brick of gv0 in another pool. Delete that brick first.';
+  expect(editor.whyNotLink('vdc on gluster1', 'gv1')).toBe(why);
+  expect(editor.whyNotMove('vdc on gluster1', 'gv1')).toBe(why);
+});

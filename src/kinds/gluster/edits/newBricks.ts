@@ -6,7 +6,7 @@ import { Disk, findOrAddMatchingDisk, fittingDisk, Server } from '#kinds/common/
 import { bricksOf, bricksPerSet } from '../model/brickSets.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../model/elements.ts';
 import { brickVerdict } from './bricks.ts';
-import { addBrick, addPeer, bricksInSameSet, brickWithoutDisk } from './volumes.ts';
+import { addBrick, addPeer, bricksInSameSet, brickWithoutDisk, whyServerCannotJoin } from './volumes.ts';
 
 /** Adds a brick from the palette to a volume, pool, server or data disk. An undefined `target` is the diagram background. */
 export function dropBrick(target: ElementBase | undefined, index: DesignIndex): Verdict | undefined {
@@ -58,6 +58,8 @@ export function missingBricks(volume: GlusterVolume, index: DesignIndex): number
 
 /** Adds a brick on a free or new disk of the server. */
 export function brickOnServer(server: Server, volume: GlusterVolume, index: DesignIndex): Verdict {
+  const why = whyServerCannotJoin(index, volume.poolId, server.id);
+  if (why !== undefined) return refuse(why);
   const isRepair = brickWithoutDisk(index, volume, server.id) !== undefined;
   if (!isRepair && bricksInSameSet(index, volume).some((brick) => brick.serverId === server.id)) {
     return refuse(
@@ -105,6 +107,7 @@ function nextServer(volume: GlusterVolume, index: DesignIndex): ElementId | unde
   const spareIds = index
     .all(Server)
     .map(({ id }) => id)
-    .filter((id) => index.by(Peer, 'serverId', id).length === 0 && fittingDisk(index, diskToMatch(volume, index), id));
+    .filter((id) => index.by(Peer, 'serverId', id).length === 0 && fittingDisk(index, diskToMatch(volume, index), id))
+    .filter((id) => whyServerCannotJoin(index, volume.poolId, id) === undefined);
   return [...peerIds.toSorted((a, b) => load(a) - load(b)), ...spareIds].find((id) => !inSet.has(id));
 }

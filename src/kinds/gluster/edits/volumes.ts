@@ -53,6 +53,16 @@ export function joinPool(builder: EditBuilder, poolId: ElementId, serverId: Elem
   if (networkId !== undefined) assignAddress(builder, serverId, networkId);
 }
 
+/** A server is in one pool only. It cannot join this one while it has a brick in another. */
+export function whyServerCannotJoin(index: DesignIndex, poolId: ElementId, serverId: ElementId): string | undefined {
+  const volume = index
+    .by(Brick, 'serverId', serverId)
+    .map((brick) => index.find(GlusterVolume, brick.volumeId))
+    .find((one) => one && one.poolId !== poolId);
+  const server = index.find(Server, serverId);
+  return volume && server && `${server.name} has a brick of ${volume.name} in another pool. Delete that brick first.`;
+}
+
 /** Removes a server from a pool. Its bricks, if any, remain and cause a finding. */
 export function leavePool(builder: EditBuilder, poolId: ElementId, serverId: ElementId): void {
   const peers = builder.index.by(Peer, 'serverId', serverId).filter((peer) => peer.poolId === poolId);

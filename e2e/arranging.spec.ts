@@ -1,7 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { dragTo, restOf, titleOf } from './gestures.ts';
 import { expect, test } from './workbench.ts';
-import { isFull } from '../tests/support/full.ts';
 
 const CLUSTER = /^kolab, Cluster/;
 const CHARLIE = /^charlie, Server/;
@@ -46,7 +45,7 @@ test.beforeEach(async ({ workbench }) => {
   await workbench.startWithAllLayers('DRBD, single-primary');
 });
 
-test('a top-level box keeps the place it is dragged to, after a reload and in the export, until Auto-arrange', async ({
+test('a top-level box keeps the place it is dragged to, also in the export, until Auto-arrange', async ({
   workbench,
   page,
 }) => {
@@ -63,7 +62,7 @@ test('a top-level box keeps the place it is dragged to, after a reload and in th
   await page.keyboard.press('Escape');
 
   await workbench.waitUntilSaved();
-  if (isFull) await page.reload();
+  await workbench.reloadInFullRun();
   expect(await placeOf(workbench)).toBe('above');
   await page.getByRole('button', { name: 'Auto-arrange' }).click();
   await expect.poll(() => placeOf(workbench)).not.toBe('above');

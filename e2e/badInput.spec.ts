@@ -1,7 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { dropFile } from './dropFile.ts';
 import { expect, test, type Workbench } from './workbench.ts';
-import { everyNth, isFull, sample } from '../tests/support/full.ts';
+import { everyNth, sample } from '../tests/support/full.ts';
 
 const ELSEWHERE = 'https://elsewhere.example';
 
@@ -66,7 +66,7 @@ test('S-17: the page works under its Content Security Policy and contacts no oth
 }) => {
   const hosts = new Set<string>();
   context.on('request', (request) => hosts.add(new URL(request.url()).host));
-  if (isFull) await page.reload();
+  await workbench.reloadInFullRun();
   await workbench.startFrom('GlusterFS');
   await workbench.openTab('Files');
   await workbench.exportAs('PNG');

@@ -1,7 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { restOf } from './gestures.ts';
 import { expect, test } from './workbench.ts';
-import { isFull } from '../tests/support/full.ts';
 
 const NAME = 'Design name';
 
@@ -25,7 +24,7 @@ test('opening a template or a file never overwrites a saved design', async ({ wo
   await kept.getByRole('button', { name: 'Open First' }).click();
   await expect(page.getByLabel(NAME)).toHaveValue('First');
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
-  if (isFull) await page.reload();
+  await workbench.reloadInFullRun();
   await expect(page.getByLabel(NAME)).toHaveValue('First');
 
   // What a file holds to the letter is kept once, with its earlier versions.

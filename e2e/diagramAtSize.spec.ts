@@ -36,7 +36,7 @@ test('a large diagram has DOM only for what is in view, and the keyboard and pri
   await expect(primaries).toHaveCount(100);
 });
 
-test('a template and the last open design are drawn without Graphviz @fresh @full', async ({ context }) => {
+test('a template and the last open design are drawn without Graphviz @fresh', async ({ context }) => {
   // A tab of its own, because the blocked worker causes errors in the console.
   const tab = new Workbench(await context.newPage());
   const { page } = tab;

@@ -1,7 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
 import { expect, test } from './workbench.ts';
-import { isFull } from '../tests/support/full.ts';
 
 const RESOURCE = 'hosts/alice/etc/drbd.d/kolab.res';
 
@@ -19,7 +18,7 @@ test('an engineer maximizes the panel for a long file, and restores it', async (
   await expect(figure).toBeHidden();
   await expect.poll(height).toBeGreaterThan(2 * small);
 
-  if (isFull) await page.reload();
+  await workbench.reloadInFullRun();
   await expect(page.getByRole('button', { name: 'Restore panel' })).toBeVisible();
   await expect(figure).toBeHidden();
 

@@ -2,7 +2,6 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { waitForFrames } from './frames.ts';
 import { dragTo, emptyCorner, restOf } from './gestures.ts';
 import { expect, test } from './workbench.ts';
-import { isFull } from '../tests/support/full.ts';
 
 test('the pan tool moves the view from any point, and the wheel follows the preference', async ({
   workbench,
@@ -59,7 +58,7 @@ test('the pan tool moves the view from any point, and the wheel follows the pref
   const dense = (await workbench.palette('server').boundingBox()).height;
   await page.getByRole('button', { name: 'Preferences' }).click();
   await page.getByRole('menuitemradio', { name: 'Comfortable' }).click();
-  if (isFull) await page.reload();
+  await workbench.reloadInFullRun();
   await page.getByRole('button', { name: 'Preferences' }).click();
   await expect(page.getByRole('menuitemradio', { name: 'Zoom', exact: true })).toBeChecked();
   await expect(page.getByRole('menuitemradio', { name: 'Comfortable' })).toBeChecked();
@@ -126,7 +125,7 @@ test('a frame that begins at the edge does not move the view', async ({ workbenc
   await page.mouse.up();
 });
 
-test('keys zoom and fit the diagram, also in full screen @full', async ({ workbench, page }) => {
+test('keys zoom and fit the diagram, also in full screen', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('NAS');
   const zoom = async () => (await workbench.view()).zoom;
   await workbench.box(/^Kolab Server 1, Server/).focus();

@@ -1,6 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
-import { isFull } from '../tests/support/full.ts';
 
 test('inaccessible storage is more prominent in high contrast', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, cross-link');
@@ -20,10 +19,7 @@ test('inaccessible storage is more prominent in high contrast', async ({ workben
   }
 });
 
-test('a reader asks for more contrast in the menu or by a command, and gets it again the next time', async ({
-  workbench,
-  page,
-}) => {
+test('a reader asks for more contrast in the menu or by a command', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   const html = page.locator('html');
   const frame = workbench.figure().locator('rect[stroke]').first();
@@ -43,7 +39,7 @@ test('a reader asks for more contrast in the menu or by a command, and gets it a
   await page.getByRole('menuitemradio', { name: 'Dark' }).press('Enter');
   await expect(html).toHaveAttribute('data-theme', 'dark');
   await workbench.waitUntilSaved();
-  if (isFull) await page.reload();
+  await workbench.reloadInFullRun();
   await expect(html).toHaveAttribute('data-theme', 'dark');
   await expect(html).toHaveAttribute('data-contrast', 'normal');
 });

@@ -2,7 +2,6 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { dragTo, restOf } from './gestures.ts';
 import { CHOOSE, READ } from './pickers.ts';
 import { expect, test, type Workbench } from './workbench.ts';
-import { isFull } from '../tests/support/full.ts';
 
 /** Takes an entry of the menu that a right click opens on a box. */
 async function choose(workbench: Workbench, box: RegExp, entry: string): Promise<void> {
@@ -74,7 +73,7 @@ test('a reader resizes panes, chooses the diagram layers and exports the diagram
   await page.getByRole('option', { name: 'Widen inspector' }).click();
   await expect.poll(() => widthOf(testIds.diagram)).toBe(figure - 80);
   await workbench.waitUntilSaved();
-  if (isFull) await page.reload();
+  await workbench.reloadInFullRun();
   await expect.poll(() => widthOf(testIds.diagram)).toBe(figure - 80);
 
   const alice = workbench.drawn(/^alice,/).first();

@@ -110,7 +110,6 @@ test('the name cannot be edited until the design of the last visit is open @fres
   await expect(name).toHaveValue('Renamed');
 });
 
-// A reload is slow, so the tests of these features reload only in the full run.
 test('preferences, pane sizes and the declined tour survive a reload', async ({ workbench, page }) => {
   const button = (name) => page.getByRole('button', { name, exact: true });
   const choices = ['Dark', 'High contrast', 'Zoom', 'Comfortable'].map((name) =>

@@ -155,11 +155,7 @@ test('a drawn design asks for its current state, and is planned from a saved ver
   await expect(status(page)).toContainText('No changes');
 });
 
-test('a server that was replaced with a blank one is planned without an edit, and the command plans the same', async ({
-  workbench,
-  page,
-  folder,
-}) => {
+test('a server that was replaced with a blank one is planned without an edit', async ({ workbench, page, folder }) => {
   const design = example('drbd-single-primary');
   await workbench.openDesign(design);
   await planFrom(page, design);

@@ -55,10 +55,7 @@ test('an error is resolved in the list with either of its fixes', async ({ workb
   await workbench.download(() => download.click());
 });
 
-test('a value that cannot be written blocks the download although its error is waived @full', async ({
-  workbench,
-  page,
-}) => {
+test('a value that cannot be written blocks the download although its error is waived', async ({ workbench, page }) => {
   await workbench.openDesign(example('drbd-single-primary', { 'server-alice': { hostName: 'al ice' } }));
   await workbench.openTab('Findings');
   await page.locator('[data-rule="common/host-name-malformed"]').getByRole('button', { name: 'Waive…' }).click();

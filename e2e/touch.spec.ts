@@ -72,7 +72,7 @@ test('two fingers zoom the diagram around their position and pan it', async ({ w
   await expect(workbench.box(/^IMAP, /)).toHaveAccessibleName(/ in Kolab Server 1/);
 });
 
-test('two fingers on boxes edit nothing, whichever is lifted first, and the next one drags again @full', async ({
+test('two fingers on boxes edit nothing, whichever is lifted first, and the next one drags again', async ({
   workbench,
   page,
 }) => {

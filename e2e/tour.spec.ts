@@ -1,6 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { at, expect, test } from './workbench.ts';
-import { isFull } from '../tests/support/full.ts';
 
 const TITLES = ['Build', 'Connect', 'Edit', 'Check', 'Simulate', 'Generate'];
 
@@ -24,7 +23,7 @@ test('a newcomer takes the tour by keyboard; it is offered once', async ({ workb
 
 test('the tour can be skipped at any stop, and taken again on the design that is open', async ({ workbench, page }) => {
   await page.getByRole('region', { name: 'Tour' }).getByRole('button', { name: 'Not now' }).click();
-  if (isFull) await page.reload();
+  await workbench.reloadInFullRun();
   await expect(workbench.part(testIds.start)).toBeVisible();
   await expect(page.getByRole('region', { name: 'Tour' })).toHaveCount(0);
   await workbench.startFrom('NAS');

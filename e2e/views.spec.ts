@@ -111,7 +111,7 @@ test('a view keeps its selection, reports a deletion, and is edited with undo', 
   await failAlice(workbench);
   await page.getByRole('button', { name: 'Save in view' }).click();
   await workbench.waitUntilSaved();
-  if (isFull) await page.reload();
+  await workbench.reloadInFullRun();
   await expect(workbench.drawn(/^Data Disk, .*Primary, in bob/)).toBeVisible();
   await workbench.editorLoaded();
   await page.getByRole('button', { name: 'Edit view…' }).click();

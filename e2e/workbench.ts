@@ -216,6 +216,11 @@ export class Workbench {
     return { name: (download as Download).suggestedFilename(), bytes: readFileSync(await download.path()) };
   }
 
+  /** A reload is slow. By default, persistence.spec.ts alone tests that designs and preferences survive one. */
+  async reloadInFullRun(): Promise<void> {
+    if (isFull) await this.page.reload();
+  }
+
   /** Waits until the status bar says that the design is stored. */
   async waitUntilSaved(): Promise<void> {
     await expect(this.part(testIds.saveState)).toHaveText(/saved/);

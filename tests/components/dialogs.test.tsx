@@ -54,3 +54,12 @@ test('invalid parameters are reported before the wizard runs, and nothing is par
   expect(Object.values(currentDesign().elements)).toContainEqual(expect.objectContaining({ hostName: 'mail3' }));
   expect(useEditor.getState().notice.text).toContain('Inserted DRBD cluster.');
 });
+
+test('a subnet that is too small for the servers of a wizard is reported at its field', async () => {
+  await renderEditor('drbd-single-primary', <WizardDialog target="open design" onClose={vi.fn()} />);
+  await user.click(screen.getByText('GlusterFS volume'));
+  await fill(field('Storage subnet'), '10.77.1.0/30');
+  await user.click(screen.getByRole('button', { name: 'Insert' }));
+  const description = /^3 addresses are required, but 10\.77\.1\.0\/30 has only 2/;
+  expect(document.activeElement).toBe(await screen.findByRole('textbox', { name: 'Storage subnet', description }));
+});

@@ -157,6 +157,54 @@ test('with full storage, returning from another design keeps the earlier undo st
   expect(page.currentDesign().title).toBe(nas.title);
 });
 
+/** An edit could not be saved, and another design was started since. */
+async function leaveUnsavedEdit() {
+  const { rows, disk, database } = fakeDatabase();
+  const page = await begin(database);
+  const { designId } = page.useEditor.getState();
+  disk.isFull = true;
+  vi.spyOn(localStorage, 'setItem').mockImplementation(() => {
+    throw new DOMException('There is no room.', 'QuotaExceededError');
+  });
+  page.commit('Rename', titled('Precious'));
+  await vi.advanceTimersByTimeAsync(SAVED);
+  page.replaceDesign('Start', titled('Another')(nas));
+  await vi.advanceTimersByTimeAsync(SAVED);
+  return { rows, disk, page, designId };
+}
+
+test('a design opens again with the edit that could not be saved', async () => {
+  const { page, designId } = await leaveUnsavedEdit();
+  await page.reopen(designId, () => undefined);
+  expect(page.currentDesign().title).toBe('Precious');
+});
+
+test('a failed save that another tab has overtaken is saved as a separate design', async () => {
+  const { rows, disk, page, designId } = await leaveUnsavedEdit();
+  const row = rows.get(designId);
+  rows.set(designId, { ...row, title: 'By another tab', revision: row.revision + 1 });
+  disk.isFull = false;
+  await page.saveNow();
+  await vi.advanceTimersByTimeAsync(SAVED);
+  expect([...rows.values()].map(({ title }) => title)).toEqual(['By another tab', 'Another', 'Precious (this tab)']);
+});
+
+test('with full storage, an update waits until the design is saved to a file', async () => {
+  const { disk, database } = fakeDatabase();
+  const page = await begin(database);
+  const { updateNow, useUpdate } = await import('./updating.ts');
+  const { rememberSave } = await import('./lastSave.ts');
+  const activate = vi.fn();
+  useUpdate.setState({ activate });
+  disk.isFull = true;
+  page.commit('Rename', titled('Precious'));
+  await updateNow();
+  expect(activate).not.toHaveBeenCalled();
+  rememberSave(page.currentDesign(), 'it was saved');
+  await updateNow();
+  expect(activate).toHaveBeenCalledOnce();
+});
+
 test('an empty design does not stay in the saving state', async () => {
   const page = await begin(fakeDatabase().database);
   page.replaceDesign('New design', blankDesign());

@@ -51,14 +51,17 @@ async function checkWords() {
   return { code: problems.length > 0 ? 1 : 0, output: problems.join('\n'), summary: `${files.length} files` };
 }
 
-// The native TypeScript compiler would go on after Ctrl+C.
-const quiet = { quiet: true, killOnSignal: true, env: { FORCE_COLOR: '0', NO_COLOR: '1' } };
+// The native TypeScript compiler would go on after Ctrl+C. It and the linter's type checker are Go programs: GOGC trades memory for time.
+const quiet = { quiet: true, killOnSignal: true, env: { FORCE_COLOR: '0', NO_COLOR: '1', GOGC: '400' } };
+
+// Several checkers would each infer the shared types again, while other checks need the cores.
+const checkTypes = (config) => () => runTool('tsc', ['-p', config, '--checkers', '1'], quiet);
 
 // Slowest first, so that both workers finish at about the same time.
 const parts = [
-  ['types of the engine, without DOM', () => runTool('tsc', ['-p', 'tsconfig.core.json'], quiet)],
+  ['types of the engine, without DOM', checkTypes('tsconfig.core.json')],
   // tsconfig.json also includes the tests, for editors and the type-aware lint rules.
-  ['types of the source', () => runTool('tsc', ['-p', 'tsconfig.source.json'], quiet)],
+  ['types of the source', checkTypes('tsconfig.source.json')],
   ['lint', () => runTool('oxlint', ['--type-aware', '--format', 'unix', '.'], quiet)],
   ['unused code', () => runTool('knip', ['--no-config-hints'], quiet)],
   ['format', () => runTool('oxfmt', ['--check'], quiet)],

@@ -94,6 +94,8 @@ export default defineConfig({
           include: DAEMONS,
           exclude: FULL_ONLY,
           ...common,
+          // Each poll starts processes on a host.
+          expect: { ...common.expect, poll: { interval: 400 } },
           maxWorkers: 3,
           sequence: { groupOrder: 2 },
         },

@@ -1,4 +1,5 @@
-import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { delimiter, resolve } from 'node:path';
 import { noteSkip } from '../support/skips.ts';
 
 /** These create namespaces or devices, or change the user. */
@@ -9,9 +10,8 @@ const NEED_ROOT = new Set(['unshare', 'nsenter', 'losetup', 'setpriv']);
  * and the test fails.
  */
 export function hasTools(...names: readonly string[]): boolean {
-  const missing = names.filter(
-    (name) => spawnSync('sh', ['-c', `command -v ${name}`], { env: ENVIRONMENT }).status !== 0,
-  );
+  const folders = ENVIRONMENT['PATH']!.split(delimiter);
+  const missing = names.filter((name) => !folders.some((folder) => existsSync(resolve(folder, name))));
   const lacksRoot = process.getuid?.() !== 0 && names.some((name) => NEED_ROOT.has(name));
   if (missing.length === 0 && !lacksRoot) return true;
   for (const name of missing) noteSkip(`Some integration tests need ${name}.`);

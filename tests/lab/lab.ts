@@ -113,9 +113,10 @@ export function ended(child: ChildProcess): Promise<void> {
 /** Waits until the condition holds. The limit, in seconds, only ends a hang. */
 export async function until(holds: () => boolean | Promise<boolean>, seconds = 180): Promise<void> {
   const end = Date.now() + seconds * 1000;
-  while (!(await holds())) {
+  // Most conditions start processes, so a long wait asks less often.
+  for (let pause = 10; !(await holds()); pause = Math.min(2 * pause, 500)) {
     if (Date.now() > end) throw new Error(`Waited ${seconds} s in vain for ${holds}`);
-    await new Promise((resolve) => setTimeout(resolve, 100));
+    await new Promise((resolve) => setTimeout(resolve, pause));
   }
 }
 

@@ -15,7 +15,8 @@ mount -t tmpfs -o mode=755 dev dev
 for node in null zero full random urandom tty fuse loop-control; do
   [ -e "/dev/$node" ] && cp -a "/dev/$node" "dev/$node"
 done
-for number in $(seq 0 63); do mknod "dev/loop$number" b 7 "$number"; done
+/usr/bin/python3 -IS -c 'import os
+for number in range(64): os.mknod(f"dev/loop{number}", 0o60644, os.makedev(7, number))'
 mkdir dev/pts dev/shm dev/mapper run/lock run/gluster
 mount -t devpts devpts dev/pts
 mount -t tmpfs shm dev/shm

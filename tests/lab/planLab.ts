@@ -7,7 +7,7 @@ import { isFull } from '../support/full.ts';
 
 const STAND_INS =
   `apt-get attrd_updater chattr chronyc corosync corosync-cfgtool corosync-quorumtool crm_node crm_resource dpkg-query drbdadm drbdsetup
-  exportfs findmnt id ip modinfo mount mountpoint ping systemctl timedatectl umount`.split(/\s+/);
+  exportfs findmnt ip modinfo mount mountpoint ping systemctl timedatectl umount`.split(/\s+/);
 
 export const PLAN_LAB_TOOLS = ['unshare', 'nsenter', 'cibadmin', 'crm_simulate', 'pcs', 'crm', 'drbdadm', 'corosync'];
 
@@ -29,6 +29,7 @@ export async function withPlanLab<T>(hosts: readonly string[], use: (lab: PlanLa
   for (const path of ['roots', 'shared/bin']) mkdirSync(join(folder, path), { recursive: true });
   install('planSsh.sh', ssh);
   install('planStandIn.sh', join(shared, 'standIn.sh'));
+  install('planId.sh', join(shared, 'bin/id'));
   install('systemctl.sh', join(shared, 'systemctl.sh'));
   if (!isFull) install('preloadedPcs.py', join(shared, 'bin/pcs'));
   for (const name of STAND_INS) symlinkSync('../standIn.sh', join(shared, 'bin', name));

@@ -5,7 +5,7 @@ set -eu
 program=${0##*/} last=${*: -1}
 [ ! -e "/shared/fail-$program" ] || { echo "$program has failed" >&2; exit 1; }
 # timeout(1) has put the script into a process group of its own.
-! rm "/shared/kill-$program" 2>/dev/null || kill -KILL 0
+[ ! -e "/shared/kill-$program" ] || { rm "/shared/kill-$program" && kill -KILL 0; }
 
 # mark_of KIND NAME: prints the file that records a state.
 mark_of() { echo "/run/$1-${2//\//_}"; }
@@ -68,9 +68,6 @@ case "$program $*" in
   ip\ *) PATH=${PATH#*:} exec ip "$@" ;;
   apt-get*) for name in "$@"; do : >"$(mark_of package "$name")"; done ;;
   dpkg-query*) [ -e "$(mark_of package "$last")" ] && printf installed ;;
-  # A host has the accounts of all packages.
-  'id -'[ug]' '*) echo 100 ;;
-  id\ *) exec /usr/bin/id "$@" ;;
   mount\ *) awk -v path="$last" '$2 == path' /etc/fstab | grep . >"$(mark_of mount "$last")" && mkdir -p "$last" ;;
   umount*) rm "$(mark_of mount "$last")" ;;
   mountpoint*) [ -s "$(mark_of mount "$last")" ] ;;

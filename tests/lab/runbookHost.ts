@@ -27,10 +27,8 @@ export async function addRunbookHost(lab: Lab, name: string, bundle: string): Pr
   await lab.add(name, address, '127.0.0.1 localhost\n');
   // Fence devices are behind a router, which none of the machines is.
   await lab.run(name, 'ip route add default dev eth0');
-  for (const [program, text] of Object.entries(STAND_INS)) {
-    await lab.put(name, `/usr/local/sbin/${program}`, text);
-    await lab.run(name, `chmod 755 /usr/local/sbin/${program}`);
-  }
+  const writes = Object.entries(STAND_INS).map(([program, text]) => `base64 -d >${program} <<<${btoa(text)}`);
+  await lab.run(name, ['cd /usr/local/sbin', ...writes, `chmod 755 ${Object.keys(STAND_INS).join(' ')}`].join(' && '));
   cpSync(bundle, `/proc/${lab.processOf(name)}/root${FOLDER}`, { recursive: true });
 }
 

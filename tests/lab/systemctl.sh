@@ -3,7 +3,7 @@
 # and stops glusterd.
 set -eu
 state=/run/units
-mkdir -p "$state/enabled" "$state/active"
+[ -d "$state/active" ] || mkdir -p "$state/enabled" "$state/active"
 words=() now=no property=
 for word in "$@"; do
   case $word in

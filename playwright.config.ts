@@ -27,8 +27,8 @@ export default defineConfig({
     { name: 'extended', grepInvert: isFull ? /@core/ : /@core|@full/ },
   ],
   fullyParallel: true,
-  // One more than the cores of CI, because tests of gestures wait for frames.
-  workers: 3,
+  // More than the 2 cores of CI, because tests wait for frames and between polls.
+  workers: 4,
   // These only end tests that hang, so they leave room for a slow or busy machine.
   timeout: 120_000,
   expect: { timeout: 30_000 },

@@ -92,7 +92,7 @@ test('a layout that failed can be tried again @fresh', async ({ workbench, page 
   // The worker that stands by was started while none could be, so that one more try may fail.
   await expect(async () => {
     if (await again.isVisible()) await again.click();
-    await expect(workbench.drawn(/^NFS Mount,/).first()).toBeVisible({ timeout: 6_000 });
+    await expect(workbench.drawn(/^NFS Mount,/).first()).toBeVisible({ timeout: 1_000 });
   }).toPass();
   await expect(again).toHaveCount(0);
 });

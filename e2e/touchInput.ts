@@ -86,7 +86,7 @@ export class Fingers {
 
   /** Fingers that are down move. */
   private async follow(from: readonly Point[], to: readonly Point[]): Promise<void> {
-    const steps = 10;
+    const steps = 6;
     for (let step = 1; step <= steps; step += 1) {
       const points = from.map((start, at) => {
         const end = to[at] ?? start;

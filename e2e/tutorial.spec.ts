@@ -8,11 +8,11 @@ const IMAGES = join(import.meta.dirname, '../docs/guide/images');
 
 test('the steps of docs/guide/first-design.md @fresh @core', async ({ workbench, page }, testInfo) => {
   // `npm run screenshots` writes into the guide. Other runs leave the checkout unchanged.
-  const folder = testInfo.config.updateSnapshots === 'changed' ? IMAGES : testInfo.outputDir;
   const screenshot = async (name: string): Promise<void> => {
+    if (testInfo.config.updateSnapshots !== 'changed') return;
     await page.mouse.move(0, 0);
     await restOf(workbench.figure());
-    await page.screenshot({ path: join(folder, `${name}.png`) });
+    await page.screenshot({ path: join(IMAGES, `${name}.png`) });
   };
   const inspector = workbench.part(testIds.inspector);
   const findingsCount = workbench.part(testIds.findingsCount);

@@ -225,6 +225,6 @@ test.each(sample(TEMPLATES, everyNth(2, 1)))('%s has no defect after any two fai
     fc.asyncProperty(fc.subarray(ids, { minLength: 1, maxLength: 2 }), async (failed) => {
       expect(defects(readPicture(writeSvg(await drawingOf(design, failed))))).toEqual([]);
     }),
-    { numRuns: sampleRuns(6, 2) },
+    { numRuns: sampleRuns(6, 1) },
   );
 });

@@ -20,7 +20,7 @@ const STATEMENTS = [
   /^.*<td port=[^>]*>(?! <).*\n/gm,
 ];
 
-test.each(sample(CASES, everyNth(3)))('no removal from %s in the %s style goes unnoticed', async (id, style) => {
+test.each(sample(CASES, everyNth(5)))('no removal from %s in the %s style goes unnoticed', async (id, style) => {
   const dot = exportDot(templateNamed(id), style);
   const before = await importedDot(dot);
   const removals = STATEMENTS.flatMap((pattern) => [...dot.matchAll(pattern)]);

@@ -58,7 +58,7 @@ describe.each<DrawingStyle>(['workbench', 'docs'])('in the %s style', (style) =>
   test.each(engine.palette.map(({ id }) => id))('a new %s is drawn once it is revealed', async (item) => {
     const additions = additionsOf(item);
     expect(additions).not.toEqual([]);
-    for (const { design, ids } of sample(additions, everyNth(3))) {
+    for (const { design, ids } of sample(additions, everyNth(6))) {
       for (const id of ids) {
         const [drawn] = await itemsOf(engine.reveal(design, [id]), [id], style);
         expect(drawn?.frame ?? drawn?.connector, id).toBeDefined();

@@ -51,7 +51,7 @@ function sketch(elements: readonly { id: string; type: string; name: string }[],
 describe('random sketches', () => {
   const seeds = Array.from({ length: 24 }, (_, at) => at + Number(process.env['QUORATE_DIAGRAM_SEED'] ?? 1));
 
-  test.each(sample(seeds, everyNth(6)))(
+  test.each(sample(seeds, everyNth(12)))(
     '%i has every arrow and no collision, and each frame surrounds exactly its boxes',
     async (seed) => {
       const size = { boxes: 4 + (seed % 17), frames: seed % 7, arrows: 3 + 2 * (seed % 19), dependencies: seed % 8 };

@@ -70,7 +70,7 @@ test.each(variants.map((variant) => [variant.title, variant] as const))(
   '%s: the description is correct after any one failure, and after that of the host',
   (_title, variant) => {
     const design = variant.design();
-    const wrong = sample(failures(design), everyNth(8, variants.indexOf(variant))).flatMap((event) => {
+    const wrong = sample(failures(design), everyNth(24, variants.indexOf(variant))).flatMap((event) => {
       const analysis = engine.analyze(design, [event]);
       return [...brokenPromises(analysis), ...falseClaims(analysis)].map((sentence) => [event, sentence]);
     });

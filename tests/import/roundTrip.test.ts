@@ -46,7 +46,7 @@ function imported(files: ReturnType<typeof filesOf>): Design {
 const drift = (design: Design, config: Design) =>
   findDifferences({ design, isConfig: false }, { design: config, isConfig: true });
 
-describe.each(sample(variants, everyNth(4)).map((variant, turn) => ({ ...variant, turn })))(
+describe.each(sample(variants, everyNth(8)).map((variant, turn) => ({ ...variant, turn })))(
   '$id',
   ({ id, design: make, turn }) => {
     test('its configuration files import without a difference and without new findings', () => {

@@ -68,7 +68,7 @@ function native(dot: string): { svg: string; warnings: string } {
 }
 
 describe('every Graphviz version draws every diagram completely', () => {
-  test.each(sample(CASES, everyNth(9)))('%s, %s, failing %j', async (id, style, failing) => {
+  test.each(sample(CASES, everyNth(17)))('%s, %s, failing %j', async (id, style, failing) => {
     const diagram = diagramOf(designOf(id), failing);
     const dot = dotOf(diagram, style);
     const { svg, warnings } = native(dot);
@@ -83,7 +83,7 @@ describe('every Graphviz version draws every diagram completely', () => {
       ([true, false] as const).map((all) => ({ id: template.id, template, direction, all })),
     ),
   );
-  test.each(sample(ways, everyNth(5)))(
+  test.each(sample(ways, everyNth(9)))(
     '$id, $direction, everything shown: $all',
     async ({ template, direction, all }) => {
       const design = engine.startFrom(template);

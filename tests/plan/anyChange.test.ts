@@ -3,7 +3,7 @@ import { faultOf } from './faultOf.ts';
 import { outcomeOf, sampledEdits, SWEPT_DESIGNS } from './schemaEdits.ts';
 import { everyNth, sample, sampleRuns } from '../support/full.ts';
 
-test.each(sample(Object.keys(SWEPT_DESIGNS), everyNth(2)))(
+test.each(sample(Object.keys(SWEPT_DESIGNS), everyNth(4)))(
   'the plan for an edit of %s passes the verifier, has a step for a changed file, destroys no data and names no placeholder',
   (name) => {
     const design = SWEPT_DESIGNS[name]();

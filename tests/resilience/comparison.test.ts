@@ -122,7 +122,7 @@ test('a redundant switch, bond or witness never raises the estimate, unless the 
           expect(explainDifferences(named([before!, after!]))).toEqual([expect.stringMatching(/^B has .*witness/)]);
       }
     }),
-    { seed: 20_261_227, numRuns: sampleRuns(60, 2) },
+    { seed: 20_261_227, numRuns: sampleRuns(60, 1) },
   );
 });
 

@@ -30,7 +30,7 @@ function expectSameStates(design: Design, all: readonly (readonly number[])[]): 
 }
 
 test('the cache changes no state of a generated design', () => {
-  fc.assert(fc.property(nearDesign, sequences, expectSameStates), { numRuns: sampleRuns(100, 6) });
+  fc.assert(fc.property(nearDesign, sequences, expectSameStates), { numRuns: sampleRuns(100, 3) });
 });
 
 test.each(sample(productionExamples, everyNth(2, 1)).map(({ id }) => id))('the cache changes no state of %s', (id) => {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { memoize } from '../../src/core/lazy.ts';
 import type { Rule } from '../../src/core/rules/rule.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { editedFiles, type FileEdits } from '../import/editedFiles.ts';
@@ -10,10 +11,14 @@ interface FileRuleTable {
   readonly good: Readonly<Record<string, FileEdits>>;
 }
 
+const NO_EDITS = {};
+/** The engine keeps the findings of a design, so each one is imported and checked once. */
+const designOf = memoize((edits: FileEdits) => importedCluster(edits));
+
 /** Tests a rule for imported files on edits of a correct cluster. */
 export function fileRuleCases(rule: Rule, { bad, good }: FileRuleTable): void {
   const findingsOf = (edits: FileEdits) =>
-    engine.analyze(importedCluster(edits)).findings.filter(({ ruleId }) => ruleId === rule.id);
+    engine.analyze(designOf(edits)).findings.filter(({ ruleId }) => ruleId === rule.id);
   describe(rule.id, () => {
     test.each(Object.entries(bad))('reports %s', (_, [edits, text]) => {
       const lines = findingsOf(edits).map(
@@ -21,11 +26,11 @@ export function fileRuleCases(rule: Rule, { bad, good }: FileRuleTable): void {
       );
       expect(lines).toEqual([expect.stringContaining(text)]);
       for (const { edit } of findingsOf(edits)[0]!.alternatives ?? []) {
-        const { findings } = engine.analyze(edit(importedCluster(edits), () => 'unused'));
+        const { findings } = engine.analyze(edit(designOf(edits), () => 'unused'));
         expect(findings.filter(({ ruleId }) => ruleId === rule.id)).toEqual([]);
       }
     });
-    test.each(Object.entries({ 'the correct cluster': {}, ...good }))('accepts %s', (_, edits) => {
+    test.each(Object.entries({ 'the correct cluster': NO_EDITS, ...good }))('accepts %s', (_, edits) => {
       expect(findingsOf(edits)).toEqual([]);
     });
   });

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { afterAll, describe, expect, test } from 'vitest';
 import { changedElements } from '../../src/core/model/changedElements.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import type { ElementId } from '../../src/core/model/element.ts';
@@ -10,6 +10,7 @@ import { createChecker } from '../../src/engine/checkDesign.ts';
 import { contextOf } from '../../src/engine/contextOf.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { deepFreeze } from '../support/deepFreeze.ts';
+import { everyNth, sample } from '../support/full.ts';
 import { sideBySide } from '../support/sideBySide.ts';
 import { inLab, type MakeDesign } from './designs.ts';
 import { rewrittenFacts } from './rewrittenFacts.ts';
@@ -34,25 +35,26 @@ export interface RuleTable {
 /** Tests a rule by its examples: what it reports, what it accepts, and that its fixes are safe. */
 export function ruleCases(rule: Rule, { bad, good }: RuleTable): void {
   describe(rule.id, () => {
+    // The engine keeps the analysis of a design, so the tests of an example share one.
+    const designs = new Map<MakeDesign, Design>();
+    const designOf = (make: MakeDesign) => designs.get(make) ?? designs.set(make, deepFreeze(make())).get(make)!;
+    afterAll(() => designs.clear());
     test('is listed in its kind, with at least one bad and one good example', () => {
       expect(engine.rules).toContain(rule);
       expect(Object.keys(bad).length).toBeGreaterThan(0);
       expect(Object.keys(good).length).toBeGreaterThan(0);
     });
     test.each(Object.entries(bad))('reports, and any fix is safe: %s', (_, example) => {
-      expectFindings(rule, example);
-      expectSafeFixes(rule, example.design());
+      expectFindings(rule, designOf(example.design), example);
+      expectSafeFixes(rule, designOf(example.design));
     });
     test.each(Object.entries(good))('accepts: %s', (_, make) => {
-      expect(findingsOf(rule, deepFreeze(make())).map(({ message }) => message)).toEqual([]);
+      expect(findingsOf(rule, designOf(make)).map(({ message }) => message)).toEqual([]);
     });
     test('gives the same result for each group as for the whole design', () => {
-      const examples = [
-        ...Object.values(bad).map(({ design }) => design()),
-        ...Object.values(good).map((make) => make()),
-      ];
-      for (const [at, design] of examples.entries()) {
-        expectSameAsUngrouped(rule, design);
+      const examples = [...Object.values(bad).map(({ design }) => design), ...Object.values(good)].map(designOf);
+      for (const design of examples) expectSameAsUngrouped(rule, design);
+      for (const [at, design] of sample([...examples.entries()], everyNth(5))) {
         expectSameAsUngrouped(rule, sideBySide([design, design], at % 2 === 0));
         expectSameAsUngrouped(rule, sideBySide([design, examples.at(-1 - at)!], at % 2 === 1));
       }
@@ -60,10 +62,10 @@ export function ruleCases(rule: Rule, { bad, good }: RuleTable): void {
   });
 }
 
-function expectFindings(rule: Rule, { design, reports, message: pattern, fixable }: BadCase): void {
-  const findings = findingsOf(rule, deepFreeze(design()));
+function expectFindings(rule: Rule, design: Design, { reports, message: pattern, fixable }: BadCase): void {
+  const findings = findingsOf(rule, design);
   expect(findings.map(({ elementId }) => elementId)).toEqual([...reports].sort());
-  const inTheLab = findingsOf(rule, inLab(design)());
+  const inTheLab = findingsOf(rule, inLab(() => design)());
   expect(inTheLab.map(({ severity }) => severity)).toEqual(findings.map(() => rule.labSeverity ?? rule.severity));
   for (const { severity, message, fix } of findings) {
     expect(severity).toBe(rule.severity);

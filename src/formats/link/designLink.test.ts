@@ -1,3 +1,4 @@
+import { deflateRawSync } from 'node:zlib';
 import { deflateSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { countInflated } from '#tests/support/countInflated.ts';
@@ -76,7 +77,7 @@ test('S-25: a whole link that holds no design is refused by the loader', () => {
 });
 
 test('S-24: a decompression bomb is abandoned long before it is unpacked', () => {
-  const bomb = deflateSync(new Uint8Array(100_000_000).fill(97), { level: 9 });
+  const bomb = deflateRawSync(new Uint8Array(100_000_000).fill(97));
   const text = `design=1.00000000.${toBase64url(bomb)}`;
   expect(text.length).toBeLessThan(MAX_LINK_LENGTH);
   const before = process.memoryUsage().arrayBuffers;

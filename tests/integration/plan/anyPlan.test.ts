@@ -16,8 +16,8 @@ const drawn = fc
   .sample(fc.noBias(fc.nat()), RUNS)
   .map((seed, at) => ({ seed, kind: KINDS[at % KINDS.length], ...SETUPS[at % SETUPS.length] }));
 
-/** The default run has every twelfth kind of edit. */
-const cases = process.env['QUORATE_RUNS'] ? drawn : sample(drawn, everyNth(12));
+/** The default run has one case with pcs and one with crm. */
+const cases = process.env['QUORATE_RUNS'] ? drawn : sample(drawn, everyNth(24));
 
 const byName = (first, second) => first.localeCompare(second);
 

@@ -4,9 +4,10 @@ import { setFlagsFromString } from 'node:v8';
 import { defineConfig } from '@playwright/test';
 import { findBrowser } from './scripts/findBrowser.mjs';
 import { isFull } from './tests/support/full.ts';
+import { OPTIMIZE_LESS } from './tests/support/v8Flags.ts';
 
 // The workers mostly wait for the browser, and optimizing their code would take a core from it.
-setFlagsFromString('--no-turbo-inlining');
+setFlagsFromString(OPTIMIZE_LESS.join(' '));
 
 /** Each run has its own server on a free port, so that it never tests another build. The workers inherit the variable. */
 const PORT = (process.env['QUORATE_PORT'] ??= String(await findFreePort()));
@@ -27,8 +28,8 @@ export default defineConfig({
     { name: 'extended', grepInvert: isFull ? /@core/ : /@core|@full/ },
   ],
   fullyParallel: true,
-  // More than the 2 cores of CI, because tests wait for frames and between polls.
-  workers: 4,
+  // One more than the cores of CI, because tests of gestures wait for frames.
+  workers: 3,
   // These only end tests that hang, so they leave room for a slow or busy machine.
   timeout: 120_000,
   expect: { timeout: 30_000 },

@@ -1,7 +1,11 @@
 import { availableParallelism } from 'node:os';
+import { setFlagsFromString } from 'node:v8';
 import { defineConfig } from 'vitest/config';
 import { isFull } from './tests/support/full.ts';
 import { plainExports } from './tests/support/plainExports.ts';
+import { COLLECT_LESS, OPTIMIZE_LESS } from './tests/support/v8Flags.ts';
+
+setFlagsFromString(OPTIMIZE_LESS.join(' '));
 
 const INTEGRATION = 'tests/integration/**/*.test.ts';
 /** Tests that mock or reload modules. Each file gets its own worker, so that no other file sees its mocks. */
@@ -42,13 +46,7 @@ const common = {
   expect: { requireAssertions: true },
   setupFiles: ['tests/support/seed.ts'],
   maxWorkers: Math.min(availableParallelism(), 4),
-  // The engine allocates many short-lived objects. A larger young generation saves most of their collections.
-  // It also has thousands of warm functions. With full inlining, V8 takes much longer to warm up.
-  execArgv: [
-    '--max-semi-space-size=64',
-    '--max-inlined-bytecode-size=60',
-    '--max-inlined-bytecode-size-cumulative=100',
-  ],
+  execArgv: [...OPTIMIZE_LESS, ...COLLECT_LESS],
   // These only end tests that hang, so they leave room for a slow or busy machine.
   testTimeout: isFull ? 3_600_000 : 600_000,
   hookTimeout: 600_000,

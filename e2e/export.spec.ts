@@ -3,7 +3,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { dropFile } from './dropFile.ts';
 import { expect, test } from './workbench.ts';
 
-test('an architect exports the diagram as DOT, SVG and PNG @full', async ({ workbench, page }) => {
+test('an architect exports the diagram as DOT, SVG and PNG', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, cross-link');
   const dot = await workbench.exportAs('DOT');
   expect(dot.name).toBe('drbd-cross-link.dot');

@@ -9,7 +9,7 @@ async function choose(workbench: Workbench, box: RegExp, entry: string): Promise
   await workbench.part(testIds.menu).getByRole('menuitem', { name: entry }).click();
 }
 
-test('an architect moves, cuts, replicates, links and resizes without a key @full', async ({ workbench, page }) => {
+test('an architect moves, cuts, replicates, links and resizes without a key', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('NAS');
   const targets = workbench.part(testIds.targets);
   await choose(workbench, /^IMAP, /, 'Move to…');

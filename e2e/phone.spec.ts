@@ -7,7 +7,7 @@ import { expect, test, type Workbench } from './workbench.ts';
 
 test.use(PHONE);
 
-test('the tour works by taps, and opens each pane that a phone shows separately @full', async ({ workbench, page }) => {
+test('the tour works by taps, and opens each pane that a phone shows separately', async ({ workbench, page }) => {
   await page.getByRole('region', { name: 'Tour' }).getByRole('button', { name: 'Take the tour' }).tap();
   const card = workbench.part(testIds.tour);
   await expect(card.getByRole('heading')).toHaveText('Build');

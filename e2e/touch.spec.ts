@@ -211,7 +211,7 @@ test('a finger links from the handle of a box: to another box, and to what it ad
   await expect(workbench.box(/^\/srv\/.*Mount in Kolab Server 2/)).toBeVisible();
 });
 
-test('a finger scrolls the palette, and drags an item from it onto a server @full', async ({ workbench, page }) => {
+test('a finger scrolls the palette, and drags an item from it onto a server', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
   await workbench.startWithAllLayers('NAS');
   const server = await restOf(workbench.box(/^Kolab Server 2, Server/));

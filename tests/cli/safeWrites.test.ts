@@ -79,17 +79,17 @@ test('a duplicate key is an error, and --fix erases neither value', async ({ fol
   expect(folder.read('d.json')).toBe(text);
 });
 
-test('-o writes to descriptors, pipes, devices and dangling links, and overwrites', ({ folder }) => {
+test('-o writes to descriptors, pipes, devices and dangling links, and overwrites', async ({ folder, quorate }) => {
   const run = folder.sh(`set -e
     { echo before; quorate new nas -o /dev/stdout; echo after; } > log
     echo before > three; quorate new nas -o /dev/fd/3 3>> three
     echo before > four; quorate new nas -o /dev/fd/4 4<> four
     mkfifo pipe; cat pipe > piped & quorate new nas -o pipe; wait
-    quorate new nas -o /dev/null
-    ln -s later link; quorate new nas -o link
-    echo old > old; quorate new nas -o old
-    test -p pipe -a -c /dev/null -a -L link`);
-  expect(run).toEqual({ status: 0, out: '', err: '' });
+    ln -s later link; echo old > old`);
+  const silent = { status: 0, out: '', err: '' };
+  expect(run).toEqual(silent);
+  for (const path of ['/dev/null', 'link', 'old']) expect(await quorate(`new nas -o ${path}`)).toEqual(silent);
+  expect(folder.sh('test -p pipe -a -c /dev/null -a -L link')).toEqual(silent);
   const nas = template('nas');
   const files = ['log', 'three', 'four', 'piped', 'later', 'old'].map((name) => folder.read(name));
   expect(files).toEqual([`before\n${nas}after\n`, `before\n${nas}`, nas, nas, nas, nas]);

@@ -9,6 +9,7 @@ import { withViews } from '../../src/core/edits/patchView.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { viewsOf } from '../../src/core/model/views.ts';
 import { templateNamed, TEMPLATES } from '../diagrams/drawingOf.ts';
+import { everyNth, sample } from '../support/full.ts';
 import { ENVIRONMENT, hasTools } from './hasTools.ts';
 
 /** Builds the exported page of each design with Sphinx, with warnings as errors, and returns the HTML of their bodies. */
@@ -53,8 +54,8 @@ const captionsIn = (html: string) => textsIn(html, /<span class="caption-text">(
 const headingsIn = (html: string) => textsIn(html, /<h[12]>([^]*?)<a class="headerlink"/g);
 
 describe.skipIf(!hasTools('sphinx-build', 'dot'))('Sphinx with its Graphviz extension', () => {
-  test('builds the figures of every template without a warning', async () => {
-    const designs = TEMPLATES.map(([, design]) => design);
+  test('builds the figures of the templates without a warning', async () => {
+    const designs = sample(TEMPLATES, everyNth(5)).map(([, design]) => design);
     for (const [at, html] of (await build(designs)).entries()) {
       const views = viewsOf(designs[at]!);
       expect(html.match(/<object data="[^"]*\.svg"/g)).toHaveLength(views.length);

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
 import { isFull, isInSlice } from '../support/full.ts';
 import { variants } from '../variants/index.ts';
@@ -34,7 +34,7 @@ const cases = variants
   .filter(({ judges }) => judges.length > 0);
 
 describe.skipIf(!hasTools(...tools))('every applicable validator accepts', () => {
-  test.each(cases.filter(isInSlice))('$title', async (variant) => {
+  test.concurrent.for(cases.filter(isInSlice))('$title', async (variant, { expect }) => {
     expect(await validateFiles(variantBundle(variant), variant.judges)).toEqual([]);
   });
 });

@@ -2,6 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { OPTIMIZE_LESS } from './v8Flags.ts';
 
 export const CLI = resolve(import.meta.dirname, '../../dist/cli/quorate.js');
 
@@ -32,9 +33,9 @@ export class Folder {
     return readdirSync(this.path(name)).toSorted();
   }
 
-  /** Runs a Bash script here; `quorate` is the built command. The flag saves compile time; see vitest.config.ts. */
+  /** Runs a Bash script here; `quorate` is the built command. */
   sh(script: string): { status: number | null; out: string; err: string } {
-    const run = spawnSync('bash', ['-c', `quorate() { "$NODE" --no-turbo-inlining "$CLI" "$@"; }\n${script}`], {
+    const run = spawnSync('bash', ['-c', `quorate() { "$NODE" ${OPTIMIZE_LESS.join(' ')} "$CLI" "$@"; }\n${script}`], {
       cwd: this.root,
       env: { ...process.env, FORCE_COLOR: undefined, NODE: process.execPath, CLI },
       encoding: 'utf8',

@@ -43,7 +43,7 @@ const cases = Object.keys(designs).flatMap((name) => {
 });
 
 // An odd step, so that the sample includes failures of either member of a pair.
-test.skipIf(!hasTools('crm_simulate')).each(sample(cases, everyNth(102)))(
+test.skipIf(!hasTools('crm_simulate')).each(sample(cases, everyNth(101)))(
   '$name: $serverId fails, comes back, then $other fails',
   ({ design, serverId, other }) => {
     const { app, pacemaker } = followCourse(design, [fail(serverId), recover(serverId), fail(other), recover(other)]);

@@ -52,7 +52,7 @@ function errorsOf(design: Design): string[] {
   return engine.analyze(design).findings.flatMap(({ severity, ruleId }) => (severity === 'error' ? [ruleId] : []));
 }
 
-describe.each(sample(CASES, everyNth(3)))('%s in the %s style', (id, style) => {
+describe.each(CASES)('%s in the %s style', (id, style) => {
   const template = templateNamed(id);
 
   test('is drawn the same after export and import', async () => {

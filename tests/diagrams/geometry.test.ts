@@ -75,7 +75,7 @@ describe('stacked members', () => {
   const defectsOf = (picture: Picture): string[] => defects(picture).filter((defect) => !/ long, not /.test(defect));
   const designs = [...TEMPLATES, ...generatedDesigns(20, 27).map((design, at) => [`design ${at}`, design] as const)];
 
-  test.each(sample(designs, everyNth(12)))(
+  test.each(sample(designs, everyNth(6)))(
     '%s has no defect, and each cluster and pool is a column',
     async (_id, design) => {
       const frames = engine
@@ -110,7 +110,7 @@ describe('generated designs', () => {
     expect(withClients(Export).length).toBeGreaterThanOrEqual(10);
   });
 
-  test.each(sample([...designs.entries()], everyNth(10)))(
+  test.each(sample([...designs.entries()], everyNth(5)))(
     '%i has no defect, and its peers are aligned and in order',
     async (_at, design) => {
       expect(defects(await pictureOf(design))).toEqual([]);

@@ -60,7 +60,7 @@ describe.each(Object.keys(designs))('%s', (name) => {
           expect(simulation.failed.has(id)).toBe(false);
         }
       }),
-      { numRuns: sampleRuns(60, 4) },
+      { numRuns: sampleRuns(60) },
     );
   });
 
@@ -76,7 +76,7 @@ describe.each(Object.keys(designs))('%s', (name) => {
         });
         expect(unexplained).toEqual([]);
       }),
-      { numRuns: sampleRuns(60, 4) },
+      { numRuns: sampleRuns(60) },
     );
   });
 
@@ -89,7 +89,7 @@ describe.each(Object.keys(designs))('%s', (name) => {
         const { simulation, managed } = engine.analyze(design, [...failures, ...returns, ...fenced]);
         for (const resource of managed) expect(placementOf(simulation, resource.id).startedOn).not.toEqual([]);
       }),
-      { numRuns: sampleRuns(60, 4) },
+      { numRuns: sampleRuns(60) },
     );
   });
 });
@@ -109,7 +109,7 @@ test.each(Object.entries(designs).filter(([, design]) => singlePrimaryVolumes(en
           expect(writers.length).toBeLessThanOrEqual(1);
         }
       }),
-      { numRuns: sampleRuns(60, 4) },
+      { numRuns: sampleRuns(60) },
     );
   },
 );

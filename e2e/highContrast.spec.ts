@@ -32,7 +32,7 @@ test('a reader asks for more contrast in the menu or by a command', async ({ wor
 
   await page.getByRole('button', { name: 'Preferences' }).click();
   await expect(page.getByRole('menuitemradio', { name: 'High contrast' })).toBeChecked();
-  await workbench.expectAccessibleInAllLooks('[role="menu"]');
+  await workbench.expectAccessible();
   await page.getByRole('menuitemradio', { name: 'Normal contrast' }).click();
   await expect(frame).toHaveAttribute('stroke', before);
   await page.getByRole('button', { name: 'Preferences' }).press('Enter');

@@ -1,13 +1,13 @@
 import { derivedName } from '#core/edits/derivedName.ts';
 import { nextName } from '#core/edits/unused.ts';
 import type { Design } from '#core/model/design.ts';
+import { indexDesign } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementCatalog, ElementType } from '#core/model/element.ts';
-import { metadataOf } from '#core/model/field.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
-import { subnetsOf, uniqueValue, type UsedValues } from './uniqueValue.ts';
+import { createValueAssigner, subnetsOf } from './uniqueValue.ts';
 
 /**
- * Gives copies new values in fields that must be unique (`FieldMetadata.own`), such as hostnames. Unused values are kept; values that cannot be
+ * Gives copies new values for what they claim, such as hostnames. Unused values are kept; values that cannot be
  * generated are cleared. Derived names are updated: "r0 on alice" becomes "r1 on alice2". `renamed` holds known replacements.
  */
 export function assignUniqueValues(
@@ -17,19 +17,14 @@ export function assignUniqueValues(
   renamed = new Map<string, string>(),
 ): readonly ElementBase[] {
   const there = Object.values(design.elements);
-  const taken: UsedValues = { there, copies, done: [], made: [], renamed, textsOf: ownTexts(catalog) };
+  const withOwnValues = createValueAssigner(indexDesign(design, catalog), copies, renamed);
   // Process subnets first, because the new addresses depend on them.
   const inOrder = copies.toSorted((a, b) => subnetsOf([b]).length - subnetsOf([a]).length);
-  const own = new Map(
-    inOrder.map((copy) => {
-      const type = catalog.get(copy.type);
-      return [copy.id, type ? withOwnFields(copy, type, taken) : copy] as const;
-    }),
-  );
+  const own = new Map(inOrder.map((copy) => [copy.id, withOwnValues(copy)]));
   return withOwnNames(
     copies.map((copy) => {
       const done = own.get(copy.id) ?? copy;
-      return { ...done, name: nameFor(copy, done, catalog) ?? derivedName(copy.name, taken.renamed) };
+      return { ...done, name: nameFor(copy, done, catalog) ?? derivedName(copy.name, renamed) };
     }),
     { catalog, there },
   );
@@ -59,37 +54,6 @@ function withOwnNames(
     counted.push(named);
     return named;
   });
-}
-
-function withOwnFields(copy: ElementBase, type: ElementType, taken: UsedValues): ElementBase {
-  const own = Object.entries(type.fields).flatMap(([field, schema]) => {
-    const scope = metadataOf(schema)?.own;
-    const value = fieldValue(copy, field);
-    if (scope === undefined || value === undefined) return [];
-    const around = (element: ElementBase): unknown =>
-      typeof scope === 'object' ? fieldValue(element, scope.where) : parentKey(element, type);
-    const isRival = (other: ElementBase): boolean =>
-      scope === 'design' || (other.type === copy.type && around(other) === around(copy));
-    return [[field, uniqueValue(value, { field, copy, scope, isRival }, taken)] as const];
-  });
-  const done = { ...copy, ...Object.fromEntries(own) };
-  taken.done.push(done);
-  taken.made.push({
-    element: done,
-    values: own.flatMap(([field, value]) => (value === fieldValue(copy, field) ? [] : [value])),
-  });
-  return done;
-}
-
-/** The texts in fields that must be unique. Enum values, such as a role, are excluded. */
-function ownTexts(catalog: ElementCatalog): UsedValues['textsOf'] {
-  const ownFields = new Map(
-    [...catalog.values()].map(({ type, fields }) => [
-      type,
-      Object.keys(fields).filter((field) => fields[field] && metadataOf(fields[field])?.own !== undefined),
-    ]),
-  );
-  return (element) => (ownFields.get(element.type) ?? []).map((field) => fieldValue(element, field));
 }
 
 function parentKey(element: ElementBase, type: ElementType | undefined): unknown {

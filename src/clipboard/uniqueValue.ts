@@ -1,73 +1,87 @@
+import { allocationFor, claimsOn, isUnclaimed } from '#core/claims/allocate.ts';
+import { claimsOf, claimTypesOf, keyOf, type ClaimType } from '#core/claims/claim.ts';
+import { createClaimTable } from '#core/claims/claimTable.ts';
 import type { RenameMap } from '#core/edits/derivedName.ts';
+import { putElements } from '#core/edits/edit.ts';
 import { nextFreeValue } from '#core/edits/nextValue.ts';
-import { unusedNumber } from '#core/edits/unused.ts';
+import { memoize } from '#core/lazy.ts';
+import { indexDesign, type DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementBase } from '#core/model/element.ts';
-import type { FieldMetadata } from '#core/model/field.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { translateAddress, narrowestSubnet, nextAddress } from '#core/network/addressAllocation.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { parseSubnet } from '#core/network/subnet.ts';
 
-/** The values in use while unique values are assigned to copies. */
-export interface UsedValues {
-  /** The elements of the design. */
-  readonly there: readonly ElementBase[];
-  /** All copies, with their original values. */
-  readonly copies: readonly ElementBase[];
-  /** The copies processed so far, and which of their values are new. */
-  readonly done: ElementBase[];
-  readonly made: { readonly element: ElementBase; readonly values: readonly unknown[] }[];
-  /** Maps each replaced text to its replacement. */
-  readonly renamed: Map<string, string>;
-  /** The texts in the element's fields that must be unique. */
-  textsOf(this: void, element: ElementBase): readonly unknown[];
+/** Whether a value is free for a copy. */
+interface Availability {
+  /** Neither the design nor the new value of an earlier copy claims it. */
+  canKeep(value: string | number): boolean;
+  /** No copy claims it either. */
+  isFree(value: string | number): boolean;
 }
 
-interface Place {
-  readonly field: string;
-  readonly copy: ElementBase;
-  readonly scope: NonNullable<FieldMetadata['own']>;
-  isRival(other: ElementBase): boolean;
-}
-
-/** The value of a unique field for a copy: the original value if it is free, otherwise the next free value. */
-export function uniqueValue(value: unknown, place: Place, taken: UsedValues): unknown {
-  if (typeof value === 'number') return ownNumber(value, place, taken);
-  return typeof value === 'string' ? ownText(value, place, taken) : value;
-}
-
-function ownNumber(value: number, { field, copy, isRival }: Place, { there, copies, done, made }: UsedValues): number {
-  const numbersOf = (elements: readonly ElementBase[]): unknown[] =>
-    elements.filter((other) => other.type === copy.type && isRival(other)).map((other) => fieldValue(other, field));
-  const isMade = made.some(
-    ({ element, values }) => element.type === copy.type && isRival(element) && values.includes(value),
-  );
-  if (!isMade && !numbersOf(there).includes(value)) return value;
-  const known = numbersOf([...there, ...copies, ...done]).filter((other): other is number => typeof other === 'number');
-  return unusedNumber(known, value);
-}
-
-function ownText(value: string, place: Place, taken: UsedValues): string {
-  const { there, copies, done, made, renamed, textsOf } = taken;
-  const { copy, scope, isRival } = place;
-  const rivalTexts = (elements: readonly ElementBase[]): unknown[] => elements.filter(isRival).flatMap(textsOf);
-  const foreign = new Set([
-    ...rivalTexts(there),
-    ...made.flatMap(({ element, values }) => (isRival(element) ? values : [])),
-  ]);
-  const meant = movedAddress(value, renamed) ?? reword(value, renamed);
-  // Elements of different types that shared a text, such as a resource and its cluster, also share its replacement.
-  const isShared =
-    meant !== value &&
-    renamed.get(value) === meant &&
-    ![...there, ...done].some((rival) => rival.type === copy.type && isRival(rival) && textsOf(rival).includes(meant));
-  // A value without a conflict in its new place, such as a path on another server, is kept because others refer to it.
-  const wanted = scope !== 'design' && !foreign.has(value) ? value : meant;
-  const nextFree = (): string => {
-    const known = new Set(rivalTexts([...there, ...copies, ...done]));
-    return nextFreeValue(wanted, (text) => !known.has(text), subnetsOf([...there, ...done])) ?? '';
+/** Returns a function that gives a copy unclaimed values. It keeps those that are free, and records replaced texts in `renamed`. */
+export function createValueAssigner(
+  there: DesignIndex,
+  copies: readonly ElementBase[],
+  renamed: Map<string, string>,
+): (copy: ElementBase) => ElementBase {
+  const whole = indexDesign(putElements(there.design, copies), there.catalog);
+  const assigned = memoize(createClaimTable);
+  const subnets = [...subnetsOf(there.elements)];
+  const assign = (copy: ElementBase, type: ClaimType): ElementBase => {
+    const { field, namespace } = type;
+    if (field === undefined) return copy;
+    const allocation = allocationFor(copy, type, whole);
+    const isUnassigned = (value: string | number): boolean =>
+      claimsOn(whole, allocation, value, assigned(namespace)).length === 0;
+    const available: Availability = {
+      canKeep: (value) =>
+        isUnassigned(value) && claimsOn(whole, allocation, value).every(({ element }) => !there.get(element.id)),
+      isFree: (value) => isUnassigned(value) && isUnclaimed(whole, allocation, value),
+    };
+    return claimsOf(copy, type, whole).reduce((current, claim) => {
+      const old = fieldValue(current, field);
+      const isGlobal = !type.scopesOf || type.isAllocatedGlobally === true;
+      const next =
+        typeof old === 'number'
+          ? ownNumber(old, available)
+          : ownText(claim.text, available, { renamed, subnets, isGlobal });
+      const text = String(next);
+      if (text === claim.text) return current;
+      assigned(namespace).add({ ...claim, text, key: keyOf(namespace, text) ?? '' });
+      return { ...current, [field]: Array.isArray(old) ? old.with(old.indexOf(claim.text), next) : next };
+    }, copy);
   };
-  const next = isShared || !foreign.has(wanted) ? wanted : nextFree();
+  return (copy) => {
+    const done = claimTypesOf(there.catalog, copy.type).reduce(assign, copy);
+    subnets.push(...subnetsOf([done]));
+    return done;
+  };
+}
+
+function ownNumber(value: number, { canKeep, isFree }: Availability): number {
+  if (canKeep(value)) return value;
+  let next = value + 1;
+  while (!isFree(next)) next += 1;
+  return next;
+}
+
+interface TextContext {
+  readonly renamed: Map<string, string>;
+  readonly subnets: readonly string[];
+  /** True if the value must be unique in the whole design. */
+  readonly isGlobal: boolean;
+}
+
+function ownText(
+  value: string,
+  { canKeep, isFree }: Availability,
+  { renamed, subnets, isGlobal }: TextContext,
+): string {
+  // A value without a conflict in its new place, such as a path on another server, is kept because others refer to it.
+  const wanted = !isGlobal && canKeep(value) ? value : (movedAddress(value, renamed) ?? reword(value, renamed));
+  const next = canKeep(wanted) ? wanted : (nextFreeValue(wanted, isFree, subnets) ?? '');
   // Record unchanged values too, so that no word inside a name derived from them is replaced by mistake.
   if (next !== '' && (next !== value || !renamed.has(value))) renamed.set(value, next);
   return next;

@@ -1,3 +1,4 @@
+import { declareClaims } from '#core/claims/claim.ts';
 import { putElements, removeElements, type Edit } from '#core/edits/edit.ts';
 import { PALETTE_SECTIONS, type PaletteItem } from '#core/edits/verdict.ts';
 import { memoize } from '#core/lazy.ts';
@@ -43,7 +44,6 @@ const NO_FINDINGS: readonly Finding[] = [];
  */
 export interface EditorEngine extends Clipboard, Omit<Gestures, 'settle' | 'fitCopies'> {
   readonly kinds: readonly Kind[];
-  readonly catalog: ElementCatalog;
   readonly layers: StorageLayers;
   readonly templates: readonly Template[];
   readonly palette: readonly PaletteItem[];
@@ -81,6 +81,10 @@ export interface EditorEngine extends Clipboard, Omit<Gestures, 'settle' | 'fitC
 /** Assembles the engine. Kinds earlier in the list are asked first. */
 export function createEngine(kinds: readonly Kind[], templates: readonly Template[]): EditorEngine {
   const catalog: ElementCatalog = new Map(kinds.flatMap((kind) => kind.elements).map((type) => [type.type, type]));
+  declareClaims(
+    catalog,
+    kinds.flatMap((kind) => kind.claims ?? []),
+  );
   const layers: StorageLayers = Object.assign({}, ...kinds.map((kind) => kind.storage)) as StorageLayers;
   const isStorage = (type: string): boolean => Object.hasOwn(layers, type);
   const versions = Object.fromEntries(kinds.map((kind) => [kind.id, kind.version]));
@@ -98,7 +102,6 @@ export function createEngine(kinds: readonly Kind[], templates: readonly Templat
 
   const engine: EditorEngine = {
     kinds,
-    catalog,
     layers,
     templates,
     palette: PALETTE_SECTIONS.flatMap((section) =>

@@ -58,6 +58,7 @@ export function createGestures({ kinds, catalog, isStorage, analyze, nesting }: 
   };
   const settling = withFollowUpEdits(kinds, analyze);
   return {
+    catalog,
     settle: settling.edit,
     dropVerdict: (design, payload, targetId) => settling.verdict(at(design).drop(payload, targetId)),
     connectVerdict: (design, fromId, toId) =>

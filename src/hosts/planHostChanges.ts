@@ -10,7 +10,7 @@ import { fail, succeed, type Result } from '#core/result.ts';
 import { quoteValue } from '#core/rules/explainNotation.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
 import { withFollowUpEdits } from '#engine/withFollowUpEdits.ts';
-import { findConflicts, type CellProblem } from './findConflicts.ts';
+import { findCellProblems, type CellProblem } from './findCellProblems.ts';
 import { cellValue, hostTable, type CellChanges, type TableCell } from './hostTable.ts';
 import { inferSubnets, type SubnetProposal } from './inferSubnets.ts';
 
@@ -61,7 +61,9 @@ export function planHostChanges(engine: EditorEngine, design: Design, entered: C
     writeCells(engine.catalog, current, values),
   );
   const after = edit(design, (type) => `${type}-trial`);
-  const conflicts = findConflicts(table, after).map((problem) => [problem.cell, problem] as const);
+  const conflicts = findCellProblems(table, engine.analyze(after).index).map(
+    (problem) => [problem.cell, problem] as const,
+  );
   const problems = new Map([...conflicts, ...invalid]);
   return {
     edit,

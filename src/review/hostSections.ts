@@ -1,6 +1,7 @@
 import type { Design } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { groupBy } from '#core/model/groupBy.ts';
+import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { table, type Block, type Section } from '#formats/document.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
 import { hostTable, type TableCell } from '#hosts/hostTable.ts';
@@ -14,7 +15,7 @@ const MAX_NETWORKS = 5;
 export function hostSections(engine: EditorEngine, design: Design): Section[] {
   const { index } = engine.analyze(design);
   const { cells } = hostTable(engine, design);
-  const isAddress = ({ network, uniqueIn }: TableCell): boolean => network !== undefined || uniqueIn === 'addresses';
+  const isAddress = ({ network, value }: TableCell): boolean => network !== undefined || isIpAddress(value);
   const rows = [...groupBy(cells, ({ rowIndex }) => rowIndex).values()].flatMap((own) => {
     const { key, title } = own[0].row;
     const names = own.flatMap((cell) =>

@@ -2,8 +2,8 @@ import { patchElement, type Edit, type NewId } from '#core/edits/edit.ts';
 import type { Action, Payload, Verdict } from '#core/edits/verdict.ts';
 import { createWorkingCopy } from '#core/edits/workingCopy.ts';
 import type { Design } from '#core/model/design.ts';
-import { bySiblingOrder } from '#core/model/designIndex.ts';
-import type { ElementBase, ElementId, ElementType, FieldsOf } from '#core/model/element.ts';
+import { bySiblingOrder, indexDesign, type DesignIndex } from '#core/model/designIndex.ts';
+import type { ElementBase, ElementCatalog, ElementId, ElementType, FieldsOf } from '#core/model/element.ts';
 import { Cluster, FenceDevice, Member } from '#kinds/cluster/index.ts';
 import {
   Address,
@@ -23,6 +23,7 @@ export const TIB = 1024 ** 4;
 
 /** The part of the engine that checks and performs a user's edits. */
 export interface DesignEditor {
+  readonly catalog: ElementCatalog;
   dropVerdict(design: Design, payload: Payload, targetId: ElementId | undefined): Verdict;
   connectVerdict(design: Design, fromId: ElementId, toId: ElementId): Verdict;
   /** Renames an element, along with the names, paths and addresses that derive from the old name. */
@@ -48,6 +49,7 @@ export class BuildError extends Error {
  */
 export interface Builder {
   readonly design: Design;
+  readonly index: DesignIndex;
   /** In the design's element order. */
   readonly elements: readonly ElementBase[];
   /** The most recently added element of the type. */
@@ -131,6 +133,9 @@ export function createBuilder(editor: DesignEditor, start: Design, newId: NewId)
   return {
     get design() {
       return copy.design;
+    },
+    get index() {
+      return indexDesign(copy.design, editor.catalog);
     },
     get elements() {
       return elements();

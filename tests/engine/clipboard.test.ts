@@ -110,12 +110,12 @@ test('a copied fence device is not called after another server', () => {
 test('two servers are copied with what is replicated between them', () => {
   const after = paste(pair, [alice, bob], designOf('nas'));
   const lines = added(designOf('nas'), after);
-  // The cluster there is called kolab, and its servers kolab1 and kolab2.
+  // The cluster there is called kolab, which does not take that name from a resource.
   expect(lines.filter((line) => line.startsWith('drbd'))).toEqual([
-    'drbd-resource kolab3',
-    'drbd-volume kolab3/0',
-    'drbd-replica kolab3 on alice',
-    'drbd-replica kolab3 on bob',
+    'drbd-resource kolab',
+    'drbd-volume kolab/0',
+    'drbd-replica kolab on alice',
+    'drbd-replica kolab on bob',
   ]);
 });
 

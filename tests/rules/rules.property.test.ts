@@ -21,7 +21,9 @@ const AMBIGUOUS = [
   'san/volume-group-malformed',
 ];
 
-function isAmbiguous({ ruleId, elementId }: Finding): boolean {
+function isAmbiguous({ ruleId, elementId, message }: Finding): boolean {
+  // Two empty mount points are ambiguous too, but are not reported as duplicates.
+  if (ruleId === 'common/mount-path-malformed') return message.includes('has no');
   return AMBIGUOUS.includes(ruleId) || (ruleId === 'common/storage-used-twice' && elementId.startsWith('lun-'));
 }
 

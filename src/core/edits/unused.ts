@@ -1,15 +1,7 @@
+import { isUnclaimed } from '../claims/allocate.ts';
+import type { Namespace } from '../claims/claim.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase } from '../model/element.ts';
-
-/**
- * All strings in top-level fields of all elements. Element kinds cannot read each other's fields, so they use this to avoid duplicate addresses and
- * names.
- */
-export function allFieldTexts(index: Pick<DesignIndex, 'elements'>): ReadonlySet<string> {
-  return new Set(
-    index.elements.flatMap((element) => Object.values(element).filter((value) => typeof value === 'string')),
-  );
-}
 
 /** The first candidate that is not in `taken`. `candidate` is called with 0, 1, 2 … and must not repeat a value. */
 export function firstFree(taken: Iterable<string>, candidate: (at: number) => string): string {
@@ -20,9 +12,13 @@ export function firstFree(taken: Iterable<string>, candidate: (at: number) => st
   }
 }
 
-/** The first candidate that no field of the design holds yet. */
-export function firstUnusedText(index: DesignIndex, candidate: (at: number) => string): string {
-  return firstFree(allFieldTexts(index), candidate);
+/** The first candidate that is neither the name of an element nor claimed in the namespace. */
+export function firstUnusedName(index: DesignIndex, candidate: (at: number) => string, namespace?: Namespace): string {
+  const names = new Set(index.elements.map(({ name }) => name.toLowerCase()));
+  for (let at = 0; ; at += 1) {
+    const text = candidate(at);
+    if (!names.has(text.toLowerCase()) && (!namespace || isUnclaimed(index, { namespace }, text))) return text;
+  }
 }
 
 /** The lowest number from `lowest` on that is not among `taken`. */

@@ -28,11 +28,6 @@ export interface FieldMetadata {
   readonly exceptIn?: string;
   /** The field describes existing hardware or data rather than something to configure, so no fix changes it. */
   readonly fact?: boolean;
-  /**
-   * The scope in which the value must be unique: the design, the parent, or elements with the same value in another field. A copy gets a new value
-   * if one can be generated.
-   */
-  readonly own?: 'design' | 'parent' | { readonly where: string };
   /** True for a rarely changed field, which the inspector collapses under "More". */
   readonly advanced?: boolean;
 }

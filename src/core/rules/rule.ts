@@ -53,6 +53,8 @@ export interface Violation {
   readonly message: string;
   /** The other elements involved. */
   readonly related?: readonly ElementId[];
+  /** Violations with the same key have one cause, and the app lists them as one. */
+  readonly cause?: string;
   /** The imported file line that the violation refers to. Default: the element's source line. */
   readonly origin?: SourceLine;
   /** A safe edit that resolves the violation. */
@@ -75,6 +77,8 @@ export interface Rule<T extends ElementBase = ElementBase> {
   readonly labSeverity?: Severity;
   /** Set if imported files show the problem directly, as a fault in status output or as a contradiction. Such findings are listed first. */
   readonly isObserved?: true;
+  /** Set for a rule on ownership, authority or arbitration. The app suggests no edit that would break it. */
+  readonly isInvariant?: true;
   /** How to resolve a finding of this rule, as an instruction that ends with a full stop. */
   readonly remedy: string;
   readonly sources: readonly Source[];
@@ -115,6 +119,8 @@ export interface Finding {
   readonly remedy: string;
   readonly sources: readonly Source[];
   readonly related: readonly ElementId[];
+  /** Findings with the same key have one cause. */
+  readonly cause?: string;
   readonly fix?: Fix;
   readonly alternatives?: readonly Fix[];
   readonly suggestions?: readonly Fix[];

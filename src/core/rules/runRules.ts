@@ -26,6 +26,7 @@ export function toFinding(rule: Rule, element: ElementBase, violation: Violation
     remedy: rule.remedy,
     sources: rule.sources,
     related: violation.related ?? [],
+    ...(violation.cause !== undefined && { cause: violation.cause }),
     ...(violation.origin && { origin: violation.origin }),
     ...(violation.fix ? { fix: violation.fix } : {}),
     ...(violation.alternatives && { alternatives: violation.alternatives }),

@@ -1,32 +1,28 @@
+import { allocationFor, isUnclaimed } from '../claims/allocate.ts';
+import type { ClaimType } from '../claims/claim.ts';
 import { patchElement, type Edit } from '../edits/edit.ts';
-import { isA, type ElementBase, type ElementType } from '../model/element.ts';
-
-/** The numeric field to change, and the range in which to search for an unused value. */
-export interface UniqueNumberField<T extends ElementBase> {
-  readonly type: ElementType<T>;
-  readonly element: T;
-  readonly field: keyof T & string;
-  readonly least: number;
-  readonly most: number;
-  /** Selects the elements of the type that must have a different number. Default: all. */
-  isRival?(other: T): boolean;
-}
+import { indexDesign, type DesignIndex } from '../model/designIndex.ts';
+import type { ElementBase } from '../model/element.ts';
+import { fieldValue } from '../model/fieldValue.ts';
 
 /**
- * An edit that assigns the lowest number that no conflicting element uses. It does nothing if the number was changed
+ * An edit that gives the field of a claim the lowest unclaimed number in a range. It does nothing if the number was changed
  * in the meantime, or if no number is free.
  */
-export function takeFreeNumber<T extends ElementBase>(wanted: UniqueNumberField<T>): Edit {
-  const { type, element, field, least, most } = wanted;
+export function takeFreeNumber<T extends ElementBase>(
+  element: T,
+  claim: ClaimType<T>,
+  [least, most]: readonly [number, number],
+  { catalog }: DesignIndex,
+): Edit {
+  const { field = '' } = claim;
   return (design) => {
-    const now = design.elements[element.id];
-    if (!isA(type, now) || now[field] !== element[field]) return design;
-    const rivals = Object.values(design.elements).filter((other) => isA(type, other));
-    const taken = new Set<unknown>(
-      rivals.filter((other) => wanted.isRival?.(other) ?? true).map((other) => other[field]),
-    );
+    const index = indexDesign(design, catalog);
+    const now = index.find(claim.type, element.id);
+    if (!now || fieldValue(now, field) !== fieldValue(element, field)) return design;
+    const allocation = allocationFor(now, claim, index);
     for (let number = least; number <= most; number += 1) {
-      if (!taken.has(number)) return patchElement(design, element.id, { [field]: number });
+      if (isUnclaimed(index, allocation, number)) return patchElement(design, element.id, { [field]: number });
     }
     return design;
   };

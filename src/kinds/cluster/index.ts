@@ -3,6 +3,7 @@ import { defineKind } from '#kinds/contract/kind.ts';
 import { layers } from './diagram/layers.ts';
 import { diagram } from './diagram/parts.ts';
 import { edits } from './edits/index.ts';
+import { claims } from './model/claims.ts';
 import { Cluster, FenceDevice, Member, QuorumDevice } from './model/elements.ts';
 import { importedOptions, withoutReplacedValues } from './model/importedValues.ts';
 import { managers } from './model/managers.ts';
@@ -20,6 +21,7 @@ export const cluster = defineKind({
   title: 'Cluster manager',
   version,
   elements: [Cluster, FenceDevice, Member, QuorumDevice],
+  claims,
   storage,
   noStorage,
   simulation,

@@ -4,6 +4,7 @@ import { layers } from './diagram/layers.ts';
 import { diagram } from './diagram/parts.ts';
 import { edits } from './edits/index.ts';
 import { connections } from './generate/connections.ts';
+import { claims } from './model/claims.ts';
 import {
   Address,
   Arrow,
@@ -49,6 +50,7 @@ export const common = defineKind({
     Frame,
     Arrow,
   ],
+  claims,
   storage,
   noStorage,
   simulation,
@@ -74,6 +76,7 @@ export {
   domainsToSurvive,
   placeOf,
   locationsOf,
+  lossCause,
   sharedFailures,
   nonRedundantDomains,
   type SharedFailure,
@@ -119,8 +122,8 @@ export { activationNeeds, manageVolumeGroup, offerThroughGroup } from './simulat
 export { logicalDeviceOf, logicalVolumePath, logicalVolumesOn } from './model/logicalVolumes.ts';
 export { isIscsiTarget, ISCSI_PORT, logicalUnitsOf, lunsOf } from './model/iscsiTarget.ts';
 export { matchRawVolumes, withKeptDefaults } from './model/matchRawVolumes.ts';
-export { rawUsersOf, storageUsersOf } from './model/rawVolumes.ts';
-export { dlmUsers, sharersOfVolumeGroup, volumeGroupOn, volumeGroupUse } from './model/volumeGroups.ts';
+export { rawStorageOf, rawUsersOf, storageUsersOf } from './model/rawVolumes.ts';
+export { dlmUsers, volumeGroupOn, volumeGroupUse } from './model/volumeGroups.ts';
 export {
   groupGuards,
   hasDevicesFile,
@@ -207,3 +210,5 @@ export { spreadOutages } from './simulation/spreadOutages.ts';
 export { connectNewServers } from './edits/connectNewServers.ts';
 export { isBonded, physicalLinkOf } from './model/links.ts';
 export { hasRedundantSwitches, switchesOf } from './model/switchesOf.ts';
+export * from './model/namespaces.ts';
+export { VIRTUAL_ADDRESS } from './model/claims.ts';

@@ -35,8 +35,6 @@ export interface HostCell {
   readonly row: HostAxis;
   readonly column: HostColumn;
   readonly syntax: CellSyntax;
-  /** The name of a uniqueness scope: cells with the same scope must have different values. */
-  readonly uniqueIn?: string | undefined;
   readonly network?: { readonly id: ElementId; readonly role: NetworkRole } | undefined;
   /** True if the value is the default that the kind generates for new elements. */
   readonly isDefault: boolean;

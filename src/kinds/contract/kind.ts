@@ -1,3 +1,4 @@
+import type { ClaimType } from '#core/claims/claim.ts';
 import type { Edit } from '#core/edits/edit.ts';
 import type { Action, PaletteItem, Payload, Verdict } from '#core/edits/verdict.ts';
 import type { Connection } from '#core/model/connection.ts';
@@ -98,6 +99,8 @@ export interface Kind {
   /** The schema version of its elements. Each increment needs a migration. */
   readonly version: number;
   readonly elements: readonly ElementType[];
+  /** The addresses, ports, devices, paths and names that its elements own. */
+  readonly claims?: readonly ClaimType[];
   readonly storage: StorageLayers;
   /** The element types that provide no storage, with the reason. The contract test requires each type to be here or in `storage`. */
   readonly noStorage: Readonly<Record<string, string>>;

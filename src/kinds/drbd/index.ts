@@ -3,6 +3,7 @@ import { defineKind, type ViewContext } from '#kinds/contract/kind.ts';
 import { layers } from './diagram/layers.ts';
 import { diagram } from './diagram/parts.ts';
 import { edits } from './edits/index.ts';
+import { claims } from './model/claims.ts';
 import { connections } from './model/connections.ts';
 import { Replica, Resource, Volume } from './model/elements.ts';
 import { placeholderCandidates } from './model/placeholderCandidates.ts';
@@ -19,6 +20,7 @@ export const drbd = defineKind({
   title: 'DRBD',
   version,
   elements: [Replica, Resource, Volume],
+  claims,
   storage,
   noStorage,
   simulation,

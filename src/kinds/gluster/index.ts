@@ -3,6 +3,7 @@ import { isTiered, layers } from './diagram/layers.ts';
 import { diagram } from './diagram/parts.ts';
 import { edits } from './edits/index.ts';
 import { connections } from './generate/connections.ts';
+import { claims } from './model/claims.ts';
 import { Brick, GlusterVolume, Peer, Pool } from './model/elements.ts';
 import { placeholderCandidates } from './model/placeholderCandidates.ts';
 import { unlistedElements } from './model/unlistedElements.ts';
@@ -17,6 +18,7 @@ export const gluster = defineKind({
   title: 'GlusterFS',
   version,
   elements: [Brick, GlusterVolume, Peer, Pool],
+  claims,
   storage,
   noStorage,
   simulation,

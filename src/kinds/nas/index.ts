@@ -2,6 +2,7 @@ import { defineKind } from '#kinds/contract/kind.ts';
 import { isTiered, layers } from './diagram/layers.ts';
 import { diagram } from './diagram/parts.ts';
 import { edits } from './edits/index.ts';
+import { claims } from './model/claims.ts';
 import { connections } from './model/connections.ts';
 import { Export, Filer, NfsServer } from './model/elements.ts';
 import { version } from './model/version.ts';
@@ -15,6 +16,7 @@ export const nas = defineKind({
   title: 'NAS',
   version,
   elements: [Export, Filer, NfsServer],
+  claims,
   storage,
   noStorage,
   simulation,

@@ -2,6 +2,7 @@ import { defineKind } from '#kinds/contract/kind.ts';
 import { isTiered, layers } from './diagram/layers.ts';
 import { diagram } from './diagram/parts.ts';
 import { edits } from './edits/index.ts';
+import { claims } from './model/claims.ts';
 import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from './model/elements.ts';
 import { placeholderCandidates } from './model/placeholderCandidates.ts';
 import { unlistedElements } from './model/unlistedElements.ts';
@@ -16,6 +17,7 @@ export const san = defineKind({
   title: 'SAN',
   version,
   elements: [Initiator, Lun, SanArray, SanController, SanPath, SanSwitch],
+  claims,
   storage,
   noStorage,
   simulation,

@@ -1,9 +1,10 @@
+import { claimTable } from '#core/claims/claimTable.ts';
 import { nextFreeValue } from '#core/edits/nextValue.ts';
-import { allFieldTexts } from '#core/edits/unused.ts';
 import { bySiblingOrder } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { countFreeHosts } from '#core/network/addressAllocation.ts';
+import { IP_ADDRESSES } from '#kinds/common/index.ts';
 import { BuildError, type Builder } from '../builder.ts';
 
 /** The purpose and the name of the network for each subnet parameter. */
@@ -24,7 +25,8 @@ export function ensureNetwork(builder: Builder, parameter: keyof typeof NETWORKS
   const networks = elements.filter(({ type }) => type === 'network').sort(bySiblingOrder);
   const known = networks.find((network) => fieldValue(network, 'purpose') === purpose);
   if (known) {
-    const free = countFreeHosts(String(fieldValue(known, 'cidr')), allFieldTexts({ elements }));
+    const taken = [...claimTable(builder.index, IP_ADDRESSES).byElement.values()].flat().map(({ text }) => text);
+    const free = countFreeHosts(String(fieldValue(known, 'cidr')), taken);
     if (free >= hosts) return;
     // No parameter can fix this: the design's existing network is used, whatever subnet was entered.
     throw new BuildError(

@@ -1,9 +1,11 @@
+import { claimTypesOf } from '#core/claims/claim.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementType } from '#core/model/element.ts';
 import { metadataOf, type FieldMetadata } from '#core/model/field.ts';
 import { fieldShape } from '#core/model/fieldShape.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import type { z } from '#core/schema.ts';
+import { engine } from '#engine/editorEngine.ts';
 import { AdvancedFields } from './AdvancedFields.tsx';
 import { FieldEditor } from './FieldEditor.tsx';
 import { FieldRow } from './FieldRow.tsx';
@@ -71,8 +73,9 @@ interface SharedField {
 }
 
 /** Excludes fields that must be unique, and fields that are hidden for any of the elements. */
-function isForAll({ schema, note }: SharedField, elements: readonly ElementBase[]): boolean {
+function isForAll({ name, schema, note }: SharedField, elements: readonly ElementBase[]): boolean {
   const shape = fieldShape(schema);
-  if (!shape || !SHARED.has(shape.kind) || note === undefined || typeof note.own === 'string') return false;
+  if (!shape || !SHARED.has(shape.kind) || note === undefined) return false;
+  if (claimTypesOf(engine.catalog, elements[0]?.type ?? '').some(({ field }) => field === name)) return false;
   return elements.every((element) => isShown(note, element));
 }

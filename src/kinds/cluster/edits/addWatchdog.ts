@@ -1,6 +1,6 @@
 import type { Edit } from '#core/edits/edit.ts';
 import { buildEdit } from '#core/edits/editBuilder.ts';
-import { firstUnusedText } from '#core/edits/unused.ts';
+import { firstUnusedName } from '#core/edits/unused.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { RuleContext } from '#core/rules/rule.ts';
@@ -36,7 +36,7 @@ export function addWatchdog(
       if (!plan) return;
       const { device, level, newIds } = plan;
       if (device) return builder.patch(device, { targetIds: [...device.targetIds, ...newIds] });
-      const name = firstUnusedText(builder.index, (at) => (at === 0 ? 'watchdog' : `watchdog_${at + 1}`));
+      const name = firstUnusedName(builder.index, (at) => (at === 0 ? 'watchdog' : `watchdog_${at + 1}`));
       const fields = { clusterId: cluster.id, agent: 'fence_sbd', ip: '', delay: 0, level } as const;
       builder.add(FenceDevice, name, { ...fields, targetIds: [...newIds] });
     }),

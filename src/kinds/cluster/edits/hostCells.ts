@@ -14,7 +14,6 @@ import {
 import type { HostCell, HostColumn } from '#kinds/contract/hostCell.ts';
 import { FenceDevice } from '../model/elements.ts';
 import { LOGIN_AGENTS } from '../model/fenceDevice.ts';
-import { isInsideTarget } from '../model/fenceMethod.ts';
 import { FIRST_FLOATING } from './guards.ts';
 
 const FENCE_COLUMN: HostColumn = {
@@ -45,8 +44,6 @@ function fenceCell(device: FenceDevice, index: DesignIndex): HostCell {
     row: hostRow(server ?? device),
     column: FENCE_COLUMN,
     syntax: { expected: 'an IP address or a hostname', test: (text) => isIpAddress(text) || isHostName(text) },
-    // Several devices can be outlets of one PDU, or guests of one hypervisor.
-    uniqueIn: isInsideTarget(device) ? 'addresses' : undefined,
     network: network && { id: network.id, role: 'routed' },
     isDefault: isDefaultAddress(device.ip, index.all(FenceDevice).length + index.all(Server).length),
   };

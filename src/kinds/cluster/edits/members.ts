@@ -1,9 +1,11 @@
+import { firstUnclaimed } from '#core/claims/allocate.ts';
 import { hostNameToIdentifier } from '#core/edits/derivedName.ts';
 import type { EditBuilder } from '#core/edits/editBuilder.ts';
-import { unusedNumber, firstUnusedText } from '#core/edits/unused.ts';
+import { unusedNumber } from '#core/edits/unused.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { assignAddress, joinNetwork, Network, Server, nextFreeAddress } from '#kinds/common/index.ts';
+import { CLUSTER_NAME, MEMBER_NODE_ID } from '../model/claims.ts';
 import { Cluster, FenceDevice, Member } from '../model/elements.ts';
 import { isReactor } from '../model/managers.ts';
 
@@ -19,7 +21,7 @@ export function addCluster(builder: EditBuilder): Cluster {
     clusters.map((cluster) => Number(/\d+$/.exec(cluster.clusterName)?.[0] ?? 0)),
     1,
   );
-  const clusterName = firstUnusedText(builder.index, (more) => `cluster-${at + more}`);
+  const clusterName = firstUnclaimed(builder.index, CLUSTER_NAME, (more) => `cluster-${at + more}`);
   const cluster = builder.add(Cluster, clusterName.replace(/^c/, 'C').replace('-', ' '), {
     clusterName,
     ringNetworkIds: [],
@@ -39,11 +41,7 @@ export function addCluster(builder: EditBuilder): Cluster {
 export function joinCluster(builder: EditBuilder, clusterId: ElementId, serverId: ElementId): void {
   leaveOthers(builder, clusterId, serverId);
   const server = builder.index.find(Server, serverId);
-  const members = builder.index.by(Member, 'clusterId', clusterId);
-  const nodeId = unusedNumber(
-    members.map((member) => member.nodeId),
-    1,
-  );
+  const nodeId = firstUnclaimed(builder.index, { ...MEMBER_NODE_ID, scopes: [clusterId] }, (at) => at + 1);
   const memberships = builder.index.by(Member, 'serverId', serverId);
   const [known] = memberships;
   if (known) builder.patch(known, { clusterId, nodeId });

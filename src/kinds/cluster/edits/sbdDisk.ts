@@ -1,6 +1,6 @@
 import { inSequence } from '#core/edits/edit.ts';
 import { buildEdit } from '#core/edits/editBuilder.ts';
-import { firstUnusedText } from '#core/edits/unused.ts';
+import { firstUnusedName } from '#core/edits/unused.ts';
 import { allow, choiceOf, refuse, type Verdict } from '#core/edits/verdict.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import { laterStep } from '#kinds/contract/composeGestures.ts';
@@ -26,7 +26,7 @@ export function attachSbdDisk(cluster: Cluster, disk: ElementBase, context: Edit
   const known = devices.find(({ agent }) => agent === 'fence_sbd');
   const attach = buildEdit(index.catalog, (builder) => {
     if (known) return builder.patch(known, { diskIds: [...(known.diskIds ?? []), disk.id] });
-    const name = firstUnusedText(builder.index, (at) => (at === 0 ? 'sbd' : `sbd_${at + 1}`));
+    const name = firstUnusedName(builder.index, (at) => (at === 0 ? 'sbd' : `sbd_${at + 1}`));
     const level = devices.length > 0 ? { level: Math.max(...devices.map(fenceLevelOf)) + 1 } : {};
     const fields = { clusterId: cluster.id, agent: 'fence_sbd', ip: '', delay: 0, ...level } as const;
     builder.add(FenceDevice, name, { ...fields, targetIds: nodeIds, diskIds: [disk.id] });

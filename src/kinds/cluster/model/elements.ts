@@ -38,7 +38,6 @@ export const Cluster = defineElement(
     }),
     clusterName: field(z.string().max(300), {
       label: 'Cluster name',
-      own: 'design',
       source: 'corosync.conf(5), cluster_name',
     }),
     ringNetworkIds: field(z.array(ref('network', 'drop')), {
@@ -179,7 +178,7 @@ export const Member = defineElement(
   {
     clusterId: field(ref('cluster', 'cascade'), { label: 'Cluster' }),
     serverId: field(ref('server', 'cascade'), { label: 'Server' }),
-    nodeId: field(z.int().min(1).max(65_535), { label: 'Node ID', own: 'parent', source: 'corosync.conf(5), nodeid' }),
+    nodeId: field(z.int().min(1).max(65_535), { label: 'Node ID', source: 'corosync.conf(5), nodeid' }),
     votes: field(z.int().min(0).max(100), { label: 'Votes', unit: 'votes', source: 'votequorum(5)' }),
   },
 );

@@ -74,7 +74,6 @@ export const FenceDevice = defineElement(
     ip: field(z.string().max(100), {
       label: 'Device address',
       format: hostOrAddressFormat,
-      own: 'design',
       when: WITH_LOGIN,
     }),
     plugs: field(

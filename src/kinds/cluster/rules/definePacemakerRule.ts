@@ -18,7 +18,7 @@ export function definePacemakerRule<T extends OfCluster>(rule: Rule<T>): Rule {
   });
 }
 
-function isUnderReactor(element: OfCluster, index: DesignIndex): boolean {
-  const cluster = index.find(Cluster, 'clusterId' in element ? element.clusterId : element.id);
+export function isUnderReactor(element: ElementBase, index: DesignIndex): boolean {
+  const cluster = index.find(Cluster, 'clusterId' in element ? String(element.clusterId) : element.id);
   return cluster !== undefined && isReactor(cluster);
 }

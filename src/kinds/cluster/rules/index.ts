@@ -1,6 +1,7 @@
 import type { Rule } from '#core/rules/rule.ts';
 import { rule as actionFailed } from './action-failed/rule.ts';
 import { rule as agentParameterMissing } from './agent-parameter-missing/rule.ts';
+import { rule as bmcUsedTwice } from './bmc-used-twice/rule.ts';
 import { rule as cloneNotInterleaved } from './clone-not-interleaved/rule.ts';
 import { rule as clusterFilesystemNeedsFreeze } from './cluster-filesystem-needs-freeze/rule.ts';
 import { rule as clusterNameDuplicate } from './cluster-name-duplicate/rule.ts';
@@ -18,6 +19,7 @@ import { rule as extraOptionInvalid } from './extra-option-invalid/rule.ts';
 import { rule as extraPropertyUnknown } from './extra-property-unknown/rule.ts';
 import { rule as fenceAgentMismatch } from './fence-agent-mismatch/rule.ts';
 import { rule as fenceDeviceAddressMalformed } from './fence-device-address-malformed/rule.ts';
+import { rule as fenceDeviceAddressTaken } from './fence-device-address-taken/rule.ts';
 import { rule as fenceDeviceAtItsTarget } from './fence-device-at-its-target/rule.ts';
 import { rule as fenceDeviceInRingNetwork } from './fence-device-in-ring-network/rule.ts';
 import { rule as fenceDeviceSharesPower } from './fence-device-shares-power/rule.ts';
@@ -77,6 +79,7 @@ import { rule as resourceNotManaged } from './resource-not-managed/rule.ts';
 import { rule as resourceNotRunning } from './resource-not-running/rule.ts';
 import { rule as ringNamedTwice } from './ring-named-twice/rule.ts';
 import { rule as ringsShareFate } from './rings-share-fate/rule.ts';
+import { rule as sbdDiskDependsOnCluster } from './sbd-disk-depends-on-cluster/rule.ts';
 import { rule as sbdDiskOutOfReach } from './sbd-disk-out-of-reach/rule.ts';
 import { rule as sbdToldTwice } from './sbd-told-twice/rule.ts';
 import { rule as sbdWaitTooShort } from './sbd-wait-too-short/rule.ts';
@@ -92,6 +95,7 @@ import { rule as tiebreakerMayBePromoted } from './tiebreaker-may-be-promoted/ru
 import { rule as tokenTooShort } from './token-too-short/rule.ts';
 import { rule as tooFewMembers } from './too-few-members/rule.ts';
 import { rule as tooManyRings } from './too-many-rings/rule.ts';
+import { rule as twoClusterManagers } from './two-cluster-managers/rule.ts';
 import { rule as twoMembersWithTieBreaker } from './two-members-with-tie-breaker/rule.ts';
 import { rule as twoMembersWithoutQuorumDevice } from './two-members-without-quorum-device/rule.ts';
 import { rule as twoMembersWithoutWaitForAll } from './two-members-without-wait-for-all/rule.ts';
@@ -105,6 +109,7 @@ import { rule as watchdogShorterThanQuorumDevice } from './watchdog-shorter-than
 export const rules: readonly Rule[] = [
   actionFailed,
   agentParameterMissing,
+  bmcUsedTwice,
   cloneNotInterleaved,
   clusterFilesystemNeedsFreeze,
   clusterNameDuplicate,
@@ -122,6 +127,7 @@ export const rules: readonly Rule[] = [
   extraPropertyUnknown,
   fenceAgentMismatch,
   fenceDeviceAddressMalformed,
+  fenceDeviceAddressTaken,
   fenceDeviceAtItsTarget,
   fenceDeviceInRingNetwork,
   fenceDeviceSharesPower,
@@ -181,6 +187,7 @@ export const rules: readonly Rule[] = [
   resourceNotRunning,
   ringNamedTwice,
   ringsShareFate,
+  sbdDiskDependsOnCluster,
   sbdDiskOutOfReach,
   sbdToldTwice,
   sbdWaitTooShort,
@@ -196,6 +203,7 @@ export const rules: readonly Rule[] = [
   tokenTooShort,
   tooFewMembers,
   tooManyRings,
+  twoClusterManagers,
   twoMembersWithTieBreaker,
   twoMembersWithoutQuorumDevice,
   twoMembersWithoutWaitForAll,

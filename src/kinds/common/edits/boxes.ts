@@ -1,12 +1,14 @@
+import { firstUnclaimed } from '#core/claims/allocate.ts';
 import { inSequence, type Edit } from '#core/edits/edit.ts';
 import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
 import { withSuccessor } from '#core/edits/patchView.ts';
-import { allFieldTexts, firstFree, unusedName } from '#core/edits/unused.ts';
+import { unusedName } from '#core/edits/unused.ts';
 import { allow, type Verdict } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { MAX_NOTE_LENGTH } from '#core/model/nameLength.ts';
 import { slugOf } from '#core/model/slug.ts';
+import { SERVER_NAME } from '../model/claims.ts';
 import { directUsersOf, tiersOf } from '../model/dependencies.ts';
 import { Box, Service, type BoxIcon, type Site } from '../model/elements/index.ts';
 import { PALETTE_ROLES, presetOf, type Role } from '../model/servicePresets.ts';
@@ -47,8 +49,7 @@ export function turnIntoServer(box: Box, index: DesignIndex): Edit {
 
 function hostNameFor({ name }: Box, index: DesignIndex): string {
   const stem = (/[a-z]/i.test(name) && slugOf(name).slice(0, 50).replace(/-+$/, '')) || 'server';
-  const taken = allFieldTexts({ elements: index.elements.filter(({ type }) => type !== Box.type) });
-  return firstFree(taken, (at) => (at === 0 ? stem : `${stem}-${at + 1}`));
+  return firstUnclaimed(index, SERVER_NAME, (at) => (at === 0 ? stem : `${stem}-${at + 1}`));
 }
 
 function handOverDependencies(builder: EditBuilder, box: Box, serverId: ElementId): void {

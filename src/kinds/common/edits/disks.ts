@@ -1,7 +1,9 @@
+import { firstUnclaimed } from '#core/claims/allocate.ts';
 import type { EditBuilder } from '#core/edits/editBuilder.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import { Disk, Filesystem, Server, Service } from '../model/elements/index.ts';
+import { DEVICES } from '../model/namespaces.ts';
 import { volumeGroupOn } from '../model/volumeGroups.ts';
 
 const GIB = 1024 ** 3;
@@ -17,12 +19,16 @@ export function addDisk(builder: EditBuilder, serverId: ElementId, purpose: Disk
 
 /** The next free device name: /dev/vda for the operating system, and /dev/vdb, /dev/vdc … for data. */
 function nextDevice(index: DesignIndex, serverId: ElementId, purpose: Disk['purpose']): string {
-  const taken = new Set(index.by(Disk, 'serverId', serverId).map((disk) => disk.device));
-  for (let at = purpose === 'os' ? 0 : 1; ; at += 1) {
-    const high = at >= LETTERS.length ? LETTERS[Math.floor(at / LETTERS.length) - 1] : '';
-    const device = `/dev/vd${high ?? ''}${LETTERS[at % LETTERS.length] ?? ''}`;
-    if (!taken.has(device)) return device;
-  }
+  return firstUnclaimed(
+    index,
+    { namespace: DEVICES, scopes: [serverId] },
+    (at) => `/dev/vd${lettersOf(at + (purpose === 'os' ? 0 : 1))}`,
+  );
+}
+
+/** a to z, then aa, ab … */
+function lettersOf(at: number): string {
+  return at < 0 ? '' : `${lettersOf(Math.floor(at / LETTERS.length) - 1)}${LETTERS[at % LETTERS.length]}`;
 }
 
 /** An element's name with its server, such as "Data Disk on alice". */

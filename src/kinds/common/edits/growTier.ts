@@ -1,14 +1,17 @@
+import { isUnclaimed } from '#core/claims/allocate.ts';
 import { inSequence, type Edit } from '#core/edits/edit.ts';
 import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
 import { nextFreeValue } from '#core/edits/nextValue.ts';
-import { allFieldTexts, firstUnusedText, nextName } from '#core/edits/unused.ts';
+import { firstUnusedName, nextName } from '#core/edits/unused.ts';
 import { allow, choiceOf, type Verdict } from '#core/edits/verdict.ts';
 import { isA, type ElementBase, type ElementId, type FieldsOf } from '#core/model/element.ts';
 import { laterStep } from '#kinds/contract/composeGestures.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
+import { SERVER_NAME } from '../model/claims.ts';
 import { dataMountOf } from '../model/dataMount.ts';
 import { membersOf, tiersOf } from '../model/dependencies.ts';
 import { Address, Box, Disk, Filesystem, Mount, Server, Service, type Tier } from '../model/elements/index.ts';
+import { HOST_NAMES } from '../model/namespaces.ts';
 import { presetOf, type Role } from '../model/servicePresets.ts';
 import { addDisk } from './disks.ts';
 import { isExclusiveMount } from './failoverServers.ts';
@@ -49,8 +52,7 @@ function ownFields<T extends ElementBase>(element: T): FieldsOf<T> {
 function copyService(builder: EditBuilder, model: Service, copyIds: Set<ElementId>): Service {
   const { index } = builder;
   const host = index.find(Server, model.serverId);
-  const taken = allFieldTexts(index);
-  const hostName = nextFreeValue(host?.hostName ?? '', (text) => !taken.has(text));
+  const hostName = nextFreeValue(host?.hostName ?? '', (text) => isUnclaimed(index, SERVER_NAME, text));
   const server = addServer(builder, { siteId: host?.siteId, ...(hostName !== undefined && { hostName }) });
   const serverId = server.id;
   if (host && host.name !== host.hostName) builder.patch(server, { name: nextName(index.all(Server), host.name) });
@@ -93,7 +95,11 @@ export function addFirstMember(role: Role, tier: Tier, { index }: EditContext): 
   return allow(
     `Add a server with ${presetOf({ role }).name} to ${tier.name}`,
     buildEdit(index.catalog, (builder) => {
-      const hostName = firstUnusedText(builder.index, (at) => `${role === 'custom' ? 'app' : role}${at + 1}`);
+      const hostName = firstUnusedName(
+        builder.index,
+        (at) => `${role === 'custom' ? 'app' : role}${at + 1}`,
+        HOST_NAMES,
+      );
       const { id: serverId } = addServer(builder, { hostName });
       addService(builder, role, { serverId, managers: [] });
       for (const service of builder.index.by(Service, 'serverId', serverId)) joinTier(builder, tier.id, service);

@@ -38,7 +38,6 @@ function subnetCell(network: Network): HostCell {
       expected: 'a subnet without host bits, such as 10.20.30.0/24',
       test: (text) => parseSubnet(text) !== undefined,
     },
-    uniqueIn: 'subnets',
     network: { id: network.id, role: 'subnet' },
     isDefault: isDefaultSubnet(network.cidr),
   };
@@ -61,7 +60,6 @@ function diskCell(disk: Disk, server: Server): HostCell {
     row: hostRow(server),
     column: DISK_COLUMNS[disk.purpose],
     syntax: { expected: 'a device path under /dev', test: (text) => isPlainPath(text) && text.startsWith('/dev/') },
-    uniqueIn: `devices of ${server.id}`,
     isDefault: /^\/dev\/vd[a-z]+$/.test(disk.device),
     isInformational: disk.purpose === 'os',
   };

@@ -51,7 +51,6 @@ export function hostNameCell(element: ElementBase & { readonly hostName: string 
       aliases: ['Host', 'Name', 'Server', 'Server name', 'Node', 'Node name', 'Machine', 'FQDN'],
     },
     syntax: { expected: 'a hostname (letters, digits, inner hyphens and dots)', test: isHostName },
-    uniqueIn: 'hostnames',
     isDefault: defaults.test(element.hostName),
   };
 }
@@ -61,12 +60,11 @@ export function addressParts(
   index: DesignIndex,
   networkId: ElementId | undefined,
   role: NetworkRole,
-): Pick<HostCell, 'column' | 'syntax' | 'uniqueIn' | 'network'> {
+): Pick<HostCell, 'column' | 'syntax' | 'network'> {
   const network = index.find(Network, networkId);
   return {
     column: network ? networkColumn(network) : { key: 'address', title: 'Other address', rank: COLUMN_RANK.address },
     syntax: { expected: 'an IP address', test: isIpAddress },
-    uniqueIn: 'addresses',
     network: network && { id: network.id, role },
   };
 }

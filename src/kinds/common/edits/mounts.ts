@@ -1,3 +1,4 @@
+import { firstUnclaimed } from '#core/claims/allocate.ts';
 import type { EditBuilder } from '#core/edits/editBuilder.ts';
 import { refuse, type Verdict } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
@@ -5,6 +6,7 @@ import type { ElementId } from '#core/model/element.ts';
 import { candidateServersOf, dataMountOf } from '../model/dataMount.ts';
 import { Filesystem, Mount, Service, type Server } from '../model/elements/index.ts';
 import { mountsOn } from '../model/mountsOf.ts';
+import { PATHS } from '../model/namespaces.ts';
 
 export interface NewMount {
   readonly sourceId?: ElementId;
@@ -33,11 +35,9 @@ function freePath(index: DesignIndex, serverIds: readonly ElementId[], stem: str
       .toLowerCase()
       .replaceAll(/[^a-z0-9]+/g, '-')
       .replaceAll(/^-|-$/g, '') || 'volume';
-  const taken = new Set(serverIds.flatMap((id) => mountsOn(index, id).map((mount) => mount.path)));
-  for (let at = 1; ; at += 1) {
-    const path = at === 1 ? `/srv/${clean}` : `/srv/${clean}-${at}`;
-    if (!taken.has(path)) return path;
-  }
+  return firstUnclaimed(index, { namespace: PATHS, scopes: serverIds }, (at) =>
+    at === 0 ? `/srv/${clean}` : `/srv/${clean}-${at + 1}`,
+  );
 }
 
 /** Returns the filesystem on a block device, or adds a filesystem of the given type. */

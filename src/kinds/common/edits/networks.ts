@@ -1,11 +1,13 @@
+import { firstUnclaimed, isUnclaimed } from '#core/claims/allocate.ts';
 import type { EditBuilder } from '#core/edits/editBuilder.ts';
-import { firstFree, allFieldTexts } from '#core/edits/unused.ts';
+import { firstFree, firstUnusedName } from '#core/edits/unused.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { defaultSubnet, FIRST_HOST, nextAddress } from '#core/network/addressAllocation.ts';
-import { canonicalIp } from '#core/network/subnet.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
-import { Address, Network, Server } from '../model/elements/index.ts';
+import { parseSubnet } from '#core/network/subnet.ts';
+import { NETWORK_SUBNET, SERVER_ADDRESS } from '../model/claims.ts';
+import { Address, Network } from '../model/elements/index.ts';
+import { HOST_NAMES } from '../model/namespaces.ts';
 
 type Purpose = Network['purpose'];
 
@@ -41,12 +43,18 @@ export function addNetwork(builder: EditBuilder, purpose: Purpose): Network {
   const networks = builder.index.all(Network);
   const { name, cidr } = NEW_NETWORKS[purpose];
   const names = networks.map((network) => network.name);
-  const subnets = networks.map((network) => network.cidr);
   return builder.add(
     Network,
     firstFree(names, (at) => (at === 0 ? name : `${name}-${at + 1}`)),
-    { cidr: firstFree(subnets, cidr), purpose },
+    { cidr: freeSubnet(builder.index, cidr), purpose },
   );
+}
+
+/** The first subnet of a series, or one in 172.16.0.0/12 if a larger network covers the series. */
+function freeSubnet(index: DesignIndex, series: (at: number) => string): string {
+  const cidr = firstUnclaimed(index, NETWORK_SUBNET, series);
+  if (parseSubnet(cidr) && isUnclaimed(index, NETWORK_SUBNET, cidr)) return cidr;
+  return firstUnclaimed(index, NETWORK_SUBNET, (at) => `172.${16 + (at >> 8)}.${at % 256}.0/24`);
 }
 
 /** Gives a server an address in a network, unless it has one, or the subnet is full or invalid. */
@@ -79,13 +87,8 @@ export function nextFreeAddress(
   network: Pick<Network, 'cidr'> | undefined,
   from?: number,
 ): string | undefined {
-  return network && nextAddress(network.cidr, (ip) => !takenAddresses(index).has(canonicalIp(ip) ?? ip), from);
+  return network && nextAddress(network.cidr, (ip) => isUnclaimed(index, SERVER_ADDRESS, ip), from);
 }
-
-/** The addresses in use, normalized because 2001:DB8::1F and 2001:db8::1f are the same address. */
-const takenAddresses = memoizePerIndex(
-  (index) => new Set([...allFieldTexts(index)].map((text) => canonicalIp(text) ?? text)),
-);
 
 /** An unused hostname: alice, bob, charlie, then server-4, server-5 … */
 export function nextFreeHostName(
@@ -93,10 +96,5 @@ export function nextFreeHostName(
   names: readonly string[] = ['alice', 'bob', 'charlie'],
   stem = 'server',
 ): string {
-  const taken = new Set([...allFieldTexts(index)].map((text) => text.toLowerCase()));
-  const candidate = (at: number): string => names[at] ?? `${stem}-${at + 1}`;
-  let at = Math.min(index.all(Server).length, names.length);
-  if (names.some((name) => !taken.has(name))) at = 0;
-  while (taken.has(candidate(at))) at += 1;
-  return candidate(at);
+  return firstUnusedName(index, (at) => names[at] ?? `${stem}-${at + 1}`, HOST_NAMES);
 }

@@ -1,3 +1,4 @@
+import { firstUnclaimed } from '#core/claims/allocate.ts';
 import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
 import { firstFree } from '#core/edits/unused.ts';
 import { allow, refuse, type Action, type Verdict } from '#core/edits/verdict.ts';
@@ -8,6 +9,7 @@ import type { EditContext } from '#kinds/contract/kind.ts';
 import { Disk, Filesystem, Mount, Service } from '../model/elements/index.ts';
 import { lunsOf } from '../model/iscsiTarget.ts';
 import { logicalVolumesOn } from '../model/logicalVolumes.ts';
+import { VOLUME_GROUPS } from '../model/namespaces.ts';
 import { rawStorageOf, rawUsersOf, storageUsersOf } from '../model/rawVolumes.ts';
 import { presetOf, type Role } from '../model/servicePresets.ts';
 import { volumeGroupOn } from '../model/volumeGroups.ts';
@@ -127,8 +129,10 @@ function filesystemVolumeName(index: DesignIndex, storageId: ElementId): string 
 function prepareVolume(builder: EditBuilder, storage: ElementBase, stem: string): string {
   const isNewGroup = volumeGroupOn(storage) === '';
   if (isNewGroup) {
-    const groups = builder.index.elements.map(volumeGroupOn);
-    const volumeGroup = unused(`vg_${slugOf(storage.name).replaceAll('-', '_')}`, groups);
+    const group = `vg_${slugOf(storage.name).replaceAll('-', '_')}`;
+    const volumeGroup = firstUnclaimed(builder.index, { namespace: VOLUME_GROUPS }, (at) =>
+      at === 0 ? group : `${group}${at + 1}`,
+    );
     builder.patch<ElementBase & { readonly volumeGroup?: string }>(storage, { volumeGroup });
   }
   pinNames(builder, storage.id, isNewGroup);

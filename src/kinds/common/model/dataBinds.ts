@@ -1,3 +1,4 @@
+import type { TargetOs } from '#core/model/design.ts';
 import { isPlainPath } from '#core/model/isPlainPath.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
@@ -23,8 +24,14 @@ export function isDataMoved(service: Service, mount: Mount): boolean {
   return mount.path !== '/' && isPlainPath(mount.path) && isPlainPath(service.dataPath);
 }
 
+/** The directories of a service that get a bind mount: those that do not overlap its data mount. */
+export function boundDirectories(service: Service, mount: Mount, targetOs: TargetOs): readonly string[] {
+  const directories = isDataMoved(service, mount) ? packagedDirectories(service, targetOs) : [];
+  return directories.filter((directory) => !isBelow(directory, mount.path) && !isBelow(mount.path, directory));
+}
+
 /**
- * The bind mounts that a service needs on top of its data mount, except for directories that overlap that mount. With SELinux, unlabeled storage is
+ * The bind mounts that a service needs on top of its data mount. With SELinux, unlabeled storage is
  * instead mounted again for each directory, because a bind mount cannot have its own context.
  */
 export function dataBinds(service: Service, mount: Mount, paths: PathContext): readonly DataBind[] {
@@ -33,24 +40,22 @@ export function dataBinds(service: Service, mount: Mount, paths: PathContext): r
   const storage = paths.systemPath(mount.sourceId, mount.serverId);
   const options = [...new Set([...(storage?.options ?? []), ...mount.options])].filter(Boolean);
   const hasContexts = TARGET_SYSTEMS[targetOs].hasSelinux && dataLabels(service, mount, paths).by === 'context';
-  return packagedDirectories(service, targetOs)
-    .filter((directory) => !isBelow(directory, mount.path) && !isBelow(mount.path, directory))
-    .map((directory): DataBind => {
-      const source = `${service.dataPath}${directory}`;
-      if (!hasContexts || storage?.fstype === undefined) {
-        // Use only `bind`: with any other option, the Filesystem agent also remounts the filesystem.
-        return { directory, source, device: source, fstype: 'none', options: ['bind'] };
-      }
-      // NFS mounts of one export otherwise share a superblock, which has only one context (nfs(5), sharecache).
-      const separate = storage.fstype === 'glusterfs' ? [] : ['nosharecache'];
-      return {
-        directory,
-        source,
-        device: `${storage.device.replace(/\/$/, '')}/${pathInside(source, mount.path)}`,
-        fstype: storage.fstype,
-        options: [...new Set([...options, ...separate, labelContext(directory)])],
-      };
-    });
+  return boundDirectories(service, mount, targetOs).map((directory): DataBind => {
+    const source = `${service.dataPath}${directory}`;
+    if (!hasContexts || storage?.fstype === undefined) {
+      // Use only `bind`: with any other option, the Filesystem agent also remounts the filesystem.
+      return { directory, source, device: source, fstype: 'none', options: ['bind'] };
+    }
+    // NFS mounts of one export otherwise share a superblock, which has only one context (nfs(5), sharecache).
+    const separate = storage.fstype === 'glusterfs' ? [] : ['nosharecache'];
+    return {
+      directory,
+      source,
+      device: `${storage.device.replace(/\/$/, '')}/${pathInside(source, mount.path)}`,
+      fstype: storage.fstype,
+      options: [...new Set([...options, ...separate, labelContext(directory)])],
+    };
+  });
 }
 
 /** True if the bind mounts are fstab entries that the service's unit mounts. An OCF service has no unit, so it uses cluster resources. */

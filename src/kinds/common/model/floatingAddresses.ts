@@ -19,7 +19,7 @@ export const FloatingAddress = defineElement(
   {
     clusterId: field(ref('cluster', 'cascade'), { label: 'Cluster' }),
     networkId: field(ref('network', 'cascade'), { label: 'Network' }),
-    ip: field(z.string().max(60), { label: 'IP address', format: addressFormat, own: 'design' }),
+    ip: field(z.string().max(60), { label: 'IP address', format: addressFormat }),
     followsId: field(ref(['mount', 'service'], 'clear').optional(), { label: 'Colocated with' }),
     monitor: field(z.enum(['ethmonitor', 'ping']).optional(), {
       label: 'Link monitor',

@@ -1,6 +1,5 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
-import { byName } from '#core/rules/formatNames.ts';
 import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { isDlmMount, isFloating } from './dataMount.ts';
 import { isClusterFilesystem } from './elements/filesystem.ts';
@@ -49,22 +48,3 @@ export function movingGroupUnder(user: Mount | Service, index: DesignIndex): Ele
 export const storageWithVolumeGroups = memoizePerIndex((index) =>
   index.elements.filter((element) => volumeGroupOn(element) !== ''),
 );
-
-/** The maximum number of conflicting elements listed. It keeps the check linear when all elements conflict. */
-const MAX_SHARERS = 8;
-
-/** Other storage, of whatever kind, that carries a volume group of the same name; at most eight, sorted by name. */
-export function sharersOfVolumeGroup(storage: ElementBase, index: DesignIndex): readonly ElementBase[] {
-  const same = byGroupName(index).get(volumeGroupOn(storage)) ?? [];
-  return byName(same.slice(0, MAX_SHARERS + 1).filter(({ id }) => id !== storage.id)).slice(0, MAX_SHARERS);
-}
-
-const byGroupName = memoizePerIndex((index): ReadonlyMap<string, readonly ElementBase[]> => {
-  const groups = new Map<string, ElementBase[]>();
-  for (const storage of storageWithVolumeGroups(index)) {
-    const same = groups.get(volumeGroupOn(storage));
-    if (same) same.push(storage);
-    else groups.set(volumeGroupOn(storage), [storage]);
-  }
-  return groups;
-});

@@ -33,6 +33,7 @@ import { rule as hostNameDuplicate } from './host-name-duplicate/rule.ts';
 import { rule as hostNameMalformed } from './host-name-malformed/rule.ts';
 import { rule as iscsiLunDuplicate } from './iscsi-lun-duplicate/rule.ts';
 import { rule as iscsiTargetIncomplete } from './iscsi-target-incomplete/rule.ts';
+import { rule as iscsiTargetNameDuplicate } from './iscsi-target-name-duplicate/rule.ts';
 import { rule as iscsiTargetOpen } from './iscsi-target-open/rule.ts';
 import { rule as kolabDaemonApart } from './kolab-daemon-apart/rule.ts';
 import { rule as ldapInstanceNameMalformed } from './ldap-instance-name-malformed/rule.ts';
@@ -55,6 +56,7 @@ import { rule as oneServerOnRedundantStorage } from './one-server-on-redundant-s
 import { rule as placeInsideSmaller } from './place-inside-smaller/rule.ts';
 import { rule as placeNotTold } from './place-not-told/rule.ts';
 import { rule as placementNotMet } from './placement-not-met/rule.ts';
+import { rule as portUsedTwice } from './port-used-twice/rule.ts';
 import { rule as portblockNotOnTarget } from './portblock-not-on-target/rule.ts';
 import { rule as quotasExceedStorage } from './quotas-exceed-storage/rule.ts';
 import { rule as rawVolumeInaccessible } from './raw-volume-inaccessible/rule.ts';
@@ -64,6 +66,7 @@ import { rule as serverInTwoEnclosures } from './server-in-two-enclosures/rule.t
 import { rule as serverOverloadedAfterFailover } from './server-overloaded-after-failover/rule.ts';
 import { rule as serviceApartFromMount } from './service-apart-from-mount/rule.ts';
 import { rule as serviceCallsOneServer } from './service-calls-one-server/rule.ts';
+import { rule as serviceDirectoryTaken } from './service-directory-taken/rule.ts';
 import { rule as serviceLacksStandby } from './service-lacks-standby/rule.ts';
 import { rule as serviceParametersUnused } from './service-parameters-unused/rule.ts';
 import { rule as serviceSettingMalformed } from './service-setting-malformed/rule.ts';
@@ -74,6 +77,7 @@ import { rule as serviceWithoutMount } from './service-without-mount/rule.ts';
 import { rule as servicesShareAUnit } from './services-share-a-unit/rule.ts';
 import { rule as singlePointOfFailure } from './single-point-of-failure/rule.ts';
 import { rule as siteInsideItself } from './site-inside-itself/rule.ts';
+import { rule as siteLossStopsService } from './site-loss-stops-service/rule.ts';
 import { rule as standbyAtHome } from './standby-at-home/rule.ts';
 import { rule as startNotRepeated } from './start-not-repeated/rule.ts';
 import { rule as storageCycle } from './storage-cycle/rule.ts';
@@ -125,6 +129,7 @@ export const rules: readonly Rule[] = [
   hostNameMalformed,
   iscsiLunDuplicate,
   iscsiTargetIncomplete,
+  iscsiTargetNameDuplicate,
   iscsiTargetOpen,
   kolabDaemonApart,
   ldapInstanceNameMalformed,
@@ -147,6 +152,7 @@ export const rules: readonly Rule[] = [
   placeInsideSmaller,
   placeNotTold,
   placementNotMet,
+  portUsedTwice,
   portblockNotOnTarget,
   quotasExceedStorage,
   rawVolumeInaccessible,
@@ -156,6 +162,7 @@ export const rules: readonly Rule[] = [
   serverOverloadedAfterFailover,
   serviceApartFromMount,
   serviceCallsOneServer,
+  serviceDirectoryTaken,
   serviceLacksStandby,
   serviceParametersUnused,
   serviceSettingMalformed,
@@ -166,6 +173,7 @@ export const rules: readonly Rule[] = [
   servicesShareAUnit,
   singlePointOfFailure,
   siteInsideItself,
+  siteLossStopsService,
   standbyAtHome,
   startNotRepeated,
   storageCycle,

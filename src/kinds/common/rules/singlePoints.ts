@@ -20,6 +20,7 @@ import {
   Mount,
   Service,
 } from '../model/elements/index.ts';
+import { lossCause } from '../model/failureDomains.ts';
 import { isBonded } from '../model/links.ts';
 import { switchesOf } from '../model/switchesOf.ts';
 import { isAvailable, runsInSeveralPartitions, subjectsOf, type ServiceSubject } from '../simulation/availability.ts';
@@ -61,6 +62,7 @@ export function reportSinglePoint(element: ElementBase, { groups, index }: RuleC
     {
       message: `A failure of ${cause} takes down ${formatNames(services)}.`,
       related: services.map(({ id }) => id).sort(),
+      cause: lossCause(element),
     },
   ];
 }
@@ -83,6 +85,7 @@ export function reportSharedFailureDomain(domain: ElementBase, { groups, index }
     return {
       message: `If ${domain.name} fails, ${system.name} goes down together with ${names}, so no server has storage for ${formatNames(services)}.`,
       related: services.map((service) => service.id).sort(),
+      cause: lossCause(domain),
     };
   });
 }
@@ -131,9 +134,6 @@ const failuresIn = memoize((group: GroupState): readonly Failure[] => {
   const { index, paths } = group;
   if (index.elements.length > MAX_ELEMENTS) return [];
   // Skip services that are down or in a split brain from the start, or every element would be reported for them.
-  const isDown = (element: Dependent | Mount, state: GroupState): boolean =>
-    !isAvailable(element, state) ||
-    ((isA(Service, element) || isA(Mount, element)) && runsInSeveralPartitions(element, state));
   const subjects = [...subjectsOf(paths).filter(isRedundant), ...redundantTiers(index), ...entryPoints(index)].filter(
     ({ element }) => !isDown(element, group),
   );
@@ -153,12 +153,21 @@ const failuresIn = memoize((group: GroupState): readonly Failure[] => {
     .map(({ id }) => ({ causeId: id, outages: once(() => simulate(id)) }));
 });
 
+export function isDown(element: Dependent | Mount, state: GroupState): boolean {
+  return (
+    !isAvailable(element, state) ||
+    ((isA(Service, element) || isA(Mount, element)) && runsInSeveralPartitions(element, state))
+  );
+}
+
 function isRedundant({ serverIds, stack }: ServiceSubject): boolean {
   return serverIds.length > 1 || stack.filter((storage) => isA(Disk, storage)).length > 1;
 }
 
 /** The tiers that can lose a server. */
-function redundantTiers(index: DesignIndex): { readonly element: Tier; readonly serverIds: readonly ElementId[] }[] {
+export function redundantTiers(
+  index: DesignIndex,
+): { readonly element: Tier; readonly serverIds: readonly ElementId[] }[] {
   return index.all(Tier).flatMap((element) => {
     const serverIds = [...new Set(membersOf(element, index).flatMap((one) => (isA(Box, one) ? [] : one.serverId)))];
     return serverIds.length > neededMembers(element) ? { element, serverIds } : [];

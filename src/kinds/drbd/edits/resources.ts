@@ -1,8 +1,10 @@
+import { firstUnclaimed } from '#core/claims/allocate.ts';
 import type { EditBuilder } from '#core/edits/editBuilder.ts';
-import { unusedNumber, firstUnusedText, unusedPrefixFreeNumber } from '#core/edits/unused.ts';
+import { firstUnusedName, unusedPrefixFreeNumber } from '#core/edits/unused.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import { addDisk, assignAddress, Disk, hasAddress, joinNetwork, Network, Server } from '#kinds/common/index.ts';
+import { REPLICA_NODE_ID, RESOURCE_NAME, RESOURCE_PORT, VOLUME_NUMBER } from '../model/claims.ts';
 import { defaultGeneration } from '../model/defaultGeneration.ts';
 import { Replica, Resource, Volume } from '../model/elements.ts';
 import { resourcesOnServers } from '../model/switchToDrbd9.ts';
@@ -14,8 +16,7 @@ const FIRST_PORT = 7788;
 /** Creates a resource from data disks on different servers. The first disk's server becomes the primary. */
 export function addResource(builder: EditBuilder, disks: readonly Disk[]): Resource {
   const { index } = builder;
-  const resources = index.all(Resource);
-  const resourceName = firstUnusedText(index, (at) => `r${at}`);
+  const resourceName = firstUnusedName(index, (at) => `r${at}`, RESOURCE_NAME.namespace);
   const serverIds = disks.map((disk) => disk.serverId);
   const resource = builder.add(Resource, resourceName, {
     resourceName,
@@ -25,10 +26,7 @@ export function addResource(builder: EditBuilder, disks: readonly Disk[]): Resou
     fencing: 'resource-and-stonith',
     quorum: 'off',
     onNoQuorum: 'io-error',
-    port: unusedNumber(
-      resources.map((other) => other.port),
-      FIRST_PORT,
-    ),
+    port: firstUnclaimed(index, RESOURCE_PORT, (at) => FIRST_PORT + at),
     networkIds: [],
   });
   const volume = addVolume(builder, resource);
@@ -72,10 +70,7 @@ function pathsBetween(builder: EditBuilder, serverIds: readonly ElementId[]): El
 
 /** Adds a volume with the next number and a minor that no other resource has. The Filesystem agent confuses /dev/drbd1 with /dev/drbd10. */
 export function addVolume(builder: EditBuilder, resource: Resource): Volume {
-  const number = unusedNumber(
-    builder.index.by(Volume, 'resourceId', resource.id).map((volume) => volume.number),
-    0,
-  );
+  const number = firstUnclaimed(builder.index, { ...VOLUME_NUMBER, scopes: [resource.id] }, (at) => at);
   const minor = unusedPrefixFreeNumber(builder.index.all(Volume).map((volume) => volume.minor));
   return builder.add(Volume, `${resource.resourceName}/${number}`, { resourceId: resource.id, number, minor });
 }
@@ -110,11 +105,7 @@ function putReplica(
   resource: Resource,
   share: Pick<Replica, 'serverId' | 'role' | 'disks'>,
 ): Replica {
-  const known = replicasOf(builder.index, resource.id);
-  const nodeId = unusedNumber(
-    known.map((replica) => replica.nodeId),
-    0,
-  );
+  const nodeId = firstUnclaimed(builder.index, { ...REPLICA_NODE_ID, scopes: [resource.id] }, (at) => at);
   for (const networkId of resource.networkIds) assignAddress(builder, share.serverId, networkId);
   return builder.add(Replica, replicaName(builder.index, resource, share.serverId), {
     resourceId: resource.id,

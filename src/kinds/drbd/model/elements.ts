@@ -11,7 +11,6 @@ export const Resource = defineElement(
   {
     resourceName: field(z.string().max(300), {
       label: 'Resource name',
-      own: 'design',
       source: 'drbd.conf(5), resource',
     }),
     generation: field(z.enum(['8.4', '9']), {
@@ -48,7 +47,7 @@ export const Resource = defineElement(
       source: 'drbd.conf(5), on-no-quorum',
       when: { field: 'generation', is: ['9'] },
     }),
-    port: field(z.int().min(1).max(65_535), { label: 'TCP port', own: 'design', source: 'drbd.conf(5), address' }),
+    port: field(z.int().min(1).max(65_535), { label: 'TCP port', source: 'drbd.conf(5), address' }),
     networkIds: field(z.array(ref('network', 'drop')), {
       label: 'Replication networks',
       help: 'DRBD uses one path per network. DRBD 8.4 uses only the first, so adding a second switches to DRBD 9.',
@@ -105,10 +104,9 @@ export const Volume = defineElement(
   { label: 'DRBD volume', summary: 'A replicated block device within a resource.', parents: ['resourceId'] },
   {
     resourceId: field(ref('drbd-resource', 'cascade'), { label: 'Resource' }),
-    number: field(z.int().min(0).max(65_534), { label: 'Volume number', own: 'parent' }),
+    number: field(z.int().min(0).max(65_534), { label: 'Volume number' }),
     minor: field(z.int().min(0).max(9_999_999), {
       label: 'Minor number',
-      own: 'design',
       help: 'The N in /dev/drbdN.',
       source: 'drbd.conf(5), device',
     }),
@@ -136,7 +134,6 @@ export const Replica = defineElement(
     serverId: field(ref('server', 'cascade'), { label: 'Server' }),
     nodeId: field(z.int().min(0).max(1_000), {
       label: 'Node ID',
-      own: 'parent',
       help: 'Do not change the node ID after the disks contain data.',
       source: 'drbd.conf(5), node-id',
     }),

@@ -1,5 +1,6 @@
+import { firstUnclaimed } from '#core/claims/allocate.ts';
 import type { EditBuilder } from '#core/edits/editBuilder.ts';
-import { firstUnusedText } from '#core/edits/unused.ts';
+import { firstUnusedName } from '#core/edits/unused.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import {
@@ -8,10 +9,12 @@ import {
   Disk,
   findOrAddMatchingDisk,
   joinNetwork,
-  Server,
   nextFreeHostName,
+  PATHS,
+  Server,
 } from '#kinds/common/index.ts';
 import { bricksOf, bricksPerSet } from '../model/brickSets.ts';
+import { VOLUME_NAME } from '../model/claims.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../model/elements.ts';
 
 /** A replicated volume grows as a single set up to this many bricks: a third brick makes it replica 3. */
@@ -30,7 +33,7 @@ export function addPool(builder: EditBuilder): Pool {
 
 /** Adds a replicated volume without bricks. */
 export function addGlusterVolume(builder: EditBuilder, poolId: ElementId): GlusterVolume {
-  const volumeName = firstUnusedText(builder.index, (at) => `gv${at}`);
+  const volumeName = firstUnusedName(builder.index, (at) => `gv${at}`, VOLUME_NAME.namespace);
   return builder.add(GlusterVolume, volumeName, {
     poolId,
     volumeName,
@@ -130,12 +133,12 @@ export function bricksInSameSet(index: DesignIndex, volume: GlusterVolume): read
 }
 
 function brickPath(index: DesignIndex, volume: GlusterVolume, serverId: ElementId): string {
-  const taken = new Set(index.by(Brick, 'serverId', serverId).map((brick) => brick.path));
-  for (let at = 1; ; at += 1) {
-    // Each brick has a distinct path, so that it does not start on a disk that was swapped with another.
-    const path = `/data/glusterfs/${volume.volumeName}${at === 1 ? '/brick' : `-${at}/brick${at}`}`;
-    if (!taken.has(path)) return path;
-  }
+  // Each brick has a distinct path, so that it does not start on a disk that was swapped with another.
+  const stem = `/data/glusterfs/${volume.volumeName}`;
+  const mountPoint = firstUnclaimed(index, { namespace: PATHS, scopes: [serverId] }, (at) =>
+    at === 0 ? stem : `${stem}-${at + 1}`,
+  );
+  return `${mountPoint}/brick${mountPoint.slice(stem.length + 1)}`;
 }
 
 /** Adds bricks until there are `count`: on `firstId`, then on peers without a brick, then on new servers. */

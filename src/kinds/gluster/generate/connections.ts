@@ -4,7 +4,7 @@ import { formatName } from '#core/rules/formatNames.ts';
 import { candidateServersOf, Mount } from '#kinds/common/index.ts';
 import { addressesIn } from '../model/clientAddresses.ts';
 import { Brick, GlusterVolume, Pool } from '../model/elements.ts';
-import { brickPorts, GLUSTERD_PORT } from './config/glusterdVol.ts';
+import { brickPorts, GLUSTERD_PORT } from '../model/ports.ts';
 
 /** One connection for each volume, from its clients and from the servers of its bricks, which heal each other. */
 export function connections(index: DesignIndex): readonly Connection[] {

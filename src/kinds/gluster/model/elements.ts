@@ -75,7 +75,6 @@ export const GlusterVolume = defineElement(
     poolId: field(ref('gluster-pool', 'cascade'), { label: 'Pool' }),
     volumeName: field(z.string().max(300), {
       label: 'Volume name',
-      own: 'design',
       source: 'gluster(8), volume create',
     }),
     form: field(z.enum(['distribute', 'replicate', 'arbiter', 'thin-arbiter', 'disperse']), {
@@ -224,14 +223,12 @@ export const Brick = defineElement(
     backingId: field(storageRef('clear').optional(), { label: 'Disk' }),
     position: field(z.int().min(0).max(10_000), {
       label: 'Position',
-      own: 'parent',
       help: 'Consecutive bricks form a set.',
       source: 'gluster(8)',
     }),
     path: field(z.string().max(300), {
       label: 'Brick directory',
       format: pathFormat,
-      own: { where: 'serverId' },
       help: "A subdirectory of the disk's mount point.",
     }),
     mountPoint: field(z.string().max(300).optional(), {

@@ -1,12 +1,13 @@
+import { firstUnclaimed } from '#core/claims/allocate.ts';
 import { inSequence } from '#core/edits/edit.ts';
 import { buildEdit } from '#core/edits/editBuilder.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
-import { unusedNumber } from '#core/edits/unused.ts';
 import { allow, firstAllowed, refuse, type Verdict, mapEdit } from '#core/edits/verdict.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
 import { Mount, Server, Site, groupOf, floatingAddressesOf, mountsOf } from '#kinds/common/index.ts';
 import { laterStep } from '#kinds/contract/composeGestures.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
+import { daemonOf, EXPORT_FSID } from '../model/claims.ts';
 import { Export, Filer, NfsServer } from '../model/elements.ts';
 import { exportRootOf } from '../model/exportRoot.ts';
 import { nfsHosts, type NfsHost } from '../model/nfsHosts.ts';
@@ -119,8 +120,8 @@ export function dropMoved(
 
 function moveExport(share: Export, host: NfsHost, index: EditContext['index']): Verdict {
   if (share.filerId === host.id) return refuse(`${share.name} is already on ${host.name}.`);
-  const fsids = index.by(Export, 'filerId', host.id).map((other) => other.fsid);
-  const fsid = fsids.includes(share.fsid) ? unusedNumber(fsids, 1) : share.fsid;
+  const daemon = { ...EXPORT_FSID, scopes: daemonOf({ filerId: host.id }, index) };
+  const fsid = firstUnclaimed(index, daemon, (at) => at || share.fsid);
   return allow(
     `Move ${share.name} to ${host.name}`,
     buildEdit(index.catalog, (builder) => {

@@ -1,5 +1,5 @@
+import { firstUnclaimed } from '#core/claims/allocate.ts';
 import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
-import { unusedNumber, firstUnusedText } from '#core/edits/unused.ts';
 import { allow, refuse, type Verdict } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
@@ -13,6 +13,7 @@ import {
   nextFreeHostName,
   type Mount,
 } from '#kinds/common/index.ts';
+import { EXPORT_FSID, EXPORT_PATH } from '../model/claims.ts';
 import { Export, Filer } from '../model/elements.ts';
 import { networkIdOf, nfsHostOf } from '../model/nfsHosts.ts';
 import { nfsServersOn } from '../model/nfsServersOn.ts';
@@ -41,7 +42,9 @@ export function addFiler(builder: EditBuilder, siteId?: ElementId): Filer {
 
 /** Adds an NFS export below a directory, with `sync` writes and `hard` mounts (exports(5), nfs(5)). */
 export function addExport(builder: EditBuilder, filerId: ElementId, root = '/export'): Export {
-  const path = firstUnusedText(builder.index, (at) => (at === 0 ? `${root}/data` : `${root}/data-${at + 1}`));
+  const path = firstUnclaimed(builder.index, EXPORT_PATH, (at) =>
+    at === 0 ? `${root}/data` : `${root}/data-${at + 1}`,
+  );
   return builder.add(Export, path, {
     filerId,
     path,
@@ -50,10 +53,7 @@ export function addExport(builder: EditBuilder, filerId: ElementId, root = '/exp
     clientIds: [],
     commit: 'sync',
     rootSquash: 'root_squash',
-    fsid: unusedNumber(
-      builder.index.all(Export).map((other) => other.fsid),
-      1,
-    ),
+    fsid: firstUnclaimed(builder.index, EXPORT_FSID, (at) => at + 1),
     version: '4.2',
     recovery: 'hard',
   });

@@ -39,12 +39,11 @@ export const Filer = defineElement(
     box: { form: 'container', tier: 'storage' },
   },
   {
-    hostName: field(z.string().max(300), { label: 'Hostname', format: hostNameFormat, own: 'design' }),
+    hostName: field(z.string().max(300), { label: 'Hostname', format: hostNameFormat }),
     networkId: field(namingNetworkRef().optional(), { label: 'Network' }),
     ip: field(z.string().max(60), {
       label: 'IP address',
       format: addressFormat,
-      own: 'design',
       help: 'The virtual IP address, if the filer has two NAS heads.',
     }),
     heads: field(z.enum(['single', 'pair']), {
@@ -105,7 +104,6 @@ export const NfsServer = defineElement(
     hostName: field(z.string().max(300), {
       label: 'Hostname',
       format: hostNameFormat,
-      own: 'design',
       help: 'The name of the virtual IP address that clients mount from.',
       source: 'hosts(5)',
     }),
@@ -144,7 +142,6 @@ export const Export = defineElement(
     path: field(z.string().max(300), {
       label: 'Export path',
       format: pathFormat,
-      own: 'parent',
       source: 'exports(5)',
     }),
     size: field(z.int().min(1).optional(), { label: 'Size', unit: 'bytes' }),
@@ -161,7 +158,7 @@ export const Export = defineElement(
       label: 'Root squashing',
       source: 'exports(5), root_squash',
     }),
-    fsid: field(z.int().min(0).max(65_535), { label: 'fsid', own: 'parent', source: 'exports(5), fsid' }),
+    fsid: field(z.int().min(0).max(65_535), { label: 'fsid', source: 'exports(5), fsid' }),
     version: field(z.enum(['3', '4.1', '4.2']), { label: 'NFS version', source: 'nfs(5), nfsvers' }),
     recovery: field(z.enum(['hard', 'soft']), {
       label: 'Recovery mode',

@@ -46,7 +46,7 @@ function canShare({ implementation, mountId }: NfsServer, index: DesignIndex): b
   return implementation === 'kernel' && groupOf(mountId, index) !== undefined;
 }
 
-function hostsOf({ mountId }: NfsServer, index: DesignIndex): readonly ElementId[] {
+export function hostsOf({ mountId }: NfsServer, index: DesignIndex): readonly ElementId[] {
   const mount = index.find(Mount, mountId);
   return mount ? candidateServersOf(mount) : [];
 }

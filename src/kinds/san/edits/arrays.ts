@@ -1,10 +1,12 @@
+import { firstUnclaimed } from '#core/claims/allocate.ts';
 import type { EditBuilder } from '#core/edits/editBuilder.ts';
-import { firstFree, firstUnusedText, unusedNumber } from '#core/edits/unused.ts';
+import { firstFree } from '#core/edits/unused.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { slugOf } from '#core/model/slug.ts';
 import { isInSubnet } from '#core/network/subnet.ts';
 import { addNetwork, Network, nextFreeAddress } from '#kinds/common/index.ts';
+import { CONTROLLER_WWPN, LUN_ALIAS, LUN_NUMBER, LUN_VOLUME_GROUP, LUN_WWID, TARGET_NAME } from '../model/claims.ts';
 import { Lun, SanArray, SanController, SanSwitch } from '../model/elements.ts';
 import { controllersBehind, switchesFor, type Transport } from './fabrics.ts';
 
@@ -29,7 +31,7 @@ export function addArray(builder: EditBuilder, siteId?: ElementId): SanArray {
 }
 
 export function newTargetName(index: DesignIndex): string {
-  return firstUnusedText(index, (at) => `iqn.2024-05.org.example.san:array${at + 1}`);
+  return firstUnclaimed(index, TARGET_NAME, (at) => `iqn.2024-05.org.example.san:array${at + 1}`);
 }
 
 /** Adds a controller with a port on a switch, by default the one with the fewest controllers of the array. */
@@ -44,7 +46,8 @@ export function addController(builder: EditBuilder, array: SanArray, wanted?: Sa
 
 /** An unused WWPN, or an unused portal address in the network of the switch. */
 export function newPort(index: DesignIndex, transport: Transport, fabric: SanSwitch | undefined): string {
-  if (transport === 'fc') return firstUnusedText(index, (at) => `50:06:01:60:00:00:${wwpnSuffix(at + 1)}`);
+  if (transport === 'fc')
+    return firstUnclaimed(index, CONTROLLER_WWPN, (at) => `50:06:01:60:00:00:${wwpnSuffix(at + 1)}`);
   return nextFreeAddress(index, index.find(Network, fabric?.networkId), FIRST_DEVICE) ?? '';
 }
 
@@ -83,19 +86,12 @@ function letterAt(at: number): string {
 /** Adds a 1 TiB LUN with a unique number, alias and WWID, under HA-LVM (lvmsystemid(7)). */
 export function addLun(builder: EditBuilder, arrayId: ElementId): Lun {
   const { index } = builder;
-  const number = unusedNumber(
-    index.by(Lun, 'arrayId', arrayId).map((lun) => lun.number),
-    0,
-  );
+  const number = firstUnclaimed(index, { ...LUN_NUMBER, scopes: [arrayId] }, (at) => at);
   const luns = index.all(Lun);
-  const aliases = new Set(luns.map((lun) => lun.alias));
-  const at = unusedNumber(
-    [...aliases].map((alias) => Number(/^data(\d+)$/.exec(alias)?.[1] ?? -1)),
-    0,
-  );
-  const alias = `data${at}`;
-  const wwid = firstUnusedText(
+  const alias = firstUnclaimed(index, LUN_ALIAS, (at) => `data${at}`);
+  const wwid = firstUnclaimed(
     index,
+    LUN_WWID,
     (more) => `36001405${(luns.length + more + 0xa1).toString(16).padStart(25, '0')}`,
   );
   return builder.add(Lun, `LUN ${number}`, {
@@ -104,7 +100,9 @@ export function addLun(builder: EditBuilder, arrayId: ElementId): Lun {
     size: TIB,
     wwid,
     alias,
-    volumeGroup: firstUnusedText(index, (more) => (more === 0 ? `vg_${alias}` : `vg_${alias}_${more + 1}`)),
+    volumeGroup: firstUnclaimed(index, LUN_VOLUME_GROUP, (more) =>
+      more === 0 ? `vg_${alias}` : `vg_${alias}_${more + 1}`,
+    ),
     initiatorIds: [],
   });
 }

@@ -1,9 +1,10 @@
+import { firstUnclaimed } from '#core/claims/allocate.ts';
 import { buildEdit } from '#core/edits/editBuilder.ts';
-import { unusedNumber } from '#core/edits/unused.ts';
 import { allow, firstAllowed, refuse, type Verdict } from '#core/edits/verdict.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
 import { Server, Site } from '#kinds/common/index.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
+import { LUN_NUMBER } from '../model/claims.ts';
 import { Lun, SanArray, SanSwitch } from '../model/elements.ts';
 import { addArray, addController, addLun, addSwitch } from './arrays.ts';
 import { serversOf, usualTransport } from './fabrics.ts';
@@ -105,10 +106,11 @@ function moveLun(lun: Lun, array: SanArray, { index }: EditContext): Verdict {
   return allow(
     `Move ${lun.name} to ${array.name}`,
     buildEdit(index.catalog, (builder) => {
-      const taken = builder.index.by(Lun, 'arrayId', array.id).map((other) => other.number);
       builder.patch(lun, {
         arrayId: array.id,
-        number: taken.includes(lun.number) ? unusedNumber(taken, 0) : lun.number,
+        number: firstUnclaimed(builder.index, { ...LUN_NUMBER, scopes: [array.id] }, (at) =>
+          at === 0 ? lun.number : at - 1,
+        ),
       });
     }),
   );

@@ -73,14 +73,10 @@ function lunCell(lun: Lun, array: SanArray): HostCell {
     row: hostRow(lun, `${array.name}, ${lun.name}`),
     column: { key: 'wwid', title: 'WWID', rank: COLUMN_RANK.storageName },
     syntax: { expected: 'a WWID as scsi_id prints it', test: isWwid },
-    uniqueIn: 'WWIDs',
     isDefault: DEFAULT_NAME.test(lun.wwid),
   };
 }
 
-function portNameParts(
-  name: string,
-  syntax: CellSyntax,
-): Pick<HostCell, 'column' | 'syntax' | 'uniqueIn' | 'isDefault'> {
-  return { column: PORT_NAME_COLUMN, syntax, uniqueIn: 'port names', isDefault: DEFAULT_NAME.test(name) };
+function portNameParts(name: string, syntax: CellSyntax): Pick<HostCell, 'column' | 'syntax' | 'isDefault'> {
+  return { column: PORT_NAME_COLUMN, syntax, isDefault: DEFAULT_NAME.test(name) };
 }

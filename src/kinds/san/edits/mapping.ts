@@ -1,5 +1,5 @@
+import { firstUnclaimed } from '#core/claims/allocate.ts';
 import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
-import { firstUnusedText } from '#core/edits/unused.ts';
 import { allow, refuse, type Verdict } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
@@ -16,6 +16,7 @@ import {
   type Mount,
   whyNotMountable,
 } from '#kinds/common/index.ts';
+import { INITIATOR_NAME } from '../model/claims.ts';
 import { Initiator, Lun, SanArray, SanPath, type SanController, type SanSwitch } from '../model/elements.ts';
 import { isWwpn } from '../model/isWwpn.ts';
 import { pathsTo } from '../model/sanPaths.ts';
@@ -55,7 +56,7 @@ function addInitiator(builder: EditBuilder, array: SanArray, serverId: ElementId
       .find(Server, serverId)
       ?.hostName.toLowerCase()
       .replaceAll(/[^a-z0-9.-]/g, '-') ?? 'server';
-  const wwn = firstUnusedText(builder.index, (at) =>
+  const wwn = firstUnclaimed(builder.index, INITIATOR_NAME, (at) =>
     array.transport === 'fc'
       ? `21:00:00:24:ff:00:${wwpnSuffix(at + 1)}`
       : `iqn.2024-05.org.example:${host}${at === 0 ? '' : `-${at + 1}`}`,

@@ -24,7 +24,6 @@ export const SanArray = defineElement(
     targetName: field(z.string().max(223), {
       label: 'Target name',
       format: portNameFormat,
-      own: 'design',
       help: 'For example iqn.2024-05.org.example.san:array1.',
       source: 'RFC 7143, 4.2.7',
       when: { field: 'transport', is: ['iscsi'] },
@@ -58,7 +57,6 @@ export const SanController = defineElement(
     port: field(z.string().max(100), {
       label: 'Portal or WWPN',
       format: portalFormat,
-      own: 'design',
       help: 'IP address of the iSCSI portal, or the WWPN of the port.',
     }),
     mtu: field(mtu(), { label: 'MTU', fact: true, source: 'ip-link(8)', advanced: true }),
@@ -119,7 +117,6 @@ export const Initiator = defineElement(
     wwn: field(z.string().max(223), {
       label: 'IQN or WWPN',
       format: portNameFormat,
-      own: 'design',
       source: 'RFC 7143, 4.2.7',
     }),
     switchId: field(ref('san-switch', 'clear').optional(), {
@@ -142,23 +139,20 @@ export const Lun = defineElement(
   },
   {
     arrayId: field(ref('san-array', 'cascade'), { label: 'Array' }),
-    number: field(z.int().min(0).max(16_383), { label: 'LUN number', own: 'parent' }),
+    number: field(z.int().min(0).max(16_383), { label: 'LUN number' }),
     size: field(z.int().min(1).optional(), { label: 'Size', unit: 'bytes' }),
     wwid: field(z.string().max(100), {
       label: 'WWID',
       format: wwidFormat,
-      own: 'design',
       source: 'multipath.conf(5), wwid',
     }),
     alias: field(z.string().max(100), {
       label: 'Alias',
-      own: 'design',
       help: 'The name under /dev/mapper. It is the same on all servers.',
       source: 'multipath.conf(5), alias',
     }),
     volumeGroup: field(z.string().max(100), {
       label: 'Volume group',
-      own: 'design',
       help: 'An LVM volume group on the LUN, with a logical volume for each filesystem and raw volume. Default: none; the filesystem is created directly on the LUN.',
       source: 'lvmsystemid(7), lvmlockd(8)',
       advanced: true,

@@ -49,8 +49,10 @@ import { rule as singleController } from './single-controller/rule.ts';
 import { rule as singlePath } from './single-path/rule.ts';
 import { rule as singleSwitch } from './single-switch/rule.ts';
 import { rule as switchMtuTooSmall } from './switch-mtu-too-small/rule.ts';
+import { rule as targetDeviceDuplicate } from './target-device-duplicate/rule.ts';
 import { rule as targetDeviceMalformed } from './target-device-malformed/rule.ts';
 import { rule as targetDeviceUnstable } from './target-device-unstable/rule.ts';
+import { rule as targetNameDuplicate } from './target-name-duplicate/rule.ts';
 import { rule as targetNameMalformed } from './target-name-malformed/rule.ts';
 import { rule as targetSingleHost } from './target-single-host/rule.ts';
 import { rule as thinPoolOvercommitted } from './thin-pool-overcommitted/rule.ts';
@@ -113,8 +115,10 @@ export const rules: readonly Rule[] = [
   singlePath,
   singleSwitch,
   switchMtuTooSmall,
+  targetDeviceDuplicate,
   targetDeviceMalformed,
   targetDeviceUnstable,
+  targetNameDuplicate,
   targetNameMalformed,
   targetSingleHost,
   thinPoolOvercommitted,

@@ -2,11 +2,9 @@ import { linesOf, type ConfigFragment, type ConfigLine } from '#bundle/files/con
 import { ConfigProblem, requireGrammar } from '#bundle/files/configProblem.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { HIGHEST_O2CB_NUMBER, isO2cbName, o2cbAddress, o2cbMembers } from '../../model/o2cb.ts';
+import { O2CB_PORT } from '../../model/portNumbers.ts';
 import type { ClusterPlan } from './planCluster.ts';
 import { O2CB_DEAD_SECONDS, TARGET_SYSTEMS } from '#kinds/common/index.ts';
-
-/** TCP port of O2CB (ocfs2.cluster.conf(5), ip_port). */
-export const O2CB_PORT = 7777;
 
 /**
  * The O2CB files for nodes whose OCFS2 uses that stack: the membership, identical on all nodes (ocfs2.cluster.conf(5)),

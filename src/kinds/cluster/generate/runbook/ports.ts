@@ -3,19 +3,11 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { Address, canonicalAddress, systemFamily, TARGET_SYSTEMS } from '#kinds/common/index.ts';
 import { isReactor } from '../../model/managers.ts';
+import { COROSYNC_PORT, DLM_PORT, PCSD_PORT, QNETD_PORT } from '../../model/portNumbers.ts';
 import { locksOverSctp, usesLocks } from '../config/dlmFiles.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
 import { clusterHosts } from './clusterHosts.ts';
 import { kdumpPorts } from './kdumpSteps.ts';
-
-/**
- * The Corosync port of the first ring. With knet each further ring uses the next port; Corosync 2 uses the same port for both rings
- * (corosync.conf(5), mcastport).
- */
-const COROSYNC = 5405;
-const PCSD = '2224';
-const QNETD = '5403';
-const DLM = '21064';
 
 /** The ports between cluster nodes and to the quorum device, restricted to the nodes' addresses. */
 export function ports(plan: ClusterPlan, index: DesignIndex): readonly OpenPort[] {
@@ -43,18 +35,18 @@ export function ports(plan: ClusterPlan, index: DesignIndex): readonly OpenPort[
       ...rings.map((ring, at) => ({
         hostId,
         protocol: 'udp' as const,
-        ports: String(TARGET_SYSTEMS[index.design.targetOs].corosync === 3 ? COROSYNC + at : COROSYNC),
+        ports: String(TARGET_SYSTEMS[index.design.targetOs].corosync === 3 ? COROSYNC_PORT + at : COROSYNC_PORT),
         from: others.flatMap((id) => addressIn(id, ring)),
         why: `Corosync, ring ${at}`,
         elementIds: [cluster.id, ring],
       })),
       ...(systemFamily(index.design.targetOs) === 'suse'
         ? []
-        : [{ ...tcp, ports: PCSD, from: others.flatMap(named), why: 'pcsd' }]),
+        : [{ ...tcp, ports: PCSD_PORT, from: others.flatMap(named), why: 'pcsd' }]),
       ...locks.map((protocol) => ({
         ...tcp,
         protocol,
-        ports: DLM,
+        ports: DLM_PORT,
         from: others.flatMap(onRings),
         why: 'lock manager (DLM)',
       })),
@@ -63,7 +55,7 @@ export function ports(plan: ClusterPlan, index: DesignIndex): readonly OpenPort[
   const qnetd = device && {
     hostId: device.serverId,
     protocol: 'tcp' as const,
-    ports: QNETD,
+    ports: QNETD_PORT,
     from: ids.flatMap((id) => index.by(Address, 'serverId', id).map(({ ip }) => ip)),
     why: `quorum device of ${plan.name}`,
     elementIds: [device.id],

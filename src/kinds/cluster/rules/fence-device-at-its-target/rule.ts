@@ -1,11 +1,9 @@
-import { canonicalIp } from '#core/network/subnet.ts';
-import { formatName } from '#core/rules/formatNames.ts';
-import { Address, Server } from '#kinds/common/index.ts';
-import { FenceDevice } from '../../model/elements.ts';
-import { fenceAddress } from '../../model/fenceAddress.ts';
-import { definePacemakerRule } from '../definePacemakerRule.ts';
+import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
+import { FENCE_ADDRESS, FENCE_HOST_NAME } from '../../model/claims.ts';
+import { isUnderReactor } from '../definePacemakerRule.ts';
+import { isAtTarget } from '../isAtTarget.ts';
 
-export const rule = definePacemakerRule({
+export const rule = defineConflictRule({
   id: 'cluster/fence-device-at-its-target',
   title: 'Fence device uses the address of its target',
   severity: 'error',
@@ -18,22 +16,7 @@ export const rule = definePacemakerRule({
     },
   ],
   field: 'ip',
-  appliesTo: [FenceDevice],
-  check(device, { index }) {
-    const address = fenceAddress(device);
-    if (address === '') return [];
-    const place = canonicalIp(address);
-    const own = device.targetIds.find(
-      (serverId) =>
-        index.find(Server, serverId)?.hostName === address ||
-        index.by(Address, 'serverId', serverId).some(({ ip }) => place !== undefined && canonicalIp(ip) === place),
-    );
-    if (own === undefined) return [];
-    return [
-      {
-        message: `${device.name} has the address ${address}, which belongs to its target ${formatName(index, own)}.`,
-        related: [own],
-      },
-    ];
-  },
+  claims: [FENCE_ADDRESS, FENCE_HOST_NAME],
+  reports: (conflict, index) => isAtTarget(conflict) && !isUnderReactor(conflict.own.element, index),
+  message: ({ name, ip }, { names }) => `${name} has the address ${ip}, which belongs to its target ${names}.`,
 });

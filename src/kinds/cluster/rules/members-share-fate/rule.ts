@@ -1,5 +1,5 @@
 import { formatNames } from '#core/rules/formatNames.ts';
-import { Server, sharedFailures } from '#kinds/common/index.ts';
+import { lossCause, Server, sharedFailures } from '#kinds/common/index.ts';
 import { Cluster } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 import { isQuorateWithout } from '../isQuorateWithout.ts';
@@ -31,6 +31,7 @@ export const rule = definePacemakerRule({
         {
           message: `If ${domain.name} fails, ${formatNames(elements)} fail with it, and ${cluster.name} ${outcome}.`,
           related: [domain.id, ...lost],
+          cause: lossCause(domain),
         },
       ];
     });

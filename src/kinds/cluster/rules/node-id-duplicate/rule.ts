@@ -1,38 +1,19 @@
-import { findDuplicates } from '#core/rules/findDuplicates.ts';
-import { formatNames } from '#core/rules/formatNames.ts';
+import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
 import { takeFreeNumber } from '#core/rules/takeFreeNumber.ts';
-import { Member } from '../../model/elements.ts';
-import { definePacemakerRule } from '../definePacemakerRule.ts';
+import { MEMBER_NODE_ID } from '../../model/claims.ts';
+import { isUnderReactor } from '../definePacemakerRule.ts';
 
-export const rule = definePacemakerRule({
+export const rule = defineConflictRule({
   id: 'cluster/node-id-duplicate',
   title: 'Duplicate Corosync node ID',
   severity: 'error',
   remedy: 'Assign a unique node ID to each node in the cluster.',
   sources: [{ title: 'corosync.conf(5), nodeid' }],
-  appliesTo: [Member],
+  claims: [MEMBER_NODE_ID],
   originFields: ['member.nodeId'],
-  check(member, { index }) {
-    const others = findSharers(member, index);
-    if (others.length === 0) return [];
-    return [
-      {
-        message: `${member.name} has the node ID ${member.nodeId}, which is also used by ${formatNames(others)}.`,
-        related: others.map(({ id }) => id),
-        fix: {
-          label: `Assign an unused node ID to ${member.name}`,
-          edit: takeFreeNumber({
-            type: Member,
-            element: member,
-            field: 'nodeId',
-            least: 1,
-            most: 65_535,
-            isRival: ({ clusterId }) => clusterId === member.clusterId,
-          }),
-        },
-      },
-    ];
-  },
+  reports: ({ own }, index) => !isUnderReactor(own.element, index),
+  fix: (member, index) => ({
+    label: `Assign an unused node ID to ${member.name}`,
+    edit: takeFreeNumber(member, MEMBER_NODE_ID, [1, 65_535], index),
+  }),
 });
-
-const findSharers = findDuplicates(Member, ({ clusterId, nodeId }) => [`${clusterId} ${nodeId}`]);

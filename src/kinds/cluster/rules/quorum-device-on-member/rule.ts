@@ -8,6 +8,7 @@ export const rule = definePacemakerRule({
   severity: 'warning',
   remedy: 'Run the quorum device on a machine outside the cluster.',
   sources: [{ title: 'corosync-qdevice(8)' }, { title: 'Red Hat, quorum devices' }],
+  isInvariant: true,
   appliesTo: [QuorumDevice],
   check(device, { index }) {
     const isInside = index

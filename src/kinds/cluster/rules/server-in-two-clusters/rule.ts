@@ -1,26 +1,15 @@
-import { findDuplicates } from '#core/rules/findDuplicates.ts';
+import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
 import { formatName, formatNames } from '#core/rules/formatNames.ts';
-import { defineRule } from '#core/rules/rule.ts';
-import { Member } from '../../model/elements.ts';
+import { MEMBER_SERVER } from '../../model/claims.ts';
 
-export const rule = defineRule({
+export const rule = defineConflictRule({
   id: 'cluster/server-in-two-clusters',
   title: 'Server belongs to two clusters',
   severity: 'error',
   remedy: 'Keep only one cluster membership for each server.',
   sources: [{ title: 'corosync(8)' }],
   field: 'serverId',
-  appliesTo: [Member],
-  check(member, { index }) {
-    const others = findSharers(member, index);
-    if (others.length === 0) return [];
-    return [
-      {
-        message: `${formatName(index, member.serverId)} is a node of ${formatName(index, member.clusterId)} and has another membership in ${formatNames(others.map(({ clusterId }) => index.get(clusterId)))}.`,
-        related: others.map(({ id }) => id),
-      },
-    ];
-  },
+  claims: [MEMBER_SERVER],
+  message: (member, { others, index }) =>
+    `${formatName(index, member.serverId)} is a node of ${formatName(index, member.clusterId)} and has another membership in ${formatNames(others.map((other) => index.parentOf(other)))}.`,
 });
-
-const findSharers = findDuplicates(Member, ({ serverId }) => [serverId]);

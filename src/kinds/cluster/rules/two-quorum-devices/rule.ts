@@ -1,26 +1,17 @@
-import { findDuplicates } from '#core/rules/findDuplicates.ts';
+import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
 import { formatName, formatNames } from '#core/rules/formatNames.ts';
-import { QuorumDevice } from '../../model/elements.ts';
-import { definePacemakerRule } from '../definePacemakerRule.ts';
+import { QUORUM_VOTE } from '../../model/claims.ts';
+import { isUnderReactor } from '../definePacemakerRule.ts';
 
-export const rule = definePacemakerRule({
+export const rule = defineConflictRule({
   id: 'cluster/two-quorum-devices',
   title: 'More than one quorum device',
   severity: 'error',
   remedy: 'Keep only one quorum device.',
   sources: [{ title: 'corosync.conf(5), quorum.device' }],
   field: 'clusterId',
-  appliesTo: [QuorumDevice],
-  check(device, { index }) {
-    const others = findSharers(device, index);
-    if (others.length === 0) return [];
-    return [
-      {
-        message: `${formatName(index, device.clusterId)} has more than one quorum device: ${formatNames([device, ...others])}.`,
-        related: others.map(({ id }) => id),
-      },
-    ];
-  },
+  claims: [QUORUM_VOTE],
+  reports: ({ own }, index) => !isUnderReactor(own.element, index),
+  message: (device, { others, index }) =>
+    `${formatName(index, device.clusterId)} has more than one quorum device: ${formatNames([device, ...others])}.`,
 });
-
-const findSharers = findDuplicates(QuorumDevice, ({ clusterId }) => [clusterId]);

@@ -1,8 +1,10 @@
 import { linesOf, type ConfigLine } from '#bundle/files/configFragment.ts';
 import { requireGrammar } from '#bundle/files/configProblem.ts';
+import { isUnclaimed } from '#core/claims/allocate.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isHostName } from '#core/network/isHostName.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
+import { SERVER_NAME } from '../../model/claims.ts';
 import { Address, Network, Server } from '../../model/elements/index.ts';
 import { canonicalAddress } from './canonicalAddress.ts';
 
@@ -33,7 +35,7 @@ function addressLine(server: Server, address: Address, canonical: Address | unde
   const network = index.find(Network, address.networkId)?.name ?? '';
   const name = withSuffix(server.hostName, network);
   return {
-    text: `${address.ip} ${isHostName(name) ? name : withSuffix(server.hostName, address.networkId)}`,
+    text: `${address.ip} ${isHostName(name) && isUnclaimed(index, SERVER_NAME, name) ? name : withSuffix(server.hostName, address.networkId)}`,
     elementIds,
   };
 }

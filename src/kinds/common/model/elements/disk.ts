@@ -22,7 +22,6 @@ export const Disk = defineElement(
     device: field(hostPath(), {
       label: 'Device',
       format: pathFormat,
-      own: 'parent',
       help: 'A stable path such as /dev/vg0/data.',
     }),
     domainIds: field(domainRefs(), {

@@ -24,7 +24,7 @@ export const Mount = defineElement(
       help: 'Servers that take over the mount if its server fails. Default: no failover.',
     }),
     sourceId: field(storageRef('clear').optional(), { label: 'Source' }),
-    path: field(hostPath(), { label: 'Mount point', format: pathFormat, own: 'parent' }),
+    path: field(hostPath(), { label: 'Mount point', format: pathFormat }),
     options: field(z.array(z.string().max(100)), {
       label: 'Mount options',
       help: 'Additional mount options.',

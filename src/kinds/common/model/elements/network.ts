@@ -18,7 +18,6 @@ export const Network = defineElement(
     cidr: field(z.string().max(60), {
       label: 'Subnet',
       format: subnetFormat,
-      own: 'design',
       help: 'For example 10.1.1.0/24.',
     }),
     purpose: field(z.enum(['client', 'replication', 'cluster', 'storage', 'management']), {
@@ -70,7 +69,7 @@ export const Address = defineElement(
   {
     serverId: field(ref('server', 'cascade'), { label: 'Server' }),
     networkId: field(ref('network', 'cascade'), { label: 'Network' }),
-    ip: field(z.string().max(60), { label: 'IP address', format: addressFormat, own: 'design' }),
+    ip: field(z.string().max(60), { label: 'IP address', format: addressFormat }),
     interfaceName: field(z.string().max(60).optional(), {
       label: 'Interface',
       help: 'The interface that has the address, such as eno1, bond0 or bond0.20. The preflight checks it.',

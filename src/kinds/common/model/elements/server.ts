@@ -18,7 +18,6 @@ export const Server = defineElement(
     hostName: field(z.string().max(300), {
       label: 'Hostname',
       format: hostNameFormat,
-      own: 'design',
       help: 'Must match the output of uname -n. Used in every configuration file.',
       source: 'hostname(7)',
     }),

@@ -1,29 +1,16 @@
-import { canonicalIp } from '#core/network/subnet.ts';
-import { findDuplicates } from '#core/rules/findDuplicates.ts';
-import { formatNames, formatQualifiedName } from '#core/rules/formatNames.ts';
-import { defineRule } from '#core/rules/rule.ts';
-import { Address } from '../../model/elements/index.ts';
+import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
+import { formatQualifiedName } from '#core/rules/formatNames.ts';
+import { SERVER_ADDRESS } from '../../model/claims.ts';
 
-export const rule = defineRule({
+export const rule = defineConflictRule({
   id: 'common/address-duplicate',
   title: 'Duplicate IP address',
   severity: 'error',
   remedy: 'Assign a unique IP address to each interface.',
   sources: [{ title: 'ip-address(8)' }, { title: 'pcs cluster setup: duplicate addresses' }],
   field: 'ip',
-  appliesTo: [Address],
+  claims: [SERVER_ADDRESS],
   originFields: ['address.ip'],
   scope: 'design',
-  check(address, { index }) {
-    const others = findSharers(address, index);
-    if (others.length === 0) return [];
-    return [
-      {
-        message: `${formatQualifiedName(address, index)} is also assigned to ${formatNames(others.map(({ serverId }) => index.get(serverId)))}.`,
-        related: others.map(({ id }) => id),
-      },
-    ];
-  },
+  message: (address, { names, index }) => `${formatQualifiedName(address, index)} is also assigned to ${names}.`,
 });
-
-const findSharers = findDuplicates(Address, ({ ip }) => [canonicalIp(ip) ?? []].flat());

@@ -1,12 +1,11 @@
+import { isUnclaimed } from '#core/claims/allocate.ts';
 import { nameAfterFieldChange, patchWithDerivedNames } from '#core/edits/rename.ts';
-import { allFieldTexts } from '#core/edits/unused.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import type { ElementId } from '#core/model/element.ts';
 import { addressWithSameHostBits } from '#core/network/addressAllocation.ts';
 import { canonicalIp, isInSubnet, parseSubnet } from '#core/network/subnet.ts';
 import { formatQualifiedName } from '#core/rules/formatNames.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { defineRule, type Violation } from '#core/rules/rule.ts';
+import { SERVER_ADDRESS } from '../../model/claims.ts';
 import { Address, Network } from '../../model/elements/index.ts';
 
 export const rule = defineRule({
@@ -31,25 +30,10 @@ export const rule = defineRule({
   },
 });
 
-/** Maps each text value, in any field, to the elements that use it. */
-const holders = memoizePerIndex((index) => {
-  const ids = new Map<string, ElementId[]>();
-  for (const element of index.elements) {
-    for (const text of allFieldTexts({ elements: [element] })) ids.set(text, [...(ids.get(text) ?? []), element.id]);
-  }
-  return ids;
-});
-
 /** A fix that moves the address into the network's subnet and keeps its host part, provided that the result is not in use. */
 function moveInto(network: Network, address: Address, index: DesignIndex): Violation['fix'] {
   const ip = addressWithSameHostBits(network.cidr, address.ip);
-  if (
-    ip === undefined ||
-    holders(index)
-      .get(ip)
-      ?.some((id) => id !== address.id)
-  )
-    return undefined;
+  if (ip === undefined || !isUnclaimed(index, SERVER_ADDRESS, ip)) return undefined;
   return {
     label: `Change the address to ${ip}`,
     edit: (design) =>

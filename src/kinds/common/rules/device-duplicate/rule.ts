@@ -1,27 +1,20 @@
-import { findDuplicates } from '#core/rules/findDuplicates.ts';
+import { isA } from '#core/model/element.ts';
+import { defineConflictRule, describeConflict } from '#core/rules/defineConflictRule.ts';
 import { formatQualifiedName } from '#core/rules/formatNames.ts';
-import { defineRule } from '#core/rules/rule.ts';
+import { DISK_DEVICE } from '../../model/claims.ts';
 import { Disk } from '../../model/elements/index.ts';
 
-export const rule = defineRule({
+export const rule = defineConflictRule({
   id: 'common/device-duplicate',
   title: 'Duplicate device path on a server',
   severity: 'error',
   remedy: 'Assign a unique device path to each disk.',
   sources: [{ title: 'drbd.conf(5), disk' }],
   field: 'device',
-  appliesTo: [Disk],
+  claims: [DISK_DEVICE],
   originFields: ['disk.device'],
-  check(disk, { index }) {
-    const others = findSharers(disk, index);
-    if (others.length === 0) return [];
-    return [
-      {
-        message: `${formatQualifiedName(disk, index)} uses ${disk.device}, which is also the device of another disk on the same server.`,
-        related: others.map(({ id }) => id),
-      },
-    ];
-  },
+  message: (disk, conflicts) =>
+    conflicts.all.every(({ other, overlap }) => overlap === 'same' && isA(Disk, other.element))
+      ? `${formatQualifiedName(disk, conflicts.index)} uses ${disk.device}, which is also the device of another disk on the same server.`
+      : describeConflict(disk, conflicts),
 });
-
-const findSharers = findDuplicates(Disk, ({ serverId, device }) => (device === '' ? [] : [`${serverId} ${device}`]));

@@ -16,6 +16,7 @@ export const rule = defineRule({
     { title: 'Cyrus IMAP, storage considerations' },
   ],
   field: 'fsType',
+  isInvariant: true,
   appliesTo: [Filesystem],
   check(filesystem, context) {
     const { index } = context;

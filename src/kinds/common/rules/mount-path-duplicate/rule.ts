@@ -1,29 +1,16 @@
-import { findDuplicates } from '#core/rules/findDuplicates.ts';
-import { formatNames, formatQualifiedName } from '#core/rules/formatNames.ts';
-import { defineRule } from '#core/rules/rule.ts';
-import { candidateServersOf } from '../../model/dataMount.ts';
-import { Mount } from '../../model/elements/index.ts';
+import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
+import { formatQualifiedName } from '#core/rules/formatNames.ts';
+import { MOUNT_POINT } from '../../model/claims.ts';
 
-export const rule = defineRule({
+export const rule = defineConflictRule({
   id: 'common/mount-path-duplicate',
   title: 'Duplicate mount point on a server',
   severity: 'error',
   remedy: 'Change the mount point of one of the mounts.',
   sources: [{ title: 'mount(8)' }, { title: 'findmnt(8), --verify' }],
   field: 'path',
-  appliesTo: [Mount],
-  check(mount, { index }) {
-    const others = findSharers(mount, index);
-    if (others.length === 0) return [];
-    return [
-      {
-        message: `${formatQualifiedName(mount, index)} uses the mount point ${mount.path}, where ${formatNames(others)} can also be mounted on the same server.`,
-        related: others.map(({ id }) => id),
-      },
-    ];
-  },
+  claims: [MOUNT_POINT],
+  reports: ({ overlap }) => overlap === 'same',
+  message: (mount, { names, index }) =>
+    `${formatQualifiedName(mount, index)} uses the mount point ${mount.path}, where ${names} can also be mounted on the same server.`,
 });
-
-const findSharers = findDuplicates(Mount, (mount) =>
-  candidateServersOf(mount).map((serverId) => `${serverId} ${mount.path}`),
-);

@@ -16,6 +16,7 @@ export const rule = defineRule({
     { title: 'drbdsetup(8): lower device is already claimed' },
     { title: 'gluster(8), volume create' },
   ],
+  isInvariant: true,
   appliesTo: 'all',
   originFields: ['lun.volumeGroup'],
   check(element, { index }) {

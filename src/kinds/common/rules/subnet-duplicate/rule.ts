@@ -1,10 +1,7 @@
-import { parseSubnet } from '#core/network/subnet.ts';
-import { findDuplicates } from '#core/rules/findDuplicates.ts';
-import { formatNames } from '#core/rules/formatNames.ts';
-import { defineRule } from '#core/rules/rule.ts';
-import { Network } from '../../model/elements/index.ts';
+import { defineConflictRule, describeConflict } from '#core/rules/defineConflictRule.ts';
+import { NETWORK_SUBNET } from '../../model/claims.ts';
 
-export const rule = defineRule({
+export const rule = defineConflictRule({
   id: 'common/subnet-duplicate',
   title: 'Duplicate subnet',
   severity: 'warning',
@@ -13,17 +10,9 @@ export const rule = defineRule({
     { title: "DRBD user's guide, configuring Pacemaker fencing: two rings" },
     { title: 'corosync.conf(5), link' },
   ],
-  appliesTo: [Network],
-  check(network, { index }) {
-    const others = findSharers(network, index);
-    if (others.length === 0) return [];
-    return [
-      {
-        message: `${network.name} shares the subnet ${network.cidr} with ${formatNames(others)}, so servers treat them as one network.`,
-        related: others.map(({ id }) => id),
-      },
-    ];
-  },
+  claims: [NETWORK_SUBNET],
+  message: (network, conflicts) =>
+    conflicts.all[0].overlap === 'same'
+      ? `${network.name} shares the subnet ${network.cidr} with ${conflicts.names}, so servers treat them as one network.`
+      : describeConflict(network, conflicts),
 });
-
-const findSharers = findDuplicates(Network, ({ cidr }) => (parseSubnet(cidr) ? [cidr] : []));

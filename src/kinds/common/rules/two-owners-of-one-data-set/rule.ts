@@ -22,6 +22,7 @@ export const rule = defineRule({
     { title: 'postconf(5), queue_directory', url: 'https://www.postfix.org/postconf.5.html#queue_directory' },
   ],
   field: 'dataPath',
+  isInvariant: true,
   appliesTo: [Service],
   originFields: ['service.dataPath'],
   check(service, context) {

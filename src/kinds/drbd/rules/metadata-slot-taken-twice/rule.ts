@@ -1,14 +1,8 @@
-import type { DesignIndex } from '#core/model/designIndex.ts';
-import type { ElementId } from '#core/model/element.ts';
-import { byName, formatName, formatNames } from '#core/rules/formatNames.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
-import { defineRule } from '#core/rules/rule.ts';
-import { Replica } from '../../model/elements.ts';
+import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
+import { formatNames } from '#core/rules/formatNames.ts';
+import { METADATA_SLOTS } from '../../model/claims.ts';
 
-/** The maximum number of conflicting replicas named in a message. */
-const MAX_USERS = 9;
-
-export const rule = defineRule({
+export const rule = defineConflictRule({
   id: 'drbd/metadata-slot-taken-twice',
   title: 'Two volumes share a metadata location',
   severity: 'error',
@@ -21,45 +15,9 @@ export const rule = defineRule({
     },
   ],
   field: 'disks',
-  appliesTo: [Replica],
-  check(replica, { index }) {
-    if (replica.role === 'tie-breaker') return [];
-    const clashes = replica.disks.flatMap(({ metaId, metaIndex }) => {
-      const users = metaId === undefined ? [] : usersOf(slotsOf(index).get(metaId), metaIndex);
-      return metaId === undefined || users.length < 2 ? [] : [{ metaId, users }];
-    });
-    return [...new Set(clashes.map(({ metaId }) => metaId))].map((metaId) => {
-      const users = clashes.filter((clash) => clash.metaId === metaId).flatMap((clash) => clash.users);
-      const others = [...new Set(users)].filter(({ id }) => id !== replica.id);
-      const who = others.length === 0 ? 'for two volumes' : `as ${formatNames(others)}`;
-      return {
-        message: `${replica.name} uses the same metadata location on ${formatName(index, metaId)} ${who}.`,
-        related: [metaId, ...others.map(({ id }) => id)],
-      };
-    });
+  claims: [METADATA_SLOTS],
+  message({ name }, { all, others, names, index }) {
+    const devices = formatNames([...new Set(all.map(({ own }) => index.get(own.text.split(' ')[0])))]);
+    return `${name} uses the same metadata location on ${devices} ${others.length === 0 ? 'for two volumes' : `as ${names}`}.`;
   },
-});
-
-type Slots = ReadonlyMap<number | 'whole' | 'any', readonly Replica[]>;
-
-/** The replicas that use a metadata slot. A volume without an index occupies the entire device. */
-function usersOf(slots: Slots | undefined, metaIndex: number | undefined): readonly Replica[] {
-  if (metaIndex === undefined) return slots?.get('any') ?? [];
-  return [...(slots?.get(metaIndex) ?? []), ...(slots?.get('whole') ?? [])];
-}
-
-/** The replicas on each metadata device, grouped by slot and limited to the number named in a message. */
-const slotsOf: (index: DesignIndex) => ReadonlyMap<ElementId, Slots> = memoizePerIndex((index) => {
-  const devices = new Map<ElementId, Map<number | 'whole' | 'any', Replica[]>>();
-  for (const replica of byName(index.all(Replica)).filter(({ role }) => role !== 'tie-breaker')) {
-    for (const { metaId, metaIndex } of replica.disks) {
-      if (metaId === undefined) continue;
-      const slots = devices.get(metaId) ?? new Map<number | 'whole' | 'any', Replica[]>();
-      devices.set(metaId, slots);
-      for (const slot of [metaIndex ?? 'whole', 'any'] as const) {
-        slots.set(slot, [...(slots.get(slot) ?? []), replica].slice(0, MAX_USERS));
-      }
-    }
-  }
-  return devices;
 });

@@ -1,33 +1,19 @@
-import { findDuplicates } from '#core/rules/findDuplicates.ts';
-import { formatNames } from '#core/rules/formatNames.ts';
-import { defineRule } from '#core/rules/rule.ts';
+import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
 import { takeFreeNumber } from '#core/rules/takeFreeNumber.ts';
-import { Replica, Volume } from '../../model/elements.ts';
+import { VOLUME_MINOR } from '../../model/claims.ts';
 
-export const rule = defineRule({
+export const rule = defineConflictRule({
   id: 'drbd/minor-duplicate',
   title: 'Duplicate DRBD minor number',
   severity: 'error',
   remedy: 'Assign a unique minor number to each volume on a server.',
   sources: [{ title: 'drbd.conf(5), device' }],
-  appliesTo: [Volume],
+  claims: [VOLUME_MINOR],
   originFields: ['drbd-volume.minor'],
-  check(volume, { index }) {
-    const others = findMinorSharers(volume, index);
-    if (others.length === 0) return [];
-    return [
-      {
-        message: `${volume.name} uses /dev/drbd${volume.minor}, which is also used by ${formatNames(others)} on the same server.`,
-        related: others.map(({ id }) => id),
-        fix: {
-          label: `Assign an unused minor number to ${volume.name}`,
-          edit: takeFreeNumber({ type: Volume, element: volume, field: 'minor', least: 0, most: 1_048_575 }),
-        },
-      },
-    ];
-  },
+  message: ({ name, minor }, { names }) =>
+    `${name} uses /dev/drbd${minor}, which is also used by ${names} on the same server.`,
+  fix: (volume, index) => ({
+    label: `Assign an unused minor number to ${volume.name}`,
+    edit: takeFreeNumber(volume, VOLUME_MINOR, [0, 1_048_575], index),
+  }),
 });
-
-const findMinorSharers = findDuplicates(Volume, (volume, index) =>
-  index.by(Replica, 'resourceId', volume.resourceId).map(({ serverId }) => `${serverId} ${volume.minor}`),
-);

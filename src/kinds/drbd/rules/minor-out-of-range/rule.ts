@@ -1,5 +1,6 @@
 import { defineRule } from '#core/rules/rule.ts';
 import { takeFreeNumber } from '#core/rules/takeFreeNumber.ts';
+import { VOLUME_MINOR } from '../../model/claims.ts';
 import { Volume } from '../../model/elements.ts';
 
 /** Linux keeps device minors in 20 bits. */
@@ -17,14 +18,14 @@ export const rule = defineRule({
     },
   ],
   appliesTo: [Volume],
-  check(volume) {
+  check(volume, { index }) {
     if (volume.minor <= HIGHEST_MINOR) return [];
     return [
       {
         message: `${volume.name} has the minor number ${volume.minor}, but the maximum is ${HIGHEST_MINOR}.`,
         fix: {
           label: `Assign an unused minor number to ${volume.name}`,
-          edit: takeFreeNumber({ type: Volume, element: volume, field: 'minor', least: 0, most: HIGHEST_MINOR }),
+          edit: takeFreeNumber(volume, VOLUME_MINOR, [0, HIGHEST_MINOR], index),
         },
       },
     ];

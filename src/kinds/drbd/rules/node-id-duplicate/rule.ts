@@ -1,38 +1,17 @@
-import { findDuplicates } from '#core/rules/findDuplicates.ts';
-import { formatNames } from '#core/rules/formatNames.ts';
-import { defineRule } from '#core/rules/rule.ts';
+import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
 import { takeFreeNumber } from '#core/rules/takeFreeNumber.ts';
-import { Replica } from '../../model/elements.ts';
+import { REPLICA_NODE_ID } from '../../model/claims.ts';
 
-export const rule = defineRule({
+export const rule = defineConflictRule({
   id: 'drbd/node-id-duplicate',
   title: 'Duplicate DRBD node ID',
   severity: 'error',
   remedy: 'Assign a unique node ID to each replica of the resource.',
   sources: [{ title: 'drbd.conf(5), node-id' }],
-  appliesTo: [Replica],
+  claims: [REPLICA_NODE_ID],
   originFields: ['drbd-replica.nodeId'],
-  check(replica, { index }) {
-    const others = findSameNodeId(replica, index);
-    if (others.length === 0) return [];
-    return [
-      {
-        message: `${replica.name} has the node ID ${replica.nodeId}, which is also used by ${formatNames(others)}.`,
-        related: others.map(({ id }) => id),
-        fix: {
-          label: `Assign an unused node ID to ${replica.name}`,
-          edit: takeFreeNumber({
-            type: Replica,
-            element: replica,
-            field: 'nodeId',
-            least: 0,
-            most: 31,
-            isRival: ({ resourceId }) => resourceId === replica.resourceId,
-          }),
-        },
-      },
-    ];
-  },
+  fix: (replica, index) => ({
+    label: `Assign an unused node ID to ${replica.name}`,
+    edit: takeFreeNumber(replica, REPLICA_NODE_ID, [0, 31], index),
+  }),
 });
-
-const findSameNodeId = findDuplicates(Replica, ({ resourceId, nodeId }) => [`${resourceId} ${nodeId}`]);

@@ -1,5 +1,6 @@
 import { defineRule } from '#core/rules/rule.ts';
 import { takeFreeNumber } from '#core/rules/takeFreeNumber.ts';
+import { REPLICA_NODE_ID } from '../../model/claims.ts';
 import { Replica } from '../../model/elements.ts';
 
 export const rule = defineRule({
@@ -9,21 +10,14 @@ export const rule = defineRule({
   remedy: 'Choose a node ID from 0 to 31.',
   sources: [{ title: 'drbd.conf(5), node-id' }],
   appliesTo: [Replica],
-  check(replica) {
+  check(replica, { index }) {
     if (replica.nodeId <= 31) return [];
     return [
       {
         message: `${replica.name} has the node ID ${replica.nodeId}, but DRBD supports only 0 to 31.`,
         fix: {
           label: `Assign an unused node ID to ${replica.name}`,
-          edit: takeFreeNumber({
-            type: Replica,
-            element: replica,
-            field: 'nodeId',
-            least: 0,
-            most: 31,
-            isRival: ({ resourceId }) => resourceId === replica.resourceId,
-          }),
+          edit: takeFreeNumber(replica, REPLICA_NODE_ID, [0, 31], index),
         },
       },
     ];

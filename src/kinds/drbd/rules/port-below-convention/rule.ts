@@ -1,5 +1,6 @@
 import { defineRule } from '#core/rules/rule.ts';
 import { takeFreeNumber } from '#core/rules/takeFreeNumber.ts';
+import { RESOURCE_PORT } from '../../model/claims.ts';
 import { Resource } from '../../model/elements.ts';
 
 /** The start of the conventional DRBD port range (DRBD user's guide, preparing your network configuration). */
@@ -18,14 +19,14 @@ export const rule = defineRule({
   ],
   appliesTo: [Resource],
   originFields: ['drbd-resource.port'],
-  check(resource) {
+  check(resource, { index }) {
     if (resource.port >= FIRST_PORT) return [];
     return [
       {
         message: `${resource.name} replicates over TCP port ${resource.port}, but DRBD conventionally uses ports from ${FIRST_PORT} upward.`,
         fix: {
           label: `Move ${resource.name} to an unused port from ${FIRST_PORT} upward`,
-          edit: takeFreeNumber({ type: Resource, element: resource, field: 'port', least: FIRST_PORT, most: 65_535 }),
+          edit: takeFreeNumber(resource, RESOURCE_PORT, [FIRST_PORT, 65_535], index),
         },
       },
     ];

@@ -1,10 +1,10 @@
-import { findDuplicates } from '#core/rules/findDuplicates.ts';
-import { formatNames } from '#core/rules/formatNames.ts';
-import { defineRule } from '#core/rules/rule.ts';
+import { isA } from '#core/model/element.ts';
+import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
 import { takeFreeNumber } from '#core/rules/takeFreeNumber.ts';
-import { Replica, Resource } from '../../model/elements.ts';
+import { Service } from '#kinds/common/index.ts';
+import { RESOURCE_PORT } from '../../model/claims.ts';
 
-export const rule = defineRule({
+export const rule = defineConflictRule({
   id: 'drbd/port-duplicate',
   title: 'Duplicate DRBD port',
   severity: 'error',
@@ -16,24 +16,13 @@ export const rule = defineRule({
     },
     { title: 'drbd.conf(5), address' },
   ],
-  appliesTo: [Resource],
+  claims: [RESOURCE_PORT],
   originFields: ['drbd-resource.port'],
-  check(resource, { index }) {
-    const others = findPortSharers(resource, index);
-    if (others.length === 0) return [];
-    return [
-      {
-        message: `${resource.name} uses TCP port ${resource.port}, which is also used by ${formatNames(others)} on the same server.`,
-        related: others.map(({ id }) => id),
-        fix: {
-          label: `Assign an unused port to ${resource.name}`,
-          edit: takeFreeNumber({ type: Resource, element: resource, field: 'port', least: 7788, most: 65_535 }),
-        },
-      },
-    ];
-  },
+  reports: ({ other }) => !isA(Service, other.element),
+  message: ({ name, port }, { names }) =>
+    `${name} uses TCP port ${port}, which is also used by ${names} on the same server.`,
+  fix: (resource, index) => ({
+    label: `Assign an unused port to ${resource.name}`,
+    edit: takeFreeNumber(resource, RESOURCE_PORT, [7_788, 65_535], index),
+  }),
 });
-
-const findPortSharers = findDuplicates(Resource, (resource, index) =>
-  index.by(Replica, 'resourceId', resource.id).map(({ serverId }) => `${serverId} ${resource.port}`),
-);

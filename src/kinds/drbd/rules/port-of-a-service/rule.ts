@@ -1,13 +1,11 @@
-import type { TargetOs } from '#core/model/design.ts';
-import { elementsByKey } from '#core/rules/elementsByKey.ts';
-import { byName, formatName, formatNames } from '#core/rules/formatNames.ts';
+import { findConflicts } from '#core/claims/findConflicts.ts';
+import { isA } from '#core/model/element.ts';
+import { byName, formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { takeFreeNumber } from '#core/rules/takeFreeNumber.ts';
-import { candidateServersOf, presetOf, Service, servicePorts } from '#kinds/common/index.ts';
-import { Replica, Resource } from '../../model/elements.ts';
-
-/** Standard TCP ports that each type of service may use but its preset does not open (services(5), IANA). */
-const RELATED_PORTS: Readonly<Record<string, readonly number[]>> = { imap: [110, 995, 4190], database: [3306, 5432] };
+import { Service } from '#kinds/common/index.ts';
+import { RESOURCE_PORT } from '../../model/claims.ts';
+import { Resource } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'drbd/port-of-a-service',
@@ -21,37 +19,26 @@ export const rule = defineRule({
     },
     { title: 'ip(7), bind: EADDRINUSE' },
   ],
+  isInvariant: true,
   appliesTo: [Resource],
   originFields: ['drbd-resource.port'],
   check(resource, { index }) {
-    const replicas = index.by(Replica, 'resourceId', resource.id);
-    return byName(replicas).flatMap(({ serverId }) => {
-      const services = (servicesByServer(index).get(serverId) ?? []).filter((service) =>
-        usesPort(service, resource.port, index.design.targetOs),
-      );
-      if (services.length === 0) return [];
-      const names = `${formatNames(services)} on ${formatName(index, serverId)}`;
-      return [
-        {
-          message: `${resource.name} replicates over TCP port ${resource.port}, which is a standard port of ${names}.`,
-          related: [serverId, ...services.map(({ id }) => id)],
+    const conflicts = findConflicts(resource, RESOURCE_PORT, index, ({ other }) => isA(Service, other.element));
+    return byName([...new Set(conflicts.map(({ scope }) => scope))].flatMap((id) => index.get(id) ?? [])).map(
+      (server) => {
+        const services = [
+          ...new Set(conflicts.flatMap(({ scope, other }) => (scope === server.id ? other.element : []))),
+        ];
+        return {
+          message: `${resource.name} replicates over TCP port ${resource.port}, which is a standard port of ${formatNames(services)} on ${server.name}.`,
+          related: [server.id, ...services.map(({ id }) => id)],
+          cause: `port ${resource.id}`,
           fix: {
             label: `Assign an unused port to ${resource.name}`,
-            edit: takeFreeNumber({ type: Resource, element: resource, field: 'port', least: 7_788, most: 65_535 }),
+            edit: takeFreeNumber(resource, RESOURCE_PORT, [7_788, 65_535], index),
           },
-        },
-      ];
-    });
+        };
+      },
+    );
   },
 });
-
-const servicesByServer = elementsByKey(Service, candidateServersOf);
-
-function usesPort(service: Service, port: number, targetOs: TargetOs): boolean {
-  return (
-    RELATED_PORTS[presetOf(service).layer]?.includes(port) === true ||
-    servicePorts(service, targetOs).some(
-      ({ protocol, first, last }) => protocol === 'tcp' && first <= port && port <= last,
-    )
-  );
-}

@@ -1,9 +1,8 @@
-import { findDuplicates } from '#core/rules/findDuplicates.ts';
-import { formatName, formatNames } from '#core/rules/formatNames.ts';
-import { defineRule } from '#core/rules/rule.ts';
-import { Replica } from '../../model/elements.ts';
+import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
+import { formatName } from '#core/rules/formatNames.ts';
+import { REPLICA_SERVER } from '../../model/claims.ts';
 
-export const rule = defineRule({
+export const rule = defineConflictRule({
   id: 'drbd/replicas-on-one-server',
   title: 'Two replicas on the same server',
   severity: 'error',
@@ -16,18 +15,7 @@ export const rule = defineRule({
     { title: 'drbd.conf(5), on' },
   ],
   field: 'serverId',
-  appliesTo: [Replica],
-  check(replica, { index }) {
-    const others = findOthersHere(replica, index);
-    if (others.length === 0) return [];
-    const resource = formatName(index, replica.resourceId);
-    return [
-      {
-        message: `${replica.name} shares the server ${formatName(index, replica.serverId)} with ${formatNames(others)}, so these replicas provide no redundancy for ${resource}.`,
-        related: others.map(({ id }) => id),
-      },
-    ];
-  },
+  claims: [REPLICA_SERVER],
+  message: ({ name, serverId, resourceId }, { names, index }) =>
+    `${name} shares the server ${formatName(index, serverId)} with ${names}, so these replicas provide no redundancy for ${formatName(index, resourceId)}.`,
 });
-
-const findOthersHere = findDuplicates(Replica, ({ resourceId, serverId }) => [`${resourceId} ${serverId}`]);

@@ -1,37 +1,19 @@
-import { findDuplicates } from '#core/rules/findDuplicates.ts';
-import { formatName, formatNames } from '#core/rules/formatNames.ts';
-import { defineRule } from '#core/rules/rule.ts';
+import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
+import { formatName } from '#core/rules/formatNames.ts';
 import { takeFreeNumber } from '#core/rules/takeFreeNumber.ts';
-import { Volume } from '../../model/elements.ts';
+import { VOLUME_NUMBER } from '../../model/claims.ts';
 
-export const rule = defineRule({
+export const rule = defineConflictRule({
   id: 'drbd/volume-number-duplicate',
   title: 'Duplicate volume number',
   severity: 'error',
   remedy: 'Assign a unique number to each volume of the resource.',
   sources: [{ title: 'drbd.conf(5), volume' }],
-  appliesTo: [Volume],
-  check(volume, { index }) {
-    const others = findSameNumber(volume, index);
-    if (others.length === 0) return [];
-    return [
-      {
-        message: `${volume.name} has the volume number ${volume.number} in ${formatName(index, volume.resourceId)}, which is also used by ${formatNames(others)}.`,
-        related: others.map(({ id }) => id),
-        fix: {
-          label: `Assign an unused volume number to ${volume.name}`,
-          edit: takeFreeNumber({
-            type: Volume,
-            element: volume,
-            field: 'number',
-            least: 0,
-            most: 65_534,
-            isRival: ({ resourceId }) => resourceId === volume.resourceId,
-          }),
-        },
-      },
-    ];
-  },
+  claims: [VOLUME_NUMBER],
+  message: ({ name, number, resourceId }, { names, index }) =>
+    `${name} has the volume number ${number} in ${formatName(index, resourceId)}, which is also used by ${names}.`,
+  fix: (volume, index) => ({
+    label: `Assign an unused volume number to ${volume.name}`,
+    edit: takeFreeNumber(volume, VOLUME_NUMBER, [0, 65_534], index),
+  }),
 });
-
-const findSameNumber = findDuplicates(Volume, ({ resourceId, number }) => [`${resourceId} ${number}`]);

@@ -1,17 +1,6 @@
 import type { ConfigLine } from '#bundle/files/configFragment.ts';
 import type { Peer, Pool } from '../../model/elements.ts';
-
-/** The lowest brick port in the packaged glusterd.vol. */
-const FIRST_PORT = 49_152;
-
-/** The number of additional ports if the design specifies no last port. */
-const FURTHER_PORTS = 99;
-
-/** The TCP port range of bricks. glusterd picks ports at random, so the firewall must open the whole range. */
-export function brickPorts(pool: Pool | undefined): { readonly first: number; readonly last: number } {
-  const first = pool?.firstPort ?? FIRST_PORT;
-  return { first, last: pool?.lastPort ?? first + FURTHER_PORTS };
-}
+import { brickPorts } from '../../model/ports.ts';
 
 /**
  * /etc/glusterfs/glusterd.vol with a brick port range that a firewall can open: since GlusterFS 10 ports are random up to
@@ -42,5 +31,3 @@ export function glusterdVol(peer: Peer, pool: Pool | undefined): readonly Config
   ];
   return lines.map((text) => ({ text, elementIds: [peer.id] }));
 }
-
-export const GLUSTERD_PORT = '24007';

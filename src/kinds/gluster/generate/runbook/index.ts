@@ -8,9 +8,9 @@ import { Address, candidateServersOf, Mount, Server } from '#kinds/common/index.
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { addressesIn, clientAddresses } from '../../model/clientAddresses.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../../model/elements.ts';
+import { brickPorts, GLUSTERD_PORT } from '../../model/ports.ts';
 import { volumeMounts } from '../../model/volumeMounts.ts';
 import { CERTIFICATE_FILES } from '../config/certificates.ts';
-import { brickPorts, GLUSTERD_PORT } from '../config/glusterdVol.ts';
 import { brickSteps } from './brickSteps.ts';
 import { packages, poolHosts, repositorySteps } from './packages.ts';
 import { updateSections } from './rollingUpdate.ts';

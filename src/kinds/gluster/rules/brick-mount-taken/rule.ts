@@ -1,14 +1,10 @@
-import type { ElementBase } from '#core/model/element.ts';
-import { elementsByKey } from '#core/rules/elementsByKey.ts';
-import { findDuplicates } from '#core/rules/findDuplicates.ts';
-import { formatName, formatNames, formatQualifiedName } from '#core/rules/formatNames.ts';
-import { defineRule, type Violation } from '#core/rules/rule.ts';
-import { candidateServersOf, Mount } from '#kinds/common/index.ts';
+import { isA } from '#core/model/element.ts';
+import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
+import { formatName, formatQualifiedName } from '#core/rules/formatNames.ts';
+import { BRICK_DIRECTORY, BRICK_MOUNT_POINT } from '../../model/claims.ts';
 import { Brick } from '../../model/elements.ts';
-import { mountPointOf } from '../../model/mountPointOf.ts';
-import { pathsAbove } from '../pathsAbove.ts';
 
-export const rule = defineRule({
+export const rule = defineConflictRule({
   id: 'gluster/brick-mount-taken',
   title: 'Mount conflicts with a brick',
   severity: 'error',
@@ -21,44 +17,19 @@ export const rule = defineRule({
     { title: 'fstab(5), the second field' },
   ],
   field: 'mountPoint',
-  appliesTo: [Brick],
+  claims: [BRICK_MOUNT_POINT, BRICK_DIRECTORY],
   originFields: ['disk.device'],
-  check(brick, { index }) {
-    const mountPoint = mountPointOf(brick, index);
-    if (mountPoint === '') return [];
-    const at = (mountsAt(index).get(`${brick.serverId} ${mountPoint}`) ?? []).slice(0, MAX_NAMED);
-    const inside = (mountsInside(index).get(`${brick.serverId} ${brick.path}`) ?? []).slice(0, MAX_NAMED);
-    const bricks = findSharers(brick, index).filter(({ backingId }) => backingId !== brick.backingId);
+  // Other rules report the directory of a brick at or in that of another.
+  reports: ({ own, other, overlap }) =>
+    own.type === BRICK_MOUNT_POINT
+      ? other.type !== BRICK_DIRECTORY
+      : overlap !== 'inside' && !isA(Brick, other.element),
+  message(brick, { all: [{ own, overlap }], names, index }) {
     const place = `${formatQualifiedName(brick, index)} on ${formatName(index, brick.serverId)}`;
-    return [
-      ...report(
-        [...at, ...bricks],
-        (names) => `The disk of ${place} shares the mount point ${mountPoint} with ${names}.`,
-      ),
-      ...report(inside, (names) => `The mount point of ${names} is inside ${place}, at or below ${brick.path}.`),
-    ];
+    if (own.type === BRICK_DIRECTORY)
+      return `The mount point of ${names} is inside ${place}, at or below ${brick.path}.`;
+    return overlap === 'same'
+      ? `The disk of ${place} shares the mount point ${own.text} with ${names}.`
+      : `The disk of ${place} is mounted at ${own.text}, which the later mount of ${names} hides.`;
   },
-});
-
-function report(rivals: readonly ElementBase[], say: (names: string) => string): readonly Violation[] {
-  return rivals.length === 0 ? [] : [{ message: say(formatNames(rivals)), related: rivals.map(({ id }) => id) }];
-}
-
-/** The maximum number of mounts named, which keeps the check linear when all share one path. */
-const MAX_NAMED = 8;
-
-const mountsAt = elementsByKey(Mount, (mount) =>
-  candidateServersOf(mount).map((serverId) => `${serverId} ${mount.path}`),
-);
-
-/** Indexes each mount by server and path, under its own path and every parent directory. */
-const mountsInside = elementsByKey(Mount, (mount) =>
-  candidateServersOf(mount).flatMap((serverId) =>
-    [...pathsAbove(mount.path), mount.path].map((path) => `${serverId} ${path}`),
-  ),
-);
-
-const findSharers = findDuplicates(Brick, (brick, index) => {
-  const mountPoint = mountPointOf(brick, index);
-  return mountPoint === '' ? [] : [`${brick.serverId} ${mountPoint}`];
 });

@@ -1,10 +1,8 @@
-import { elementsByKey } from '#core/rules/elementsByKey.ts';
-import { formatName, formatNames, formatQualifiedName } from '#core/rules/formatNames.ts';
-import { defineRule } from '#core/rules/rule.ts';
-import { Brick } from '../../model/elements.ts';
-import { pathsAbove } from '../pathsAbove.ts';
+import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
+import { formatName, formatQualifiedName } from '#core/rules/formatNames.ts';
+import { BRICK_DIRECTORY } from '../../model/claims.ts';
 
-export const rule = defineRule({
+export const rule = defineConflictRule({
   id: 'gluster/brick-nested',
   title: 'Brick nested inside another brick',
   severity: 'error',
@@ -14,19 +12,8 @@ export const rule = defineRule({
     { title: 'gluster(8), volume create' },
   ],
   field: 'path',
-  appliesTo: [Brick],
-  check(brick, { index }) {
-    const around = pathsAbove(brick.path).flatMap(
-      (path) => bricksAt(index).get(`${brick.serverId} ${path}`)?.slice(0, 1) ?? [],
-    );
-    if (around.length === 0) return [];
-    return [
-      {
-        message: `${formatQualifiedName(brick, index)} at ${brick.path} on ${formatName(index, brick.serverId)} is inside ${formatNames(around)}. glusterd rejects nested bricks.`,
-        related: around.map(({ id }) => id),
-      },
-    ];
-  },
+  claims: [BRICK_DIRECTORY],
+  reports: ({ other, overlap }) => overlap === 'inside' && other.type === BRICK_DIRECTORY,
+  message: (brick, { names, index }) =>
+    `${formatQualifiedName(brick, index)} at ${brick.path} on ${formatName(index, brick.serverId)} is inside ${names}. glusterd rejects nested bricks.`,
 });
-
-const bricksAt = elementsByKey(Brick, ({ serverId, path }) => [`${serverId} ${path}`]);

@@ -1,9 +1,8 @@
-import { findDuplicates } from '#core/rules/findDuplicates.ts';
-import { formatNames, formatQualifiedName } from '#core/rules/formatNames.ts';
-import { defineRule } from '#core/rules/rule.ts';
-import { Brick } from '../../model/elements.ts';
+import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
+import { formatQualifiedName } from '#core/rules/formatNames.ts';
+import { BRICK_DIRECTORY } from '../../model/claims.ts';
 
-export const rule = defineRule({
+export const rule = defineConflictRule({
   id: 'gluster/brick-path-duplicate',
   title: 'Duplicate brick directory',
   severity: 'error',
@@ -16,17 +15,8 @@ export const rule = defineRule({
     { title: 'gluster(8), volume create' },
   ],
   field: 'path',
-  appliesTo: [Brick],
-  check(brick, { index }) {
-    const others = findSharers(brick, index);
-    if (others.length === 0) return [];
-    return [
-      {
-        message: `${formatQualifiedName(brick, index)} uses ${brick.path}, which is also used by ${formatNames(others)} on the same server.`,
-        related: others.map(({ id }) => id),
-      },
-    ];
-  },
+  claims: [BRICK_DIRECTORY],
+  reports: ({ other, overlap }) => overlap === 'same' && other.type === BRICK_DIRECTORY,
+  message: (brick, { names, index }) =>
+    `${formatQualifiedName(brick, index)} uses ${brick.path}, which is also used by ${names} on the same server.`,
 });
-
-const findSharers = findDuplicates(Brick, ({ serverId, path }) => (path === '' ? [] : [`${serverId} ${path}`]));

@@ -3,8 +3,8 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { byName, formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Server } from '#kinds/common/index.ts';
-import { brickPorts } from '../../generate/config/glusterdVol.ts';
 import { Brick, GlusterVolume, Pool } from '../../model/elements.ts';
+import { brickPorts } from '../../model/ports.ts';
 
 /** The maximum number of servers named, which keeps messages short. */
 const MAX_NAMED = 4;

@@ -1,9 +1,8 @@
-import { findDuplicates } from '#core/rules/findDuplicates.ts';
+import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
 import { formatName, formatNames } from '#core/rules/formatNames.ts';
-import { defineRule } from '#core/rules/rule.ts';
-import { Peer } from '../../model/elements.ts';
+import { PEER_SERVER } from '../../model/claims.ts';
 
-export const rule = defineRule({
+export const rule = defineConflictRule({
   id: 'gluster/server-in-two-pools',
   title: 'Server belongs to two trusted storage pools',
   severity: 'error',
@@ -15,17 +14,7 @@ export const rule = defineRule({
     },
   ],
   field: 'serverId',
-  appliesTo: [Peer],
-  check(peer, { index }) {
-    const others = findSharers(peer, index);
-    if (others.length === 0) return [];
-    return [
-      {
-        message: `${formatName(index, peer.serverId)} is a peer of ${formatName(index, peer.poolId)} and has another membership in ${formatNames(others.map(({ poolId }) => index.get(poolId)))}.`,
-        related: others.map(({ id }) => id),
-      },
-    ];
-  },
+  claims: [PEER_SERVER],
+  message: (peer, { others, index }) =>
+    `${formatName(index, peer.serverId)} is a peer of ${formatName(index, peer.poolId)} and has another membership in ${formatNames(others.map((other) => index.parentOf(other)))}.`,
 });
-
-const findSharers = findDuplicates(Peer, ({ serverId }) => [serverId]);

@@ -1,6 +1,7 @@
 import { isA } from '#core/model/element.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { takeFreeNumber } from '#core/rules/takeFreeNumber.ts';
+import { EXPORT_FSID } from '../../model/claims.ts';
 import { Export, NfsServer } from '../../model/elements.ts';
 import { nfsHostOf } from '../../model/nfsHosts.ts';
 
@@ -19,14 +20,7 @@ export const rule = defineRule({
         message: `${element.name} has the fsid 0, so ${server.name} treats it as the NFSv4 root and clients cannot find it at ${element.path}.`,
         fix: {
           label: `Assign an unused fsid to ${element.name}`,
-          edit: takeFreeNumber({
-            type: Export,
-            element,
-            field: 'fsid',
-            least: 1,
-            most: 65_535,
-            isRival: ({ filerId }) => filerId === element.filerId,
-          }),
+          edit: takeFreeNumber(element, EXPORT_FSID, [1, 65_535], index),
         },
       },
     ];

@@ -4,6 +4,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isPlainPath } from '#core/model/isPlainPath.ts';
 import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { idPart, isDeviceMapperName, uniqueNames } from '#kinds/common/index.ts';
+import { backstoreOf } from '../../model/backstoreOf.ts';
 import { Lun, SanArray, SanController, type Initiator } from '../../model/elements.ts';
 import { isLioName } from '#core/network/isIscsiName.ts';
 import { initiatorsOf, lunNumberFor } from '../../model/sanPaths.ts';
@@ -62,7 +63,7 @@ function portalLine(controller: SanController): ConfigLine {
 function lunLines(lun: Lun): readonly ConfigLine[] {
   const name = requireGrammar(lun.alias, isDeviceMapperName, { elementId: lun.id, field: 'alias' });
   const isDevice = (text: string): boolean => isPlainPath(text) && text.startsWith('/dev/');
-  const device = requireGrammar(lun.targetDevice || `/dev/vg_san/${name}`, isDevice, {
+  const device = requireGrammar(backstoreOf(lun), isDevice, {
     elementId: lun.id,
     field: 'targetDevice',
   });

@@ -1,26 +1,15 @@
-import { findDuplicates } from '#core/rules/findDuplicates.ts';
-import { formatName, formatNames } from '#core/rules/formatNames.ts';
-import { defineRule } from '#core/rules/rule.ts';
-import { SanSwitch } from '../../model/elements.ts';
+import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
+import { formatName } from '#core/rules/formatNames.ts';
+import { FABRIC_NETWORK } from '../../model/claims.ts';
 
-export const rule = defineRule({
+export const rule = defineConflictRule({
   id: 'san/fabrics-share-network',
   title: 'Two iSCSI fabrics share a subnet',
   severity: 'warning',
   remedy: 'Assign a separate subnet to each fabric.',
   sources: [{ title: 'open-iscsi README, 8.1: multiple interfaces' }],
-  appliesTo: [SanSwitch],
+  claims: [FABRIC_NETWORK],
   scope: 'design',
-  check(fabric, { index }) {
-    const others = findSharers(fabric, index);
-    if (others.length === 0) return [];
-    return [
-      {
-        message: `${fabric.name} shares ${formatName(index, fabric.networkId ?? '')} with ${formatNames(others)}, so a server routes their paths through the same interface.`,
-        related: others.map(({ id }) => id),
-      },
-    ];
-  },
+  message: ({ name, networkId = '' }, { names, index }) =>
+    `${name} shares ${formatName(index, networkId)} with ${names}, so a server routes their paths through the same interface.`,
 });
-
-const findSharers = findDuplicates(SanSwitch, ({ networkId }) => (networkId === undefined ? [] : [networkId]));

@@ -1,30 +1,17 @@
-import { findDuplicates } from '#core/rules/findDuplicates.ts';
-import { formatNames } from '#core/rules/formatNames.ts';
-import { defineRule } from '#core/rules/rule.ts';
+import { isA } from '#core/model/element.ts';
+import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
+import { MAPPED_NUMBERS } from '../../model/claims.ts';
 import { Lun } from '../../model/elements.ts';
-import { lunNumberFor } from '../../model/sanPaths.ts';
 
-export const rule = defineRule({
+export const rule = defineConflictRule({
   id: 'san/other-number-taken',
   title: 'Duplicate LUN number for an initiator',
   severity: 'error',
   remedy: 'Assign a unique number to each LUN that is presented to an initiator.',
   sources: [{ title: 'targetcli(8), mapped LUNs' }],
   field: 'otherNumbers',
-  appliesTo: [Lun],
-  check(lun, { index }) {
-    if (!lun.otherNumbers?.length) return [];
-    const rivals = findSharers(lun, index);
-    if (rivals.length === 0) return [];
-    return [
-      {
-        message: `${lun.name} and ${formatNames(rivals)} are presented to the same initiator under the same LUN number. The target accepts only the first.`,
-        related: rivals.map(({ id }) => id),
-      },
-    ];
-  },
+  claims: [MAPPED_NUMBERS],
+  reports: ({ own: { element } }) => isA(Lun, element) && Boolean(element.otherNumbers?.length),
+  message: ({ name }, { names }) =>
+    `${name} and ${names} are presented to the same initiator under the same LUN number. The target accepts only the first.`,
 });
-
-const findSharers = findDuplicates(Lun, (lun) =>
-  lun.initiatorIds.map((initiatorId) => `${lun.arrayId} ${initiatorId} ${lunNumberFor(lun, initiatorId)}`),
-);

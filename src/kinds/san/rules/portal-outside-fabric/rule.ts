@@ -3,7 +3,7 @@ import { isInSubnet, parseSubnet } from '#core/network/subnet.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Network } from '#kinds/common/index.ts';
 import { SanArray, SanController, SanPath, SanSwitch } from '../../model/elements.ts';
-import { isWildcardPortal } from '../isWildcardPortal.ts';
+import { isWildcardPortal } from '../../model/isWildcardPortal.ts';
 
 export const rule = defineRule({
   id: 'san/portal-outside-fabric',

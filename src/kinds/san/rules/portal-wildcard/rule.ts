@@ -1,6 +1,6 @@
 import { defineRule } from '#core/rules/rule.ts';
 import { SanArray, SanController } from '../../model/elements.ts';
-import { isWildcardPortal } from '../isWildcardPortal.ts';
+import { isWildcardPortal } from '../../model/isWildcardPortal.ts';
 
 export const rule = defineRule({
   id: 'san/portal-wildcard',

@@ -1,7 +1,9 @@
-import type { Design } from '#core/model/design.ts';
+import { claimTypesOf, type Claim } from '#core/claims/claim.ts';
+import { findConflicts, type Conflict } from '#core/claims/findConflicts.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { reservedAddressType } from '#core/network/addressAllocation.ts';
-import { canonicalIp, isInSubnet, parseSubnet } from '#core/network/subnet.ts';
+import { isInSubnet, parseSubnet } from '#core/network/subnet.ts';
 import { cellValue, type HostTable, type TableCell } from './hostTable.ts';
 
 /** A cell that cannot be applied, and the cause as a sentence. */
@@ -11,24 +13,24 @@ export interface CellProblem {
 }
 
 /** The duplicates and the addresses outside their subnet that an edit of the table introduces. `after` is its result. */
-export function findConflicts(table: HostTable, after: Design): CellProblem[] {
-  const valueOf = (cell: TableCell): string => cellValue(after, cell);
+export function findCellProblems(table: HostTable, after: DesignIndex): CellProblem[] {
+  const valueOf = (cell: TableCell): string => cellValue(after.design, cell);
   const isChanged = (cell: TableCell): boolean => valueOf(cell) !== cell.value;
-  const identityOf = (cell: TableCell): string | undefined =>
-    cell.uniqueIn && `${cell.uniqueIn} ${canonicalIp(valueOf(cell)) ?? valueOf(cell).toLowerCase()}`;
-  const byIdentity = groupBy(table.cells, identityOf);
+  const cellsOf = groupBy(table.cells, ({ elementId }) => elementId);
   const subnets = new Map(
     table.cells.flatMap((cell) => (cell.network?.role === 'subnet' ? [[cell.network.id, cell]] : [])),
   );
 
   const duplicate = (cell: TableCell): string | undefined => {
-    const identity = identityOf(cell);
-    if (identity === undefined || !isChanged(cell)) return undefined;
-    const other = byIdentity.get(identity)?.find((candidate) => candidate !== cell);
-    return (
-      other &&
-      `${valueOf(cell)} is also used in row ${other.rowIndex + 1} (${other.row.title}), column ${other.column.title}.`
-    );
+    const conflict = isChanged(cell) ? conflictOf(cell, after) : undefined;
+    if (!conflict) return undefined;
+    const { other: claim, overlap } = conflict;
+    const other = cellsOf.get(claim.element.id)?.find((one) => one !== cell && isClaimOf(one, claim, after));
+    const place = other
+      ? `in row ${other.rowIndex + 1} (${other.row.title}), column ${other.column.title}`
+      : `by ${claim.element.name}`;
+    const isSame = overlap === 'same' && conflict.own.text === valueOf(cell);
+    return `${valueOf(cell)} ${isSame ? 'is also' : `conflicts with the ${claim.type.namespace.label} ${claim.text}, which is`} used ${place}.`;
   };
   const misplaced = (cell: TableCell): string | undefined => {
     const subnet =
@@ -43,6 +45,20 @@ export function findConflicts(table: HostTable, after: Design): CellProblem[] {
     const message = duplicate(cell) ?? misplaced(cell);
     return message === undefined ? [] : [{ cell, message }];
   });
+}
+
+function conflictOf(cell: TableCell, index: DesignIndex): Conflict | undefined {
+  const element = index.get(cell.elementId);
+  if (!element) return undefined;
+  const isOfCell = ({ own, other }: Conflict): boolean =>
+    isClaimOf(cell, own, index) && (other.element !== element || cell.entry !== undefined);
+  return claimTypesOf(index.catalog, element.type).flatMap((type) => findConflicts(element, type, index, isOfCell))[0];
+}
+
+function isClaimOf(cell: TableCell, { type, text }: Claim, { design }: DesignIndex): boolean {
+  return (
+    (type.field ?? type.derivedFrom) === cell.field && (cell.entry === undefined || cellValue(design, cell) === text)
+  );
 }
 
 function whyNotInSubnet(address: string, cidr: string): string | undefined {

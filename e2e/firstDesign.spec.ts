@@ -43,12 +43,14 @@ for (const [route, buttons] of [
     for (const name of buttons) await page.getByRole('button', { name }).click();
     await openHosts(workbench);
     await paste(page, SHEET);
-    await expect(hosts(page)).toContainText('No example values left.');
+    await expect(hosts(page)).toContainText(/[34] example values left in this table/);
     await hosts(page).getByRole('button', { name: 'Download bundle…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Download bundle' });
+    // The sheet has no subnets, sizes or usernames.
+    await dialog.getByRole('button', { name: 'Confirm all' }).click();
     const zip = await workbench.download(() => dialog.getByRole('button', { name: 'Download' }).click());
     await expect(dialog.getByRole('region', { name: 'Example values' })).toHaveCount(0);
-    expect(await actions()).toBe(buttons.length + 4);
+    expect(await actions()).toBe(buttons.length + 5);
     expect(await actions()).toBeLessThanOrEqual(10);
 
     const files = Object.entries(unzipSync(zip.bytes))
@@ -113,7 +115,7 @@ test('example values are listed before the download, and lead to cells that are 
   await workbench.startFrom('DRBD, single-primary');
   await barButton(page, 'Download bundle…').click();
   const examples = page.getByRole('region', { name: 'Example values' });
-  await expect(examples).toContainText('16 example values');
+  await expect(examples).toContainText('20 example values');
   await workbench.expectAccessibleInAllLooks('dialog');
   await examples.getByRole('button', { name: /^10\.3\.1\.31/ }).click();
   await expect(cell(page, 'alice, Fence address')).toBeFocused();
@@ -130,11 +132,11 @@ test('example values are listed before the download, and lead to cells that are 
   await page.keyboard.press('Escape');
 
   await barButton(page, 'Export').click();
-  await expect(examples).toContainText('12 example values');
+  await expect(examples).toContainText('17 example values');
   await page.keyboard.press('Escape');
   await workbench.openTab('Files');
-  await page.getByRole('button', { name: 'Review 12 example values' }).click();
-  await expect(examples.getByRole('button', { name: /Fence address/ })).toHaveText(['10.3.1.32']);
+  await page.getByRole('button', { name: 'Review 17 example values' }).click();
+  await expect(examples.getByRole('button', { name: /, Fence address/ })).toHaveText(['10.3.1.32']);
 });
 
 test('the bundle button is in view on a laptop and on a phone, and a toast does not cover the diagram', async ({

@@ -1,6 +1,7 @@
 import { strToU8 } from 'fflate';
 import type { Connection } from '#core/model/connection.ts';
 import { shownTitle, TARGET_OS, type Design } from '#core/model/design.ts';
+import type { ExampleValue } from '#core/model/exampleValue.ts';
 import type { ElementNote } from '#core/model/listNotes.ts';
 import { VERSION } from '#core/model/version.ts';
 import type { Finding, Severity } from '#core/rules/rule.ts';
@@ -53,6 +54,7 @@ export interface BundleContents {
   readonly rules: number;
   readonly notes?: readonly ElementNote[];
   readonly connections?: readonly Connection[];
+  readonly examples?: readonly ExampleValue[];
   readonly tierNames?: readonly string[];
   /** The diagram in DOT format. */
   readonly dot: string;
@@ -87,6 +89,7 @@ export function assembleBundle(contents: BundleContents): BundleEntry[] {
     designNote: design.note,
     notes: contents.notes ?? [],
     connections: contents.connections ?? [],
+    examples: contents.examples ?? [],
     tierNames: contents.tierNames ?? [],
   });
   const entries: BundleEntry[] = [

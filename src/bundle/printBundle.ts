@@ -1,6 +1,7 @@
 import type { Connection } from '#core/model/connection.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
+import type { ExampleValue } from '#core/model/exampleValue.ts';
 import type { ElementNote } from '#core/model/listNotes.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
@@ -27,6 +28,7 @@ export interface BundleSource {
   readonly rules: number;
   readonly notes: readonly ElementNote[];
   readonly connections?: readonly Connection[];
+  readonly examples?: readonly ExampleValue[];
   readonly tierNames?: readonly string[];
   findings(): readonly Finding[];
   files(onDrill: OnDrill): readonly ConfigFile[];
@@ -90,6 +92,7 @@ export function printBundle(
       rules: source.rules,
       notes: source.notes,
       connections: source.connections ?? [],
+      examples: source.examples ?? [],
       tierNames: source.tierNames ?? [],
       dot,
       images,

@@ -1,5 +1,6 @@
 import { derivedName } from '#core/edits/derivedName.ts';
 import { nextName } from '#core/edits/unused.ts';
+import { withChangesMarked } from '#core/edits/valueOrigins.ts';
 import type { Design } from '#core/model/design.ts';
 import { indexDesign } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementCatalog, ElementType } from '#core/model/element.ts';
@@ -21,13 +22,14 @@ export function assignUniqueValues(
   // Process subnets first, because the new addresses depend on them.
   const inOrder = copies.toSorted((a, b) => subnetsOf([b]).length - subnetsOf([a]).length);
   const own = new Map(inOrder.map((copy) => [copy.id, withOwnValues(copy)]));
-  return withOwnNames(
+  const named = withOwnNames(
     copies.map((copy) => {
       const done = own.get(copy.id) ?? copy;
       return { ...done, name: nameFor(copy, done, catalog) ?? derivedName(copy.name, renamed) };
     }),
     { catalog, there },
   );
+  return named.map((copy, at) => withChangesMarked(catalog, copy, copies[at]));
 }
 
 /** If a copy was named after a value that is cleared, such as a WWPN, it is named after its type instead. */

@@ -1,14 +1,17 @@
+import type { Edit } from '#core/edits/edit.ts';
 import { memoize } from '#core/lazy.ts';
 import type { Design, View } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
 import type { Finding, Rule } from '#core/rules/rule.ts';
-import { runSteps, type Steps } from '#core/steps.ts';
+import { memoizeSteps, runSteps, type Steps } from '#core/steps.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
 import type { Analysis } from './analysis.ts';
 import { createChecker, type Checker } from './checkDesign.ts';
 import type { EditorEngine } from './createEngine.ts';
 import { drawPart } from './drawPart.ts';
+import { keepsInvariants } from './keepsInvariants.ts';
+import { offerGestures } from './offerGestures.ts';
 
 export interface CheckedAnalysis extends Analysis {
   /** The findings of the design without events, computed on first use. They do not depend on the scenario. */
@@ -21,6 +24,8 @@ export interface Engine extends EditorEngine {
   analyze(design: Design, events?: readonly ScenarioEvent[]): CheckedAnalysis;
   /** Computes the `findings` of the design's analysis in small steps, so that a caller can handle input in between. */
   checkInSteps(design: Design): Steps<readonly Finding[]>;
+  /** False if the edit would break a rule with `isInvariant`. */
+  keepsInvariants(design: Design, edit: Edit): boolean;
   /** Without `findings`, the rules run and the diagram shows their findings. */
   draw(analysis: Analysis, findings?: readonly Finding[], view?: View): Diagram;
   /** The part of a view's diagram that shows the given elements. Undefined if none of them is drawn. */
@@ -30,7 +35,10 @@ export interface Engine extends EditorEngine {
 /** Extends an editor engine with findings. `analyses` add those that no rule can compute. */
 export function addRules(editor: EditorEngine, rules: readonly Rule[], analyses: readonly Checker[] = []): Engine {
   const checker = createChecker(rules, analyses);
-  const checkInSteps: Engine['checkInSteps'] = (design) => checker(editor.analyze(design));
+  const checkInSteps = memoizeSteps(function* (design: Design): Steps<readonly Finding[]> {
+    const findings = yield* checker(editor.analyze(design));
+    return findings.map((finding) => offerGestures(editor, design, finding));
+  });
   const findingsOf = memoize((design: Design) => runSteps(checkInSteps(design)));
   // Inherited rather than copied, because copying would compute every lazy property.
   const withFindings = memoize(
@@ -44,6 +52,7 @@ export function addRules(editor: EditorEngine, rules: readonly Rule[], analyses:
     rules,
     analyze: (design, events) => withFindings(editor.analyze(design, events)),
     checkInSteps,
+    keepsInvariants: (design, edit) => keepsInvariants(editor, rules, design, edit),
     draw,
     drawPart: (analysis, ids, view) => drawPart(draw(analysis, undefined, view), analysis.index, ids),
   };

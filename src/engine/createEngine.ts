@@ -1,5 +1,6 @@
 import { declareClaims } from '#core/claims/claim.ts';
 import { putElements, removeElements, type Edit } from '#core/edits/edit.ts';
+import { markInvented } from '#core/edits/valueOrigins.ts';
 import { PALETTE_SECTIONS, type PaletteItem } from '#core/edits/verdict.ts';
 import { memoize } from '#core/lazy.ts';
 import { emptyDesign, FIXED_VIEW, waiverKey, type Design, type TargetOs, type View } from '#core/model/design.ts';
@@ -167,5 +168,6 @@ function fillTemplate(engine: EditorEngine, template: Template): Design {
     ...(preset && { hiddenLayers: layersHiddenIn(preset, layers) }),
     ...own,
   }));
-  return { ...builder.design, view, ...(views && { views }), waivers: Object.fromEntries(waivers) };
+  const marked = markInvented(engine.catalog, empty, builder.design, 'mark');
+  return { ...marked, view, ...(views && { views }), waivers: Object.fromEntries(waivers) };
 }

@@ -1,8 +1,10 @@
 import { inSequence, type Edit } from '#core/edits/edit.ts';
 import { renameElement } from '#core/edits/rename.ts';
-import { refuse, type Verdict } from '#core/edits/verdict.ts';
+import { markEntered } from '#core/edits/valueOrigins.ts';
+import { mapEdit, refuse, type Verdict } from '#core/edits/verdict.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementCatalog, ElementId } from '#core/model/element.ts';
+import { fieldValue } from '#core/model/fieldValue.ts';
 import type { Nesting } from '#core/model/nesting.ts';
 import { drawArrow } from '#kinds/common/index.ts';
 import type { EditContext, Kind } from '#kinds/contract/kind.ts';
@@ -69,9 +71,19 @@ export function createGestures({ kinds, catalog, isStorage, analyze, nesting }: 
     },
     removeVerdict: (design, ids, verb = 'Delete') =>
       removeVerdict(kinds, at(design), { ids, verb, settle: settling.edit }),
-    rename: (elementId, name) => settling.edit(renameElement(catalog, elementId, name)),
-    fieldVerdict: (design, elementId, field, value) =>
-      settling.verdict(fieldVerdict(at(design), elementId, { field, value })),
+    rename: (elementId, name) => (design, newId) => {
+      const renamed = settling.edit(renameElement(catalog, elementId, name))(design, newId);
+      const [old, now] = [design, renamed].map(
+        ({ elements }) => elements[elementId] && fieldValue(elements[elementId], 'hostName'),
+      );
+      return old === now ? renamed : markEntered(catalog, renamed, [{ elementId, field: 'hostName' }]);
+    },
+    fieldVerdict: (design, elementId, field, value) => {
+      // A cleared field falls back to its default, which nobody has chosen.
+      const typed = value === undefined ? [] : [{ elementId, field }];
+      const verdict = settling.verdict(fieldVerdict(at(design), elementId, { field, value }));
+      return mapEdit(verdict, (edit) => (current, newId) => markEntered(catalog, edit(current, newId), typed));
+    },
     actions: (design, elementId) => {
       const element = design.elements[elementId];
       const actions = element ? kinds.flatMap((kind) => kind.edits.actions?.(element, at(design)) ?? []) : [];

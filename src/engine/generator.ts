@@ -14,6 +14,7 @@ import type { Analysis } from './createEngine.ts';
 import { designFiles } from './designFiles.ts';
 import { engine } from './engine.ts';
 import { listConnections } from './listConnections.ts';
+import { listExamples } from './listExamples.ts';
 
 const MAX_LISTED = 5;
 
@@ -65,6 +66,7 @@ function createGenerator(engine: Engine, printing: readonly KindGenerator[]): Ge
         rules: engine.rules.length,
         notes: listNotes(healthy.index),
         connections: listConnections(engine.kinds, healthy.index),
+        examples: listExamples(engine, design),
         tierNames: healthy.index.all(Tier).map(({ name }) => name),
         findings: () => healthy.findings,
         files: (onDrill: OnDrill) => configs(healthy, onDrill),

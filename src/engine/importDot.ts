@@ -1,4 +1,6 @@
 import type { NewId } from '#core/edits/edit.ts';
+import { withExamples } from '#core/edits/valueOrigins.ts';
+import { once } from '#core/lazy.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import { MAX_DESIGN_LENGTH } from '#core/model/loadDesign.ts';
 import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
@@ -14,7 +16,9 @@ import { formatCount } from '#import/limits.ts';
 import { isMarkedAsSketch, withoutMarkedSketch } from '#import/ownClasses.ts';
 import { readSketch } from '#import/sketch/readSketch.ts';
 import type { Sketch } from '#import/sketch/sketch.ts';
+import { formatBytes } from '#kinds/common/index.ts';
 import { createNetworkPlanner, importers } from '#kinds/importers.ts';
+import { engine } from './editorEngine.ts';
 
 /**
  * Imports a DOT graph. A graph written by Quorate is read by all element kinds together. Any other graph goes to the most specific kind that
@@ -29,13 +33,30 @@ export function importDot(graph: DotGraph, newId: NewId, earlier: readonly Eleme
     recognized: builder.recognized,
   });
   const storage = importStorage(withoutMarkedSketch(graph), builder, next) ?? emptyDraft(sketch);
-  const draft = importers.reduce((sofar, kind) => kind.importRest?.(sketch, sofar, next(sofar)) ?? sofar, storage);
+  const read = importers.reduce((sofar, kind) => kind.importRest?.(sketch, sofar, next(sofar)) ?? sofar, storage);
+  const draft = { ...read, elements: withInventedMarked(read.elements, graph) };
   // A default label is repeated in every node and edge, so a short graph can give a long design.
   return JSON.stringify([...earlier, ...draft.elements], undefined, 4).length > MAX_DESIGN_LENGTH
     ? fail(
         `The design would have more than ${formatCount(MAX_DESIGN_LENGTH)} characters. Shorten the labels, or split the graph.`,
       )
     : succeed(draft);
+}
+
+/** Marks the addresses, devices and sizes that the graph does not contain as examples. */
+function withInventedMarked(elements: readonly ElementBase[], graph: DotGraph): readonly ElementBase[] {
+  const words = once(
+    () =>
+      new Set(
+        JSON.stringify(graph)
+          .replace(/\\+[nlr]/g, ' ')
+          .toLowerCase()
+          .match(/[\d.]+ [kmgtp]ib|[\w./:-]+/g),
+      ),
+  );
+  const isInvented = (value: string | number, field: string): boolean =>
+    field === 'userName' || !words().has((typeof value === 'number' ? formatBytes(value) : value).toLowerCase());
+  return elements.map((element) => withExamples(engine.catalog, element, isInvented));
 }
 
 function importStorage(

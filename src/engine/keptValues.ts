@@ -1,10 +1,11 @@
 import { putElements } from '#core/edits/edit.ts';
 import type { Design } from '#core/model/design.ts';
-import type { ElementBase } from '#core/model/element.ts';
+import { isA, type ElementBase } from '#core/model/element.ts';
 import type { ElementOrigin, SourceLine } from '#core/model/imported.ts';
 import type { Option } from '#core/model/optionList.ts';
 import { removeSecrets } from '#import/config/removeSecrets.ts';
 import { formatSourceLocation } from '#formats/config/source.ts';
+import { isExternalAtBoot, Mount } from '#kinds/common/index.ts';
 import { engine } from './editorEngine.ts';
 
 /** Free text that an import copied into a design. Every saved file, link or image that holds the design contains this text. */
@@ -59,6 +60,7 @@ export function removeSourceText(given: Design): Design {
     const { fields, mistakes } = element.imported;
     const imported: ElementOrigin = {
       ...blank(element.imported),
+      ...(isA(Mount, element) && isExternalAtBoot(element) && { isUnmanaged: true }),
       ...(fields && { fields: Object.fromEntries(Object.entries(fields).map(([name, line]) => [name, blank(line)])) }),
       ...(mistakes && { mistakes: mistakes.map(blank) }),
     };

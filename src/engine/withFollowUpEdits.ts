@@ -1,4 +1,5 @@
 import type { Edit } from '#core/edits/edit.ts';
+import { markInvented } from '#core/edits/valueOrigins.ts';
 import { mapEdit, type Verdict } from '#core/edits/verdict.ts';
 import type { Design } from '#core/model/design.ts';
 import type { Kind } from '#kinds/contract/kind.ts';
@@ -14,10 +15,11 @@ export function withFollowUpEdits(
     (design, newId) => {
       const after = edit(design, newId);
       if (after === design) return after;
-      return kinds.reduce(
+      const followed = kinds.reduce(
         (current, kind) => kind.edits.settle?.(analyze(design), analyze(current))(current, newId) ?? current,
         after,
       );
+      return markInvented(analyze(design).index.catalog, design, followed, 'keep');
     };
   return { edit: settled, verdict: (verdict) => mapEdit(verdict, settled) };
 }

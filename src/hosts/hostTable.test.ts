@@ -7,7 +7,7 @@ import { productionExamples } from '#templates/production/index.ts';
 import { wizards } from '#templates/wizards/index.ts';
 import { wizardVerdict } from '#templates/wizards/wizard.ts';
 import { engine } from '#engine/engine.ts';
-import { exampleValues } from './exampleValues.ts';
+import { listExamples } from '#engine/listExamples.ts';
 import { describePlace, hostTable } from './hostTable.ts';
 import { planHostChanges } from './planHostChanges.ts';
 import { printHostTable } from './printHostTable.ts';
@@ -50,8 +50,16 @@ const ruleIds = (design: Design): string[] =>
     .analyze(design)
     .findings.map(({ ruleId }) => ruleId)
     .toSorted();
-const examplesIn = (design: Design): string[] =>
-  exampleValues(engine, hostTable(engine, design)).map(({ value }) => value);
+const exampleCells = (design: Design) => {
+  const examples = listExamples(engine, design);
+  return hostTable(engine, design).cells.filter((cell) =>
+    examples.some(({ elementId, field }) => cell.elementId === elementId && cell.field === field),
+  );
+};
+const examplesIn = (design: Design): string[] => exampleCells(design).map(({ value }) => value);
+/** The design as an earlier release stored it. */
+const withoutOrigins = (design: Design): Design =>
+  JSON.parse(JSON.stringify(design, (key, value) => (key === 'valueOrigins' ? undefined : value)));
 
 test('the table has a row per server and virtual IP, and a column per network', () => {
   expect(
@@ -75,7 +83,9 @@ describe.each(designs)('%s', (_, design) => {
     const texts = Object.values(design.elements).flatMap((element) => Object.values(element).flat());
     const addresses = texts.filter((text) => typeof text === 'string' && isIpAddress(text));
     expect(table.cells.map(({ value }) => value)).toEqual(expect.arrayContaining(addresses));
-    expect(exampleValues(engine, table)).toEqual(table.cells.filter((cell) => cell.isInformational !== true));
+    const deployed = table.cells.filter(({ column }) => column.key !== 'os-disk').map(({ key }) => key);
+    for (const one of [design, withoutOrigins(design)])
+      expect(exampleCells(one).map(({ key }) => key)).toEqual(deployed);
   });
 
   test('pasting the copied table changes nothing', () => {
@@ -235,14 +245,28 @@ describe('pasting', () => {
 });
 
 describe('example values', () => {
-  test('fence addresses and devices remain after the hosts and subnets are changed in the inspector', () => {
+  test.each([
+    ['', ['172.20.8.10', '172.20.8.0/24']],
+    ['/24', ['172.20.8.10']],
+  ])('what follows pasted addresses stays marked (prefix "%s")', (prefix, marked) => {
+    const { after } = paste(pair, `db1\t172.20.8.21${prefix}\ndb2\t172.20.8.22${prefix}`);
+    expect(examplesIn(after).filter((value) => /^172|^db/.test(value))).toEqual(marked);
+  });
+
+  test('addresses and devices remain after the hosts and subnets are changed in the inspector', () => {
     const editor = startEditor(pair);
     for (const [at, name] of ['client', 'replication', 'ring'].entries())
       editor.fill(name, 'cidr', `172.20.${at}.0/24`);
     // These are hostnames of other templates.
     editor.fill('alice', 'hostName', 'kolab1');
     editor.fill('bob', 'hostName', 'kolab2');
-    expect(examplesIn(editor.design)).toEqual(['10.3.1.31', '/dev/vg0/kolab', '10.3.1.32', '/dev/vg0/kolab']);
+    expect(examplesIn(editor.design).filter((value) => value.startsWith('172.20.'))).toHaveLength(7);
+    expect(examplesIn(withoutOrigins(editor.design))).toEqual([
+      '10.3.1.31',
+      '/dev/vg0/kolab',
+      '10.3.1.32',
+      '/dev/vg0/kolab',
+    ]);
   });
 
   test('the address that an SBD device no longer uses is not listed', () => {
@@ -256,8 +280,17 @@ test('an imported value is never an example, and an unknown one is marked until 
   const design = importedCluster({ 'r0.res': [['/dev/vg0/r0', '/dev/sdb']] });
   const table = hostTable(engine, design);
   expect(table.cells.map(({ value }) => value)).toContain('/dev/sdb');
-  expect(exampleValues(engine, table)).toEqual([]);
+  expect(listExamples(engine, design)).toEqual([]);
   const unknown = (one: typeof design) => hostTable(engine, one).cells.filter(({ imported }) => imported === 'unknown');
   expect(unknown(design).map(({ field }) => field)).toEqual(['ip', 'ip', 'cidr', 'cidr']);
   expect(unknown(completed(design))).toEqual([]);
+});
+
+test('a cell is refused for any conflict of claims, also with an element outside the table', () => {
+  const san = engine.fromTemplate('san')!;
+  expect(paste(san, 'Host\tOS disk\nkolab1\t/dev/vg_kolab/root').errors).toEqual([
+    expect.stringContaining('conflicts with the volume group vg_kolab, which is used by LUN 0.'),
+  ]);
+  const crossLink = engine.fromTemplate('drbd-cross-link')!;
+  expect(paste(crossLink, 'Data disk\tData disk 2\n/dev/sdb\t/dev/sdb1').errors).toHaveLength(2);
 });

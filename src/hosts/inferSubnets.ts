@@ -9,6 +9,8 @@ export interface SubnetProposal {
   readonly cidr: string;
   /** True if the addresses leave no doubt: they state their prefix length, or all hosts move to one subnet of the old size. */
   readonly isCertain: boolean;
+  /** Set if the prefix length was entered, and is not a guess. */
+  readonly isStated?: true;
 }
 
 /** Addresses that need a subnet of more than this many host bits are more likely a typo than neighbors. */
@@ -20,7 +22,7 @@ export function inferSubnets(
   changes: CellChanges,
   normalizeSubnet: (cell: TableCell, text: string) => string,
 ): readonly SubnetProposal[] {
-  return [...groupBy(table.cells, (cell) => cell.network?.id).values()].flatMap((cells) => {
+  return [...groupBy(table.cells, (cell) => cell.network?.id).values()].flatMap((cells): readonly SubnetProposal[] => {
     const cell = cells.find(({ network }) => network?.role === 'subnet');
     if (!cell || changes.has(cell.key)) return [];
     const [hosts = [], shared = [], routed = []] = (['host', 'shared', 'routed'] as const).map((role) =>
@@ -30,7 +32,8 @@ export function inferSubnets(
     const anchors = [hosts, shared, routed].find((group) => group.length > 0) ?? [];
     const entered = [...new Set([...anchors, ...shared])].flatMap(({ key }) => changes.get(key) ?? []);
     const stated = statedSubnet(entered, (text) => normalizeSubnet(cell, text));
-    if (stated !== undefined) return stated === cell.value ? [] : [{ cell, cidr: stated, isCertain: true }];
+    if (stated !== undefined)
+      return stated === cell.value ? [] : [{ cell, cidr: stated, isCertain: true, isStated: true }];
     const addresses = entered.filter((text) => parseIp(text) !== undefined);
     if (addresses.every((address) => isInSubnet(address, cell.value))) return [];
     const covering = coveringSubnet(addresses, cell.value);

@@ -1,5 +1,6 @@
 import type { Edit } from '#core/edits/edit.ts';
 import { nameAfterFieldChange, patchWithDerivedNames } from '#core/edits/rename.ts';
+import { markEntered } from '#core/edits/valueOrigins.ts';
 import type { Design } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementCatalog } from '#core/model/element.ts';
@@ -57,9 +58,14 @@ export function planHostChanges(engine: EditorEngine, design: Design, entered: C
     engine.analyze(writeCells(engine.catalog, design, values)).index,
   );
 
-  const edit = withFollowUpEdits(engine.kinds, engine.analyze).edit((current) =>
+  const write = withFollowUpEdits(engine.kinds, engine.analyze).edit((current) =>
     writeCells(engine.catalog, current, values),
   );
+  const typed = [
+    ...changed.filter(({ key }) => given.has(key)),
+    ...inferred.flatMap(({ cell, isStated }) => (isStated ? cell : [])),
+  ];
+  const edit: Edit = (current, newId) => markEntered(engine.catalog, write(current, newId), typed);
   const after = edit(design, (type) => `${type}-trial`);
   const conflicts = findCellProblems(table, engine.analyze(after).index).map(
     (problem) => [problem.cell, problem] as const,

@@ -17,7 +17,7 @@ export function changeContext(
   aligned: AlignedDesigns,
   replacedIds: readonly ElementId[],
 ): ChangeContext {
-  const withStandIns = createStandIns();
+  const withStandIns = createStandIns([aligned.before, aligned.after].map((design) => engine.analyze(design).index));
   const before = withoutHosts(generateSide(withStandIns(aligned.before)), replacedIds);
   const after = generateSide(withStandIns(aligned.after));
   const [old, now] = [before.deployment.hostIds, after.deployment.hostIds];

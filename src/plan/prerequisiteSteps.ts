@@ -33,7 +33,7 @@ export function prerequisiteSteps(context: ChangeContext, used: readonly UsedTex
       ].map((one) => `${protocol} ${range} ${quoteShell(one)}`),
     ),
   );
-  const isKnown = (item: string): boolean => !isStandIn(item.split(' ')[2] ?? '');
+  const isKnown = (item: string): boolean => !isStandIn(item.split(' ')[2] ?? '', context);
   const ports = allPorts.flatMap(({ hostIds, items }) =>
     items.some(isKnown) ? { hostIds, items: items.filter(isKnown) } : [],
   );

@@ -1,14 +1,16 @@
 import { ConfigProblem } from '#bundle/files/configProblem.ts';
 import type { ChangeStep } from '#bundle/plan/changeStep.ts';
+import { isUnclaimed } from '#core/claims/allocate.ts';
 import { putElements, withFields } from '#core/edits/edit.ts';
 import type { Design } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
-import { placeholderFields, placeholderText, unknownFields } from '#core/model/unknownFields.ts';
+import { hasPlaceholder, placeholderFields, placeholderText, unknownFields } from '#core/model/unknownFields.ts';
 import { describeUnknown } from '#core/rules/describeUnknown.ts';
-import { Mount } from '#kinds/common/index.ts';
-import type { ChangeSide } from '#kinds/contract/kindPlanner.ts';
+import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
+import { IP_ADDRESSES, Mount } from '#kinds/common/index.ts';
+import type { ChangeContext, ChangeSide } from '#kinds/contract/kindPlanner.ts';
 
 // A value that an import lacks blocks a plan only if a step would write it to a host.
 
@@ -29,19 +31,36 @@ const STAND_INS: Readonly<Record<string, (number: number) => string>> = {
   wwid: (number) => `3${hex(number, 32)}`,
 };
 
-/** True if the value looks like one of `STAND_INS`. */
-export function isStandIn(value: string): boolean {
-  return /unknown|^198\.1[89]\.|^30{20}/.test(value);
+function standInFields(element: ElementBase | undefined): readonly string[] {
+  // An import cannot leave the path of a brick empty.
+  if (element?.type === 'brick') return hasPlaceholder(element, 'path') ? ['path'] : [];
+  return element?.imported?.standIns?.filter((field) => hasPlaceholder(element, field)) ?? [];
 }
 
-/** Returns a function that fills the unknown fields that are empty. They stay unknown, and get the same value in every design. */
-export function createStandIns(): (design: Design, types?: RegExp) => Design {
+const standInValues = memoizePerIndex(
+  ({ elements }) =>
+    new Set(elements.flatMap((element) => standInFields(element).map((field) => fieldValue(element, field)))),
+);
+
+/** True if either side has this value in place of an unknown one. */
+export function isStandIn(value: string, { before, after }: Pick<ChangeContext, 'before' | 'after'>): boolean {
+  return [before, after].some(({ index }) => standInValues(index).has(value));
+}
+
+/** Returns a function that fills the unknown fields that are empty. They stay unknown, and get the same value in all of the designs. */
+export function createStandIns(indexes: readonly DesignIndex[]): (design: Design, types?: RegExp) => Design {
   const numbers = new Map<string, number>();
+  let last = 0;
+  const nextNumber = (): number => {
+    do last += 1;
+    while (!indexes.every((index) => isUnclaimed(index, { namespace: IP_ADDRESSES }, addressOf(last))));
+    return last;
+  };
   const fill = (element: ElementBase): readonly ElementBase[] => {
     const values = placeholderFields(element).flatMap((field) => {
       const standIn =
         fieldValue(element, field) === '' && Object.hasOwn(STAND_INS, field) ? STAND_INS[field] : undefined;
-      if (standIn && !numbers.has(element.id)) numbers.set(element.id, numbers.size + 1);
+      if (standIn && !numbers.has(element.id)) numbers.set(element.id, nextNumber());
       return standIn ? [[field, standIn(numbers.get(element.id) ?? 0)] as const] : [];
     });
     const unknown = {
@@ -49,7 +68,12 @@ export function createStandIns(): (design: Design, types?: RegExp) => Design {
       ...Object.fromEntries(values.map(([field, value]) => [field, placeholderText(value)])),
     };
     return values.length > 0
-      ? [withFields(element, { ...Object.fromEntries(values), imported: { ...element.imported, unknown } })]
+      ? [
+          withFields(element, {
+            ...Object.fromEntries(values),
+            imported: { ...element.imported, unknown, standIns: values.map(([field]) => field) },
+          }),
+        ]
       : [];
   };
   return (design, types = /./) =>
@@ -75,7 +99,7 @@ export function requireKnownValues(texts: readonly string[], index: DesignIndex)
     const field = placeholderFields(element).find((name) => {
       const value = fieldValue(element, name);
       // Accepting a placeholder does not accept a stand-in, which the user has never seen.
-      if (!isStandIn(String(value)) && !unknownFields(element, index.design).includes(name)) return false;
+      if (!standInFields(element).includes(name) && !unknownFields(element, index.design).includes(name)) return false;
       return typeof value === 'string' && /[/:]|\..*\.|^\w{33}$/.test(value) && words.has(value);
     });
     if (field !== undefined) {
@@ -87,10 +111,10 @@ export function requireKnownValues(texts: readonly string[], index: DesignIndex)
 
 /** The hostnames that are not stand-ins. A later side takes precedence. */
 export function knownHostNames(sides: readonly ChangeSide[]): ReadonlyMap<ElementId, string> {
-  const isKnown = (server: ElementBase | undefined, host: string): boolean =>
-    !(server && isStandIn(host) && placeholderFields(server).includes('hostName'));
   return new Map(
-    sides.flatMap(({ hostNames, index }) => [...hostNames].filter(([id, host]) => isKnown(index.get(id), host))),
+    sides.flatMap(({ hostNames, index }) =>
+      [...hostNames].filter(([id]) => !standInFields(index.get(id)).includes('hostName')),
+    ),
   );
 }
 
@@ -110,12 +134,12 @@ export function createStandInNamer(indexes: readonly DesignIndex[]): (step: Chan
 }
 
 function standInsOf(element: ElementBase, index: DesignIndex): readonly (readonly [value: string, name: string])[] {
-  return placeholderFields(element).flatMap((field) => {
+  return standInFields(element).flatMap((field) => {
     const value = String(fieldValue(element, field));
     const name = describeUnknown(element, [field], index).replace(/[“”]/g, '');
     // A mount point can be derived from the directory above an unknown path.
     const parent = value.replace(/\/[^/]*$/, '');
     const forms = [[parent, `directory above ${name}`] as const, [value, name] as const];
-    return forms.filter(([text]) => isStandIn(text) && text !== 'unknown');
+    return field === 'path' ? forms : forms.slice(1);
   });
 }

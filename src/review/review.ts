@@ -203,7 +203,9 @@ function noteSections({ design, index }: Analysis): readonly Section[] {
 /** Findings of the same rule share a row. Waived findings come last. */
 function findingSection(findings: readonly Finding[]): Section {
   const sorted = findings.toSorted((a, b) => Number(a.waived !== undefined) - Number(b.waived !== undefined));
-  const rows = [...groupBy(sorted, ({ ruleId, waived }) => JSON.stringify([ruleId, waived])).values()].map((alike) => {
+  const rows = [
+    ...groupBy(sorted, ({ ruleId, title, waived }) => JSON.stringify([ruleId, title, waived])).values(),
+  ].map((alike) => {
     const [{ severity, waived, title, remedy }] = alike;
     const details = alike.map(({ message }) => message).join(' ');
     return waived === undefined

@@ -19,6 +19,7 @@ function prerequisitesOf(design: Design): readonly string[] {
     designNote: undefined,
     notes: [],
     connections: [],
+    examples: [],
     tierNames: [],
   };
   const [, section = ''] = printReadme({ ...facts, files }).split('## Prerequisites');

@@ -54,7 +54,12 @@ for (const id of TEMPLATES) {
     expect((await quorate(['render', '-'], design)).out).toMatch(/^digraph \w+ \{/);
     expect((await quorate(['render', '-', '--format', 'svg', '--style', 'workbench'], design)).out).toContain('<svg ');
     const target = folder.path(id);
-    expect(await quorate(['bundle', '-', '-o', target], design)).toEqual({ status: 0, out: '', err: '' });
+    expect(await quorate(['bundle', '-', '-o', target], design)).toEqual({
+      status: 0,
+      out: '',
+      err: expect.stringMatching(/^The bundle has \d+ example values\..*\n( {2}.+: .+\n)+$/),
+    });
+    expect(readFileSync(join(target, 'README.md'), 'utf8')).toContain('| Device address | 10.3.1.31 |');
     expect(readdirSync(target)).toContain('MANIFEST.sha256');
     expect(readFileSync(join(target, 'design.quorate.json'), 'utf8')).toBe(design);
     const zip = folder.path(`${id}.zip`);
@@ -267,4 +272,10 @@ test('a write error is reported', async ({ folder, quorate }) => {
     status: 2,
     err: expect.stringContaining('not a folder'),
   });
+});
+
+test('a bundle without example values is written silently', async ({ folder, quorate }) => {
+  const design = template('nas').replace(/"example:[^"]*"/g, '"entered"');
+  expect(await quorate(['bundle', '-', '-o', folder.path('own')], design)).toEqual({ status: 0, out: '', err: '' });
+  expect(readFileSync(folder.path('own/README.md'), 'utf8')).not.toMatch(/example value/i);
 });

@@ -6,6 +6,7 @@ import type { ScenarioEvent, SimulationState } from '../../src/core/model/simula
 import { runRules } from '../../src/core/rules/runRules.ts';
 import { createAnalyzer, type Analysis } from '../../src/engine/analysis.ts';
 import { contextOf } from '../../src/engine/contextOf.ts';
+import { offerGestures } from '../../src/engine/offerGestures.ts';
 import { addRules, type CheckedAnalysis } from '../../src/engine/addRules.ts';
 import { createEngine } from '../../src/engine/createEngine.ts';
 import { engine } from '../../src/engine/engine.ts';
@@ -103,7 +104,9 @@ describe('the groups together behave as the design does when it is not split', (
     const whole = analyzeGroup({ kinds, catalog, layers, behaviors }, design);
     const after = events.reduce((state, event, at) => state.after(event, at), whole);
     expect(summary(analysis.simulation)).toEqual(summary(after.simulation));
-    expect(withoutFixes(analysis.findings)).toEqual(withoutFixes(runRules(engine.rules, contextOf(whole))));
+    expect(withoutFixes(analysis.findings)).toEqual(
+      withoutFixes(runRules(engine.rules, contextOf(whole)).map((one) => offerGestures(engine, design, one))),
+    );
   }
 
   test('after edits and failures', () => {

@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { removeSourceText } from '#engine/keptValues.ts';
+import { engine } from '#engine/engine.ts';
 import { bundle } from '../../src/api/index.ts';
 import { simulateDesign } from '../../src/api/simulateDesign.ts';
 import { patchElement } from '../../src/core/edits/edit.ts';
@@ -47,6 +49,14 @@ primitive web systemd:nginx\ngroup site fs web\nlocation home site 100: oak\n`;
     const files = await bundle(completed(importedCluster({ 'hosts/oak/etc/fstab': fstab })));
     const mentions = files.filter(({ content }) => Buffer.from(content).toString().includes('/srv/share'));
     expect(mentions.map(({ path }) => path).filter((path) => /fstab|\.(?:sh|ya?ml|xml|mount)$/.test(path))).toEqual([]);
+  });
+
+  test.each(['isUnmanaged', ''])('in fstab stays external without its source line (missing key: "%s")', (missing) => {
+    const design = importedCluster({ 'hosts/oak/etc/fstab': '//files/share /srv/share cifs guest 0 0\n' });
+    const stored = JSON.parse(JSON.stringify(design, (key, value) => (key && key === missing ? undefined : value)));
+    expect(engine.analyze(removeSourceText(stored)).findings.map(({ ruleId }) => ruleId)).not.toContain(
+      'common/mount-without-source',
+    );
   });
 
   test('in fstab does not change a plan', () => {

@@ -26,5 +26,7 @@ function find(
   finding: Finding,
   analysis: CheckedAnalysis,
 ): (FindingEntry & { readonly group: FindingGroup }) | undefined {
-  return activeEntries(arrangementOf(analysis, useFindingsView.getState())).find((entry) => entry.finding === finding);
+  return activeEntries(arrangementOf(analysis, useFindingsView.getState())).find(
+    (entry) => entry.finding === finding || entry.alike?.includes(finding),
+  );
 }

@@ -67,7 +67,7 @@ function FindingsCount() {
           );
         })}
       {toDo > 0 && (
-        <span className="flex items-center gap-1" title="Values that the imported files do not specify">
+        <span className="flex items-center gap-1" title="Values to enter before the deployment">
           <CircleDashed aria-hidden="true" size={13} className="text-warn" /> {toDo}{' '}
           <span className="max-sm:sr-only">to do</span>
         </span>

@@ -1,5 +1,5 @@
-import { CircleX, Info, TriangleAlert, type LucideIcon } from 'lucide-react';
-import type { Severity } from '#core/rules/rule.ts';
+import { CircleDashed, CircleX, Info, TriangleAlert, type LucideIcon } from 'lucide-react';
+import type { Finding, Severity } from '#core/rules/rule.ts';
 
 /** Each severity has an icon and a word, so it does not depend on color alone. */
 export const SEVERITY: Readonly<
@@ -29,4 +29,11 @@ export function formatSeverities(counts: Readonly<Record<Severity, number>>): st
       (severity) => `${counts[severity]} ${counts[severity] === 1 ? SEVERITY[severity].one : SEVERITY[severity].many}`,
     )
     .join(', ');
+}
+
+const TO_DO = { ...SEVERITY.warning, icon: CircleDashed, one: 'to do', many: 'to do' };
+
+/** The icon, words and colors of a finding. A value that is not entered yet does not look like an error. */
+export function lookOf({ severity, isMissingValue }: Finding): (typeof SEVERITY)[Severity] {
+  return isMissingValue ? TO_DO : SEVERITY[severity];
 }

@@ -63,7 +63,7 @@ function append<K>(map: Map<K, Claim[]>, key: K, claim: Claim): void {
   else map.set(key, [claim]);
 }
 
-const tablesOf = memoize((_: DesignIndex) => new Map<Namespace, ClaimTable>());
+const tablesOf = memoize<DesignIndex, Map<Namespace, ClaimTable>>(() => new Map());
 
 /** What all elements claim in a namespace. It is built on first use. */
 export function claimTable(index: DesignIndex, namespace: Namespace): Omit<ClaimTable, 'add'> {

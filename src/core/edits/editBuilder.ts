@@ -1,6 +1,7 @@
 import { indexDesign, type DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementCatalog, ElementId, ElementType, FieldsOf } from '../model/element.ts';
 import { patchElement, removeElements, type Edit } from './edit.ts';
+import { markInvented } from './valueOrigins.ts';
 import { createWorkingCopy } from './workingCopy.ts';
 
 interface CommonFields {
@@ -36,6 +37,6 @@ export function buildEdit(catalog: ElementCatalog, draw: (builder: EditBuilder) 
       patch: (element, fields) => copy.change((current) => patchElement(current, element.id, fields)),
       remove: (ids) => copy.change((current) => removeElements(catalog, current, ids)),
     });
-    return copy.design;
+    return markInvented(catalog, design, copy.design, 'mark');
   };
 }

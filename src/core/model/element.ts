@@ -19,6 +19,8 @@ export interface ElementBase {
   readonly frameId?: ElementId;
   /** Present if the element was imported from configuration files. */
   readonly imported?: ElementOrigin;
+  /** By field: whether the user has typed or confirmed the value, or the example that Quorate has made up. */
+  readonly valueOrigins?: Readonly<Record<string, 'entered' | `example:${string}`>>;
   /** The identifiers that a plan has carried over from running hosts, by key. They override those that the generators derive. */
   readonly identifiers?: Readonly<Record<string, string>>;
 }
@@ -93,6 +95,12 @@ const baseShape = {
   note: z.string().max(MAX_NOTE_LENGTH).exactOptional(),
   frameId: ref('frame', 'clear').exactOptional(),
   imported: elementOriginSchema.exactOptional(),
+  valueOrigins: z
+    .record(
+      z.string().regex(/^[a-z]\w{0,40}$/),
+      z.string().regex(/^entered$|^example:/, 'Expected "entered", or "example:" followed by the value'),
+    )
+    .exactOptional(),
   identifiers: z
     .record(z.string().regex(/^[a-z]{1,20}(?::.{0,1000})?$/), z.string().regex(/^\w[\w.+-]{0,999}$/))
     .exactOptional(),

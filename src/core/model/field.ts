@@ -1,4 +1,5 @@
 import type { z } from '../schema.ts';
+import type { DesignIndex } from './designIndex.ts';
 import type { ValueContext, ValueFormat } from './valueFormat.ts';
 
 /** What the inspector shows beside a field: label, help, unit and the manual page that the field comes from. */
@@ -28,6 +29,13 @@ export interface FieldMetadata {
   readonly exceptIn?: string;
   /** The field describes existing hardware or data rather than something to configure, so no fix changes it. */
   readonly fact?: boolean;
+  /** Set if the value describes the user's systems, but Quorate makes one up. Its origin is then recorded. */
+  readonly example?: {
+    /** The value that reaches the hosts, if that is not just the content of the field. */
+    readonly read?: (element: never) => unknown;
+    /** False if nothing is generated from it. */
+    readonly isUsed?: (element: never, index: DesignIndex) => boolean;
+  };
   /** True for a rarely changed field, which the inspector collapses under "More". */
   readonly advanced?: boolean;
 }

@@ -23,6 +23,10 @@ export interface ElementOrigin extends SourceLine {
   readonly unknown?: Readonly<Record<string, string>>;
   /** True if no imported file mentions the element, but it must exist, such as the path to a shared disk. */
   readonly isAssumed?: true;
+  /** For a mount without a source: whether the host mounts it by itself, so that generated files leave it alone. */
+  readonly isUnmanaged?: boolean;
+  /** Only while a plan is made: the unknown fields whose values the user has never seen. */
+  readonly standIns?: readonly string[];
   readonly mistakes?: readonly FileMistake[];
   /** The options that a section for several elements sets, such as DRBD's `common`. They apply where the element has no value. */
   readonly inherited?: readonly string[];
@@ -69,6 +73,7 @@ export const elementOriginSchema = z.strictObject({
   fields: z.record(fieldName, z.strictObject(sourceLine)).exactOptional(),
   unknown: z.record(fieldName, z.string()).exactOptional(),
   isAssumed: z.literal(true).exactOptional(),
+  isUnmanaged: z.boolean().exactOptional(),
   inherited: z.array(z.string().max(MAX_SOURCE_TEXT)).exactOptional(),
   mistakes: z
     .array(

@@ -6,9 +6,17 @@ import { fieldValue } from './fieldValue.ts';
 /** The rule that lists the unknown fields of an element. Waiving it accepts their placeholders. */
 export const UNKNOWN_VALUE_RULE = 'common/value-not-imported';
 
-/** Whether a finding asks for values that the import could not determine. These are listed and counted separately, as a to-do list. */
-export function isToDo({ ruleId, waived }: { readonly ruleId: string; readonly waived?: string }): boolean {
-  return ruleId === UNKNOWN_VALUE_RULE && waived === undefined;
+/** Whether a finding asks for a value that is not entered or not imported. The app lists and counts these separately. */
+export function isToDo({
+  ruleId,
+  waived,
+  isMissingValue,
+}: {
+  readonly ruleId: string;
+  readonly waived?: string;
+  readonly isMissingValue?: true;
+}): boolean {
+  return (ruleId === UNKNOWN_VALUE_RULE || isMissingValue === true) && waived === undefined;
 }
 
 /** The form in which a placeholder is recorded. */

@@ -11,7 +11,7 @@ export interface ConfigText extends FieldText {
 export function reportMalformed(machineText: ConfigText): readonly Violation[] {
   const { owner, field, text, what, grammar, isGood } = machineText;
   if (isGood(text)) return [];
-  if (text === '') return [{ message: `${owner.name} has no ${what}.`, field }];
+  if (text === '') return [{ message: `${owner.name} has no ${what}.`, field, isMissingValue: true }];
   const message = `The ${what} of ${owner.name} is ${quoteValue(text)}, which is invalid (expected ${grammar}).`;
   return [{ ...(explainNotation(machineText) ?? { message }), field }];
 }

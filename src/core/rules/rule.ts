@@ -1,4 +1,5 @@
 import type { Edit } from '../edits/edit.ts';
+import type { Payload } from '../edits/verdict.ts';
 import type { Design } from '../model/design.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementId, ElementType } from '../model/element.ts';
@@ -47,6 +48,9 @@ export interface Fix {
   readonly followUps?: readonly Pick<Finding, 'ruleId' | 'elementId'>[];
 }
 
+/** A drop or a link, as the user would make it. */
+export type Gesture = ({ readonly drop: Payload } | { readonly link: ElementId }) & { readonly to: ElementId };
+
 /** A problem that a rule reports for the element being checked. */
 export interface Violation {
   /** One or two full sentences that state the problem with element names. They give no advice. */
@@ -63,6 +67,10 @@ export interface Violation {
   readonly alternatives?: readonly Fix[];
   /** Edits that resolve it with made-up hardware or addresses. Only the user applies them, so the search for a goal does not. */
   readonly suggestions?: readonly Fix[];
+  /** Further suggestions, which the editor works out. Those that it refuses are left out. */
+  readonly gestures?: readonly Gesture[];
+  /** Set if a value is merely not entered yet. The app lists that as to do, and draws no badge. */
+  readonly isMissingValue?: true;
   /** The field of the element in which the user can resolve it. Default: that of the rule. */
   readonly field?: string;
 }
@@ -124,6 +132,8 @@ export interface Finding {
   readonly fix?: Fix;
   readonly alternatives?: readonly Fix[];
   readonly suggestions?: readonly Fix[];
+  readonly gestures?: readonly Gesture[];
+  readonly isMissingValue?: true;
   /** The field of the element in which the user can resolve it. */
   readonly field?: string;
   /** The line of an imported configuration file that the finding is about. */

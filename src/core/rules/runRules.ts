@@ -31,6 +31,8 @@ export function toFinding(rule: Rule, element: ElementBase, violation: Violation
     ...(violation.fix ? { fix: violation.fix } : {}),
     ...(violation.alternatives && { alternatives: violation.alternatives }),
     ...(violation.suggestions?.length ? { suggestions: violation.suggestions } : {}),
+    ...(violation.gestures && { gestures: violation.gestures }),
+    ...(violation.isMissingValue && { isMissingValue: true, title: 'Value not entered yet' }),
     ...(field !== undefined && { field }),
   };
 }

@@ -4,5 +4,5 @@ export type BadgeSeverity = 'error' | 'warning';
 
 /** Whether a finding gets a badge. Info findings do not: almost every element has one, and they would distract from errors and warnings. */
 export function hasBadge(finding: Finding): finding is Finding & { readonly severity: BadgeSeverity } {
-  return finding.severity !== 'info' && finding.waived === undefined;
+  return finding.severity !== 'info' && finding.waived === undefined && !finding.isMissingValue;
 }

@@ -43,8 +43,10 @@ export function plainFindings(findings: readonly Finding[]): PlainFinding[] {
 
 /** The findings for a terminal: observed problems, then the others by severity, each with its remedy, then the to-do list and the waived findings with their reasons. */
 export function findingsAsText(findings: readonly Finding[], { fileName }: Pick<FindingsReport, 'fileName'>): string {
-  const open = findings.filter((finding) => finding.waived === undefined && !isToDo(finding));
-  const toDo = findings.filter(isToDo);
+  // A value that is not entered yet fails the check, so it is listed as an error.
+  const isUnknown = (finding: Finding): boolean => isToDo(finding) && !finding.isMissingValue;
+  const open = findings.filter((finding) => finding.waived === undefined && !isUnknown(finding));
+  const toDo = findings.filter(isUnknown);
   const waived = findings.filter((finding) => finding.waived !== undefined);
   const blocks = [
     ...open.filter(({ isObserved }) => isObserved).map(printOpen),

@@ -56,6 +56,7 @@ export interface ConfigDraft {
   markUnknown<T extends ElementBase>(element: T, ...fields: readonly FieldName<T>[]): void;
   /** Records that no imported file mentions the element. While it has unknown fields, no finding names it. */
   markAssumed(element: ElementBase): void;
+  setUnmanaged(mount: ElementBase, isUnmanaged: boolean): void;
   isUnknown<T extends ElementBase>(element: T, field: FieldName<T>): boolean;
   /** Records a mistake for a rule made by `defineFileRule`. */
   mistake(element: ElementBase, ruleId: string, at: SourceLine, message: string): void;
@@ -82,6 +83,7 @@ interface Entry {
   readonly mistakes: Map<string, FileMistake>;
   statements?: unknown;
   isAssumed?: true;
+  isUnmanaged?: boolean;
 }
 
 /** The maximum length of any list of options in a design. */
@@ -174,6 +176,9 @@ export function createConfigDraft(newId: NewId): ConfigDraft {
     markAssumed: (element) => {
       entryOf(element).isAssumed = true;
     },
+    setUnmanaged: (mount, isUnmanaged) => {
+      entryOf(mount).isUnmanaged = isUnmanaged;
+    },
     isUnknown: (element, field) => entryOf(element).unknown.has(field),
     mistake: (element, ruleId, at, message) => record(element, at, { ruleId, message }),
     fault: (element, ruleId, at, message) => record(element, at, { ruleId, message, isStatus: true }),
@@ -205,6 +210,7 @@ function withOrigin({
   unknown,
   mistakes,
   isAssumed,
+  isUnmanaged,
   inherited = [],
 }: Entry): ElementBase {
   const others = [...fields].filter(([, line]) => line.file !== at.file || line.line !== at.line);
@@ -215,6 +221,7 @@ function withOrigin({
       ...at,
       ...(others.length > 0 && { fields: Object.fromEntries(others) }),
       ...(placeholders.length > 0 && { unknown: Object.fromEntries(placeholders) }),
+      ...(isUnmanaged !== undefined && { isUnmanaged }),
       ...(isAssumed && { isAssumed }),
       ...(inherited.length > 0 && { inherited }),
       ...(statements !== undefined && { statements }),

@@ -76,7 +76,6 @@ export {
   domainsToSurvive,
   placeOf,
   locationsOf,
-  lossCause,
   sharedFailures,
   nonRedundantDomains,
   type SharedFailure,
@@ -103,7 +102,7 @@ export {
   mountContaining,
 } from './model/dataMount.ts';
 export { activeHosts, currentHost } from './simulation/currentHost.ts';
-export { isExternal, sourceOffer } from './simulation/externalStorage.ts';
+export { isExternal, isExternalAtBoot, sourceOffer } from './simulation/externalStorage.ts';
 export { cardAddress, floatingRows, isLayerShown, sizeDetail } from './diagram/parts.ts';
 export { mountingServers } from './model/mountingServers.ts';
 export { removeOptions } from './edits/removeOptions.ts';
@@ -114,7 +113,6 @@ export { clonedServiceNeeds, groupOf, groupServices, idPart, type ServiceGroup }
 export { DLM_ID, GROUP_RANK, pacemakerIdSuffix } from './model/managedIds.ts';
 export { bindResource, dataBinds } from './model/dataBinds.ts';
 export { dataOwner, dataUser } from './model/serviceData.ts';
-export { servicePorts } from './generate/runbook/ports.ts';
 export { presetOf, SERVICE_ROLES } from './model/servicePresets.ts';
 export { isDeviceMapperName } from './model/isDeviceMapperName.ts';
 export { uniqueNames } from './model/uniqueNames.ts';
@@ -212,3 +210,6 @@ export { isBonded, physicalLinkOf } from './model/links.ts';
 export { hasRedundantSwitches, switchesOf } from './model/switchesOf.ts';
 export * from './model/namespaces.ts';
 export { VIRTUAL_ADDRESS } from './model/claims.ts';
+export { refuseOtherCluster } from './edits/refuseOtherCluster.ts';
+export * from './model/causes.ts';
+export { addressGestures } from './edits/addressGestures.ts';

@@ -36,8 +36,6 @@ export interface HostCell {
   readonly column: HostColumn;
   readonly syntax: CellSyntax;
   readonly network?: { readonly id: ElementId; readonly role: NetworkRole } | undefined;
-  /** True if the value is the default that the kind generates for new elements. */
+  /** True if the value looks like a default of new elements. It applies only if the origin of the value is not recorded. */
   readonly isDefault: boolean;
-  /** True if no generated file uses the value, so that an example value does no harm. */
-  readonly isInformational?: boolean;
 }

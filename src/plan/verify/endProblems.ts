@@ -52,7 +52,7 @@ function isCompared(
 ): boolean {
   const line = items.get(`fstab ${key.replace(/^mount /, '')}`);
   if (line && !isAutomatic(line.value)) return false;
-  if (key.startsWith('port ')) return !isStandIn(key.split(' ').at(-1) ?? '');
+  if (key.startsWith('port ')) return !isStandIn(key.split(' ').at(-1) ?? '', { before, after });
   const lacksAddress = (id: ElementId): boolean =>
     [before, after].some(({ index }) => {
       const element = index.get(id);

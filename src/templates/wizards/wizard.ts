@@ -1,6 +1,9 @@
-import type { NewId } from '#core/edits/edit.ts';
+import { putElements, type NewId } from '#core/edits/edit.ts';
+import { withExamples } from '#core/edits/valueOrigins.ts';
 import { allow, refuse, type Verdict } from '#core/edits/verdict.ts';
+import { changedElements } from '#core/model/changedElements.ts';
 import type { Design } from '#core/model/design.ts';
+import { isSameValue } from '#core/model/isSameValue.ts';
 import type { z } from '#core/schema.ts';
 import { BuildError, createBuilder, type Builder, type DesignEditor } from '../builder.ts';
 
@@ -30,10 +33,20 @@ export function wizardVerdict(editor: DesignEditor, design: Design, { wizard, va
     const [issue] = read.error.issues;
     return refuse(`${issue?.path.join(', ') ?? 'Value'}: ${issue?.message ?? 'invalid value'}.`);
   }
+  const defaults = wizard.parameters.parse({});
+  const typed = new Set(
+    Object.entries(read.data).flatMap(([name, value]) => (isSameValue(value, defaults[name]) ? [] : value)),
+  );
   const build = (start: Design, newId: NewId): Design => {
     const builder = createBuilder(editor, start, newId);
     wizard.build(builder, read.data);
-    return builder.design;
+    const added = changedElements(start.elements, builder.design.elements).added.filter(
+      ({ id }) => !start.elements[id],
+    );
+    return putElements(
+      builder.design,
+      added.map((element) => withExamples(editor.catalog, element, (value) => !typed.has(value))),
+    );
   };
   try {
     let count = 0;

@@ -1,8 +1,9 @@
 import { FileDiff, FlaskConical, PackageCheck } from 'lucide-react';
 import type { Design } from '#core/model/design.ts';
+import { formatExampleCount } from '#core/model/exampleValue.ts';
 import { openDialog } from '../../state/shellState.ts';
 import { Button } from '../../ui/Button.tsx';
-import { formatExampleCount, useHostTable } from '../hosts/useHostTable.ts';
+import { useHostTable } from '../hosts/useHostTable.ts';
 import { BuildProgress } from './BuildProgress.tsx';
 import { showChanges, useBundleView } from './bundleView.ts';
 import { downloadBundle } from './downloadBundle.ts';

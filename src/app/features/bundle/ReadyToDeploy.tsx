@@ -37,7 +37,8 @@ export function ReadyToDeploy({ design, blockers }: { readonly design: Design; r
   return (
     <section aria-label="Ready to deploy" className="flex flex-col gap-2">
       <p className="text-sm">
-        <strong className="font-semibold">Ready to deploy:</strong> <span role="status">{status}</span>
+        <strong className="font-semibold">{count > 0 ? 'Not ready:' : isReady ? 'Ready to deploy:' : ''}</strong>{' '}
+        <span role="status">{status}</span>
       </p>
       {isReady && warnings > 0 && (
         <p className="text-sm">
@@ -55,25 +56,39 @@ export function ReadyToDeploy({ design, blockers }: { readonly design: Design; r
           const element = index.get(id);
           const problem = refusal?.elementId === id ? refusal.message : undefined;
           return element
-            ? [<FieldsItem key={id} element={element} names={names} index={index} problem={problem} />]
+            ? [
+                <FieldsItem
+                  key={id}
+                  element={element}
+                  names={names}
+                  index={index}
+                  problem={problem}
+                  isOpen={errors.some(({ elementId, field = '' }) => elementId === id && names.includes(field))}
+                />,
+              ]
             : [];
         })}
         {refusal && !fields.has(refusal.elementId ?? '') && <Item state="error" title={refusal.message} />}
-        {errors.map((finding) => (
-          <ErrorItem
-            key={`${finding.ruleId} ${finding.elementId} ${finding.message}`}
-            finding={finding}
-            canFix={isChecked}
-          />
-        ))}
+        {errors
+          .filter(({ isMissingValue, field }) => !isMissingValue || field === undefined)
+          .map((finding) => (
+            <ErrorItem
+              key={`${finding.ruleId} ${finding.elementId} ${finding.message}`}
+              finding={finding}
+              canFix={isChecked}
+            />
+          ))}
       </ul>
     </section>
   );
 }
 
 /** Adds the blocking fields to `listed`. Returns the same map if none is new. */
-function withBlockingFields(listed: Fields, { incomplete, refusal }: Blockers, design: Design): Fields {
+function withBlockingFields(listed: Fields, { errors, incomplete, refusal }: Blockers, design: Design): Fields {
   const blocking = [
+    ...errors.flatMap(({ elementId, field, isMissingValue }) =>
+      isMissingValue && field !== undefined ? [[elementId, field] as const] : [],
+    ),
     ...incomplete.flatMap((element) => unknownFields(element, design).map((name) => [element.id, name] as const)),
     ...(refusal?.elementId !== undefined && refusal.field !== undefined
       ? [[refusal.elementId, refusal.field] as const]
@@ -91,11 +106,14 @@ function FieldsItem({
   names,
   index,
   problem,
+  isOpen,
 }: {
   readonly element: ElementBase;
   readonly names: readonly string[];
   readonly index: DesignIndex;
   readonly problem: string | undefined;
+  /** True while one of the fields is empty or invalid. */
+  readonly isOpen: boolean;
 }) {
   const type = index.catalog.get(element.type);
   const name = formatTypedName(element, index);
@@ -107,7 +125,7 @@ function FieldsItem({
     );
   return (
     <Item
-      state={problem === undefined ? (isUnknown ? 'open' : 'done') : 'error'}
+      state={problem === undefined ? (isUnknown || isOpen ? 'open' : 'done') : 'error'}
       title={name}
       action={
         isUnknown && (
@@ -145,7 +163,7 @@ function ErrorItem({ finding, canFix }: { readonly finding: Finding; readonly ca
   };
   return (
     <Item
-      state="error"
+      state={finding.isMissingValue ? 'open' : 'error'}
       title={elementName}
       action={
         <Button size="small" aria-label={`Show finding: ${message}`} onClick={show}>

@@ -7,6 +7,8 @@ import type { Finding } from '#core/rules/rule.ts';
 import { isBlocking } from '#core/rules/runRules.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { useFindings, useFindingsOf } from '../../state/findings/checkedAnalysis.ts';
+import { countFindings } from '../../state/findings/countFindings.ts';
+import { groupByCause } from '../../state/findings/groupByCause.ts';
 import { useBundle } from './useBundle.ts';
 
 /** Everything that prevents generating a design's bundle. */
@@ -31,7 +33,7 @@ export interface Blockers {
 export function useBlockers(design: Design, asker: string): Blockers {
   const findings = useFindings();
   const hasFindings = useFindingsOf(design) !== undefined;
-  const errors = useMemo(() => findings.filter(isBlocking), [findings]);
+  const errors = useMemo(() => groupByCause(findings.filter(isBlocking)).map(([first]) => first), [findings]);
   const incomplete = useMemo(() => incompleteElements(engine.analyze(design).index), [design]);
   const needsTargetOs = design.imported?.targetOsUnknown === true;
   const known = errors.length + incomplete.length + Number(needsTargetOs);
@@ -42,7 +44,7 @@ export function useBlockers(design: Design, asker: string): Blockers {
   const refusal = trial?.phase === 'failed' ? trial.refusal : undefined;
   const count = known + Number(refusal !== undefined);
   const isChecked = hasFindings && trial?.phase !== 'building';
-  const warnings = findings.filter(({ severity, waived }) => severity === 'warning' && waived === undefined).length;
+  const warnings = countFindings(findings).warning;
   return { errors, incomplete, needsTargetOs, refusal, count, warnings, isChecked, isReady: isChecked && count === 0 };
 }
 

@@ -1,10 +1,12 @@
 import { memo, useId } from 'react';
+import { groupBy } from '#core/model/groupBy.ts';
+import { joinNames } from '#core/rules/formatNames.ts';
 import { SourceLineText } from '../../components/SourceLineText.tsx';
 import { jumpToElement } from '../../commands/jumpToElement.ts';
 import { selectFinding } from '../../commands/stepFinding.ts';
 import type { FindingEntry } from '../../state/findings/arrangeFindings.ts';
 import { useFindingsView } from '../../state/findings/findingsView.ts';
-import { SEVERITY } from '../../ui/severity.ts';
+import { lookOf } from '../../ui/severity.ts';
 import { testIds } from '../../ui/testIds.ts';
 import { Explanation } from './Explanation.tsx';
 import { FindingActions, FixButtons } from './FindingActions.tsx';
@@ -25,8 +27,11 @@ export const FindingItem = memo(function FindingItem({
   readonly isBelowGroup: boolean;
   readonly isTabStop: boolean;
 }) {
-  const { finding, key } = entry;
-  const { icon: Icon, one, text } = SEVERITY[finding.severity];
+  const { finding, key, alike = [] } = entry;
+  const names = [...new Set([finding, ...alike].map(({ elementName }) => elementName || 'unnamed'))];
+  // The findings of one rule say the same about each of their elements.
+  const messages = [...groupBy([finding, ...alike], ({ ruleId }) => ruleId).values()].map(([{ message }]) => message);
+  const { icon: Icon, one, text } = lookOf(finding);
   const waived = finding.waived !== undefined;
   const { button, isCurrent } = useRowFocus(key);
   const isExplained = useFindingsView((state) => state.explained.has(key));
@@ -66,12 +71,15 @@ export const FindingItem = memo(function FindingItem({
           />
           <span className="min-w-0">
             <span className={`font-semibold ${struck}`}>{finding.title}</span>
-            <span className="text-muted"> · {finding.elementName || 'unnamed'}</span>
+            <span className="text-muted">
+              {' '}
+              · {joinNames(names.length > 4 ? [...names.slice(0, 3), `${names.length - 3} more`] : names)}
+            </span>
           </span>
         </button>
         <div className="pr-1 pl-[calc(1rem+var(--spacing)*2)] @lg:col-span-2">
           <span id={messageId}>
-            <span className={struck}>{finding.message}</span>{' '}
+            <span className={struck}>{messages.join(' ')}</span>{' '}
             <span className="text-muted">{waived ? `Waived: ${finding.waived}` : finding.remedy}</span>
           </span>{' '}
           <FixButtons entry={entry} isTabStop={isTabStop} />

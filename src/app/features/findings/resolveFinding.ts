@@ -1,7 +1,8 @@
+import { inSequence } from '#core/edits/edit.ts';
 import { unwaiveFinding, waiveFinding } from '#core/edits/waive.ts';
 import { fixesOf } from '#core/rules/fixDesign.ts';
 import type { Finding } from '#core/rules/rule.ts';
-import type { Arrangement, FindingGroup } from '../../state/findings/arrangeFindings.ts';
+import { findingKey, type Arrangement, type FindingGroup } from '../../state/findings/arrangeFindings.ts';
 import { useCheckedAnalysis, withFindings } from '../../state/findings/checkedAnalysis.ts';
 import { findSameFinding } from '../../state/findings/findSameFinding.ts';
 import { activeEntries } from '../../state/findings/findingRows.ts';
@@ -50,11 +51,30 @@ export function applyFix({ label, before, after }: FixPlan): void {
 
 /** Waives a finding and moves to the next. */
 export function waive(finding: Finding, reason: string): void {
-  runAndFocusNext(() => commit(`Waive “${finding.title}” on ${finding.elementName}`, waiveFinding(finding, reason)));
+  runAndFocusNext(() =>
+    commit(
+      `Waive “${finding.title}” on ${finding.elementName}`,
+      inSequence(listedWith(finding).map((one) => waiveFinding(one, reason))),
+    ),
+  );
 }
 
 export function removeWaiver(finding: Finding): void {
-  runAndFocusNext(() => commit(`Remove the waiver on ${finding.elementName}`, unwaiveFinding(finding)));
+  runAndFocusNext(() =>
+    commit(
+      `Remove the waiver on ${finding.elementName}`,
+      inSequence(listedWith(finding).map((one) => unwaiveFinding(one))),
+    ),
+  );
+}
+
+/** A finding and those that its entry in the list stands for. */
+function listedWith(finding: Finding): readonly Finding[] {
+  const { analysis } = useCheckedAnalysis.getState();
+  const entries = analysis
+    ? arrangementOf(analysis, useFindingsView.getState()).groups.flatMap((group) => group.entries)
+    : [];
+  return [finding, ...(entries.find(({ key }) => key === findingKey(finding))?.alike ?? [])];
 }
 
 /** Runs an action that removes the current row, then focuses the next finding, or else the previous one. */

@@ -1,6 +1,7 @@
 import { CircleAlert, CircleDashed, FlaskConical, type LucideIcon } from 'lucide-react';
 import { useState, type ClipboardEvent, type KeyboardEvent } from 'react';
 import type { TableCell } from '#hosts/hostTable.ts';
+import { confirmValues } from '../../commands/confirmValues.ts';
 import { cellId } from './cellFocus.ts';
 
 export type CellStatus = 'normal' | 'example' | 'unknown' | 'pending' | 'followed' | 'invalid';
@@ -46,6 +47,7 @@ export function CellInput({
   const [typed, setTyped] = useState<string>();
   const enter = (): void => {
     if (typed !== undefined && typed !== text) handlers.onEnter(cell, typed);
+    else if (typed === text && status === 'example') confirmValues([cell]);
     setTyped(undefined);
   };
   const paste = (event: ClipboardEvent): void => {

@@ -1,5 +1,6 @@
 import { CircleDashed, Copy, FlaskConical, PackageCheck, Undo2 } from 'lucide-react';
 import { useMemo, useState } from 'react';
+import { formatExampleCount } from '#core/model/exampleValue.ts';
 import { engine } from '#engine/editorEngine.ts';
 import type { CellChanges, TableCell } from '#hosts/hostTable.ts';
 import { planHostChanges } from '#hosts/planHostChanges.ts';
@@ -16,7 +17,7 @@ import { CellInput, type CellHandlers, type CellStatus } from './CellInput.tsx';
 import { HostGrid } from './HostGrid.tsx';
 import { discardPendingChanges, enterChanges, hasPendingChanges, usePendingChanges } from './pendingChanges.ts';
 import { PendingProblems, problemId } from './PendingProblems.tsx';
-import { formatExampleCount, useHostTable } from './useHostTable.ts';
+import { useHostTable } from './useHostTable.ts';
 
 const EXAMPLE_HINT_ID = 'host-table-example';
 
@@ -61,7 +62,7 @@ export function HostsDialog({
   };
 
   const invalidKeys = new Set(plan.problems.map(({ cell }) => cell.key));
-  const exampleCells = new Set(examples);
+  const exampleCells = new Set(examples.flatMap(({ cells }) => cells));
   const statusOf = (cell: TableCell): CellStatus => {
     if (invalidKeys.has(cell.key)) return 'invalid';
     if ((pending.changes.get(cell.key) ?? cell.value) !== cell.value) return 'pending';
@@ -99,7 +100,8 @@ export function HostsDialog({
             {!isPending && (
               <Summary
                 unknownCount={table.cells.filter(({ imported }) => imported === 'unknown').length}
-                examples={examples}
+                examples={[...exampleCells]}
+                otherCount={examples.filter(({ cells }) => cells.length === 0).length}
                 followed={followed}
               />
             )}
@@ -142,10 +144,13 @@ const MAX_NAMED = 6;
 function Summary({
   unknownCount,
   examples,
+  otherCount,
   followed,
 }: {
   readonly unknownCount: number;
   readonly examples: readonly TableCell[];
+  /** The number of example values that have no cell. */
+  readonly otherCount: number;
   readonly followed: readonly TableCell[];
 }) {
   const named = followed.slice(0, MAX_NAMED).map(({ row, value }) => `${row.title} to ${value}`);
@@ -162,7 +167,8 @@ function Summary({
       )}
       <p className="flex items-center gap-1.5">
         {examples.length > 0 && <FlaskConical aria-hidden="true" size={14} className="shrink-0 text-warn" />}
-        {examples.length === 0 ? 'No example values left.' : `${formatExampleCount(examples)} left.`}
+        {examples.length === 0 ? 'No example values' : formatExampleCount(examples)} left
+        {otherCount > 0 ? ` in this table. The download dialog lists ${otherCount} more.` : '.'}
       </p>
       {followed.length > 0 && (
         <p className="mt-1 rounded bg-info-soft px-1.5">

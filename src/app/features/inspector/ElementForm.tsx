@@ -1,5 +1,6 @@
 import { memo, type ComponentProps } from 'react';
 import type { DesignIndex } from '#core/model/designIndex.ts';
+import { isShown } from '#core/model/isShown.ts';
 import { SourceLineText } from '../../components/SourceLineText.tsx';
 import type { ElementBase, ElementType } from '#core/model/element.ts';
 import { metadataOf } from '#core/model/field.ts';
@@ -10,7 +11,6 @@ import { commit } from '../../state/store.ts';
 import { isLabel, validateName } from '../../state/validateName.ts';
 import { AdvancedFields } from './AdvancedFields.tsx';
 import { FieldRow } from './FieldRow.tsx';
-import { isShown } from './isShown.ts';
 import { SchemaField, type NamedField } from './SchemaField.tsx';
 import { TextBox } from './TextBox.tsx';
 

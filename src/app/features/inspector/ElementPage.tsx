@@ -3,19 +3,21 @@ import { useMemo, type ReactNode } from 'react';
 import type { Action } from '#core/edits/verdict.ts';
 import { memberLayoutOf, type Design, type MemberLayout } from '#core/model/design.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
+import type { Engine } from '#engine/addRules.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { applyAddition } from '../../commands/applyAddition.ts';
 import { deleteSelected } from '../../commands/deleteSelected.ts';
+import { editField } from '../../commands/editField.ts';
 import { openTargets } from '../../state/elementUi.ts';
-import { useFindings } from '../../state/findings/checkedAnalysis.ts';
+import { useFindings, useRules } from '../../state/findings/checkedAnalysis.ts';
 import { isFailed, toggleFailure } from '../../state/scenario.ts';
 import { showTab } from '../../state/shellState.ts';
 import { patchShownView, shownView, useShownView } from '../../state/shownView.ts';
 import { commit, currentDesign, useEditor } from '../../state/store.ts';
 import { useShownState } from '../../state/useShownState.ts';
 import { Button } from '../../ui/Button.tsx';
-import { SEVERITY } from '../../ui/severity.ts';
+import { lookOf } from '../../ui/severity.ts';
 import { ElementForm } from './ElementForm.tsx';
 import { findNextSteps, type NextSteps } from './findNextSteps.ts';
 import { LabeledSelect } from './LabeledSelect.tsx';
@@ -54,7 +56,8 @@ export function ElementPage({ element, analysis }: { readonly element: ElementBa
   // The sections around the form update only after the diagram has shown a keystroke.
   const later = useShownState('diagram', 'outline', 'details').analysis;
   const { id } = element;
-  const { above, below } = useMemo(() => surroundingsOf(id, later), [id, later]);
+  const rules = useRules();
+  const { above, below } = useMemo(() => surroundingsOf(id, later, rules), [id, later, rules]);
   if (!type) return null;
   return (
     <div className="flex flex-col gap-4">
@@ -76,10 +79,11 @@ export function ElementPage({ element, analysis }: { readonly element: ElementBa
 function surroundingsOf(
   id: ElementId,
   { design, index }: Analysis,
+  rules: Engine | undefined,
 ): { readonly above?: ReactNode; readonly below?: ReactNode } {
   const element = index.get(id);
   if (!element) return {};
-  const next = findNextSteps(design, id);
+  const next = findNextSteps(design, id, rules);
   const canFail = engine.catalog.get(element.type)?.canFail === true;
   return {
     above: (
@@ -127,12 +131,16 @@ function ElementFindings({ elementId }: { readonly elementId: ElementId }) {
       {findings.length > 0 && (
         <ul className="flex flex-col gap-1" aria-label="Findings for this element">
           {findings.map((finding) => {
-            const { icon: Icon, one, text, soft } = SEVERITY[finding.severity];
+            const { icon: Icon, one, text, soft } = lookOf(finding);
             return (
               <li key={`${finding.ruleId} ${finding.message}`}>
                 <button
                   type="button"
-                  onClick={() => showTab('findings')}
+                  onClick={() =>
+                    finding.isMissingValue && finding.field !== undefined
+                      ? editField(elementId, finding.field)
+                      : showTab('findings')
+                  }
                   className={`flex w-full items-start gap-2 rounded-md px-2 py-1.5 text-left text-sm ${soft}`}
                 >
                   <Icon role="img" aria-label={one} size={15} className={`mt-0.5 shrink-0 ${text}`} />

@@ -2,12 +2,12 @@ import { Plus, X } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { metadataOf } from '#core/model/field.ts';
 import { fieldShape, isOptional } from '#core/model/fieldShape.ts';
+import { isShown } from '#core/model/isShown.ts';
 import type { z } from '#core/schema.ts';
 import { referenceTargets } from '../../state/referenceTargets.ts';
 import { Button } from '../../ui/Button.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import type { EditedField } from './editedField.ts';
-import { isShown } from './isShown.ts';
 import { validate } from './validate.ts';
 
 type Row = Readonly<Record<string, unknown>>;

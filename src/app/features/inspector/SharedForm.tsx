@@ -4,12 +4,12 @@ import type { ElementBase, ElementType } from '#core/model/element.ts';
 import { metadataOf, type FieldMetadata } from '#core/model/field.ts';
 import { fieldShape } from '#core/model/fieldShape.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
+import { isShown } from '#core/model/isShown.ts';
 import type { z } from '#core/schema.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { AdvancedFields } from './AdvancedFields.tsx';
 import { FieldEditor } from './FieldEditor.tsx';
 import { FieldRow } from './FieldRow.tsx';
-import { isShown } from './isShown.ts';
 import { storeFieldOfAll } from './storeField.ts';
 
 /** The field types that can be edited for several elements at once. Parents are changed by moving the elements. */

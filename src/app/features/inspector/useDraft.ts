@@ -1,7 +1,9 @@
 import { useState, type KeyboardEvent } from 'react';
 import type { History } from '#core/edits/history.ts';
+import { changedElements } from '#core/model/changedElements.ts';
+import type { Design } from '#core/model/design.ts';
 import type { Result } from '#core/result.ts';
-import { endCoalescing, resetCoalescing, useEditor } from '../../state/store.ts';
+import { currentDesign, endCoalescing, resetCoalescing, useEditor } from '../../state/store.ts';
 import { formatShortcut } from '../../ui/formatShortcut.ts';
 
 const STEPS = ['Ctrl+Z', 'Ctrl+Shift+Z', 'Ctrl+Y'];
@@ -45,7 +47,7 @@ export function useDraft(stored: string, accept: (text: string) => Result<string
       );
     },
     leave: () => {
-      if (entered?.text === stored) resetCoalescing(entered.history);
+      if (entered?.text === stored && !confirmsExample(entered.history.present)) resetCoalescing(entered.history);
       setEntered(undefined);
       endCoalescing();
       if (draft && draft.error === undefined) setDraft(undefined);
@@ -63,4 +65,13 @@ export function useDraft(stored: string, accept: (text: string) => Result<string
       }
     },
   };
+}
+
+/** True if typing has turned an example into an entered value. That is a change, even if the text is the same. */
+function confirmsExample({ elements }: Design): boolean {
+  return changedElements(elements, currentDesign().elements).added.some(({ id, valueOrigins = {} }) =>
+    Object.entries(valueOrigins).some(
+      ([field, origin]) => origin === 'entered' && elements[id]?.valueOrigins?.[field]?.startsWith('example:'),
+    ),
+  );
 }

@@ -5,6 +5,7 @@ import { isToDo } from '#core/model/unknownFields.ts';
 import type { Finding, Severity } from '#core/rules/rule.ts';
 import { queryMatcher, toSearchText } from '#core/rules/searchRules.ts';
 import { countFindings } from './countFindings.ts';
+import { groupByCause } from './groupByCause.ts';
 
 /** How the list is grouped. `none` is a flat list, most severe first. */
 export type Grouping = 'none' | 'element' | 'rule';
@@ -30,6 +31,8 @@ export interface FindingsFilter {
 export interface FindingEntry {
   readonly key: string;
   readonly finding: Finding;
+  /** The other findings with the same cause, which this entry stands for. */
+  readonly alike?: readonly Finding[];
 }
 
 export interface FindingGroup {
@@ -77,12 +80,16 @@ export function arrangeFindings(
   }: { readonly filter: FindingsFilter; readonly grouping: Grouping; readonly pages?: RuleTexts },
 ): Arrangement {
   const isActive = (finding: Finding): boolean => finding.waived === undefined && !isToDo(finding);
-  const active = findings.filter(isActive);
+  const entriesOf = (some: readonly Finding[]): FindingEntry[] =>
+    withKeys(grouping === 'element' ? some.map((one) => [one]) : groupByCause(some));
+  const active = entriesOf(findings.filter(isActive)).map(({ finding }) => finding);
   const matches = queryMatcher(filter.query);
-  const passing = withKeys(findings).filter(
-    ({ finding }) =>
-      passes(finding, filter) &&
-      (filter.query.trim() === '' || matches(searchText(finding) + (pages.get(finding.ruleId) ?? ''))),
+  const passing = entriesOf(
+    findings.filter(
+      (finding) =>
+        passes(finding, filter) &&
+        (filter.query.trim() === '' || matches(searchText(finding) + (pages.get(finding.ruleId) ?? ''))),
+    ),
   );
   const shown = passing.filter(({ finding }) => isActive(finding));
   const toDo = passing.filter(({ finding }) => isToDo(finding));
@@ -93,7 +100,7 @@ export function arrangeFindings(
   return {
     groups: [
       ...[...groups].map(([key, entries]) => makeGroup(key, entries, grouping, index)),
-      ...closingGroup({ kind: 'to-do', title: 'To do', detail: 'values that the imported files do not specify' }, toDo),
+      ...closingGroup({ kind: 'to-do', title: 'To do', detail: 'values to enter before the deployment' }, toDo),
       ...closingGroup({ kind: 'waived', title: 'Waived', detail: 'accepted with a reason' }, waived),
     ],
     shown: shown.length,
@@ -110,13 +117,13 @@ export function findingKey({ ruleId, elementId, message }: Finding): string {
   return `${ruleId} ${elementId} ${message}`;
 }
 
-function withKeys(findings: readonly Finding[]): FindingEntry[] {
+function withKeys(groups: readonly (readonly [Finding, ...Finding[]])[]): FindingEntry[] {
   const seen = new Map<string, number>();
-  return findings.map((finding) => {
+  return groups.map(([finding, ...alike]) => {
     const key = findingKey(finding);
     const twin = (seen.get(key) ?? 0) + 1;
     seen.set(key, twin);
-    return { key: twin === 1 ? key : `${key} (${twin})`, finding };
+    return { key: twin === 1 ? key : `${key} (${twin})`, finding, ...(alike.length > 0 && { alike }) };
   });
 }
 

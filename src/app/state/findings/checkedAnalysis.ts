@@ -18,6 +18,11 @@ export const useCheckedAnalysis = createStore<{ readonly analysis: CheckedAnalys
 
 let engineWithRules: Engine | undefined;
 
+/** The engine with its rules, once they have been loaded for the first check. */
+export function useRules(): Engine | undefined {
+  return useCheckedAnalysis(() => engineWithRules);
+}
+
 /** The findings to display. They may belong to an earlier design, so they must not enable a download or a fix. */
 export function useFindings(): readonly Finding[] {
   return useCheckedAnalysis(({ analysis }) => analysis?.findings ?? NO_FINDINGS);

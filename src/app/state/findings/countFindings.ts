@@ -1,9 +1,10 @@
 import { isToDo } from '#core/model/unknownFields.ts';
 import type { Finding, Severity } from '#core/rules/rule.ts';
+import { groupByCause } from './groupByCause.ts';
 
-/** The number of findings of each severity, without the waived ones and the to-do list. */
+/** The number of findings of each severity, without the waived ones and the to-do list. A cause counts once. */
 export function countFindings(findings: readonly Finding[]): Readonly<Record<Severity, number>> {
-  const active = findings.filter((finding) => finding.waived === undefined && !isToDo(finding));
-  const count = (severity: Severity): number => active.filter((finding) => finding.severity === severity).length;
+  const active = groupByCause(findings.filter((finding) => finding.waived === undefined && !isToDo(finding)));
+  const count = (severity: Severity): number => active.filter(([finding]) => finding.severity === severity).length;
   return { error: count('error'), warning: count('warning'), info: count('info') };
 }

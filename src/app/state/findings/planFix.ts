@@ -30,7 +30,11 @@ export function planFixes(
   before: Design,
   group: Pick<FindingGroup, 'title' | 'entries'>,
 ): FixPlan | undefined {
-  const wanted = new Set(group.entries.map(({ finding }) => `${finding.ruleId} ${finding.elementId}`));
+  const wanted = new Set(
+    group.entries
+      .flatMap(({ finding, alike = [] }) => [finding, ...alike])
+      .map((finding) => `${finding.ruleId} ${finding.elementId}`),
+  );
   const { design, done } = fixDesign(before, {
     ...fixerOf(engine),
     wants: ({ ruleId, elementId }) => wanted.has(`${ruleId} ${elementId}`),

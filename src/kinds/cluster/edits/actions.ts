@@ -4,12 +4,13 @@ import { allow, refuse, type Action, type Verdict } from '#core/edits/verdict.ts
 import { isA, type ElementBase } from '#core/model/element.ts';
 import { actionOf, candidateServersOf, isFloating, MAX_TARGETS, Mount, Server, Service } from '#kinds/common/index.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
-import { Cluster, Member } from '../model/elements.ts';
+import { Cluster, Member, QuorumDevice } from '../model/elements.ts';
 import { importedCibOf, withImportedCib } from '../model/importedCib.ts';
 import { isReactor } from '../model/managers.ts';
 import { memberServers } from '../model/memberServers.ts';
 import { dropMoved, dropNew } from './drop.ts';
 import { clusterOf, leaveCluster } from './members.ts';
+import { partnersOf } from './withPartners.ts';
 
 export function actions(element: ElementBase, context: EditContext): readonly Action[] {
   if (isA(Cluster, element)) return clusterActions(element, context);
@@ -23,7 +24,9 @@ export function actions(element: ElementBase, context: EditContext): readonly Ac
 
 function clusterActions(cluster: Cluster, context: EditContext): Action[] {
   const { index } = context;
-  const outsiders = index.all(Server).filter((server) => clusterOf(index, server.id) === undefined);
+  const outsiders = index
+    .all(Server)
+    .filter((server) => clusterOf(index, server.id) === undefined && suits(server, cluster, context));
   return [
     ...actionOf('add-server', dropNew('server', cluster, context), 'Add a server'),
     ...outsiders
@@ -58,6 +61,7 @@ function serverActions(server: Server, context: EditContext): Action[] {
   const joins = index
     .all(Cluster)
     .slice(0, MAX_TARGETS)
+    .filter((cluster) => suits(server, cluster, context))
     .flatMap((cluster) => actionOf(`join-${cluster.id}`, dropMoved(server, cluster, context), `Join ${cluster.name}`));
   if (!own) return joins;
   const leave = allow(
@@ -65,6 +69,15 @@ function serverActions(server: Server, context: EditContext): Action[] {
     buildEdit(index.catalog, (builder) => leaveCluster(builder, own.id, server.id)),
   );
   return [...joins, ...addFence(server, context), ...actionOf('leave-cluster', leave)];
+}
+
+/** False if the server arbitrates the cluster, or has partners in another one. It can still be dragged there. */
+function suits(server: Server, cluster: Cluster, context: EditContext): boolean {
+  const { index } = context;
+  return (
+    index.by(QuorumDevice, 'serverId', server.id).every(({ clusterId }) => clusterId !== cluster.id) &&
+    partnersOf(server.id, context).every((id) => id === server.id || (clusterOf(index, id) ?? cluster) === cluster)
+  );
 }
 
 function addFence(whom: Server | Member, context: EditContext): Action[] {

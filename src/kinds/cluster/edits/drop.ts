@@ -5,6 +5,7 @@ import { formatNames, joinNames } from '#core/rules/formatNames.ts';
 import { addServer, FloatingAddress, Mount, Server, Service, Site } from '#kinds/common/index.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
 import { Cluster, FenceDevice, Member } from '../model/elements.ts';
+import { isInsideTarget } from '../model/fenceMethod.ts';
 import { memberServers } from '../model/memberServers.ts';
 import { addClusterFencing, addFloatingAddress, addQuorumDevice, addServerFencing } from './guards.ts';
 import { addCluster, clusterOf, joinCluster, leaveCluster, ownFenceDevices } from './members.ts';
@@ -169,6 +170,10 @@ function aim(device: FenceDevice, server: Server, { index }: EditContext): Verdi
   if (device.targetIds.includes(server.id)) return refuse(`${device.name} already fences ${server.name}.`);
   if (clusterOf(index, server.id)?.id !== device.clusterId)
     return refuse(`${server.name} is not in the same cluster as ${device.name}. Drag it into that cluster first.`);
+  if (isInsideTarget(device) && device.targetIds.length > 0)
+    return refuse(
+      `${device.name} is a BMC, which controls only its own server. Drop a new fence device onto ${server.name}.`,
+    );
   return allow(
     `Use ${device.name} to fence ${server.name}`,
     buildEdit(index.catalog, (builder) => builder.patch(device, { targetIds: [...device.targetIds, server.id] })),

@@ -14,6 +14,9 @@ const OTHER = { field: 'agent', is: ['other'] } as const;
 /** SBD writes message slots to its disks. SCSI reservations write no data. */
 const writesToDisks = (device: object): boolean => 'agent' in device && device.agent === 'fence_sbd';
 
+/** The login of a device without a username. */
+export const DEFAULT_USER = 'fence';
+
 /** The longest watchdog timeout that a design can specify, in seconds. */
 export const MAX_WATCHDOG_TIMEOUT = 600;
 
@@ -73,6 +76,7 @@ export const FenceDevice = defineElement(
     }),
     ip: field(z.string().max(100), {
       label: 'Device address',
+      example: {},
       format: hostOrAddressFormat,
       when: WITH_LOGIN,
     }),
@@ -90,6 +94,10 @@ export const FenceDevice = defineElement(
         .optional(),
       {
         label: 'Host map',
+        example: {
+          read: ({ plugs }: { readonly plugs?: readonly { readonly plug: string }[] }) =>
+            plugs?.map(({ plug }) => plug),
+        },
         fact: true,
         help: 'How the device identifies each server. Default for a hypervisor: the hostnames.',
         source: 'fence_apc_snmp(8), fence_virsh(8): plug; pacemaker-fenced(7), pcmk_host_map',
@@ -123,6 +131,10 @@ export const FenceDevice = defineElement(
     }),
     userName: field(z.string().max(64).optional(), {
       label: 'Username',
+      example: {
+        read: ({ agent, userName }: { readonly agent: string; readonly userName?: string }) =>
+          userName ?? (agent !== 'other' && DEFAULT_USER),
+      },
       help: 'The password is a secret that is stored on the hosts. Default: fence, or no login for an agent given by name.',
       source: 'fence_ipmilan(8), fence_apc_snmp(8), fence_virsh(8): username',
       when: WITH_LOGIN,

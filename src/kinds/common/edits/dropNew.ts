@@ -6,6 +6,7 @@ import { candidateServersOf } from '../model/dataMount.ts';
 import { Disk, Filesystem, Mount, Server, Site } from '../model/elements/index.ts';
 import { presetOf, type Role } from '../model/servicePresets.ts';
 import { addDisk } from './disks.ts';
+import { isExclusiveMount } from './failoverServers.ts';
 import { dropDomain, isDomainItem } from './failureDomains.ts';
 import { mountDisk } from './mountDisk.ts';
 import { addMount } from './mounts.ts';
@@ -112,9 +113,10 @@ function dropMount(target: ElementBase | undefined, context: EditContext): Verdi
   );
 }
 
-/** Mounts a filesystem on the first server that reaches it. */
+/** Mounts a filesystem on the server that has it for itself, or else on the first that reaches it. */
 function mountFilesystem(filesystem: Filesystem, { index, paths }: EditContext): Verdict {
-  const serverId = paths.reaches(filesystem.id)[0];
+  const holder = index.by(Mount, 'sourceId', filesystem.id).find((mount) => isExclusiveMount(mount, index));
+  const serverId = holder?.serverId ?? paths.reaches(filesystem.id)[0];
   const server = index.find(Server, serverId);
   if (!server) return refuse(`No server can access ${filesystem.name}. Link its storage to a server first.`);
   return allow(

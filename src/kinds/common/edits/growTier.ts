@@ -44,7 +44,7 @@ export function addMemberLike(model: Member, context: EditContext): Verdict {
 }
 
 function ownFields<T extends ElementBase>(element: T): FieldsOf<T> {
-  const common = ['id', 'type', 'name', 'order', 'note', 'frameId', 'imported', 'identifiers'];
+  const common = ['id', 'type', 'name', 'order', 'note', 'frameId', 'imported', 'identifiers', 'valueOrigins'];
   return Object.fromEntries(Object.entries(element).filter(([key]) => !common.includes(key))) as FieldsOf<T>;
 }
 

@@ -61,6 +61,5 @@ function diskCell(disk: Disk, server: Server): HostCell {
     column: DISK_COLUMNS[disk.purpose],
     syntax: { expected: 'a device path under /dev', test: (text) => isPlainPath(text) && text.startsWith('/dev/') },
     isDefault: /^\/dev\/vd[a-z]+$/.test(disk.device),
-    isInformational: disk.purpose === 'os',
   };
 }

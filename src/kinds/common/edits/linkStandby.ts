@@ -3,12 +3,13 @@ import { buildEdit } from '#core/edits/editBuilder.ts';
 import { allow, refuse, type Verdict } from '#core/edits/verdict.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
-import { dataMountOf, isFloating } from '../model/dataMount.ts';
+import { candidateServersOf, dataMountOf, isFloating } from '../model/dataMount.ts';
 import { Filesystem, Mount, type Server, type Service } from '../model/elements/index.ts';
 import { rawStorageOf } from '../model/rawVolumes.ts';
 import { isStateless } from '../model/workload.ts';
 import { clusterPeersOf, isExclusiveMount } from './failoverServers.ts';
 import { addMountStandby, refuseTakenPath } from './mounts.ts';
+import { refuseOtherCluster } from './refuseOtherCluster.ts';
 import { refuseSecondService } from './refuseSecondService.ts';
 
 /** The edit for linking a mount to another server. Shared storage is mounted there too; otherwise the server becomes a standby. */
@@ -38,6 +39,7 @@ export function addStandbyToMount(mount: Mount, server: Server, { index, paths }
     );
   }
   return (
+    refuseOtherCluster(server.id, candidateServersOf(mount), index) ??
     refuseTakenPath(mount, server, index) ??
     allow(
       `Allow ${mount.name} to fail over to ${server.name}`,

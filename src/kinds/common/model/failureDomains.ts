@@ -77,11 +77,6 @@ export function sharedFailures(elements: readonly ElementBase[], index: DesignIn
   return [...takes].flatMap(([domain, taken]) => (taken.length > 1 ? [{ domain, elements: taken }] : []));
 }
 
-/** The `cause` of the findings about what the failure of an element stops. */
-export function lossCause({ id }: ElementBase): string {
-  return `loss of ${id}`;
-}
-
 /** The locations and failure domains whose failure alone takes the element down. */
 function failureCausesOf(element: ElementBase, index: DesignIndex): ReadonlySet<Site | FailureDomain> {
   const domains = domainsOf(element, index);

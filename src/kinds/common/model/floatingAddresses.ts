@@ -19,7 +19,7 @@ export const FloatingAddress = defineElement(
   {
     clusterId: field(ref('cluster', 'cascade'), { label: 'Cluster' }),
     networkId: field(ref('network', 'cascade'), { label: 'Network' }),
-    ip: field(z.string().max(60), { label: 'IP address', format: addressFormat }),
+    ip: field(z.string().max(60), { label: 'IP address', example: {}, format: addressFormat }),
     followsId: field(ref(['mount', 'service'], 'clear').optional(), { label: 'Colocated with' }),
     monitor: field(z.enum(['ethmonitor', 'ping']).optional(), {
       label: 'Link monitor',
@@ -29,6 +29,7 @@ export const FloatingAddress = defineElement(
     }),
     pingHosts: field(z.array(z.string().max(60)).max(10).optional(), {
       label: 'Ping targets',
+      example: {},
       format: addressFormat,
       help: 'IP addresses in this network, such as its gateway. One reply is sufficient.',
       source: 'ocf_pacemaker_ping(7)',

@@ -3,9 +3,11 @@ import { SEPARATION } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
+import { managerOn } from '#core/resources/managerOn.ts';
 import { formatName, formatNames } from '#core/rules/formatNames.ts';
 import type { GroupState, RuleContext, Violation } from '#core/rules/rule.ts';
 import { memoizeSteps, type Steps } from '#core/steps.ts';
+import { lossCause, noClusterCause } from '../model/causes.ts';
 import { candidateServersOf } from '../model/dataMount.ts';
 import { isEntryPoint, membersOf, neededMembers, withRequired, type Dependent } from '../model/dependencies.ts';
 import {
@@ -20,7 +22,6 @@ import {
   Mount,
   Service,
 } from '../model/elements/index.ts';
-import { lossCause } from '../model/failureDomains.ts';
 import { isBonded } from '../model/links.ts';
 import { switchesOf } from '../model/switchesOf.ts';
 import { isAvailable, runsInSeveralPartitions, subjectsOf, type ServiceSubject } from '../simulation/availability.ts';
@@ -53,16 +54,21 @@ export function isStatedDependency(element: ElementBase): boolean {
 }
 
 /** The finding for an element whose failure takes redundant services down. */
-export function reportSinglePoint(element: ElementBase, { groups, index }: RuleContext): readonly Violation[] {
+export function reportSinglePoint(element: ElementBase, context: RuleContext): readonly Violation[] {
+  const { groups, index } = context;
   const outages = outagesOf(element.id, groups);
   if (outages.length === 0) return [];
   const services = outages.map(({ service }) => service);
   const cause = describeCause(element, index);
+  const partnerIds = outages.flatMap(({ service, serverIds }) =>
+    isA(Service, service) || isA(Mount, service) ? serverIds : [],
+  );
+  const lacksCluster = partnerIds.includes(element.id) && !managerOn(element.id, context.managers);
   return [
     {
       message: `A failure of ${cause} takes down ${formatNames(services)}.`,
       related: services.map(({ id }) => id).sort(),
-      cause: lossCause(element),
+      cause: lacksCluster ? noClusterCause(partnerIds) : lossCause(element),
     },
   ];
 }

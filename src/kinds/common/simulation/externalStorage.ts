@@ -18,6 +18,8 @@ export function sourceOffer(mount: Mount, serverId: ElementId, { offerOf }: Pick
 
 /** True for external storage that a line of fstab or of `mount` gave. Generated files leave such a mount alone. */
 export function isExternalAtBoot(mount: Mount): boolean {
-  const [, source] = /^(\S+) (?:on )?\//.exec(mount.imported?.text ?? '') ?? [];
-  return isExternal(mount) && source !== undefined && !source.startsWith('/dev/drbd');
+  return isExternal(mount) && (mount.imported?.isUnmanaged ?? LINE_OF_EXTERNAL_MOUNT.test(mount.imported?.text ?? ''));
 }
+
+/** Earlier releases kept only the source line. */
+const LINE_OF_EXTERNAL_MOUNT = /^(?!\/dev\/drbd)\S+ (?:on )?\//;

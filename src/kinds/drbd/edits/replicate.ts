@@ -11,6 +11,7 @@ import {
   fittingDisk,
   mountsOf,
   nameWithServer,
+  refuseOtherCluster,
   Server,
   whyDiskIsTaken,
 } from '#kinds/common/index.ts';
@@ -36,6 +37,7 @@ export function replicate(from: Disk, to: Disk, index: DesignIndex): Verdict {
   const why = whyNotSource(source, index) ?? whyDiskIsTaken(index, target);
   if (why !== undefined) return refuse(why);
   return (
+    refuseOtherCluster(target.serverId, [source.serverId], index) ??
     (filesystemOn(source, index) ? undefined : repairWith(from, to, index)) ??
     allow(
       `Replicate ${nameWithServer(index, source)} to ${nameWithServer(index, target)}`,
@@ -88,7 +90,7 @@ export function extendToServer(volume: Volume, server: Server, index: DesignInde
     `Add a diskless tiebreaker for ${resource.resourceName} on ${server.name}${versionSuffix(resource, index)}`,
     buildEdit(index.catalog, (builder) => addTieBreaker(builder, resource, server.id)),
   );
-  return choiceOf([withDisk, diskless]);
+  return refuseForeignReplica(resource, server.id, index) ?? choiceOf([withDisk, diskless]);
 }
 
 interface NewBacking {
@@ -113,9 +115,20 @@ function extend(volume: Volume, { serverId, name, diskIn }: NewBacking, index: D
   }
   const full = whyNoMoreReplicas(resource, index);
   if (full !== undefined) return refuse(full);
-  return allow(
-    `Add a replica of ${resource.resourceName} on ${formatName(index, serverId)}${versionSuffix(resource, index)}`,
-    buildEdit(index.catalog, (builder) => addReplica(builder, resource, diskIn(builder))),
+  return (
+    refuseForeignReplica(resource, serverId, index) ??
+    allow(
+      `Add a replica of ${resource.resourceName} on ${formatName(index, serverId)}${versionSuffix(resource, index)}`,
+      buildEdit(index.catalog, (builder) => addReplica(builder, resource, diskIn(builder))),
+    )
+  );
+}
+
+export function refuseForeignReplica({ id }: Resource, serverId: ElementId, index: DesignIndex): Verdict | undefined {
+  return refuseOtherCluster(
+    serverId,
+    diskfulReplicas(id, index).map((replica) => replica.serverId),
+    index,
   );
 }
 
@@ -139,10 +152,13 @@ export function replicateToServer(disk: Disk, server: Server, index: DesignIndex
   const why = whyNotSource(disk, index);
   if (why !== undefined) return refuse(why);
   if (server.id === disk.serverId) return refuse(`${disk.name} is already in ${server.name}.`);
-  return allow(
-    `Replicate ${disk.name} to a new disk on ${server.name}`,
-    buildEdit(index.catalog, (builder) => {
-      addResourceUnder(builder, disk, findOrAddMatchingDisk(builder, disk, server.id));
-    }),
+  return (
+    refuseOtherCluster(server.id, [disk.serverId], index) ??
+    allow(
+      `Replicate ${disk.name} to a new disk on ${server.name}`,
+      buildEdit(index.catalog, (builder) => {
+        addResourceUnder(builder, disk, findOrAddMatchingDisk(builder, disk, server.id));
+      }),
+    )
   );
 }

@@ -2,11 +2,19 @@ import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
 import type { Action } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { Fix } from '#core/rules/rule.ts';
-import { addServer, Disk, findOrAddMatchingDisk, freeDataDisks, MAX_TARGETS, Server } from '#kinds/common/index.ts';
+import {
+  addServer,
+  Disk,
+  findOrAddMatchingDisk,
+  freeDataDisks,
+  MAX_TARGETS,
+  refuseOtherCluster,
+  Server,
+} from '#kinds/common/index.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
 import { diskfulReplicas } from '../model/diskfulReplicas.ts';
 import type { Resource } from '../model/elements.ts';
-import { whyNoMoreReplicas } from './replicate.ts';
+import { refuseForeignReplica, whyNoMoreReplicas } from './replicate.ts';
 import { addReplica, addResource, replicasOf, versionSuffix } from './resources.ts';
 
 /**
@@ -16,7 +24,9 @@ import { addReplica, addResource, replicasOf, versionSuffix } from './resources.
 export function replicateServerActions(server: Server, { index, managers }: EditContext): Action[] {
   const disks = freeDataDisks(index, server.id);
   if (disks.length === 0) return [];
-  const others = index.all(Server).filter((other) => other.id !== server.id);
+  const others = index
+    .all(Server)
+    .filter((other) => other.id !== server.id && !refuseOtherCluster(other.id, [server.id], index));
   const isManaged = managers.some(({ serverIds }) => serverIds.includes(server.id));
   const targets = [
     ...others.slice(0, MAX_TARGETS).map((other) => ({ id: other.id, name: other.name, in: (): Server => other })),
@@ -45,6 +55,7 @@ export function replicaActions(resource: Resource, index: DesignIndex): Action[]
   return index
     .all(Server)
     .filter((server) => known.every((replica) => replica.serverId !== server.id))
+    .filter(({ id }) => !refuseForeignReplica(resource, id, index))
     .slice(0, MAX_TARGETS)
     .map((server) => ({
       id: `add-replica-${server.id}`,

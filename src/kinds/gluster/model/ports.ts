@@ -1,4 +1,4 @@
-import { Pool } from './elements.ts';
+import type { Pool } from './elements.ts';
 
 export const GLUSTERD_PORT = '24007';
 

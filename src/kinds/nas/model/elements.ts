@@ -39,10 +39,11 @@ export const Filer = defineElement(
     box: { form: 'container', tier: 'storage' },
   },
   {
-    hostName: field(z.string().max(300), { label: 'Hostname', format: hostNameFormat }),
+    hostName: field(z.string().max(300), { label: 'Hostname', example: {}, format: hostNameFormat }),
     networkId: field(namingNetworkRef().optional(), { label: 'Network' }),
     ip: field(z.string().max(60), {
       label: 'IP address',
+      example: {},
       format: addressFormat,
       help: 'The virtual IP address, if the filer has two NAS heads.',
     }),
@@ -58,6 +59,7 @@ export const Filer = defineElement(
     }),
     headIps: field(z.array(z.string().max(60)).optional(), {
       label: 'NAS head addresses',
+      example: {},
       format: addressFormat,
       help: 'The fixed address of each NAS head, not the virtual IP address.',
       when: { field: 'heads', is: ['pair'] },
@@ -103,6 +105,7 @@ export const NfsServer = defineElement(
     }),
     hostName: field(z.string().max(300), {
       label: 'Hostname',
+      example: {},
       format: hostNameFormat,
       help: 'The name of the virtual IP address that clients mount from.',
       source: 'hosts(5)',
@@ -144,7 +147,7 @@ export const Export = defineElement(
       format: pathFormat,
       source: 'exports(5)',
     }),
-    size: field(z.int().min(1).optional(), { label: 'Size', unit: 'bytes' }),
+    size: field(z.int().min(1).optional(), { label: 'Size', example: {}, unit: 'bytes' }),
     clientIds: field(z.array(ref('server', 'drop')), {
       label: 'Clients',
       help: 'The servers that are allowed to mount the export.',

@@ -8,13 +8,15 @@ import {
   addMountStandby,
   addSharedMount,
   assignAddress,
-  Filesystem,
+  candidateServersOf,
   ensureFilesystem,
+  Filesystem,
   isClusterFilesystem,
   mountsOf,
+  refuseOtherCluster,
   Server,
-  type Mount,
   whyNotMountable,
+  type Mount,
 } from '#kinds/common/index.ts';
 import { INITIATOR_NAME } from '../model/claims.ts';
 import { Initiator, Lun, SanArray, SanPath, type SanController, type SanSwitch } from '../model/elements.ts';
@@ -135,6 +137,8 @@ export function mountLun(lun: Lun, server: Server, index: DesignIndex): Verdict 
     const words = there.serverId === server.id ? 'is already mounted on' : 'can already fail over to';
     return refuse(`${lun.name} ${words} ${server.name}.`);
   }
+  const foreign = refuseOtherCluster(server.id, mounts.flatMap(candidateServersOf), index);
+  if (foreign) return foreign;
   const [filesystem] = index.by(Filesystem, 'backingId', lun.id);
   const [mount] = mounts;
   if (mount && !(filesystem && isClusterFilesystem(filesystem))) {

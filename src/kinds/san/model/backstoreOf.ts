@@ -1,6 +1,10 @@
-import { Lun } from './elements.ts';
-
 /** The device behind a LUN of a Linux host. */
-export function backstoreOf({ targetDevice, alias }: Lun): string {
+export function backstoreOf({
+  targetDevice,
+  alias,
+}: {
+  readonly targetDevice?: string | undefined;
+  readonly alias: string;
+}): string {
   return targetDevice || (alias && `/dev/vg_san/${alias}`);
 }

@@ -4,6 +4,7 @@ import { ref } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
 import { pathFormat } from '#kinds/common/index.ts';
 import { backendFields } from './backendFields.ts';
+import { backstoreOf } from './backstoreOf.ts';
 import { portalFormat, portNameFormat, wwidFormat } from './formats.ts';
 import { iscsiFields } from './iscsiFields.ts';
 import { multipathFields } from './multipathFields.ts';
@@ -23,6 +24,7 @@ export const SanArray = defineElement(
     transport: field(z.enum(['iscsi', 'fc']), { label: 'Transport', options: { iscsi: 'iSCSI', fc: 'Fibre Channel' } }),
     targetName: field(z.string().max(223), {
       label: 'Target name',
+      example: {},
       format: portNameFormat,
       help: 'For example iqn.2024-05.org.example.san:array1.',
       source: 'RFC 7143, 4.2.7',
@@ -56,6 +58,7 @@ export const SanController = defineElement(
     arrayId: field(ref('san-array', 'cascade'), { label: 'Array' }),
     port: field(z.string().max(100), {
       label: 'Portal or WWPN',
+      example: {},
       format: portalFormat,
       help: 'IP address of the iSCSI portal, or the WWPN of the port.',
     }),
@@ -116,6 +119,7 @@ export const Initiator = defineElement(
     serverId: field(ref('server', 'cascade'), { label: 'Server' }),
     wwn: field(z.string().max(223), {
       label: 'IQN or WWPN',
+      example: {},
       format: portNameFormat,
       source: 'RFC 7143, 4.2.7',
     }),
@@ -140,9 +144,10 @@ export const Lun = defineElement(
   {
     arrayId: field(ref('san-array', 'cascade'), { label: 'Array' }),
     number: field(z.int().min(0).max(16_383), { label: 'LUN number' }),
-    size: field(z.int().min(1).optional(), { label: 'Size', unit: 'bytes' }),
+    size: field(z.int().min(1).optional(), { label: 'Size', example: {}, unit: 'bytes' }),
     wwid: field(z.string().max(100), {
       label: 'WWID',
+      example: {},
       format: wwidFormat,
       source: 'multipath.conf(5), wwid',
     }),
@@ -176,6 +181,11 @@ export const Lun = defineElement(
     ),
     targetDevice: field(z.string().max(300).optional(), {
       label: 'Backstore device',
+      example: {
+        read: backstoreOf,
+        isUsed: ({ arrayId }: { readonly arrayId: string }, index) =>
+          index.find(SanArray, arrayId)?.platform === 'linux-host',
+      },
       format: pathFormat,
       help: 'Applies if the array is a Linux host. Default: /dev/vg_san/ followed by the alias.',
       source: 'targetcli(8), backstores',

@@ -6,6 +6,7 @@ import { isHostName } from '#core/network/isHostName.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { Member, type Cluster, type FenceDevice } from '../../model/elements.ts';
+import { DEFAULT_USER } from '../../model/fenceDevice.ts';
 import { fenceAgentName, fencesStorage, reservedDisks } from '../../model/fenceMethod.ts';
 import { isLoginName, isPlug, plugsOf, isFenceAgentName, usesStonithPlugin } from '../../model/fenceTexts.ts';
 import { fenceParameterProblems } from '../../model/optionSyntax.ts';
@@ -160,7 +161,7 @@ function addressOf(device: FenceDevice): string {
  * @throws ConfigProblem for an invalid login name.
  */
 export function userOf(device: FenceDevice): string {
-  return requireGrammar(device.userName ?? 'fence', isLoginName, { elementId: device.id, field: 'userName' });
+  return requireGrammar(device.userName ?? DEFAULT_USER, isLoginName, { elementId: device.id, field: 'userName' });
 }
 
 function loginOf(device: FenceDevice): Readonly<Record<string, string>> {

@@ -20,6 +20,7 @@ import {
   type Reader,
   type Side,
 } from '#compare/comparison.ts';
+import { DEFAULT_USER } from '../../model/fenceDevice.ts';
 import { isSpecified, sbdTimings, type SbdTimings } from '../../model/sbdTimings.ts';
 import { addressesIn, ipText } from '#kinds/common/import/config/hostComparisons.ts';
 import { importedStatements } from './importedStatements.ts';
@@ -134,7 +135,7 @@ export const clusterComparisons: readonly Comparison[] = [
           ip: (device) => (hasLogin(device) ? ipText(device.ip) : ''),
           userName: (device) =>
             (hasLogin(device)
-              ? (device.userName ?? (device.imported || device.agent === 'other' ? undefined : 'fence'))
+              ? (device.userName ?? (device.imported || device.agent === 'other' ? undefined : DEFAULT_USER))
               : undefined) ?? UNKNOWN,
           plugs: ({ agent, plugs }, side) =>
             plugs?.length && agent !== 'fence_ipmilan'

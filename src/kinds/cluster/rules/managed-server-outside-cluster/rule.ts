@@ -1,7 +1,8 @@
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import { titlesOf } from '#core/resources/titlesOf.ts';
 import { defineRule, type RuleContext } from '#core/rules/rule.ts';
-import { Server } from '#kinds/common/index.ts';
+import { noClusterCause, Server } from '#kinds/common/index.ts';
+import { clusterOf } from '../../edits/members.ts';
 import { Member } from '../../model/elements.ts';
 import { isSharedWriter } from '../../model/isSharedWriter.ts';
 import { managedOn } from '../managedOn.ts';
@@ -26,11 +27,17 @@ export const rule = defineRule({
       (resource) => !isSharedWriter(resource) && !isOnlyWitness(resource, server.id, { index, simulation }),
     );
     if (waiting.length === 0) return [];
+    const partnerIds = [...new Set(waiting.flatMap(({ serverIds }) => serverIds))].sort();
+    const [cluster] = partnerIds.flatMap((id) => clusterOf(index, id) ?? []);
     const titles = [...new Set(titlesOf(waiting))].sort();
     return [
       {
         message: `${server.name} is configured to run ${titles.slice(0, 3).join(', ')}${titles.length > 3 ? ' and more' : ''} but is not in a cluster, so there is no automatic startup or failover.`,
         related: [...new Set(waiting.flatMap(({ elementIds }) => elementIds))],
+        cause: noClusterCause(partnerIds),
+        gestures: [
+          cluster ? { drop: { move: server.id }, to: cluster.id } : { drop: { new: 'cluster' }, to: server.id },
+        ],
       },
     ];
   },

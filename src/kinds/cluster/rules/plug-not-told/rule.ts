@@ -9,6 +9,7 @@ export const rule = definePacemakerRule({
   severity: 'warning',
   remedy: 'Enter the numbers of all outlets that power each server on this PDU.',
   sources: [{ title: 'fence_apc_snmp(8), plug' }, { title: 'pacemaker-fenced(7), pcmk_host_map' }],
+  field: 'plugs',
   appliesTo: [FenceDevice],
   originFields: ['fence-device.targetIds'],
   check(device, { index }) {

@@ -5,13 +5,14 @@ import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule, type Violation } from '#core/rules/rule.ts';
 import {
   Address,
+  addressGestures,
   FloatingAddress,
   floatingAddressesOf,
   groupOf,
   Network,
+  nextFreeAddress,
   presetOf,
   Service,
-  nextFreeAddress,
 } from '#kinds/common/index.ts';
 import { FIRST_FLOATING } from '../../edits/guards.ts';
 import { Member } from '../../model/elements.ts';
@@ -33,11 +34,14 @@ export const rule = defineRule({
     if (presetOf(service).isKolabDaemon) return [];
     const group = groupOf(service.id, index);
     if (service.standbyIds.length === 0 || !group || floatingAddressesOf(group, index).length > 0) return [];
+    const fix = addressFix(service, index);
     return [
       {
         message: `${service.name} can fail over between ${formatNames([service.serverId, ...service.standbyIds].map((id) => index.get(id)))} but has no virtual IP address.`,
         related: service.standbyIds,
-        fix: addressFix(service, index),
+        fix,
+        cause: `no address for ${[...group.mounts, ...group.services].map(({ id }) => id).sort()[0]}`,
+        ...(!fix && { gestures: addressGestures(service) }),
       },
     ];
   },

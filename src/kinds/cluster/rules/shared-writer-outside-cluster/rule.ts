@@ -3,7 +3,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { titlesOf } from '#core/resources/titlesOf.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule, type Fix } from '#core/rules/rule.ts';
-import { Server } from '#kinds/common/index.ts';
+import { noClusterCause, Server } from '#kinds/common/index.ts';
 import { addCluster, clusterOf, joinCluster } from '../../edits/members.ts';
 import { Member } from '../../model/elements.ts';
 import { isReactor } from '../../model/managers.ts';
@@ -32,6 +32,7 @@ export const rule = defineRule({
     return [
       {
         message: `${server.name} writes to shared storage (${titles.slice(0, 3).join(', ')}) but is not in a cluster that can fence it.`,
+        cause: noClusterCause(writers.map(({ id }) => id)),
         fix,
         suggestions: fix ? [] : offerClusters(server, writers, index),
       },

@@ -18,7 +18,11 @@ export const rule = definePacemakerRule({
         ? 'no nodes'
         : `only one node, ${formatNames(members.map(({ serverId }) => index.get(serverId)))}`;
     return [
-      { message: `${cluster.name} has ${who}, so failover is not possible.`, related: members.map(({ id }) => id) },
+      {
+        message: `${cluster.name} has ${who}, so failover is not possible.`,
+        related: members.map(({ id }) => id),
+        gestures: [{ drop: { new: 'server' }, to: cluster.id }],
+      },
     ];
   },
 });

@@ -27,6 +27,7 @@ export function addMount(
     { serverId, standbyIds, sourceId: storage?.id, path, options: [] },
     storage ? [] : ['sourceId'],
   );
+  if (!storage) draft.setUnmanaged(mount, false);
   const options = request.options.filter((option) => option !== 'defaults');
   draft.set(
     mount,

@@ -92,6 +92,7 @@ function importMountLists(scope: ImportContext): void {
       const onNetwork = storage.findRemote({ ...entry, isMounted: true }, [server]);
       const mount = addMount(scope, entry, [server], onNetwork ?? (shared && devices.filesystem(shared, fsType, at)));
       if (shared) storage.connect(shared.storage, [server], at);
+      else if (!onNetwork) draft.setUnmanaged(mount, !source.startsWith('/dev/drbd'));
       const command =
         onNetwork || shared || EXTERNAL_TYPES.test(fsType) ? '/etc/fstab' : '/etc/fstab and the output of drbdadm dump';
       draft.report(
@@ -135,7 +136,7 @@ function importEntry(scope: ImportContext, server: Server, entry: FstabEntry, do
     return;
   }
   if (!isModeled) {
-    addMount(scope, entry, [server], undefined);
+    draft.setUnmanaged(addMount(scope, entry, [server], undefined), true);
     draft.report(at, externalMessage(entry));
     return;
   }

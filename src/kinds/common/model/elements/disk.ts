@@ -6,6 +6,8 @@ import { pathFormat } from '../pathFormat.ts';
 import { domainRefs, hostPath } from './fieldSchemas.ts';
 import { raidDisksField, raidField, writeCacheField } from './raidFields.ts';
 
+const OF_DATA_DISKS = { isUsed: ({ purpose }: { readonly purpose: string }): boolean => purpose === 'data' };
+
 export const Disk = defineElement(
   'disk',
   {
@@ -18,9 +20,10 @@ export const Disk = defineElement(
   {
     serverId: field(ref('server', 'cascade'), { label: 'Server' }),
     purpose: field(z.enum(['os', 'data']), { label: 'Purpose', options: { os: 'Operating system', data: 'Data' } }),
-    size: field(z.int().min(1).optional(), { label: 'Size', unit: 'bytes' }),
+    size: field(z.int().min(1).optional(), { label: 'Size', example: OF_DATA_DISKS, unit: 'bytes' }),
     device: field(hostPath(), {
       label: 'Device',
+      example: OF_DATA_DISKS,
       format: pathFormat,
       help: 'A stable path such as /dev/vg0/data.',
     }),

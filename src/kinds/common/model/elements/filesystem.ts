@@ -22,6 +22,7 @@ export const Filesystem = defineElement(
     }),
     size: field(z.int().min(1).optional(), {
       label: 'Size',
+      example: {},
       fact: true,
       unit: 'bytes',
       help: 'Default: the size of the block device, or an equal share of the free space in its volume group.',

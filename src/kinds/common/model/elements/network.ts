@@ -17,6 +17,7 @@ export const Network = defineElement(
   {
     cidr: field(z.string().max(60), {
       label: 'Subnet',
+      example: {},
       format: subnetFormat,
       help: 'For example 10.1.1.0/24.',
     }),
@@ -69,9 +70,10 @@ export const Address = defineElement(
   {
     serverId: field(ref('server', 'cascade'), { label: 'Server' }),
     networkId: field(ref('network', 'cascade'), { label: 'Network' }),
-    ip: field(z.string().max(60), { label: 'IP address', format: addressFormat }),
+    ip: field(z.string().max(60), { label: 'IP address', example: {}, format: addressFormat }),
     interfaceName: field(z.string().max(60).optional(), {
       label: 'Interface',
+      example: {},
       help: 'The interface that has the address, such as eno1, bond0 or bond0.20. The preflight checks it.',
       source: 'ip-link(8)',
     }),

@@ -17,6 +17,7 @@ export const Server = defineElement(
   {
     hostName: field(z.string().max(300), {
       label: 'Hostname',
+      example: {},
       format: hostNameFormat,
       help: 'Must match the output of uname -n. Used in every configuration file.',
       source: 'hostname(7)',

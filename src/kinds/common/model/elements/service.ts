@@ -1,8 +1,10 @@
+import { DEFAULT_TARGET_OS } from '#core/model/design.ts';
 import { defineElement, type ElementBase, type ElementOf } from '#core/model/element.ts';
 import { field, type FieldMetadata } from '#core/model/field.ts';
 import { optionList } from '#core/model/optionList.ts';
 import { ref, storageRef } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
+import { formatBytes } from '../formatBytes.ts';
 import { ldapInstanceFormat } from '../ldapInstance.ts';
 import { pathFormat } from '../pathFormat.ts';
 import { agentFormat, unitFormat } from '../serviceFormats.ts';
@@ -43,6 +45,10 @@ export const Service = defineElement(
     }),
     iqn: field(z.string().max(300).optional(), {
       label: 'Target IQN',
+      example: {
+        read: (service: ServiceProgram) =>
+          service.role === 'iscsi' && workloadOf(service, DEFAULT_TARGET_OS).parameters['iqn'],
+      },
       help: 'The name under which initiators log in. The serial numbers of the LUNs are derived from it.',
       source: 'ocf_heartbeat_iSCSITarget(7)',
       defaultOf: presetValue('iqn', ({ parameters }) => parameters['iqn']),
@@ -50,6 +56,7 @@ export const Service = defineElement(
     }),
     allowedInitiators: field(z.array(z.string().max(300)).max(100).optional(), {
       label: 'Allowed initiators',
+      example: {},
       help: 'The IQNs that may log in (allowed_initiators). Default: any initiator.',
       source: 'ocf_heartbeat_iSCSITarget(7)',
       when: { field: 'role', is: ['iscsi'] },
@@ -105,6 +112,10 @@ export const Service = defineElement(
         .optional(),
       {
         label: 'Raw volumes',
+        example: {
+          read: ({ rawVolumes }: { readonly rawVolumes?: readonly { readonly size?: number }[] }) =>
+            rawVolumes?.flatMap(({ size }) => (size === undefined ? [] : formatBytes(size))),
+        },
         help: 'Block devices that it uses without a filesystem, such as the disks of a guest or the LUNs of an iSCSI target. In a volume group, each is a logical volume.',
       },
     ),

@@ -1,5 +1,6 @@
 import { isUnclaimed } from '#core/claims/allocate.ts';
 import { nameAfterFieldChange, patchWithDerivedNames } from '#core/edits/rename.ts';
+import { markInvented } from '#core/edits/valueOrigins.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { addressWithSameHostBits } from '#core/network/addressAllocation.ts';
 import { canonicalIp, isInSubnet, parseSubnet } from '#core/network/subnet.ts';
@@ -37,6 +38,11 @@ function moveInto(network: Network, address: Address, index: DesignIndex): Viola
   return {
     label: `Change the address to ${ip}`,
     edit: (design) =>
-      patchWithDerivedNames(index.catalog, design, address.id, { ip, ...nameAfterFieldChange(address, 'ip', ip) }),
+      markInvented(
+        index.catalog,
+        design,
+        patchWithDerivedNames(index.catalog, design, address.id, { ip, ...nameAfterFieldChange(address, 'ip', ip) }),
+        'keep',
+      ),
   };
 }

@@ -1,6 +1,8 @@
 import { managerOn } from '#core/resources/managerOn.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
+import { noClusterCause } from '../../model/causes.ts';
+import { candidateServersOf } from '../../model/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
 import { workloadOf } from '../../model/workload.ts';
 
@@ -15,6 +17,13 @@ export const rule = defineRule({
     const { agent } = workloadOf(service, index.design.targetOs);
     if (agent === undefined || managerOn(service.serverId, managers)) return [];
     const message = `${service.name} runs through an OCF agent, but ${formatName(index, service.serverId)} is not in a cluster, so nothing starts it.`;
-    return [{ message, related: [service.serverId] }];
+    return [
+      {
+        message,
+        related: [service.serverId],
+        cause: noClusterCause(candidateServersOf(service)),
+        gestures: [{ drop: { new: 'cluster' }, to: service.serverId }],
+      },
+    ];
   },
 });

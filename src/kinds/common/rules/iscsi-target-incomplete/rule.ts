@@ -1,4 +1,5 @@
 import { defineRule } from '#core/rules/rule.ts';
+import { addressGestures } from '../../edits/addressGestures.ts';
 import { Service } from '../../model/elements/index.ts';
 import { isIscsiTarget, portalAddressesOf } from '../../model/iscsiTarget.ts';
 import { rawStorageOf } from '../../model/rawVolumes.ts';
@@ -16,11 +17,11 @@ export const rule = defineRule({
     if (!isIscsiTarget(service, design.targetOs)) return [];
     const hasPortal =
       portalAddressesOf(service, index).length > 0 || 'portals' in workloadOf(service, design.targetOs).parameters;
-    return [
-      ...(rawStorageOf(service).length > 0 ? [] : [`${service.name} has no raw volume, so it exports no LUN.`]),
-      ...(hasPortal
-        ? []
-        : [`${service.name} has no virtual IPv4 address, so the cluster configures no portal for it.`]),
-    ].map((message) => ({ message }));
+    const noLun = { message: `${service.name} has no raw volume, so it exports no LUN.`, field: 'rawVolumes' };
+    const noPortal = {
+      message: `${service.name} has no virtual IPv4 address, so the cluster configures no portal for it.`,
+      gestures: addressGestures(service),
+    };
+    return [...(rawStorageOf(service).length > 0 ? [] : [noLun]), ...(hasPortal ? [] : [noPortal])];
   },
 });

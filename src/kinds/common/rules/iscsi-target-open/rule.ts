@@ -9,6 +9,7 @@ export const rule = defineRule({
   severity: 'warning',
   remedy: 'Enter the IQNs of the allowed initiators.',
   sources: [{ title: 'ocf_heartbeat_iSCSITarget(7)' }],
+  field: 'allowedInitiators',
   appliesTo: [Service],
   check(service, { design }) {
     if (!isIscsiTarget(service, design.targetOs)) return [];

@@ -25,6 +25,7 @@ export const rule = defineRule({
       {
         message: `${address.name} uses ethmonitor, but its servers do not all have the same valid interface name in ${formatName(index, address.networkId)}.`,
         related: links.flatMap((link) => link?.id ?? []),
+        ...(links.every((link) => link && link.interfaceName === undefined) && { isMissingValue: true }),
       },
     ];
   },

@@ -1,6 +1,6 @@
 import { formatQualifiedName } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { Mount } from '../../model/elements/index.ts';
+import { Disk, Mount } from '../../model/elements/index.ts';
 import { isExternalAtBoot } from '../../simulation/externalStorage.ts';
 
 export const rule = defineRule({
@@ -13,6 +13,11 @@ export const rule = defineRule({
   appliesTo: [Mount],
   check(mount, { index }) {
     if (index.get(mount.sourceId) || isExternalAtBoot(mount)) return [];
-    return [{ message: `${formatQualifiedName(mount, index)} has no source, so nothing is mounted.` }];
+    const gestures = index
+      .by(Disk, 'serverId', mount.serverId)
+      .filter(({ purpose }) => purpose === 'data')
+      .slice(0, 3)
+      .map(({ id }) => ({ link: mount.id, to: id }));
+    return [{ gestures, message: `${formatQualifiedName(mount, index)} has no source, so nothing is mounted.` }];
   },
 });

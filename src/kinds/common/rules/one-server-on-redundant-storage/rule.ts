@@ -1,10 +1,12 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
+import { managerOn } from '#core/resources/managerOn.ts';
 import { byName, formatNames } from '#core/rules/formatNames.ts';
 import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
-import { defineRule } from '#core/rules/rule.ts';
+import { defineRule, type Gesture, type RuleContext } from '#core/rules/rule.ts';
+import { clusterPeersOf } from '../../edits/failoverServers.ts';
 import { candidateServersOf, dataMountOf } from '../../model/dataMount.ts';
-import { Disk, Filesystem, Server, Service } from '../../model/elements/index.ts';
+import { Disk, Filesystem, Mount, Server, Service } from '../../model/elements/index.ts';
 import { presetOf } from '../../model/servicePresets.ts';
 
 export const rule = defineRule({
@@ -26,7 +28,8 @@ export const rule = defineRule({
   appliesTo: [Server],
   originFields: ['service.dataPath'],
   scope: 'design',
-  check(server, { index }) {
+  check(server, context) {
+    const { index } = context;
     const bound = index
       .by(Service, 'serverId', server.id)
       .filter((service) => serversOf(index).get(softwareOf(service))?.size === 1 && isOnSharedStorage(service, index));
@@ -36,10 +39,27 @@ export const rule = defineRule({
       {
         message: `${formatNames(bound)} can run only on ${server.name}, although the data on ${formatNames([...stores])} could also be used by another server.`,
         related: byName(bound).map(({ id }) => id),
+        gestures: standbyGestures(server, bound, context),
       },
     ];
   },
 });
+
+/** The next step toward a standby: a cluster, a second node, or the link to it. */
+function standbyGestures(
+  { id }: Server,
+  services: readonly Service[],
+  { index, managers }: RuleContext,
+): readonly Gesture[] {
+  const manager = managerOn(id, managers);
+  if (!manager) return [{ drop: { new: 'cluster' }, to: id }];
+  const [peerId] = clusterPeersOf(id, managers);
+  if (peerId !== undefined) return services.slice(0, 3).map((service) => ({ link: service.id, to: peerId }));
+  const other = services
+    .flatMap((service) => index.by(Mount, 'sourceId', dataSourceOf(service, index)?.id ?? ''))
+    .find(({ serverId }) => !managerOn(serverId, managers));
+  return [{ drop: other ? { move: other.serverId } : { new: 'server' }, to: manager.elementId }];
+}
 
 /** The servers that can run each service role. Another service with the same role counts as a standby. */
 const serversOf = memoizePerIndex((index) => {

@@ -9,6 +9,6 @@ export const rule = defineConflictRule({
   sources: [{ title: 'mount(8), bind mounts' }],
   field: 'directories',
   claims: [SERVICE_DIRECTORIES],
-  yieldsTo: ['common/services-share-a-unit'],
+  yieldsTo: ['common/service-setting-malformed', 'common/services-share-a-unit'],
   message: (service, conflicts) => `${describeConflict(service, conflicts)} One mount would hide the other.`,
 });

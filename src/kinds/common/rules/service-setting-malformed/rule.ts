@@ -10,7 +10,8 @@ export const rule = defineRule({
   id: 'common/service-setting-malformed',
   title: 'Invalid unit, agent or other service setting',
   severity: 'error',
-  remedy: 'Correct the value, or clear it to use the default. A custom service needs a systemd unit or an OCF agent.',
+  remedy:
+    'A custom service needs a systemd unit or an OCF agent. Correct an invalid value, or clear it to use the default.',
   sources: [{ title: 'systemd.unit(5)' }, { title: 'Pacemaker Explained, resource standards' }],
   appliesTo: [Service],
   check(service, { index }) {

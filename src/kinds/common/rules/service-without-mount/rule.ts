@@ -1,8 +1,12 @@
+import { buildEdit } from '#core/edits/editBuilder.ts';
 import { formatName } from '#core/rules/formatNames.ts';
-import { defineRule } from '#core/rules/rule.ts';
-import { dataMountOf } from '../../model/dataMount.ts';
+import { defineRule, type RuleContext, type Violation } from '#core/rules/rule.ts';
+import { addDisk } from '../../edits/disks.ts';
+import { addMount, ensureFilesystem } from '../../edits/mounts.ts';
+import { putIntoMount } from '../../edits/services.ts';
+import { dataMountOf, isFloating } from '../../model/dataMount.ts';
 import { tiersOf } from '../../model/dependencies.ts';
-import { Mount, Service } from '../../model/elements/index.ts';
+import { Disk, Mount, Service } from '../../model/elements/index.ts';
 import { presetOf } from '../../model/servicePresets.ts';
 import { isStateless } from '../../model/workload.ts';
 import { mayMoveWithoutData } from '../mayMoveWithoutData.ts';
@@ -31,12 +35,29 @@ export const rule = defineRule({
     if (isReplica && index.by(Mount, 'serverId', service.serverId).length === 0) return [];
     if (isStateless(service)) return [];
     if (dataMountOf(service, service.serverId, index) || mayMoveWithoutData(service, index)) return [];
+    const fix = moveDataToMount(service, context);
     return [
       {
         message: `${service.name} stores its data in ${service.dataPath || 'an unspecified directory'}, which is not on any mount of ${formatName(index, service.serverId)}.`,
         related: [service.serverId],
-        fix: moveDataToMount(service, context),
+        ...(fix ? { fix } : offerStorage(service, context)),
       },
     ];
   },
 });
+
+/** Offers the mounts and data disks of the server, or a new disk if it has none. */
+function offerStorage(service: Service, { index, managers }: RuleContext): Pick<Violation, 'gestures' | 'suggestions'> {
+  const { id, serverId } = service;
+  const places = [
+    ...index.by(Mount, 'serverId', serverId),
+    ...index.by(Disk, 'serverId', serverId).filter(({ purpose }) => purpose === 'data'),
+  ];
+  if (places.length > 0 || isFloating(service))
+    return { gestures: places.slice(0, 3).map((place) => ({ drop: { move: id }, to: place.id })) };
+  const edit = buildEdit(index.catalog, (builder) => {
+    const sourceId = ensureFilesystem(builder, addDisk(builder, serverId, 'data').id, 'xfs').id;
+    putIntoMount(builder, service, addMount(builder, { serverId, sourceId, stem: 'data' }), managers);
+  });
+  return { suggestions: [{ label: `Store the data of ${service.name} on a new disk`, edit }] };
+}

@@ -1,7 +1,7 @@
 import type { ElementBase } from '#core/model/element.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { sharedFailures } from '#kinds/common/index.ts';
+import { lossCause, sharedFailures } from '#kinds/common/index.ts';
 import { Replica, Resource } from '../../model/elements.ts';
 import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
 import { hasDrbdQuorum } from '../../simulation/countDrbdQuorum.ts';
@@ -41,6 +41,7 @@ export const rule = defineRule({
       return [
         {
           message: `If ${domain.name} fails, the replicas of ${resource.name} on ${names} fail with it, and the resource loses ${loss}.`,
+          cause: lossCause(domain),
           related: [domain.id, ...lost.map(({ id }) => id)],
         },
       ];

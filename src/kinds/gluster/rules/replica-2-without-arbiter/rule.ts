@@ -36,6 +36,7 @@ export const rule = defineRule({
       {
         message: `${volume.name} has two replicas and no arbiter. Two consecutive outages can leave files in split brain.${dummies}`,
         related: voters.slice(0, MAX_RELATED).map(({ id }) => id),
+        ...(bricksOf(index, volume).length < 2 && { gestures: [{ drop: { new: 'server' }, to: volume.poolId }] }),
         suggestions: arbiterActions(volume, index)
           .slice(0, 1)
           .map(({ label, edit }) => ({ label, edit })),

@@ -1,7 +1,7 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { byName, formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { Disk, Server, sharedFailures, type SharedFailure } from '#kinds/common/index.ts';
+import { Disk, lossCause, Server, sharedFailures, type SharedFailure } from '#kinds/common/index.ts';
 import { brickSetsOf, type BrickSet } from '../../model/brickSets.ts';
 import { GlusterVolume, type Brick } from '../../model/elements.ts';
 import { thinArbiterOf } from '../../model/thinArbiter.ts';
@@ -48,6 +48,7 @@ export const rule = defineRule({
       const what = thinArbiter && first.length === 1 ? `${bricks} and its thin arbiter` : bricks;
       return {
         message: `If ${domain.name} fails, ${volume.name} loses ${what}, which is more than a set can tolerate.`,
+        cause: lossCause(domain),
         related: [domain.id, ...first.map(({ id }) => id)],
       };
     });

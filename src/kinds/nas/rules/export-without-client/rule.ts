@@ -7,6 +7,7 @@ export const rule = defineRule({
   severity: 'warning',
   remedy: 'Add the servers that are allowed to mount the export.',
   sources: [{ title: 'exports(5)' }],
+  field: 'clientIds',
   appliesTo: [Export],
   originFields: ['export.clientIds'],
   check(element) {

@@ -2,7 +2,7 @@ import { patchElement } from '#core/edits/edit.ts';
 import { isA } from '#core/model/element.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule, type Violation } from '#core/rules/rule.ts';
-import { FloatingAddress, floatingAddressesOf, groupOf } from '#kinds/common/index.ts';
+import { addressGestures, FloatingAddress, floatingAddressesOf, groupOf } from '#kinds/common/index.ts';
 import { NfsServer } from '../../model/elements.ts';
 import { floatingAddressOf } from '../../model/nfsHosts.ts';
 
@@ -23,7 +23,10 @@ export const rule = defineRule({
     if (specified) return [reportChosenAddress(server, specified, moving)];
     if (moving.length === 0) {
       return [
-        { message: `No virtual IP address fails over with ${server.name}, so clients have no address to mount from.` },
+        {
+          message: `No virtual IP address fails over with ${server.name}, so clients have no address to mount from.`,
+          gestures: group.mounts.filter(({ id }) => id === server.mountId).flatMap(addressGestures),
+        },
       ];
     }
     return [

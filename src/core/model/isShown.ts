@@ -1,6 +1,6 @@
-import type { ElementBase } from '#core/model/element.ts';
-import type { FieldMetadata } from '#core/model/field.ts';
-import { fieldValue } from '#core/model/fieldValue.ts';
+import type { ElementBase } from './element.ts';
+import type { FieldMetadata } from './field.ts';
+import { fieldValue } from './fieldValue.ts';
 
 /** Whether the inspector shows a field. Some fields apply only if another field has certain values. */
 export function isShown(note: FieldMetadata | undefined, element: ElementBase): boolean {

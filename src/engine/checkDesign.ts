@@ -1,7 +1,8 @@
+import { memoizeText } from '#core/lazy.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import { applyOrigins } from '#core/rules/applyOrigins.ts';
 import type { Finding, Rule, RuleContext } from '#core/rules/rule.ts';
-import { checkElement, completeFindings, withoutSuperseded } from '#core/rules/runRules.ts';
+import { completeFindings, toFinding, withoutSuperseded } from '#core/rules/runRules.ts';
 import { memoizeSteps, type Steps } from '#core/steps.ts';
 import type { Analysis } from './analysis.ts';
 import { contextOf } from './contextOf.ts';
@@ -39,24 +40,24 @@ export function createChecker(rules: readonly Rule[], analyses: readonly Checker
 
 function* check(
   elements: readonly ElementBase[],
-  rulesOf: (type: string) => readonly Rule[],
+  rulesOf: (element: ElementBase) => readonly Rule[],
   context: RuleContext,
 ): Steps<readonly Finding[]> {
   const findings: Finding[] = [];
   for (const element of elements) {
-    for (const rule of rulesOf(element.type)) findings.push(...checkElement(rule, element, context));
+    for (const rule of rulesOf(element)) {
+      for (const violation of rule.check(element, context))
+        findings.push(toFinding(rule, element, violation, context.design));
+    }
     yield;
   }
   return findings;
 }
 
-function rulesByType(rules: readonly Rule[]): (type: string) => readonly Rule[] {
-  const known = new Map<string, readonly Rule[]>();
-  return (type) => {
-    const found =
-      known.get(type) ??
-      rules.filter(({ appliesTo }) => appliesTo === 'all' || appliesTo.some((one) => one.type === type));
-    known.set(type, found);
-    return found;
-  };
+function rulesByType(rules: readonly Rule[]): (element: ElementBase) => readonly Rule[] {
+  const ofType = memoizeText((type) =>
+    rules.filter(({ appliesTo }) => appliesTo === 'all' || appliesTo.some((one) => one.type === type)),
+  );
+  const ofDrawn = memoizeText((type) => ofType(type).filter(({ needsImport }) => !needsImport));
+  return ({ type, imported }) => (imported ? ofType(type) : ofDrawn(type));
 }

@@ -13,6 +13,7 @@ export function defineFileRule({ correct, ...rule }: FileRule): Rule {
   return {
     ...rule,
     appliesTo: 'all',
+    needsImport: true,
     check: (element, context) =>
       (element.imported?.mistakes ?? []).flatMap((mistake) => {
         const { ruleId, message, file, line, text } = mistake;

@@ -87,6 +87,8 @@ export interface Rule<T extends ElementBase = ElementBase> {
   readonly isObserved?: true;
   /** Set for a rule on ownership, authority or arbitration. The app suggests no edit that would break it. */
   readonly isInvariant?: true;
+  /** Set if it reports only on imported elements, so that the others can be skipped. */
+  readonly needsImport?: boolean;
   /** How to resolve a finding of this rule, as an instruction that ends with a full stop. */
   readonly remedy: string;
   readonly sources: readonly Source[];

@@ -1,10 +1,9 @@
 import { expect, test } from 'vitest';
 import { startEditor, type TestEditor } from '#tests/support/editor.ts';
-import { engine } from '#engine/engine.ts';
 import { findNextSteps } from './findNextSteps.ts';
 
 function stepsOf(editor: TestEditor, name: string): string[] {
-  return findNextSteps(editor.design, editor.find(name).id, engine).steps.map(({ label }) => label);
+  return findNextSteps(editor.design, editor.find(name).id).steps.map(({ label }) => label);
 }
 
 test('the next steps lead from two servers to a mounted DRBD resource', () => {
@@ -27,14 +26,4 @@ test('a cluster node is not offered the fence device of its peer', () => {
   editor.drop('server', 'Cluster 1');
   expect(editor.find('fence_bob')).toBeDefined();
   expect(stepsOf(editor, 'alice').join()).not.toContain('fence_bob');
-});
-
-test('a step that would break an invariant is not suggested', () => {
-  const editor = startEditor();
-  for (const { name } of [editor.drop('server'), editor.drop('server')]) editor.drop('disk-data', name);
-  editor.drop('service-web', 'vdb on alice');
-  const replicate = expect.stringMatching(/^Replicate /);
-  expect(stepsOf(editor, 'vdb on alice')).toContainEqual(replicate);
-  editor.drop('service-nginx', 'bob');
-  expect(stepsOf(editor, 'vdb on alice')).not.toContainEqual(replicate);
 });

@@ -1,13 +1,10 @@
 import { PALETTE_SECTIONS, type Action, type PaletteItem, type Verdict } from '#core/edits/verdict.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
-import type { Engine } from '#engine/addRules.ts';
 import { engine } from '#engine/editorEngine.ts';
 
 /** The most palette items to suggest. The same limit applies to links and actions together. */
 const MAX_PER_SOURCE = 2;
-/** Trying a step costs as much as an edit. */
-const MAX_TRIED = 5;
 /** A palette section with more applicable items than this offers too many choices, so none of them is suggested. */
 const MAX_ALTERNATIVES = 5;
 /** Link targets are searched among this many elements on either side, which limits the cost in large designs. */
@@ -19,8 +16,8 @@ export interface NextSteps {
   readonly hasMoreItems: boolean;
 }
 
-/** Suggests a few of the additions and links that are allowed for an element. Each is tried first, so there are none without `rules`. */
-export function findNextSteps(design: Design, id: ElementId, rules: Engine | undefined): NextSteps {
+/** Suggests a few of the additions and links that are allowed for an element. */
+export function findNextSteps(design: Design, id: ElementId): NextSteps {
   const allowed = engine.palette.flatMap((item) =>
     toStep(`add-${item.id}`, engine.dropVerdict(design, { new: item.id }, id)).map((step) => ({ item, step })),
   );
@@ -40,20 +37,14 @@ export function findNextSteps(design: Design, id: ElementId, rules: Engine | und
     .filter(({ item }) => !isCrowded(item) && !WRAPPERS.includes(item.id))
     .toSorted((a, b) => sectionOf(a.item) - sectionOf(b.item) || rankOf(a.item) - rankOf(b.item))
     .filter(({ step }, at, all) => all.findIndex((other) => other.step.label === step.label) === at)
+    .slice(0, MAX_PER_SOURCE)
     .map(({ step }) => step);
   const known = new Set(allowed.map(({ step }) => step.label));
   const actions = engine
     .actions(design, id)
     .filter((action) => isAddition(action) && !allowed.some(({ step }) => step.id === action.id));
   const others = [...actions, ...findLinks(design, id)].filter(({ label }) => !known.has(label) && known.add(label));
-  const firstSafe = (steps: readonly Action[]): readonly Action[] => {
-    const safe: Action[] = [];
-    for (const step of steps.slice(0, MAX_TRIED))
-      if (safe.length < MAX_PER_SOURCE && rules?.keepsInvariants(design, step.edit)) safe.push(step);
-    return safe;
-  };
-  const items = firstSafe(additions);
-  return { steps: [...items, ...firstSafe(others)], hasMoreItems: allowed.length > items.length };
+  return { steps: [...additions, ...others.slice(0, MAX_PER_SOURCE)], hasMoreItems: allowed.length > additions.length };
 }
 
 /** These items fit around almost anything, so they are not suggested. */

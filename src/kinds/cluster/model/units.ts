@@ -61,8 +61,9 @@ const positions = new WeakMap<readonly ManagedResource[], ReadonlyMap<ElementId,
 export function managedOnAny(serverIds: readonly ElementId[], managed: readonly ManagedResource[]): ManagedResource[] {
   let known = positions.get(managed);
   if (!known) positions.set(managed, (known = positionsByServer(managed)));
-  const found = new Set(serverIds.flatMap((id) => known.get(id) ?? []));
-  return [...found].sort((a, b) => a - b).flatMap((at) => managed[at] ?? []);
+  const found = new Set<number>();
+  for (const id of serverIds) for (const at of known.get(id) ?? []) found.add(at);
+  return [...found].sort((a, b) => a - b).map((at) => managed[at] as ManagedResource);
 }
 
 function positionsByServer(managed: readonly ManagedResource[]): ReadonlyMap<ElementId, readonly number[]> {

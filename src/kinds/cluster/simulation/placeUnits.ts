@@ -50,8 +50,8 @@ export function placeUnits(task: PlacementTask): Placements {
     input,
   );
   const toPlacement = ({ started, promoted }: Assignment = NOWHERE): Placement => ({
-    startedOn: started.flatMap((at) => memberIds[at] ?? []),
-    promotedOn: promoted.flatMap((at) => memberIds[at] ?? []),
+    startedOn: started.map((at) => memberIds[at]).filter((id) => id !== undefined),
+    promotedOn: promoted.map((at) => memberIds[at]).filter((id) => id !== undefined),
   });
   const managed = new Map<string, Placement>();
   for (const { resources, serverIds } of units) {
@@ -121,8 +121,9 @@ function schedulerInput(
   const { cib } = merged;
   const nodes = nodesOf(cib).map((node, at) => ({ ...node, isOnline: serverIds.includes(memberIds[at] ?? '') }));
   const isImported = importedCibOf(cluster) !== undefined;
+  const online = memberIds.map((_, at) => at).filter((at) => nodes[at]?.isOnline);
   const positions = (ids: readonly ElementId[]): readonly number[] =>
-    memberIds.flatMap((id, at) => (ids.includes(id) && nodes[at]?.isOnline ? at : []));
+    online.filter((at) => ids.includes(memberIds[at] ?? ''));
   const current = (id: string): Assignment => {
     if (isStart && cib.status) {
       const running = runningById(merged).get(id) ?? [];

@@ -32,8 +32,10 @@ export const rule = defineRule({
   isInvariant: true,
   appliesTo: 'all',
   check(element, context) {
-    const { index, managers } = context;
-    const dispute = managers.length > 1 ? disputesOf(context).get(element.id) : undefined;
+    const { index } = context;
+    // A shared element would have the whole design examined after each edit.
+    if (index.all(Cluster).length < 2 || index.catalog.get(element.type)?.isShared) return [];
+    const dispute = disputesOf(context).get(element.id);
     if (!dispute) return [];
     const { verb, clusterIds } = dispute;
     const clusters = byName(clusterIds.flatMap((id) => index.find(Cluster, id) ?? []));

@@ -17,6 +17,7 @@ const inFiles = defineFileRule({
 
 export const rule: Rule = {
   ...inFiles,
+  needsImport: false,
   originFields: ['cluster.twoNode'],
   check(element, context) {
     const cluster = context.index.find(Cluster, element.id);

@@ -81,14 +81,14 @@ export function schedule(cib: Cib, input: SchedulerInput, variation: Variation =
   });
   for (const { items } of variation.reorder?.(tops) ?? tops) for (const item of items) assign(item, run);
   applyOrders(run);
-  return new Map(
-    run.items.flatMap((item) =>
-      item.primitiveIds.map((id, at) => [
-        id,
-        at < item.enabled || !item.isManaged ? (run.assigned.get(item) ?? NOWHERE) : NOWHERE,
-      ]),
-    ),
-  );
+  const assignments = new Map<string, Assignment>();
+  for (const item of run.items) {
+    const assigned = run.assigned.get(item) ?? NOWHERE;
+    item.primitiveIds.forEach((id, at) =>
+      assignments.set(id, at < item.enabled || !item.isManaged ? assigned : NOWHERE),
+    );
+  }
+  return assignments;
 }
 
 function currentOf({ primitiveIds }: Item, input: SchedulerInput): Assignment {
@@ -246,7 +246,7 @@ function withDependent(start: Scores, first: Colocation, run: Run, isForClone: b
 function rankNodes(item: Item, scores: Scores, run: Run): readonly number[] {
   const { strategy, load, free, input } = run;
   const running = item.clone ? currentOf(item, input).started : [];
-  const usable = scores.flatMap((score, at) => (score >= 0 ? at : []));
+  const usable = scores.map((_, at) => at).filter((at) => (scores[at] ?? 0) >= 0);
   const capacityOrder = (a: number, b: number): number =>
     [...(free[a] ?? [])].reduce((sum, [name, amount]) => sum + Math.sign((free[b]?.get(name) ?? 0) - amount), 0);
   return (strategy === 'default' ? usable : withCapacity(item, usable, run)).toSorted(

@@ -21,7 +21,7 @@ export const rule = defineRule({
   appliesTo: 'all',
   check(storage, { index, paths }) {
     const kept = storedData(index).get(storage.id);
-    const size = paths.sizeOf(storage.id);
+    const size = kept?.quotas === undefined ? undefined : paths.sizeOf(storage.id);
     const mail = kept?.services.find(
       ({ role, users, quota }) => role === 'imap' && users !== undefined && quota !== undefined,
     );

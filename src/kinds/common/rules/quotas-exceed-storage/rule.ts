@@ -20,7 +20,7 @@ export const rule = defineRule({
   appliesTo: 'all',
   check(storage, { index, paths }) {
     const kept = storedData(index).get(storage.id);
-    const size = paths.sizeOf(storage.id);
+    const size = kept?.quotas === undefined ? undefined : paths.sizeOf(storage.id);
     if (kept?.quotas === undefined || size === undefined || kept.quotas <= size * MAX_USAGE_SHARE) return [];
     const keepers = kept.services.filter(({ users, quota }) => users !== undefined && quota !== undefined);
     return [

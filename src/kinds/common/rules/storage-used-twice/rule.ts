@@ -1,6 +1,7 @@
-import type { Referrer } from '#core/model/designIndex.ts';
-import { isA } from '#core/model/element.ts';
+import { referencesOf, type Referrer } from '#core/model/designIndex.ts';
+import { isA, type ElementId } from '#core/model/element.ts';
 import { formatNames, formatQualifiedName } from '#core/rules/formatNames.ts';
+import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Filesystem, Mount, Service } from '../../model/elements/index.ts';
 import { volumeGroupOn } from '../../model/volumeGroups.ts';
@@ -20,6 +21,7 @@ export const rule = defineRule({
   appliesTo: 'all',
   originFields: ['lun.volumeGroup'],
   check(element, { index }) {
+    if (index.catalog.get(element.type)?.isShared || !usedStorage(index).has(element.id)) return [];
     const uses = index
       .referrers(element.id)
       .filter((use) => use.spec.to === 'storage' && use.spec.occupies?.(use.element) !== false);
@@ -34,4 +36,11 @@ export const rule = defineRule({
       { message: `${formatQualifiedName(element, index)} is used by ${who}.`, related: users.map(({ id }) => id) },
     ];
   },
+});
+
+const usedStorage = memoizePerIndex(({ elements, catalog }) => {
+  const ids = new Set<ElementId>();
+  for (const element of elements)
+    for (const { spec, targetId } of referencesOf(element, catalog)) if (spec.to === 'storage') ids.add(targetId);
+  return ids;
 });

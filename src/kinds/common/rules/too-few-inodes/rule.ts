@@ -19,7 +19,7 @@ export const rule = defineRule({
   appliesTo: [Filesystem],
   check(filesystem, { index, paths }) {
     const files = storedData(index).get(filesystem.id)?.files;
-    const size = paths.sizeOf(filesystem.id);
+    const size = files === undefined ? undefined : paths.sizeOf(filesystem.id);
     const most = size === undefined ? undefined : inodesOf(filesystem, size);
     if (files === undefined || most === undefined || files <= most) return [];
     return [

@@ -9,6 +9,7 @@ export const rule = defineRule({
   remedy: 'Enter the values, or import more files. To accept the current values, waive this finding.',
   sources: [{ title: 'Quorate manual, Importing a running cluster' }],
   appliesTo: 'all',
+  needsImport: true,
   check(element, { index }) {
     const fields = placeholderFields(element);
     const verb = fields.length === 1 ? 'is' : 'are';

@@ -86,6 +86,8 @@ test('groups have counts and fold; all findings of a rule are fixed as one step'
 
 test('all that can be fixed is shown first and fixed as one step', async ({ workbench, page }) => {
   await openFindings(workbench, SAME_PORT);
+  await expect(workbench.finding(PORT)).toHaveCount(1);
+  await groupBy(page, 'By element');
   const all = page.getByRole('search', { name: 'Findings' }).getByRole('button', { name: /^Fix all \d+…$/ });
   await all.click();
   await expect(dialog(page)).toContainText('Resolves 2 findings');

@@ -155,7 +155,7 @@ test('with hundreds of findings, only rows near the view are rendered, and the k
   workbench,
   page,
 }) => {
-  await openFindings(workbench, manyServers(120));
+  await openFindings(workbench, manyServers(140));
   const total = await workbench.countFindings();
   expect(total).toBeGreaterThan(500);
   expect(await rows(workbench).count()).toBeLessThan(150);

@@ -24,6 +24,6 @@ test('the findings of an earlier design do not enable the download of a bundle @
   await expect(count).toContainText('0 errors');
 
   await page.clock.resume();
-  await expect(count).toContainText('2 errors');
+  await expect(count).toContainText('1 error');
   await expect(download).toBeDisabled();
 });

@@ -1,4 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
+import { example } from './examples.ts';
 import { restOf } from './gestures.ts';
 import { PHONE, show, smallTargets } from './phone.ts';
 import { Fingers } from './touchInput.ts';
@@ -95,7 +96,9 @@ test('two fingers on boxes edit nothing, whichever is lifted first, and the next
 
 test('two fingers cancel a link being dragged, but keep one that waits for its target', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
-  await workbench.startWithAllLayers('NAS');
+  // Unlike a BMC, a hypervisor can fence a second server.
+  await workbench.openDesign(example('nas', { 'fence-kolab1': { agent: 'fence_virsh' } }));
+  await workbench.showLayers();
   const hint = workbench.part(testIds.gesture);
   const other = async (): Promise<{ x: number; y: number }> => {
     const { x, top } = await restOf(workbench.box(/^Kolab Server 2, Server/));

@@ -47,7 +47,10 @@ function createGuess(engine: EditorEngine, index: DesignIndex): (element: Elemen
       ({ elementId }) => elementId,
     ),
   );
+  const recordsOrigins = once(() => index.elements.some(({ valueOrigins }) => valueOrigins));
   return (element, field) => {
+    // Nobody has chosen the default of an empty field.
+    if (fieldValue(element, field) === undefined) return recordsOrigins();
     const cell = cells()
       .get(element.id)
       ?.find((one) => one.field === field);

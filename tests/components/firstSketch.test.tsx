@@ -4,6 +4,7 @@ import { ReadyToDeploy } from '#app/features/bundle/ReadyToDeploy.tsx';
 import { useBlockers } from '#app/features/bundle/useBlockers.ts';
 import { FindingsPanel } from '#app/features/findings/FindingsPanel.tsx';
 import { waive } from '#app/features/findings/resolveFinding.ts';
+import { findNextSteps } from '#app/features/inspector/findNextSteps.ts';
 import { Inspector } from '#app/features/inspector/Inspector.tsx';
 import { currentDesign, useEditor } from '#app/state/store.ts';
 import { testIds } from '#app/ui/testIds.ts';
@@ -66,4 +67,18 @@ test('typing an example value again confirms it', async () => {
   await user.tripleClick(field('Hostname'));
   await user.keyboard('alice{Tab}');
   expect(currentDesign().elements['server-alice'].valueOrigins).toEqual({ hostName: 'entered' });
+});
+
+test('a next step that would put two services on one port is withdrawn', async () => {
+  const editor = startEditor();
+  for (const { name } of [editor.drop('server'), editor.drop('server')]) editor.drop('disk-data', name);
+  editor.drop('service-web', 'vdb on alice');
+  editor.drop('service-nginx', 'bob');
+  const labels = findNextSteps(editor.design, editor.find('vdb on alice').id).steps.map(({ label }) => label);
+  expect(labels.join()).toContain('Replicate');
+  await renderEditor(editor.design, <Inspector />);
+  selectElements('Data Disk');
+  const steps = await screen.findByRole('region', { name: 'Next steps' });
+  await waitFor(() => expect(steps.textContent).not.toContain('Replicate'));
+  expect(steps.textContent).toContain('power feed');
 });

@@ -11,6 +11,7 @@ import { engine } from '#engine/engine.ts';
 import { describeShared } from '../support/describeShared.ts';
 import { everyNth, sample } from '../support/full.ts';
 import { sharedPath } from '../support/shared.ts';
+import { variants } from '../variants/index.ts';
 import { allTemplates, templatePairs } from './templatePairs.ts';
 
 const check = createChecker(engine.rules.filter(({ isInvariant, id }) => isInvariant || id.includes('site-loss')));
@@ -34,7 +35,7 @@ function unsafeOffers(design: Design): string[] {
       );
     });
   const ids = Object.keys(design.elements);
-  const steps = ids.flatMap((id) => findNextSteps(design, id, engine).steps);
+  const steps = ids.flatMap((id) => findNextSteps(design, id).steps);
   expect(steps.length).toBeGreaterThan(0);
   return [
     ...unsafe([...steps, ...engine.analyze(design).findings.flatMap(fixesOf)], /./),
@@ -56,6 +57,22 @@ test.each(sample(templatePairs.filter(everyNth(12, 3)), (_, at) => at === 0))(
   'the offers in $title keep the invariants',
   ({ join }) => {
     expect(unsafeOffers(join().design)).toEqual([]);
+  },
+);
+
+test.each(sample(variants, ({ id }) => /^gallery-(?:san-guests|drbd-iscsi)$|^fence-scsi$/.test(id)))(
+  'a copy of a cluster in $id keeps the invariants',
+  (variant) => {
+    const design = variant.design();
+    const clusters = Object.values(design.elements).filter(({ type }) => type === 'cluster');
+    const errors = clusters.flatMap(({ id }) => {
+      const verdict = engine.duplicateVerdict(design, [id], 'beside');
+      if (!verdict.ok) return verdict.why;
+      return runSteps(check(engine.analyze(verdict.edit(design, sequentialIds(design.elements)))))
+        .filter(({ severity }) => severity === 'error')
+        .map(({ message }) => message);
+    });
+    expect(errors).toEqual([]);
   },
 );
 

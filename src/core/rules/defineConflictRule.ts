@@ -71,7 +71,7 @@ export function describeConflict(element: ElementBase, { all, names, index }: Co
 }
 
 function ownerOf(element: ElementBase, index: DesignIndex): ElementBase {
-  if (element.type === 'floating-address') return { ...element, name: `the virtual IP address ${element.name}` };
   const parent = index.parentOf(element);
+  if (element.type === 'floating-address') return { ...element, name: `a virtual IP address of ${parent?.name}` };
   return parent?.type === 'server' && !index.catalog.get(element.type)?.boxOf(element) ? parent : element;
 }

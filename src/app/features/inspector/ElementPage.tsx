@@ -3,14 +3,13 @@ import { useMemo, type ReactNode } from 'react';
 import type { Action } from '#core/edits/verdict.ts';
 import { memberLayoutOf, type Design, type MemberLayout } from '#core/model/design.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
-import type { Engine } from '#engine/addRules.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { applyAddition } from '../../commands/applyAddition.ts';
 import { deleteSelected } from '../../commands/deleteSelected.ts';
 import { editField } from '../../commands/editField.ts';
 import { openTargets } from '../../state/elementUi.ts';
-import { useFindings, useRules } from '../../state/findings/checkedAnalysis.ts';
+import { useFindings } from '../../state/findings/checkedAnalysis.ts';
 import { isFailed, toggleFailure } from '../../state/scenario.ts';
 import { showTab } from '../../state/shellState.ts';
 import { patchShownView, shownView, useShownView } from '../../state/shownView.ts';
@@ -24,6 +23,7 @@ import { LabeledSelect } from './LabeledSelect.tsx';
 import { NoteField } from './NoteField.tsx';
 import { Relations } from './Relations.tsx';
 import { WaivedFindings } from './WaivedFindings.tsx';
+import { useSafeSteps } from './useSafeSteps.ts';
 
 const OPTIONS = { row: 'Side by side', column: 'Stacked' } as const;
 
@@ -56,8 +56,7 @@ export function ElementPage({ element, analysis }: { readonly element: ElementBa
   // The sections around the form update only after the diagram has shown a keystroke.
   const later = useShownState('diagram', 'outline', 'details').analysis;
   const { id } = element;
-  const rules = useRules();
-  const { above, below } = useMemo(() => surroundingsOf(id, later, rules), [id, later, rules]);
+  const { above, below } = useMemo(() => surroundingsOf(id, later), [id, later]);
   if (!type) return null;
   return (
     <div className="flex flex-col gap-4">
@@ -79,16 +78,15 @@ export function ElementPage({ element, analysis }: { readonly element: ElementBa
 function surroundingsOf(
   id: ElementId,
   { design, index }: Analysis,
-  rules: Engine | undefined,
 ): { readonly above?: ReactNode; readonly below?: ReactNode } {
   const element = index.get(id);
   if (!element) return {};
-  const next = findNextSteps(design, id, rules);
+  const next = findNextSteps(design, id);
   const canFail = engine.catalog.get(element.type)?.canFail === true;
   return {
     above: (
       <>
-        <NextStepButtons elementId={id} {...next} />
+        <NextStepButtons design={design} elementId={id} {...next} />
         <ElementFindings elementId={id} />
       </>
     ),
@@ -101,7 +99,13 @@ function surroundingsOf(
   };
 }
 
-function NextStepButtons({ elementId, steps, hasMoreItems }: NextSteps & { readonly elementId: ElementId }) {
+function NextStepButtons({
+  design,
+  elementId,
+  steps: candidates,
+  hasMoreItems,
+}: NextSteps & { readonly design: Design; readonly elementId: ElementId }) {
+  const steps = useSafeSteps(design, candidates);
   if (steps.length === 0 && !hasMoreItems) return null;
   return (
     <section aria-label="Next steps" className="-mt-1.5 flex flex-wrap gap-1">

@@ -4,7 +4,7 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { isToDo } from '#core/model/unknownFields.ts';
 import type { Finding, Severity } from '#core/rules/rule.ts';
 import { queryMatcher, toSearchText } from '#core/rules/searchRules.ts';
-import { countFindings } from './countFindings.ts';
+import { countSeverities } from './countFindings.ts';
 import { groupByCause } from './groupByCause.ts';
 
 /** How the list is grouped. `none` is a flat list, most severe first. */
@@ -81,7 +81,7 @@ export function arrangeFindings(
 ): Arrangement {
   const isActive = (finding: Finding): boolean => finding.waived === undefined && !isToDo(finding);
   const entriesOf = (some: readonly Finding[]): FindingEntry[] =>
-    withKeys(grouping === 'element' ? some.map((one) => [one]) : groupByCause(some));
+    withKeys(grouping === 'none' ? groupByCause(some) : some.map((one) => [one]));
   const active = entriesOf(findings.filter(isActive)).map(({ finding }) => finding);
   const matches = queryMatcher(filter.query);
   const passing = entriesOf(
@@ -155,7 +155,7 @@ function makeGroup(
   index: DesignIndex,
 ): FindingGroup {
   const first = entries[0]?.finding;
-  const counts = countFindings(entries.map(({ finding }) => finding));
+  const counts = countSeverities(entries.map(({ finding }) => finding));
   if (grouping === 'none' || !first) return { key, kind: 'all', title: 'Findings', detail: '', entries, counts };
   if (grouping === 'rule') return { key, kind: 'rule', title: first.title, detail: first.ruleId, entries, counts };
   const element = index.get(first.elementId);

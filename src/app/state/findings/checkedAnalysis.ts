@@ -18,11 +18,6 @@ export const useCheckedAnalysis = createStore<{ readonly analysis: CheckedAnalys
 
 let engineWithRules: Engine | undefined;
 
-/** The engine with its rules, once they have been loaded for the first check. */
-export function useRules(): Engine | undefined {
-  return useCheckedAnalysis(() => engineWithRules);
-}
-
 /** The findings to display. They may belong to an earlier design, so they must not enable a download or a fix. */
 export function useFindings(): readonly Finding[] {
   return useCheckedAnalysis(({ analysis }) => analysis?.findings ?? NO_FINDINGS);
@@ -86,7 +81,7 @@ function inNextTask(run: () => void): void {
   port2.postMessage(null);
 }
 
-function withRules(run: (engine: Engine) => void, onLoadError?: () => void): void {
+export function withRules(run: (engine: Engine) => void, onLoadError?: () => void): void {
   if (engineWithRules) return run(engineWithRules);
   import('#engine/engine.ts').then(
     ({ engine }) => run((engineWithRules = engine)),

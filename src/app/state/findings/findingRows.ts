@@ -8,9 +8,12 @@ export type FindingRow =
 /** The groups that the user has expanded or collapsed. The others use their default. */
 export type TouchedGroups = ReadonlyMap<string, boolean>;
 
-/** The to-do list and the waived findings start collapsed. */
+/** The waived findings start collapsed, and so does the to-do list of an import. */
 export function isGroupOpen(group: FindingGroup, touched: TouchedGroups): boolean {
-  return touched.get(group.key) ?? (group.kind !== 'waived' && group.kind !== 'to-do');
+  return (
+    touched.get(group.key) ??
+    (group.kind === 'to-do' ? group.entries.every(({ finding }) => finding.isMissingValue) : group.kind !== 'waived')
+  );
 }
 
 /** The rows from top to bottom. An ungrouped list has no header. */

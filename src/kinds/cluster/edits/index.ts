@@ -2,6 +2,7 @@ import { editsOf } from '#kinds/contract/editsOf.ts';
 import { actions } from './actions.ts';
 import { connectPair, linkAdvice, represents } from './connect.ts';
 import { dropMoved, dropNew } from './drop.ts';
+import { fitCopies } from './fitCopies.ts';
 import { hostCells } from './hostCells.ts';
 import { palette } from './palette.ts';
 
@@ -14,5 +15,6 @@ export const edits = editsOf({
   represents,
   linkAdvice,
   actions,
+  fitCopies,
   hostCells,
 });

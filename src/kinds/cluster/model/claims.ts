@@ -20,6 +20,7 @@ import { fenceAgentName, isInsideTarget } from './fenceMethod.ts';
 import { plugsOf } from './fenceTexts.ts';
 import { isReactor } from './managers.ts';
 import { COROSYNC_PORT, DLM_PORT, O2CB_PORT, PCSD_PORT, QNETD_PORT } from './portNumbers.ts';
+import { sbdTimings } from './sbdTimings.ts';
 
 export const CLUSTER_NAME = defineClaim({ type: Cluster, namespace: { label: 'cluster name' }, field: 'clusterName' });
 
@@ -145,6 +146,18 @@ export const FENCE_PLUGS = defineClaim({
   scopesOf: (device) => [`${fenceAgentName(device)} ${equipmentOf(device) || device.id}`],
 });
 
+/** Clusters can share an SBD disk, but its header holds one set of timeouts. */
+export const SBD_HEADER = defineClaim({
+  type: FenceDevice,
+  namespace: { label: 'SBD disk' },
+  valuesOf(device, index) {
+    if (device.agent !== 'fence_sbd') return [];
+    const { watchdog, wait } = sbdTimings(device, index);
+    return (device.diskIds ?? []).map((text) => ({ text, holder: `${watchdog} ${wait}` }));
+  },
+  tolerates: ({ clusterId }, { element }) => isA(FenceDevice, element) && element.clusterId === clusterId,
+});
+
 function equipmentOf({ ip }: FenceDevice): string {
   return canonicalIp(ip) ?? ip.toLowerCase();
 }
@@ -161,4 +174,5 @@ export const claims: readonly ClaimType[] = [
   FENCE_HOST_NAME,
   FENCE_BMC,
   FENCE_PLUGS,
+  SBD_HEADER,
 ];

@@ -81,6 +81,7 @@ import { rule as ringNamedTwice } from './ring-named-twice/rule.ts';
 import { rule as ringsShareFate } from './rings-share-fate/rule.ts';
 import { rule as sbdDiskDependsOnCluster } from './sbd-disk-depends-on-cluster/rule.ts';
 import { rule as sbdDiskOutOfReach } from './sbd-disk-out-of-reach/rule.ts';
+import { rule as sbdTimeoutsDiffer } from './sbd-timeouts-differ/rule.ts';
 import { rule as sbdToldTwice } from './sbd-told-twice/rule.ts';
 import { rule as sbdWaitTooShort } from './sbd-wait-too-short/rule.ts';
 import { rule as sbdWithoutDisk } from './sbd-without-disk/rule.ts';
@@ -91,6 +92,7 @@ import { rule as sharedWriterOutsideCluster } from './shared-writer-outside-clus
 import { rule as singleRing } from './single-ring/rule.ts';
 import { rule as stickinessBelowPreference } from './stickiness-below-preference/rule.ts';
 import { rule as storageNotFenced } from './storage-not-fenced/rule.ts';
+import { rule as targetInOtherCluster } from './target-in-other-cluster/rule.ts';
 import { rule as tiebreakerMayBePromoted } from './tiebreaker-may-be-promoted/rule.ts';
 import { rule as tokenTooShort } from './token-too-short/rule.ts';
 import { rule as tooFewMembers } from './too-few-members/rule.ts';
@@ -189,6 +191,7 @@ export const rules: readonly Rule[] = [
   ringsShareFate,
   sbdDiskDependsOnCluster,
   sbdDiskOutOfReach,
+  sbdTimeoutsDiffer,
   sbdToldTwice,
   sbdWaitTooShort,
   sbdWithoutDisk,
@@ -199,6 +202,7 @@ export const rules: readonly Rule[] = [
   singleRing,
   stickinessBelowPreference,
   storageNotFenced,
+  targetInOtherCluster,
   tiebreakerMayBePromoted,
   tokenTooShort,
   tooFewMembers,

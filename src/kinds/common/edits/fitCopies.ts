@@ -3,25 +3,37 @@ import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { laterStep } from '#kinds/contract/composeGestures.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
-import { dataMountOf } from '../model/dataMount.ts';
+import { candidateServersOf, dataMountOf } from '../model/dataMount.ts';
 import { ownersOf } from '../model/dataOwners.ts';
 import { Filesystem, Mount, Service } from '../model/elements/index.ts';
 import { FloatingAddress } from '../model/floatingAddresses.ts';
+import { storageUsersOf } from '../model/rawVolumes.ts';
 import { presetOf } from '../model/servicePresets.ts';
 import { isExclusiveMount } from './failoverServers.ts';
 import { servicesOf } from './mounts.ts';
+import { refuseOtherCluster } from './refuseOtherCluster.ts';
 import { freeDataPath } from './services.ts';
 
 /**
  * A copied server keeps what it runs by itself, and gets access to the shared storage that it mounts. What fails over to servers outside the copy
- * exists once per cluster and is discarded, and so is the second mount of a local filesystem, with its services.
+ * exists once per cluster and is discarded, and so is the second mount of a local filesystem, with its services. A copy in another cluster
+ * gets none of the original's block devices.
  */
 export function fitCopies(copyIds: ReadonlySet<ElementId>, context: EditContext): Edit {
   const { index } = context;
   const isOnCopy = ({ id, serverId }: Mount | Service): boolean => copyIds.has(id) && copyIds.has(serverId);
   const failsOverOutside = ({ standbyIds }: Mount | Service): boolean => standbyIds.some((id) => !copyIds.has(id));
   const outward = index.all(Mount).filter((mount) => isOnCopy(mount) && !copyIds.has(mount.sourceId ?? mount.id));
-  const second = outward.filter((mount) => isExclusiveMount(mount, index) || failsOverOutside(mount));
+  const isForeign = (storageId: ElementId | undefined, serverId: ElementId): boolean => {
+    const users = storageUsersOf(index, storageId ?? '').filter(({ id }) => !copyIds.has(id));
+    return refuseOtherCluster(serverId, users.flatMap(candidateServersOf), index) !== undefined;
+  };
+  const second = outward.filter(
+    (mount) =>
+      isExclusiveMount(mount, index) ||
+      isForeign(index.find(Filesystem, mount.sourceId)?.backingId, mount.serverId) ||
+      failsOverOutside(mount),
+  );
   const gone = [
     ...second.flatMap((mount) => [mount, ...servicesOf(index, mount)]),
     ...index.all(Service).filter((service) => isOnCopy(service) && failsOverOutside(service)),
@@ -33,7 +45,13 @@ export function fitCopies(copyIds: ReadonlySet<ElementId>, context: EditContext)
   return inSequence([
     (design) => removeElements(index.catalog, design, [...gone, ...addresses]),
     ...outward.filter((mount) => !second.includes(mount)).map((mount) => grantAccess(mount, context)),
-    buildEdit(index.catalog, (builder) => separateData(builder, copyIds)),
+    buildEdit(index.catalog, (builder) => {
+      separateData(builder, copyIds);
+      for (const service of builder.index.all(Service).filter(isOnCopy)) {
+        const rawVolumes = service.rawVolumes?.filter(({ storageId }) => !isForeign(storageId, service.serverId));
+        if (rawVolumes?.length !== service.rawVolumes?.length) builder.patch(service, { rawVolumes });
+      }
+    }),
   ]);
 }
 

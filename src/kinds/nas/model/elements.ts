@@ -8,6 +8,7 @@ import { addressFormat, hostNameFormat, pathFormat } from '#kinds/common/index.t
 const nfsSettings = () => ({
   idDomain: field(z.string().max(300).optional(), {
     label: 'NFSv4 domain',
+    example: {},
     format: hostNameFormat,
     help: 'Default: the DNS domain of each host.',
     source: 'idmapd.conf(5), Domain',

@@ -13,7 +13,7 @@ ruleCases(rule, {
     'the virtual IP address': {
       design: bobAt({ ip: '192.0.2.10' }),
       reports,
-      message: /also used by the virtual IP address/,
+      message: /also used by a virtual IP address of kolab/,
     },
     'the address of the other node': { design: bobAt({ ip: '192.0.2.31' }), reports, message: /used by alice/ },
     'a hypervisor that is the other node': { design: bobAt({ agent: 'fence_virsh', ip: 'Alice' }), reports },

@@ -31,10 +31,11 @@ export const rule = definePacemakerRule({
     if (devices.some((list) => list.length === 0) || delays[0] !== delays[1]) return [];
     if (devices.flat().some(({ randomDelay = 0 }) => randomDelay > 0)) return [];
     const target = own.every(({ targetIds }) => targetIds.length === 1) ? own[0] : undefined;
+    const hasLevels = members.some(({ serverId }) => fenceAlternatives(cluster.id, serverId, index).length > 1);
     const delay = delays[0] === 0 ? 5 : 0;
     return [
       {
-        message: `All fence devices of ${cluster.name} have a delay of ${delays[0] ?? 0} seconds, so the nodes fence each other after a network partition.`,
+        message: `All fence devices ${hasLevels ? 'in the first level ' : ''}of ${cluster.name} have a delay of ${delays[0] ?? 0} seconds, so the nodes fence each other after a network partition.`,
         related: devices.flat().map(({ id }) => id),
         fix:
           target && own.length === 1

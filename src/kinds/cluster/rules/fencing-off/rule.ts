@@ -1,5 +1,7 @@
 import { patchElement } from '#core/edits/edit.ts';
-import { Cluster, FenceDevice } from '../../model/elements.ts';
+import { buildEdit } from '#core/edits/editBuilder.ts';
+import { addFenceDevice, fenceDevicesOf } from '../../edits/members.ts';
+import { Cluster } from '../../model/elements.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
 import { membersByName } from '../membersByName.ts';
 
@@ -15,9 +17,12 @@ export const rule = definePacemakerRule({
   check(cluster, { index }) {
     if (cluster.fencing === 'on') return [];
     const members = membersByName(cluster.id, index);
-    const isReady = members.every(({ serverId }) =>
-      index.by(FenceDevice, 'targetIds', serverId).some(({ clusterId }) => clusterId === cluster.id),
-    );
+    const bare = members.filter(({ serverId }) => fenceDevicesOf(index, cluster.id, serverId).length === 0);
+    const isReady = bare.length === 0;
+    const equip = buildEdit(index.catalog, (builder) => {
+      for (const { serverId } of bare) addFenceDevice(builder, cluster.id, serverId);
+      builder.patch(cluster, { fencing: 'on' });
+    });
     return [
       {
         message: `Fencing is disabled in ${cluster.name}. Unreachable nodes are assumed to be down while they may still be writing.`,
@@ -28,6 +33,7 @@ export const rule = definePacemakerRule({
               edit: (design) => patchElement(design, cluster.id, { fencing: 'on' }),
             }
           : undefined,
+        suggestions: isReady ? [] : [{ label: `Add fence devices and enable fencing in ${cluster.name}`, edit: equip }],
       },
     ];
   },

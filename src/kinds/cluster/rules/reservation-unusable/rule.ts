@@ -9,6 +9,7 @@ export const rule = definePacemakerRule({
   remedy:
     'Select all nodes as fenced servers, and LUNs that are mapped to all nodes as shared disks. Without multipath, use fence_scsi.',
   sources: [{ title: 'fence_scsi(8), devices' }, { title: 'fence_mpath(8), devices' }],
+  field: 'diskIds',
   appliesTo: [FenceDevice],
   originFields: ['fence-device.diskIds'],
   check: (device, { paths }) => reservationProblems(device, paths).map((message) => ({ message })),

@@ -17,6 +17,7 @@ export const rule = defineRule({
     },
     { title: 'drbdadm(8), create-md' },
   ],
+  field: 'disks',
   appliesTo: [Replica],
   check(replica, { index }) {
     if (!isSyncSource(replica, index)) return [];

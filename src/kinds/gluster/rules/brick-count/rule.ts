@@ -3,6 +3,7 @@ import { defineRule } from '#core/rules/rule.ts';
 import { completeSet } from '../../edits/newBricks.ts';
 import { bricksOf, bricksPerSet } from '../../model/brickSets.ts';
 import { GlusterVolume } from '../../model/elements.ts';
+import { causeInEmptyPool } from '../causeInEmptyPool.ts';
 
 export const rule = defineRule({
   id: 'gluster/brick-count',
@@ -27,6 +28,7 @@ export const rule = defineRule({
       {
         field,
         message: `${volume.name} has ${bricks}, which is not a multiple of the ${size} bricks per set.`,
+        ...causeInEmptyPool(volume.poolId, index),
         suggestions: suggest(completeSet(volume, index)),
       },
     ];

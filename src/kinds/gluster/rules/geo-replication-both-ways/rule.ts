@@ -12,6 +12,7 @@ export const rule = defineRule({
       url: 'https://docs.gluster.org/en/latest/Administrator-Guide/Geo-Replication/',
     },
   ],
+  field: 'geoReplication',
   appliesTo: [GlusterVolume],
   check(volume) {
     if (volume.geoReplication !== 'both-ways') return [];

@@ -24,6 +24,7 @@ export const rule = defineRule({
     },
   ],
   field: 'form',
+  yieldsTo: ['gluster/brick-count', 'gluster/volume-without-bricks'],
   appliesTo: [GlusterVolume],
   check(volume, { index }) {
     if (volume.form !== 'replicate' || volume.setSize !== 2 || !lettingOneWrite(volume)) return [];
@@ -36,7 +37,6 @@ export const rule = defineRule({
       {
         message: `${volume.name} has two replicas and no arbiter. Two consecutive outages can leave files in split brain.${dummies}`,
         related: voters.slice(0, MAX_RELATED).map(({ id }) => id),
-        ...(bricksOf(index, volume).length < 2 && { gestures: [{ drop: { new: 'server' }, to: volume.poolId }] }),
         suggestions: arbiterActions(volume, index)
           .slice(0, 1)
           .map(({ label, edit }) => ({ label, edit })),

@@ -3,6 +3,7 @@ import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { addServerTo } from '../../edits/drop.ts';
 import { Peer, Pool } from '../../model/elements.ts';
+import { causeInEmptyPool } from '../causeInEmptyPool.ts';
 
 export const rule = defineRule({
   id: 'gluster/too-few-peers',
@@ -24,6 +25,7 @@ export const rule = defineRule({
       {
         message: `${pool.name} has ${peers.length === 0 ? 'no servers' : `only one server, ${formatNames(peers.map(({ serverId }) => index.get(serverId)))}`}, so it provides no redundancy.`,
         related: peers.map(({ id }) => id),
+        ...causeInEmptyPool(pool.id, index),
         suggestions: suggest(addServerTo(pool, index)),
       },
     ];

@@ -3,6 +3,7 @@ import { defineRule } from '#core/rules/rule.ts';
 import { completeSet } from '../../edits/newBricks.ts';
 import { bricksOf } from '../../model/brickSets.ts';
 import { GlusterVolume } from '../../model/elements.ts';
+import { causeInEmptyPool } from '../causeInEmptyPool.ts';
 
 export const rule = defineRule({
   id: 'gluster/volume-without-bricks',
@@ -22,6 +23,7 @@ export const rule = defineRule({
       : [
           {
             message: `${volume.name} has no bricks, so it cannot store data.`,
+            ...causeInEmptyPool(volume.poolId, index),
             suggestions: suggest(completeSet(volume, index)),
           },
         ];

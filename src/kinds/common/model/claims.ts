@@ -1,11 +1,13 @@
-import { defineClaim, type Claim, type ClaimType } from '#core/claims/claim.ts';
+import { defineClaim, type Claim, type ClaimedValue, type ClaimType } from '#core/claims/claim.ts';
 import type { TargetOs } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA } from '#core/model/element.ts';
 import { boundDirectories } from './dataBinds.ts';
 import { candidateServersOf, dataMountOf, isClusterMount, isFloating } from './dataMount.ts';
-import { Address, Disk, Mount, Network, Server, Service } from './elements/index.ts';
+import { Address, Disk, Filesystem, Mount, Network, Server, Service } from './elements/index.ts';
 import { FloatingAddress } from './floatingAddresses.ts';
+import { isIscsiTarget, lunsOf } from './iscsiTarget.ts';
+import { logicalVolumesOf } from './logicalVolumes.ts';
 import {
   DEVICES,
   HOST_NAMES,
@@ -95,6 +97,28 @@ export const TARGET_IQN = defineClaim({
     service.role === 'iscsi' ? [workloadOf(service, design.targetOs).parameters['iqn'] ?? ''] : [],
 });
 
+export const TARGET_LUNS = defineClaim({
+  type: Service,
+  namespace: { label: 'LUN' },
+  valuesOf: (service, { design }) =>
+    isIscsiTarget(service, design.targetOs)
+      ? lunsOf(service).map((lun, row) => ({ text: `${lun}`, holder: `${row}` }))
+      : [],
+  scopesOf: ({ id }) => [id],
+});
+
+/** A service can have volumes in several groups, so the value is "STORAGE-ID/NAME". */
+const LOGICAL_VOLUME = {
+  namespace: { label: 'logical volume' },
+  valuesOf: (owner: Filesystem | Service, index: DesignIndex): readonly ClaimedValue[] =>
+    logicalVolumesOf(owner, index).map(({ storageId, name, row }) => ({
+      text: `${storageId}/${name}`,
+      holder: `${owner.id} ${row}`,
+    })),
+};
+export const FILESYSTEM_VOLUME = defineClaim({ ...LOGICAL_VOLUME, type: Filesystem });
+export const RAW_VOLUMES = defineClaim({ ...LOGICAL_VOLUME, type: Service });
+
 export const SERVICE_PARTS = defineClaim({
   type: Service,
   namespace: { label: 'part of a service' },
@@ -128,5 +152,8 @@ export const claims: readonly ClaimType[] = [
   SERVICE_DIRECTORIES,
   SERVICE_PORTS,
   TARGET_IQN,
+  TARGET_LUNS,
+  FILESYSTEM_VOLUME,
+  RAW_VOLUMES,
   SERVICE_PARTS,
 ];

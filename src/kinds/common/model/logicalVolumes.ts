@@ -2,7 +2,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { PathContext } from '#core/storage/offer.ts';
 import { Filesystem, type Service } from './elements/index.ts';
-import { rawUsersOf } from './rawVolumes.ts';
+import { rawStorageOf, rawUsersOf } from './rawVolumes.ts';
 import { volumeGroupOn } from './volumeGroups.ts';
 
 /** A logical volume. Each filesystem and each raw volume in a volume group has its own. */
@@ -49,6 +49,18 @@ export function logicalVolumesOn(storageId: ElementId, index: DesignIndex): read
     name:
       logicalVolume ?? carriedName(use) ?? (unnamed.length === 1 && !('row' in use) ? DEFAULT_VOLUME : nameFromId(use)),
   }));
+}
+
+/** The logical volumes that a filesystem or a service uses, each with the block device of its group. */
+export function logicalVolumesOf(
+  owner: Filesystem | Service,
+  index: DesignIndex,
+): readonly (LogicalVolume & { readonly storageId: ElementId })[] {
+  return (owner.type === 'filesystem' ? [owner.backingId] : rawStorageOf(owner)).flatMap((storageId) =>
+    logicalVolumesOn(storageId, index)
+      .filter(({ ownerId }) => ownerId === owner.id)
+      .map((volume) => ({ ...volume, storageId })),
+  );
 }
 
 /** Derives the volume name from the owner's id, which, unlike a name or mount point, never changes. */

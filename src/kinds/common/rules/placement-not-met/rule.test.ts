@@ -15,6 +15,11 @@ ruleCases(rule, {
       reports: ['service-imap', 'service-web'],
       message: /circular/,
     },
+    'both together and apart': {
+      design: change(web({ runsWithIds: ['service-imap'] }), { 'service-imap': { apartFromIds: ['service-web'] } }),
+      reports: ['service-imap', 'service-web'],
+      message: /are also set to/,
+    },
     'no cluster': {
       design: change(web({ runsWithIds: ['service-imap'] }), { 'cluster-kolab': null }),
       reports,

@@ -109,7 +109,14 @@ export { removeOptions } from './edits/removeOptions.ts';
 export { mountsOf } from './model/mountsOf.ts';
 export { FloatingAddress, floatingAddressesOf } from './model/floatingAddresses.ts';
 export { requireMonitoredLink } from './simulation/manageLinkMonitors.ts';
-export { clonedServiceNeeds, groupOf, groupServices, idPart, type ServiceGroup } from './model/serviceGroups.ts';
+export {
+  clonedServiceNeeds,
+  groupOf,
+  groupServices,
+  idPart,
+  possibleServersOf,
+  type ServiceGroup,
+} from './model/serviceGroups.ts';
 export { DLM_ID, GROUP_RANK, pacemakerIdSuffix } from './model/managedIds.ts';
 export { bindResource, dataBinds } from './model/dataBinds.ts';
 export { dataOwner, dataUser } from './model/serviceData.ts';

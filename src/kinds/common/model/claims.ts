@@ -19,6 +19,7 @@ import {
   VOLUME_GROUPS,
   volumeGroupOfDevice,
 } from './namespaces.ts';
+import { possibleServersOf } from './serviceGroups.ts';
 import { presetOf, type Role } from './servicePresets.ts';
 import { workloadOf, type ServiceProgram } from './workload.ts';
 
@@ -71,7 +72,7 @@ export const SERVICE_DIRECTORIES = defineClaim({
     const mount = dataMountOf(service, service.serverId, index);
     return mount ? boundDirectories(service, mount, index.design.targetOs) : [];
   },
-  scopesOf: candidateServersOf,
+  scopesOf: possibleServersOf,
 });
 
 /** The kernel serves all iSCSI targets, and Guam takes over the ports of Cyrus. */
@@ -81,7 +82,7 @@ export const SERVICE_PORTS = defineClaim({
   type: Service,
   namespace: PORTS,
   valuesOf: (service, { design }) => workloadOf(service, design.targetOs).ports,
-  scopesOf: candidateServersOf,
+  scopesOf: possibleServersOf,
   // The ports of a guest are not those of its host.
   tolerates: ({ role, apartFromIds }, { element }) =>
     role === 'guest' ||
@@ -123,7 +124,7 @@ export const SERVICE_PARTS = defineClaim({
   type: Service,
   namespace: { label: 'part of a service' },
   valuesOf: (service, { design }) => exclusiveParts(service, design.targetOs),
-  scopesOf: candidateServersOf,
+  scopesOf: possibleServersOf,
 });
 
 /** What a service needs for itself on a server, as noun phrases: "the systemd unit mariadb". */

@@ -47,6 +47,11 @@ export function groupOf(elementId: ElementId, index: DesignIndex): ServiceGroup 
   return groupsByMember(index).get(elementId);
 }
 
+/** The servers on which a service can come to run. It follows its data mount, even to a server that is not among its own standbys. */
+export function possibleServersOf(service: Service, index: DesignIndex): readonly ElementId[] {
+  return [...new Set([...candidateServersOf(service), ...(groupOf(service.id, index)?.serverIds ?? [])])];
+}
+
 const groupsByMember = memoizePerIndex(
   (index): ReadonlyMap<ElementId, ServiceGroup> =>
     new Map(

@@ -1,7 +1,7 @@
 import { defineClaim, DESIGN_SCOPE, type ClaimType } from '#core/claims/claim.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
-import { candidateServersOf, DEVICES, PORTS, presetOf, Service, VOLUME_GROUPS } from '#kinds/common/index.ts';
+import { DEVICES, PORTS, possibleServersOf, presetOf, Service, VOLUME_GROUPS } from '#kinds/common/index.ts';
 import { Replica, Resource, Volume } from './elements.ts';
 
 export const RESOURCE_NAME = defineClaim({
@@ -25,7 +25,7 @@ const PORTS_TO_AVOID = defineClaim({
   type: Service,
   namespace: PORTS,
   valuesOf: (service) => RELATED_PORTS[presetOf(service).layer] ?? [],
-  scopesOf: candidateServersOf,
+  scopesOf: possibleServersOf,
   tolerates: (_, { element }) => !isA(Resource, element),
   hasPrecedence: true,
 });

@@ -17,27 +17,31 @@ export const LOOPBACK_LINES: readonly ConfigLine[] = linesOf(
 );
 
 /**
- * One hosts(5) line per server address. The canonical address gets the hostname, the others `<host>-<network>`.
+ * One hosts(5) line per server address. The canonical address gets the hostname, the others `<host>-<network>`, numbered if that is taken.
  * @throws ConfigProblem for an invalid hostname or address.
  */
 export function hostsLines(index: DesignIndex): readonly ConfigLine[] {
+  const aliases = new Set<string>();
+  const isFree = (name: string): boolean => !aliases.has(name.toLowerCase()) && isUnclaimed(index, SERVER_NAME, name);
+  const aliasOf = ({ hostName }: Server, { networkId }: Address): string => {
+    const network = index.find(Network, networkId)?.name ?? '';
+    const wanted = withSuffix(hostName, network);
+    const suffix = isHostName(wanted) && isUnclaimed(index, SERVER_NAME, wanted) ? network : networkId;
+    const stem = withSuffix(hostName, suffix);
+    let alias = stem;
+    for (let count = 2; !isFree(alias); count += 1) alias = withSuffix(stem, `${count}`);
+    aliases.add(alias.toLowerCase());
+    return alias;
+  };
   return index.all(Server).flatMap((server) => {
     requireGrammar(server.hostName, isHostName, { elementId: server.id, field: 'hostName' });
     const canonical = canonicalAddress(index, server.id);
-    return index.by(Address, 'serverId', server.id).map((address) => addressLine(server, address, canonical, index));
+    return index.by(Address, 'serverId', server.id).map((address) => {
+      requireGrammar(address.ip, isIpAddress, { elementId: address.id, field: 'ip' });
+      const name = address === canonical ? server.hostName : aliasOf(server, address);
+      return { text: `${address.ip} ${name}`, elementIds: [server.id, address.id] };
+    });
   });
-}
-
-function addressLine(server: Server, address: Address, canonical: Address | undefined, index: DesignIndex): ConfigLine {
-  requireGrammar(address.ip, isIpAddress, { elementId: address.id, field: 'ip' });
-  const elementIds = [server.id, address.id];
-  if (address === canonical) return { text: `${address.ip} ${server.hostName}`, elementIds };
-  const network = index.find(Network, address.networkId)?.name ?? '';
-  const name = withSuffix(server.hostName, network);
-  return {
-    text: `${address.ip} ${isHostName(name) && isUnclaimed(index, SERVER_NAME, name) ? name : withSuffix(server.hostName, address.networkId)}`,
-    elementIds,
-  };
 }
 
 /** Appends a suffix to the first label of a hostname, so that the name stays in the host's domain: alice-ring.example.org. */

@@ -4,6 +4,7 @@ import type { ElementBase } from '#core/model/element.ts';
 import { engine } from '#engine/engine.ts';
 import { type Builder } from '#templates/builder.ts';
 import { emptyBuilder } from '#tests/support/builder.ts';
+import { Address } from '../../model/elements/index.ts';
 import { configs } from './index.ts';
 
 function design(build: Builder) {
@@ -28,6 +29,25 @@ test('a hostname resolves to the client address, and the other addresses are nam
       '10.2.1.31 alice-ring\n192.0.2.31 alice\n10.3.1.31 alice-network-two-words\n',
   );
   expect(textOf(build, 'addresses', alice)).toBe('10.2.1.31\n192.0.2.31\n10.3.1.31\n');
+});
+
+test('no two addresses get one name', () => {
+  const build = emptyBuilder();
+  const client = build.network('client', '192.0.2.0/24', 'client');
+  const ring = build.network('ring', '10.2.1.0/24', 'cluster');
+  const other = build.network('a-ring', '10.3.1.0/24', 'cluster');
+  const db = build.server('db', { [client]: '192.0.2.31', [ring]: '10.2.1.31', [other]: '10.3.1.31' });
+  build.add(Address, 'second', 'Second', { serverId: db, networkId: ring, ip: '10.2.1.41' });
+  const peer = build.server('db-a', { [client]: '192.0.2.32' });
+  build.add(Address, 'third', 'Third', { serverId: peer, networkId: ring, ip: '10.2.1.32' });
+  expect(textOf(build, 'etc/hosts', db).match(/db.*/g)).toEqual([
+    'db',
+    'db-ring',
+    'db-a-ring',
+    'db-ring-2',
+    'db-a',
+    'db-a-ring-2',
+  ]);
 });
 
 test('a fixed mount is in fstab, one that moves is not', () => {

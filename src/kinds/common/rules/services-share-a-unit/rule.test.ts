@@ -2,7 +2,7 @@ import { change, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
-const ON_BOB = { role: 'database', serverId: 'server-bob', standbyIds: [] };
+const ON_BOB = { role: 'database', serverId: 'server-bob', standbyIds: [], dataPath: '/var/lib/mysql' };
 
 ruleCases(rule, {
   bad: {
@@ -21,12 +21,17 @@ ruleCases(rule, {
       reports: ['service-database', 'service-web'],
       message: /on bob/,
     },
+    'one has no standby, but follows its mount': {
+      design: change('drbd-single-primary', { 'service-web': ON_BOB, 'service-database': { standbyIds: [] } }),
+      reports: ['service-database', 'service-web'],
+    },
   },
   good: {
     'one of each kind': template('drbd-single-primary'),
     'each stays on its server': change('drbd-single-primary', {
       'service-web': ON_BOB,
       'service-database': { standbyIds: [] },
+      'mount-alice-srv-kolab': { standbyIds: [] },
     }),
   },
 });

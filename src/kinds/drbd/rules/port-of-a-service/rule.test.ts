@@ -11,7 +11,10 @@ ruleCases(rule, {
       fixable: true,
     },
     'LDAP on one of the servers': {
-      design: change('drbd-single-primary', { 'drbd-kolab': { port: 389 }, 'service-ldap': { standbyIds: [] } }),
+      design: change('drbd-single-primary', {
+        'drbd-kolab': { port: 389 },
+        'service-ldap': { standbyIds: [], dataPath: '/var/lib/dirsrv' },
+      }),
       reports: ['drbd-kolab'],
       message: /LDAP on alice/,
     },

@@ -1,4 +1,5 @@
 import type { Browser, Page } from '@playwright/test';
+import { putElements } from '../src/core/edits/edit.ts';
 import type { Design } from '../src/core/model/design.ts';
 import { engine } from '../src/engine/engine.ts';
 import { productionExamples } from '../src/templates/production/index.ts';
@@ -47,7 +48,10 @@ const typing: Workload = (page) => async () => [{ name: NEXT_KEY, time: await ne
 /** The edit latency of this build relative to another one, from one run in one browser. */
 export async function compareBuilds(browser: Browser, builds: Builds): Promise<Report> {
   const [small, large] = [designOfPairs(10), designOfPairs(1_000)];
-  const groupware = productionExamples.filter(({ id }) => id === 'groupware').map(engine.startFrom);
+  const groupware = productionExamples
+    .filter(({ id }) => id === 'groupware')
+    .map(engine.startFrom)
+    .map(withoutOrigins);
   const rows: string[][] = [];
   const addRow = (...cells: string[]): void => {
     rows.push(cells);
@@ -70,6 +74,14 @@ export async function compareBuilds(browser: Browser, builds: Builds): Promise<R
       table([['design', 'measured', 'other build', 'this build', 'ratio', '95 % interval'], ...rows]),
     ],
   };
+}
+
+/** Builds up to 0.3.0 refuse a design that records where its values came from. */
+function withoutOrigins(design: Design): Design {
+  return putElements(
+    design,
+    Object.values(design.elements).map(({ valueOrigins: _origins, ...element }) => element),
+  );
 }
 
 /** Opens the design in both builds and lets them take turns. Each build goes first on half of the pairs of pages. */

@@ -81,7 +81,7 @@ function inNextTask(run: () => void): void {
   port2.postMessage(null);
 }
 
-export function withRules(run: (engine: Engine) => void, onLoadError?: () => void): void {
+function withRules(run: (engine: Engine) => void, onLoadError?: () => void): void {
   if (engineWithRules) return run(engineWithRules);
   import('#engine/engine.ts').then(
     ({ engine }) => run((engineWithRules = engine)),

@@ -21,9 +21,11 @@ export const rule = defineRule({
   // The fix may add a cluster, whose name and addresses must be unique in the whole design.
   scope: 'design',
   originFields: ['drbd-replica.role'],
-  check(server, { index, managed }) {
+  check(server, context) {
+    const { index } = context;
     if (index.by(Member, 'serverId', server.id).length > 0) return [];
-    const shared = managedOn(server.id, managed).filter(isSharedWriter);
+    // Read only now, because `managed` is computed for the whole design on first use.
+    const shared = managedOn(server.id, context.managed).filter(isSharedWriter);
     if (shared.length === 0) return [];
     const stores = shared.filter((resource) => resource.form.type === 'promotable' || isFilesystem(resource));
     const titles = [...new Set(titlesOf(stores.length > 0 ? stores : shared))].sort();

@@ -4,7 +4,6 @@ import { markEntered } from '#core/edits/valueOrigins.ts';
 import { mapEdit, refuse, type Verdict } from '#core/edits/verdict.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementCatalog, ElementId } from '#core/model/element.ts';
-import { fieldValue } from '#core/model/fieldValue.ts';
 import type { Nesting } from '#core/model/nesting.ts';
 import { drawArrow } from '#kinds/common/index.ts';
 import type { EditContext, Kind } from '#kinds/contract/kind.ts';
@@ -71,13 +70,7 @@ export function createGestures({ kinds, catalog, isStorage, analyze, nesting }: 
     },
     removeVerdict: (design, ids, verb = 'Delete') =>
       removeVerdict(kinds, at(design), { ids, verb, settle: settling.edit }),
-    rename: (elementId, name) => (design, newId) => {
-      const renamed = settling.edit(renameElement(catalog, elementId, name))(design, newId);
-      const [old, now] = [design, renamed].map(
-        ({ elements }) => elements[elementId] && fieldValue(elements[elementId], 'hostName'),
-      );
-      return old === now ? renamed : markEntered(catalog, renamed, [{ elementId, field: 'hostName' }]);
-    },
+    rename: (elementId, name) => settling.edit(renameElement(catalog, elementId, name)),
     fieldVerdict: (design, elementId, field, value) => {
       // A cleared field falls back to its default, which nobody has chosen.
       const typed = value === undefined ? [] : [{ elementId, field }];

@@ -37,6 +37,7 @@ export function buildEdit(catalog: ElementCatalog, draw: (builder: EditBuilder) 
       patch: (element, fields) => copy.change((current) => patchElement(current, element.id, fields)),
       remove: (ids) => copy.change((current) => removeElements(catalog, current, ids)),
     });
-    return markInvented(catalog, design, copy.design, 'mark');
+    const pending = copy.takePending();
+    return markInvented(catalog, design, copy.design, 'mark', pending);
   };
 }

@@ -37,7 +37,10 @@ export function renameElement(catalog: ElementCatalog, id: ElementId, name: stri
   return (design) => {
     const element = design.elements[id];
     if (!element || element.name === name) return design;
-    return patchWithDerivedNames(catalog, design, id, { name, ...machineNames(element, name) });
+    const names = machineNames(element, name);
+    const isHostEntered = 'hostName' in names && names['hostName'] !== fieldValue(element, 'hostName');
+    const origins = isHostEntered && { valueOrigins: { ...element.valueOrigins, hostName: 'entered' } };
+    return patchWithDerivedNames(catalog, design, id, { name, ...names, ...origins });
   };
 }
 

@@ -5,6 +5,8 @@ import { nextOrder, putElements } from './edit.ts';
 /** A design that is changed step by step. The design that it starts from is not modified. */
 export interface WorkingCopy {
   readonly design: Design;
+  /** Removes and returns the added elements that are not merged into the design yet. */
+  takePending(): readonly ElementBase[];
   has(id: ElementId): boolean;
   /** Adds an element after all others. */
   add<T extends ElementBase>(type: ElementType<T>, id: ElementId, name: string, fields: FieldsOf<T>): T;
@@ -16,15 +18,17 @@ export function createWorkingCopy(start: Design): WorkingCopy {
   let order: number | undefined;
   // Added elements are merged in batches, so that large designs are not copied once per element.
   const pending = new Map<ElementId, ElementBase>();
-  const current = (): Design => {
-    design = putElements(design, [...pending.values()]);
+  const takePending = (): readonly ElementBase[] => {
+    const taken = [...pending.values()];
     pending.clear();
-    return design;
+    return taken;
   };
+  const current = (): Design => (design = putElements(design, takePending()));
   return {
     get design() {
       return current();
     },
+    takePending,
     has: (id) => pending.has(id) || Object.hasOwn(design.elements, id),
     add: <T extends ElementBase>(type: ElementType<T>, id: ElementId, name: string, fields: FieldsOf<T>): T => {
       order ??= nextOrder(design);

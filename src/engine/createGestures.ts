@@ -70,7 +70,7 @@ export function createGestures({ kinds, catalog, isStorage, analyze, nesting }: 
     },
     removeVerdict: (design, ids, verb = 'Delete') =>
       removeVerdict(kinds, at(design), { ids, verb, settle: settling.edit }),
-    rename: (elementId, name) => settling.edit(renameElement(catalog, elementId, name)),
+    rename: (elementId, name) => settling.edit(renameElement(catalog, elementId, name), 'typed'),
     fieldVerdict: (design, elementId, field, value) => {
       // A cleared field falls back to its default, which nobody has chosen.
       const typed = value === undefined ? [] : [{ elementId, field }];

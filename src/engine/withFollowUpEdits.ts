@@ -5,13 +5,13 @@ import type { Design } from '#core/model/design.ts';
 import type { Kind } from '#kinds/contract/kind.ts';
 import type { Analysis } from './analysis.ts';
 
-/** Wraps user edits so that the follow-up changes of the kinds are part of the same undo step. */
+/** Wraps user edits so that the follow-up changes of the kinds are part of the same undo step. New values are examples, unless they are `typed`. */
 export function withFollowUpEdits(
   kinds: readonly Kind[],
   analyze: (design: Design) => Analysis,
-): { edit(edit: Edit): Edit; verdict(verdict: Verdict): Verdict } {
+): { edit(edit: Edit, values?: 'typed'): Edit; verdict(verdict: Verdict): Verdict } {
   const settled =
-    (edit: Edit): Edit =>
+    (edit: Edit, values?: 'typed'): Edit =>
     (design, newId) => {
       const after = edit(design, newId);
       if (after === design) return after;
@@ -19,7 +19,7 @@ export function withFollowUpEdits(
         (current, kind) => kind.edits.settle?.(analyze(design), analyze(current))(current, newId) ?? current,
         after,
       );
-      return markInvented(analyze(design).index.catalog, design, followed, 'keep');
+      return markInvented(analyze(design).index.catalog, values === 'typed' ? after : design, followed, 'keep');
     };
   return { edit: settled, verdict: (verdict) => mapEdit(verdict, settled) };
 }

@@ -83,3 +83,13 @@ test('a wizard marks all but what was typed into it', () => {
   );
   expect(values.filter((value) => ['db1', '172.20.8.0/24'].includes(value))).toEqual([]);
 });
+
+test('a hostname that follows a typed name is no example', () => {
+  const start = engine.startFrom(engine.templates.find(({ id }) => id === 'drbd-single-primary')!);
+  const renamed = ['d', 'db'].reduce(
+    (design, name) => engine.rename('server-alice', name)(design, () => 'unused'),
+    start,
+  );
+  const hostNames = listExamples(engine, renamed).filter(({ field }) => field === 'hostName');
+  expect(hostNames.map(({ value }) => value)).toEqual(['bob']);
+});

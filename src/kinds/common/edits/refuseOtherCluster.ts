@@ -1,6 +1,6 @@
 import { refuse, type Verdict } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import type { ElementBase, ElementId } from '#core/model/element.ts';
+import type { ElementBase, ElementId, ElementType } from '#core/model/element.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 
 /** Refuses to let a server write to a block device whose other writers are in another cluster. Otherwise undefined. */
@@ -9,8 +9,11 @@ export function refuseOtherCluster(
   writerIds: readonly ElementId[],
   index: DesignIndex,
 ): Verdict | undefined {
+  // Looked up by name, because the cluster kind depends on this one.
+  const member = index.catalog.get('member') as ElementType<ElementBase & { readonly serverId: ElementId }> | undefined;
+  if (!member) return undefined;
   const clustersOf = (id: ElementId): readonly ElementBase[] =>
-    index.referrers(id).flatMap(({ element }) => (element.type === 'member' ? (index.parentOf(element) ?? []) : []));
+    index.by(member, 'serverId', id).flatMap((element) => index.parentOf(element) ?? []);
   const [[own], others] = [clustersOf(serverId), writerIds.flatMap(clustersOf)];
   if (!own || others.length === 0 || others.includes(own)) return undefined;
   return refuse(

@@ -1,7 +1,8 @@
+import { changedElements } from '../model/changedElements.ts';
 import { indexDesign, type DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementCatalog, ElementId, ElementType, FieldsOf } from '../model/element.ts';
-import { patchElement, removeElements, type Edit } from './edit.ts';
-import { markInvented } from './valueOrigins.ts';
+import { patchElement, putElements, removeElements, type Edit } from './edit.ts';
+import { markedVersions } from './valueOrigins.ts';
 import { createWorkingCopy } from './workingCopy.ts';
 
 interface CommonFields {
@@ -37,7 +38,9 @@ export function buildEdit(catalog: ElementCatalog, draw: (builder: EditBuilder) 
       patch: (element, fields) => copy.change((current) => patchElement(current, element.id, fields)),
       remove: (ids) => copy.change((current) => removeElements(catalog, current, ids)),
     });
+    // The last additions and the marks are merged together, which saves a copy of the design.
     const pending = copy.takePending();
-    return markInvented(catalog, design, copy.design, 'mark', pending);
+    const changed = [...changedElements(design.elements, copy.design.elements).added, ...pending];
+    return putElements(copy.design, [...pending, ...markedVersions(catalog, design, changed, 'mark')]);
   };
 }

@@ -69,21 +69,27 @@ export function withChangesMarked(
 
 /**
  * Marks the values that an edit has set as examples. What the user typed is then marked by `markEntered`. With `keep`, added elements stay as they
- * are, because they may be pasted or restored. The `pending` elements are added in the same step, which saves a copy of the design.
+ * are, because they may be pasted or restored.
  */
-export function markInvented(
+export function markInvented(catalog: ElementCatalog, before: Design, after: Design, added: 'mark' | 'keep'): Design {
+  return putElements(
+    after,
+    markedVersions(catalog, before, changedElements(before.elements, after.elements).added, added),
+  );
+}
+
+/** The changed elements that `markInvented` would mark, with their marks. */
+export function markedVersions(
   catalog: ElementCatalog,
   before: Design,
-  after: Design,
+  changed: readonly ElementBase[],
   added: 'mark' | 'keep',
-  pending: readonly ElementBase[] = [],
-): Design {
-  const marked = [...changedElements(before.elements, after.elements).added, ...pending].flatMap((element) => {
+): readonly ElementBase[] {
+  return changed.flatMap((element) => {
     const old = Object.hasOwn(before.elements, element.id) ? before.elements[element.id] : undefined;
     const now = old || added === 'mark' ? withChangesMarked(catalog, element, old) : element;
     return now === element ? [] : now;
   });
-  return putElements(after, [...pending, ...marked]);
 }
 
 export interface FieldPlace {

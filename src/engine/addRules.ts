@@ -1,3 +1,4 @@
+import type { Edit } from '#core/edits/edit.ts';
 import { memoize } from '#core/lazy.ts';
 import type { Design, View } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
@@ -9,6 +10,7 @@ import type { Analysis } from './analysis.ts';
 import { createChecker, type Checker } from './checkDesign.ts';
 import type { EditorEngine } from './createEngine.ts';
 import { drawPart } from './drawPart.ts';
+import { keepsInvariants } from './keepsInvariants.ts';
 import { offerGestures } from './offerGestures.ts';
 
 export interface CheckedAnalysis extends Analysis {
@@ -22,6 +24,8 @@ export interface Engine extends EditorEngine {
   analyze(design: Design, events?: readonly ScenarioEvent[]): CheckedAnalysis;
   /** Computes the `findings` of the design's analysis in small steps, so that a caller can handle input in between. */
   checkInSteps(design: Design): Steps<readonly Finding[]>;
+  /** False if the edit would break a rule with `isInvariant`. */
+  keepsInvariants(design: Design, edit: Edit): boolean;
   /** Without `findings`, the rules run and the diagram shows their findings. */
   draw(analysis: Analysis, findings?: readonly Finding[], view?: View): Diagram;
   /** The part of a view's diagram that shows the given elements. Undefined if none of them is drawn. */
@@ -48,6 +52,7 @@ export function addRules(editor: EditorEngine, rules: readonly Rule[], analyses:
     rules,
     analyze: (design, events) => withFindings(editor.analyze(design, events)),
     checkInSteps,
+    keepsInvariants: (design, edit) => keepsInvariants(editor, rules, design, edit),
     draw,
     drawPart: (analysis, ids, view) => drawPart(draw(analysis, undefined, view), analysis.index, ids),
   };

@@ -85,7 +85,7 @@ export interface Rule<T extends ElementBase = ElementBase> {
   readonly labSeverity?: Severity;
   /** Set if imported files show the problem directly, as a fault in status output or as a contradiction. Such findings are listed first. */
   readonly isObserved?: true;
-  /** Set for a rule on ownership, authority or arbitration. tests/invariants checks that no suggested edit breaks it. */
+  /** Set for a rule on ownership, authority or arbitration. The app suggests no edit that would break it. */
   readonly isInvariant?: true;
   /** Set if it reports only on imported elements, so that the others can be skipped. */
   readonly needsImport?: boolean;

@@ -23,6 +23,7 @@ import { LabeledSelect } from './LabeledSelect.tsx';
 import { NoteField } from './NoteField.tsx';
 import { Relations } from './Relations.tsx';
 import { WaivedFindings } from './WaivedFindings.tsx';
+import { useSafeSteps } from './useSafeSteps.ts';
 
 const OPTIONS = { row: 'Side by side', column: 'Stacked' } as const;
 
@@ -85,7 +86,7 @@ function surroundingsOf(
   return {
     above: (
       <>
-        <NextStepButtons elementId={id} {...next} />
+        <NextStepButtons design={design} elementId={id} {...next} />
         <ElementFindings elementId={id} />
       </>
     ),
@@ -98,7 +99,13 @@ function surroundingsOf(
   };
 }
 
-function NextStepButtons({ elementId, steps, hasMoreItems }: NextSteps & { readonly elementId: ElementId }) {
+function NextStepButtons({
+  design,
+  elementId,
+  steps: candidates,
+  hasMoreItems,
+}: NextSteps & { readonly design: Design; readonly elementId: ElementId }) {
+  const steps = useSafeSteps(design, candidates);
   if (steps.length === 0 && !hasMoreItems) return null;
   return (
     <section aria-label="Next steps" className="-mt-1.5 flex flex-wrap gap-1">

@@ -81,7 +81,7 @@ function inNextTask(run: () => void): void {
   port2.postMessage(null);
 }
 
-function withRules(run: (engine: Engine) => void, onLoadError?: () => void): void {
+export function withRules(run: (engine: Engine) => void, onLoadError?: () => void): void {
   if (engineWithRules) return run(engineWithRules);
   import('#engine/engine.ts').then(
     ({ engine }) => run((engineWithRules = engine)),

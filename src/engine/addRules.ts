@@ -10,7 +10,7 @@ import type { Analysis } from './analysis.ts';
 import { createChecker, type Checker } from './checkDesign.ts';
 import type { EditorEngine } from './createEngine.ts';
 import { drawPart } from './drawPart.ts';
-import { keepsInvariants } from './keepsInvariants.ts';
+import { findBreach } from './findBreach.ts';
 import { offerGestures } from './offerGestures.ts';
 
 export interface CheckedAnalysis extends Analysis {
@@ -24,8 +24,8 @@ export interface Engine extends EditorEngine {
   analyze(design: Design, events?: readonly ScenarioEvent[]): CheckedAnalysis;
   /** Computes the `findings` of the design's analysis in small steps, so that a caller can handle input in between. */
   checkInSteps(design: Design): Steps<readonly Finding[]>;
-  /** False if the edit would break a rule with `isInvariant`. */
-  keepsInvariants(design: Design, edit: Edit): boolean;
+  /** The message of a rule with `isInvariant` that the edit would break, if there is one. */
+  findBreach(design: Design, edit: Edit): Steps<string | undefined>;
   /** Without `findings`, the rules run and the diagram shows their findings. */
   draw(analysis: Analysis, findings?: readonly Finding[], view?: View): Diagram;
   /** The part of a view's diagram that shows the given elements. Undefined if none of them is drawn. */
@@ -52,7 +52,7 @@ export function addRules(editor: EditorEngine, rules: readonly Rule[], analyses:
     rules,
     analyze: (design, events) => withFindings(editor.analyze(design, events)),
     checkInSteps,
-    keepsInvariants: (design, edit) => keepsInvariants(editor, rules, design, edit),
+    findBreach: (design, edit) => findBreach(editor, rules, design, edit),
     draw,
     drawPart: (analysis, ids, view) => drawPart(draw(analysis, undefined, view), analysis.index, ids),
   };

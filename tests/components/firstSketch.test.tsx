@@ -69,16 +69,40 @@ test('typing an example value again confirms it', async () => {
   expect(currentDesign().elements['server-alice'].valueOrigins).toEqual({ hostName: 'entered' });
 });
 
-test('a next step that would put two services on one port is withdrawn', async () => {
+/** Selects a disk whose replication would put two services on one port. */
+async function showUnsafeStep(beside) {
   const editor = startEditor();
   for (const { name } of [editor.drop('server'), editor.drop('server')]) editor.drop('disk-data', name);
   editor.drop('service-web', 'vdb on alice');
   editor.drop('service-nginx', 'bob');
   const labels = findNextSteps(editor.design, editor.find('vdb on alice').id).steps.map(({ label }) => label);
   expect(labels.join()).toContain('Replicate');
-  await renderEditor(editor.design, <Inspector />);
+  await renderEditor(
+    editor.design,
+    <>
+      <Inspector />
+      {beside}
+    </>,
+  );
   selectElements('Data Disk');
-  const steps = await screen.findByRole('region', { name: 'Next steps' });
+  return screen.findByRole('region', { name: 'Next steps' });
+}
+
+test('a next step that is clicked before its trial is refused with the conflict', async () => {
+  // The trials wait while a field has the focus.
+  const steps = await showUnsafeStep(<input ref={(input) => input?.focus()} />);
+  const before = currentDesign();
+  act(() =>
+    within(steps)
+      .getByRole('button', { name: /Replicate/ })
+      .click(),
+  );
+  expect(currentDesign()).toBe(before);
+  expect(useEditor.getState().notice.text).toMatch(/would cause a conflict: .*port/i);
+});
+
+test('a next step that would put two services on one port is withdrawn', async () => {
+  const steps = await showUnsafeStep();
   await waitFor(() => expect(steps.textContent).not.toContain('Replicate'));
   expect(steps.textContent).toContain('power feed');
 });

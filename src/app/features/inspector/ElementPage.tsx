@@ -6,6 +6,7 @@ import type { ElementBase, ElementId } from '#core/model/element.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { applyAddition } from '../../commands/applyAddition.ts';
+import { applyNextStep } from '../../commands/applyNextStep.ts';
 import { deleteSelected } from '../../commands/deleteSelected.ts';
 import { editField } from '../../commands/editField.ts';
 import { openTargets } from '../../state/elementUi.ts';
@@ -110,7 +111,7 @@ function NextStepButtons({
   return (
     <section aria-label="Next steps" className="-mt-1.5 flex flex-wrap gap-1">
       {steps.map((step) => (
-        <Button key={step.id} size="small" className="py-0.5 text-left" onClick={() => applyAction(step)}>
+        <Button key={step.id} size="small" className="py-0.5 text-left" onClick={() => applyNextStep(step)}>
           {step.label}
         </Button>
       ))}

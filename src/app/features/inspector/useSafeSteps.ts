@@ -1,32 +1,46 @@
 import { useEffect, useState } from 'react';
 import type { Action } from '#core/edits/verdict.ts';
 import type { Design } from '#core/model/design.ts';
-import type { Engine } from '#engine/addRules.ts';
+import { engine as editor } from '#engine/editorEngine.ts';
 import { useFindingsOf, withRules } from '../../state/findings/checkedAnalysis.ts';
+import { runInSlices } from '../../state/runInSlices.ts';
+import { isTyping } from '../../ui/isTyping.ts';
 
-/** The pause before each trial, in milliseconds. A trial costs as much as an edit, so it must not delay typing or selecting. */
+/** The pause before each trial, in milliseconds. */
 const PAUSE = 150;
+/** In a larger design, the edit of a trial takes long enough to delay the user's next one. */
+const MAX_ELEMENTS = 500;
 
-/** The steps, without those that break an invariant. They are tried in the background, once the design has been checked. */
+/**
+ * The steps, without those that break an invariant. They are tried in the background, once the design has been checked. A trial costs as much as an
+ * edit, so it waits while a field has the focus. `applyNextStep` refuses an unsafe step that has not been tried.
+ */
 export function useSafeSteps(design: Design, steps: readonly Action[]): readonly Action[] {
-  const [unsafe, setUnsafe] = useState<readonly string[]>([]);
+  const [unsafeIds, setUnsafeIds] = useState<readonly string[]>([]);
   const isChecked = useFindingsOf(design) !== undefined;
   useEffect(() => {
+    const controller = new AbortController();
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const tryNext = ([step, ...rest]: readonly Action[]): void => {
+    const schedule = (at: number): void => {
+      const step = steps[at];
       if (!step) return;
-      const run = (engine: Engine): void => {
-        const isSafe = engine.keepsInvariants(design, step.edit);
-        setUnsafe((labels) => {
-          if (labels.includes(step.label) !== isSafe) return labels;
-          return isSafe ? labels.filter((label) => label !== step.label) : [...labels, step.label];
+      const onDone = (breach: string | undefined): void => {
+        setUnsafeIds((ids) => {
+          if (ids.includes(step.id) === (breach !== undefined)) return ids;
+          return breach === undefined ? ids.filter((id) => id !== step.id) : [...ids, step.id];
         });
-        tryNext(rest);
+        schedule(at + 1);
       };
-      timer = setTimeout(() => withRules(run), PAUSE);
+      timer = setTimeout(() => {
+        if (isTyping(document.activeElement)) schedule(at);
+        else withRules((engine) => runInSlices(engine.findBreach(design, step.edit), controller.signal, onDone));
+      }, PAUSE);
     };
-    if (isChecked) tryNext(steps);
-    return () => clearTimeout(timer);
+    if (isChecked && editor.analyze(design).index.elements.length <= MAX_ELEMENTS) schedule(0);
+    return () => {
+      clearTimeout(timer);
+      controller.abort();
+    };
   }, [design, steps, isChecked]);
-  return steps.filter(({ label }) => !unsafe.includes(label));
+  return steps.filter(({ id }) => !unsafeIds.includes(id));
 }

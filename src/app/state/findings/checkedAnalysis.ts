@@ -4,12 +4,11 @@ import type { CheckedAnalysis, Engine } from '#engine/addRules.ts';
 import { afterDiagram } from '../afterDiagram.ts';
 import { afterEdit } from '../afterEdit.ts';
 import { afterFirstDiagram } from '../firstDiagram.ts';
+import { runInSlices } from '../runInSlices.ts';
 import { currentDesign, notify, useEditor } from '../store.ts';
 import { createStore } from '../../ui/createStore.ts';
 
 const NO_FINDINGS: readonly Finding[] = [];
-/** A check yields to input after this many milliseconds. */
-const SLICE_MS = 2;
 
 /** The newest analysis on which the rules have run. It lags behind the design after an edit, and is undefined at first. */
 export const useCheckedAnalysis = createStore<{ readonly analysis: CheckedAnalysis | undefined }>(() => ({
@@ -54,31 +53,15 @@ export function startChecking(): () => void {
 }
 
 function checkInBackground(): () => void {
-  let isCanceled = false;
-  const checkSlice = (engine: Engine, steps = engine.checkInSteps(currentDesign())): void => {
-    if (isCanceled) return;
-    const end = performance.now() + SLICE_MS;
-    while (!steps.next().done) {
-      if (performance.now() > end) return inNextTask(() => checkSlice(engine, steps));
-    }
-    check(engine);
-  };
-  const start = (): void => void afterFirstDiagram().then(() => withRules(checkSlice));
+  const controller = new AbortController();
+  const run = (engine: Engine): void =>
+    runInSlices(engine.checkInSteps(currentDesign()), controller.signal, () => check(engine));
+  const start = (): void => void afterFirstDiagram().then(() => withRules(run));
   let cancelStart = afterDiagram(() => (cancelStart = afterEdit(start)));
   return () => {
-    isCanceled = true;
+    controller.abort();
     cancelStart();
   };
-}
-
-/** Schedules with a message, because chained timers are delayed by 4 ms each, and by a second in a hidden tab. */
-function inNextTask(run: () => void): void {
-  const { port1, port2 } = new MessageChannel();
-  port1.onmessage = () => {
-    port1.close();
-    run();
-  };
-  port2.postMessage(null);
 }
 
 export function withRules(run: (engine: Engine) => void, onLoadError?: () => void): void {

@@ -108,7 +108,7 @@ export interface DrbdOptions {
 }
 
 export function createBuilder(editor: DesignEditor, start: Design, newId: NewId): Builder {
-  const copy = createWorkingCopy(start);
+  const copy = createWorkingCopy(editor.catalog, start);
   const elements = (): ElementBase[] => Object.values(copy.design.elements).sort(bySiblingOrder);
 
   const apply = (edit: Edit): ElementId | undefined => {

@@ -38,9 +38,9 @@ export function withFields(element: ElementBase, fields: Readonly<Record<string,
   return Object.fromEntries(entries) as unknown as ElementBase;
 }
 
-/** The `order` value that puts a new element after all its siblings. */
-export function nextOrder(design: Design): number {
-  return Object.values(design.elements).reduce((highest, element) => Math.max(highest, element.order), -1) + 1;
+/** The `order` value that puts a new element after all its siblings. Listing the elements of a large design is slow, so pass them if they are at hand. */
+export function nextOrder(design: Design, elements: readonly ElementBase[] = Object.values(design.elements)): number {
+  return elements.reduce((highest, element) => Math.max(highest, element.order), -1) + 1;
 }
 
 /**

@@ -25,7 +25,7 @@ export interface EditBuilder {
 /** Turns a function that uses an `EditBuilder` into a pure edit. The input design is not modified. */
 export function buildEdit(catalog: ElementCatalog, draw: (builder: EditBuilder) => void): Edit {
   return (design, newId) => {
-    const copy = createWorkingCopy(design);
+    const copy = createWorkingCopy(catalog, design);
     draw({
       get index() {
         return indexDesign(copy.design, catalog);

@@ -1,5 +1,6 @@
 import type { Design } from '../model/design.ts';
-import type { ElementBase, ElementId, ElementType, FieldsOf } from '../model/element.ts';
+import { indexDesign } from '../model/designIndex.ts';
+import type { ElementBase, ElementCatalog, ElementId, ElementType, FieldsOf } from '../model/element.ts';
 import { nextOrder, putElements } from './edit.ts';
 
 /** A design that is changed step by step. The design that it starts from is not modified. */
@@ -13,7 +14,7 @@ export interface WorkingCopy {
   change(edit: (design: Design) => Design): void;
 }
 
-export function createWorkingCopy(start: Design): WorkingCopy {
+export function createWorkingCopy(catalog: ElementCatalog, start: Design): WorkingCopy {
   let design = start;
   let order: number | undefined;
   // Added elements are merged in batches, so that large designs are not copied once per element.
@@ -31,7 +32,7 @@ export function createWorkingCopy(start: Design): WorkingCopy {
     takePending,
     has: (id) => pending.has(id) || Object.hasOwn(design.elements, id),
     add: <T extends ElementBase>(type: ElementType<T>, id: ElementId, name: string, fields: FieldsOf<T>): T => {
-      order ??= nextOrder(design);
+      order ??= nextOrder(design, indexDesign(design, catalog).elements);
       const element = { id, type: type.type, name, order: order++, ...fields } as ElementBase as T;
       pending.set(id, element);
       return element;

@@ -24,7 +24,7 @@ const revisions = new WeakMap<Elements, Revision>();
 
 /** Adds, replaces and deletes elements, and records their ids for `changedElements`. */
 export function withElements(design: Design, put: readonly ElementBase[], deleted: readonly ElementId[] = []): Design {
-  const elements = { ...design.elements };
+  const elements = copyOf(design.elements);
   for (const id of deleted) delete elements[id];
   for (const element of put) elements[element.id] = element;
   const last = revisionOf(design.elements);
@@ -32,6 +32,17 @@ export function withElements(design: Design, put: readonly ElementBase[], delete
   const ids = [...deleted, ...put.map(({ id }) => id)];
   revisions.set(elements, { history: last.history, parent, depth: parent ? parent.depth + 1 : 0, ids });
   return { ...design, elements };
+}
+
+/** V8 keeps a record with more keys than this as a hash table, which a loop copies twice as fast as a spread. */
+const MAX_SPREAD = 1020;
+
+function copyOf(elements: Elements): Record<ElementId, ElementBase> {
+  const ids = Object.keys(elements);
+  if (ids.length <= MAX_SPREAD) return { ...elements };
+  const copy: Record<ElementId, ElementBase> = {};
+  for (const id of ids) copy[id] = elements[id] as ElementBase;
+  return copy;
 }
 
 /** A cache key shared by a design and all designs derived from it by edits. */

@@ -26,6 +26,11 @@ export interface EditState extends ManagerInfo {
   readonly paths: PathContext;
 }
 
+export interface GroupedState extends EditState {
+  /** The independent group of an element. If two designs give the same object, nothing that the element depends on has changed. */
+  groupOf(id: ElementId): object;
+}
+
 /** The read-only context that edit handlers receive. Through `drop` and `link`, a handler can build on the gestures of other kinds. */
 export interface EditContext extends EditState {
   /** The container of an element. Dragging the element out of the container removes it from there. */
@@ -56,7 +61,7 @@ export interface KindEdits {
   beforeRemoval?(ids: ReadonlySet<ElementId>, context: EditContext): Edit;
   actions?(element: ElementBase, context: EditContext): readonly Action[];
   /** Applies the follow-up changes that a user's edit requires, for example after a server joins a cluster or a mount changes storage. */
-  settle?(before: EditState, after: EditState): Edit;
+  settle?(before: GroupedState, after: GroupedState): Edit;
   /** Fits pasted copies to their originals: connects them to shared storage, and discards those that would conflict. */
   fitCopies?(copyIds: ReadonlySet<ElementId>, context: EditContext): Edit;
   /** The hostnames, addresses and device names of this kind, for the host table. */

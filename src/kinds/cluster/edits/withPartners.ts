@@ -20,8 +20,11 @@ export function partnersOf(id: ElementId, { index, paths }: EditContext): readon
     const mover = index.find(Mount, element.id) ?? index.find(Service, element.id);
     if (mover) return candidateServersOf(mover);
     const whole = index.parentOf(element);
-    return (whole && whole.id !== id ? index.children(whole.id) : [])
-      .filter((part) => paths.needs(part.id).some(({ action }) => action === 'promote'))
+    return (whole && whole.id !== id ? index.referrers(whole.id) : [])
+      .map((referrer) => referrer.element)
+      .filter(
+        (part) => index.parentOf(part) === whole && paths.needs(part.id).some(({ action }) => action === 'promote'),
+      )
       .flatMap((part) => paths.reaches(part.id));
   });
 }

@@ -4,7 +4,7 @@ import { changedElements } from '#core/model/changedElements.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
-import type { EditState } from '#kinds/contract/kind.ts';
+import type { EditState, GroupedState } from '#kinds/contract/kind.ts';
 import { Mount, Service } from '../model/elements/index.ts';
 import { rawStorageOf } from '../model/rawVolumes.ts';
 import { isStateless } from '../model/workload.ts';
@@ -15,17 +15,18 @@ import { addMountStandby, removeMountStandby } from './mounts.ts';
  * Keeps the standby servers of mounts and services in step with the cluster and the storage. A server that can no longer take over is removed. One
  * that now can is added, unless the user had already left out a possible standby.
  */
-export function followFailover(before: EditState, after: EditState): Edit {
+export function followFailover(before: GroupedState, after: GroupedState): Edit {
   if (!changesRelations(before, after)) return (design) => design;
+  const isAffected = ({ id }: ElementBase): boolean => before.groupOf(id) !== after.groupOf(id);
   return buildEdit(after.index.catalog, (builder) => {
-    for (const mount of after.index.all(Mount)) {
+    for (const mount of after.index.all(Mount).filter(isAffected)) {
       const old = before.index.find(Mount, mount.id);
       if (!old || old.sourceId !== mount.sourceId) continue;
       const { gained, lost } = changeOf(old, replicaServers(old, before), replicaServers(mount, after));
       if (lost.length > 0) removeMountStandby(builder, mount, lost);
       for (const id of gained) addMountStandby(builder, builder.index.find(Mount, mount.id) ?? mount, id);
     }
-    for (const { id } of after.index.all(Service)) {
+    for (const { id } of after.index.all(Service).filter(isAffected)) {
       const [old, service] = [before.index.find(Service, id), builder.index.find(Service, id)];
       if (!old || !service || old.dataPath !== service.dataPath) continue;
       const possible = standbysFor(service, { index: builder.index, managers: after.managers, paths: after.paths });

@@ -3,7 +3,7 @@ import type { Design } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { editsOf } from '#kinds/contract/editsOf.ts';
-import type { EditState } from '#kinds/contract/kind.ts';
+import type { GroupedState } from '#kinds/contract/kind.ts';
 import { Mount, type Service } from '../model/elements/index.ts';
 import { actions } from './actions.ts';
 import { connectPair, linkAdvice, represents } from './connect.ts';
@@ -42,7 +42,7 @@ export const edits = editsOf({
 });
 
 /** Applies follow-up edits after a mount's server or path, a subnet, the raw volumes or the possible standbys have changed. */
-function settle(before: EditState, after: EditState): Edit {
+function settle(before: GroupedState, after: GroupedState): Edit {
   return inSequence([
     ...[followPreferredServers, followMounts, followSubnets, keepRawVolumes, passFramesOn].map((follow) =>
       follow(before.index, after.index),

@@ -1,16 +1,9 @@
 import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
 import type { Action } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
+import { managerOn } from '#core/resources/managerOn.ts';
 import type { Fix } from '#core/rules/rule.ts';
-import {
-  addServer,
-  Disk,
-  findOrAddMatchingDisk,
-  freeDataDisks,
-  MAX_TARGETS,
-  refuseOtherCluster,
-  Server,
-} from '#kinds/common/index.ts';
+import { addServer, Disk, findOrAddMatchingDisk, freeDataDisks, MAX_TARGETS, Server } from '#kinds/common/index.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
 import { diskfulReplicas } from '../model/diskfulReplicas.ts';
 import type { Resource } from '../model/elements.ts';
@@ -24,13 +17,14 @@ import { addReplica, addResource, replicasOf, versionSuffix } from './resources.
 export function replicateServerActions(server: Server, { index, managers }: EditContext): Action[] {
   const disks = freeDataDisks(index, server.id);
   if (disks.length === 0) return [];
+  const manager = managerOn(server.id, managers);
+  // A server of another cluster would be a second authority for the volume.
   const others = index
     .all(Server)
-    .filter((other) => other.id !== server.id && !refuseOtherCluster(other.id, [server.id], index));
-  const isManaged = managers.some(({ serverIds }) => serverIds.includes(server.id));
+    .filter(({ id }) => id !== server.id && (!manager || (managerOn(id, managers) ?? manager) === manager));
   const targets = [
     ...others.slice(0, MAX_TARGETS).map((other) => ({ id: other.id, name: other.name, in: (): Server => other })),
-    ...(isManaged ? [] : [{ id: 'new', name: 'a new server', in: (builder: EditBuilder) => addServer(builder) }]),
+    ...(manager ? [] : [{ id: 'new', name: 'a new server', in: (builder: EditBuilder) => addServer(builder) }]),
   ];
   return targets.map((target) => ({
     id: `replicate-server-${target.id}`,

@@ -3,6 +3,7 @@ import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { identify, type Identified } from '#core/model/identifiers.ts';
 import { placementOf } from '#core/model/simulationState.ts';
 import type { ManagedOperation, ManagedResource } from '#core/resources/managedResource.ts';
+import { byName } from '#core/rules/formatNames.ts';
 import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { noOffer, type Need, type Offer, type PathContext, type StorageContext } from '#core/storage/offer.ts';
 import { candidateServersOf, isFloating } from '../model/dataMount.ts';
@@ -110,7 +111,8 @@ export function manageVolumeGroup(
       },
     ];
   }
-  const [user] = storageUsersOf(index, storage.id).filter(isFloating);
+  // Users in different resource groups are an error. The name then decides, so that reordering them changes no finding.
+  const [user] = byName(storageUsersOf(index, storage.id).filter(isFloating));
   const group = user && groupOf(user.id, index);
   if (!group) return [];
   return [

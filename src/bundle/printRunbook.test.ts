@@ -81,20 +81,13 @@ test('a step is skipped if it is done, asks for confirmation before it destroys 
     ],
   }).get('runbook/30-storage.sh');
   expect(script).toContain(`
-if on alice; then
-  begin 'Make it'
-  if {
-    is there
-  } >/dev/null 2>&1; then
-    say "  nothing left to do"
-  else
+if step 'Make it' alice; then
+  if is there &>/dev/null; then skip; elif apply; then
     confirm r0 'alice'\\''s data'
     make it
     show it
   fi
-  {
-    see it
-  } || fail 'step "Make it" failed'
+  is_dry_run || see it || fail_step
 fi
 
 end_phase`);
@@ -108,7 +101,11 @@ test('steps run in the order of their stages and ranks', () => {
       step({ stage: 'drbd-unit', title: 'First' }),
     ],
   }).get('runbook/30-storage.sh');
-  expect([...(script ?? '').matchAll(/begin (\w+)/g)].map(([, title]) => title)).toEqual(['First', 'Second', 'Third']);
+  expect([...(script ?? '').matchAll(/if step (\w+)/g)].map(([, title]) => title)).toEqual([
+    'First',
+    'Second',
+    'Third',
+  ]);
 });
 
 test('on each host a script waits for the nearest one before it in which that host has a part', () => {
@@ -149,7 +146,9 @@ test('packages are installed once for all hosts that need the same', () => {
       { hostIds: ['b', 'a'], packages: ['corosync'], elementIds: [] },
     ],
   }).get('runbook/10-packages.sh');
-  expect(script?.match(/^ {4}install_packages .*$/gm)).toEqual(['    install_packages corosync pcs']);
+  expect(script?.match(/^.*_packages .*$/gm)).toEqual([
+    "if step 'Install packages' alice bob; then apply ensure_packages corosync pcs; fi",
+  ]);
 });
 
 test('the availability of every package is checked before any change, with its repository', () => {
@@ -164,31 +163,24 @@ test('the availability of every package is checked before any change, with its r
       { ...need, packages: ['drbd-reactor'], source: { hint: 'Ask LINBIT', comes: 'has it' } },
     ],
   }).get('runbook/00-preflight.sh');
-  expect(script?.match(/^ +(begin|need_packages) .*$/gm)?.map((line) => line.trim())).toEqual([
-    'begin First',
-    "begin 'Check that the required packages are available'",
+  expect(script?.match(/step ('.*?'|\w+)|need_packages [^;\n]*/g)).toEqual([
+    'step First',
+    "step 'Check that the required packages are available'",
     "need_packages '' '' chrony xfsprogs",
-    "begin 'Check that the required packages are available'",
+    "step 'Check that the required packages are available'",
     "need_packages 'Ask LINBIT' 'has it' drbd-reactor",
-    'begin Last',
+    'step Last',
   ]);
 });
 
 test.each(['preflight', 'verify'] as const)('%s goes on after a fault, and counts it', (phase) => {
   const scripts = runbook({ steps: [step({ phase, run: 'look at it', check: 'see it' })] });
   expect([...scripts].find(([path]) => /\d\d-.*\.sh$/.test(path))?.[1]).toContain(`
-  begin 'Make it'
-  set +e
-  (
-    set -e
-    look at it
-    {
-      see it
-    } || fail 'step "Make it" failed'
-  )
-  noted $?
+if step 'Make it' alice && check; then (
   set -e
-fi`);
+  look at it
+  see it || fail_step
+); noted $?; fi`);
 });
 
 test('shared files get the lines of the bundle added, and files with secrets are readable only by root', () => {
@@ -222,20 +214,19 @@ test('all generated secrets are created before any is requested', () => {
           name: 'key',
           title: 'Key',
           hostIds: ['b'],
-          origin: { type: 'command', command: 'keygen "$1"' },
+          origin: { type: 'command', command: 'keygen' },
           elementIds: [],
         },
       ],
     },
     [file('cluster/cib.xml', '<x p="CHANGE_ME_ipmi"/>')],
   ).get('runbook/05-secrets.sh');
-  expect(script?.match(/^ {2}(make_|need_)\w+ \w+.*$/gm)).toEqual([
-    '  make_word drbd DRBD 20',
-    '  make_file key Key',
-    '  need_copy drbd DRBD alice',
-    '  need_secret ipmi ipmi',
+  expect(script?.match(/^if step .*/gm)).toEqual([
+    'if step DRBD alice; then apply make_word drbd 20; fi',
+    'if step Key bob; then apply make_file key keygen; fi',
+    'if step DRBD bob; then apply need_copy drbd alice; fi',
+    'if step ipmi alice bob; then apply need_secret ipmi; fi',
   ]);
-  expect(script).toContain('  make_secret() { keygen "$1"; }\n  make_file key Key');
 });
 
 test('the page on secrets has a command for each manual step', () => {
@@ -293,15 +284,14 @@ test('each port is opened once, for the hosts that need it', () => {
 test('ports of an earlier design are closed even if this one needs none, with a reminder at the end', () => {
   const port = { hostId: 'b', protocol: 'tcp', ports: '7788', from: [], why: 'DRBD r0', elementIds: [] } as const;
   const pages = runbook({ ports: [port] });
-  const blocks = pages.get('runbook/20-network-firewall.sh')?.match(/^if on .*\n(?: {2}.*\n)*fi$/gm) ?? [];
+  const blocks = pages.get('runbook/20-network-firewall.sh')?.match(/^if step .*\n(?: {2}.*\n)*fi$/gm) ?? [];
   expect(blocks).toEqual([
-    "if on alice; then\n  begin 'Open ports'\n  detect_firewall\n  close_ports\nfi",
-    "if on bob; then\n  begin 'Open ports'\n  detect_firewall\n  open_port tcp 7788 all 'DRBD r0'\n  close_ports\nfi",
+    "if step 'Open ports' alice && apply; then\n  detect_firewall\n  close_ports\nfi",
+    "if step 'Open ports' bob && apply; then\n  detect_firewall\n  open_port tcp 7788 all 'DRBD r0'\n  close_ports\nfi",
   ]);
   expect(pages.get('runbook/99-teardown.md')).toMatch(/## Firewall rules[^]*done <\/var\/lib\/quorate\/[a-z-]+\/ports/);
-  expect(pages.get('runbook/80-verify.sh')).toMatch(
-    /if on alice bob; then[^]*ports-left[^]*run 20-network-firewall\.sh again/,
-  );
+  expect(pages.get('runbook/80-verify.sh')).toMatch(/alice bob; then check warn_of_left_ports/);
+  expect(pages.get('runbook/lib.sh')).toMatch(/ports-left.*\n.*run 20-network-firewall\.sh again/);
   const without = runbook({ steps: [step({})] });
   expect(without.has('runbook/20-network-firewall.sh')).toBe(false);
   expect(without.get('runbook/99-teardown.md')).not.toContain('Firewall rules');
@@ -321,14 +311,14 @@ test('the first host that needs a secret generates it, whatever its position amo
         name: 'key',
         title: 'A key',
         hostIds: ['b', 'a'],
-        origin: { type: 'command', command: 'make_key "$1"' },
+        origin: { type: 'command', command: 'make_key' },
         elementIds: [],
       },
     ],
   });
   const script = files.get('runbook/05-secrets.sh') ?? '';
-  expect(script).toMatch(/if on bob; then\n {2}make_secret/);
-  expect(script).toMatch(/if on alice; then\n {2}need_copy key 'A key' bob/);
+  expect(script).toMatch(/ bob; then apply make_file key/);
+  expect(script).toMatch(/ alice; then apply need_copy key bob/);
   expect(files.get('secrets/README.md')).toContain('Generated on `bob`');
   expect(files.get('ansible/group_vars/all.yml')).toContain('maker: "bob"');
 });

@@ -4,7 +4,7 @@ import { linesOf, type ConfigFragment } from './files/configFragment.ts';
 import { firewallTeardown } from './runbook/firewallTeardown.ts';
 import { RUNBOOK_LIBRARY } from './runbook/library/index.ts';
 import { phaseBodies } from './runbook/phaseBodies.ts';
-import { hasDrillScript, printDrillScript } from './runbook/printDrillScript.ts';
+import { DRILL_LIBRARY, hasDrillScript, printDrillScript } from './runbook/printDrillScript.ts';
 import { printDrills } from './runbook/printDrills.ts';
 import { printPhase } from './runbook/printPhase.ts';
 import { printRunbookReadme } from './runbook/printRunbookReadme.ts';
@@ -26,13 +26,15 @@ const PAGES = {
 export function printRunbook(context: RunbookContext): readonly ConfigFragment[] {
   const bodies = phaseBodies(context);
   if (bodies.length === 0) return [];
+  const hasDrill = hasDrillScript(context.deployment);
+  const library = [RUNBOOK_LIBRARY, ...context.deployment.library, ...(hasDrill ? DRILL_LIBRARY : [])];
   return [
-    { path: 'runbook/lib.sh', exclusive: true, lines: linesOf(RUNBOOK_LIBRARY.trimEnd()) },
+    { path: 'runbook/lib.sh', exclusive: true, lines: linesOf(library.join('\n').trimEnd()) },
     ...bodies.map((body) => printPhase(body, bodies, context)),
     page('runbook/README.md', printRunbookReadme(bodies, context)),
     page('secrets/README.md', printSecretsReadme(context)),
     ...(context.deployment.drills.length > 0 ? [page('runbook/90-failover-drill.md', printDrills(context))] : []),
-    ...(hasDrillScript(context.deployment) ? [printDrillScript(context)] : []),
+    ...(hasDrill ? [printDrillScript(context)] : []),
     ...sectionPages(context),
     ...printAnsible(bodies, context),
   ];

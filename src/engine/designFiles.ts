@@ -3,6 +3,7 @@ import type { ConfigFile } from '#bundle/files/configFragment.ts';
 import { printRunbook } from '#bundle/printRunbook.ts';
 import { joinDeployments } from '#bundle/runbook/deployment.ts';
 import type { OnDrill } from '#bundle/runbook/runbookContext.ts';
+import { stepFiles } from '#bundle/runbook/stepFiles.ts';
 import { shownTitle } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
@@ -39,7 +40,9 @@ export function designFiles(
     groups,
     onDrill,
   });
-  return [...files, ...collectConfigs(runbook, hosts)].sort((a, b) => (a.path < b.path ? -1 : 1));
+  return [...files, ...stepFiles(deployment, hosts), ...collectConfigs(runbook, hosts)].sort((a, b) =>
+    a.path < b.path ? -1 : 1,
+  );
 }
 
 /** The hostname of each element that has one. The bundle uses them as folder names. */

@@ -81,7 +81,8 @@ export function generateSide(design: Design): ChangeSide {
 
 /** The runbook steps that only the second side has, on the hosts on which they are new. */
 export function newSteps(before: ChangeSide, after: ChangeSide): readonly RunbookStep[] {
-  const keyOf = ({ title, run }: RunbookStep, hostId: string): string => JSON.stringify([title, run, hostId]);
+  const keyOf = ({ title, run, installs }: RunbookStep, hostId: string): string =>
+    JSON.stringify([title, run, installs, hostId]);
   const known = new Set(before.deployment.steps.flatMap((step) => step.hostIds.map((id) => keyOf(step, id))));
   return after.deployment.steps
     .map((step) => ({ ...step, hostIds: step.hostIds.filter((id) => !known.has(keyOf(step, id))) }))

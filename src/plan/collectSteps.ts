@@ -4,6 +4,7 @@ import { fromRunbook } from '#bundle/plan/fromRunbook.ts';
 import { placeOfFile } from '#bundle/plan/installFiles.ts';
 import { facts, stoppedIdsIn } from '#bundle/runbook/hostFact.ts';
 import { byStepOrder } from '#bundle/runbook/order.ts';
+import { stepFiles } from '#bundle/runbook/stepFiles.ts';
 import { TARGET_OS } from '#core/model/design.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { ChangeContext, ChangePart } from '#kinds/contract/kindPlanner.ts';
@@ -68,7 +69,9 @@ function usesOf(
 ): readonly (UsedText & { readonly files: readonly ConfigFile[] })[] {
   const available = new Map([
     ...after.files,
-    ...parts.flatMap(({ files = [] }) => files.map((one) => [one.path, one] as const)),
+    ...[...stepFiles(after.deployment, after.hostNames), ...parts.flatMap(({ files = [] }) => files)].map(
+      (one) => [one.path, one] as const,
+    ),
   ]);
   return steps.map(({ commands, hostIds }) => {
     const text = commands.join('\n');

@@ -101,7 +101,10 @@ function planAligned(
     steps,
     expected: parts.flatMap((part) => part.expected ?? []).filter(isAffected),
     health: parts.flatMap((part) => part.health ?? []).filter(isAffected),
-    functions: parts.flatMap((part) => part.functions ?? []),
+    functions: [
+      ...new Set([...context.after.deployment.library, ...context.before.deployment.library]),
+      ...parts.flatMap((part) => part.functions ?? []),
+    ],
     hostNames,
     leavingIds: context.leavingIds,
     blankIds: context.blankIds,

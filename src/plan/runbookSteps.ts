@@ -104,6 +104,7 @@ const STAGES_BY_USE = {
   unneeded: [
     'built-in',
     'target-os',
+    'automatic-updates',
     'addresses',
     'links',
     'disks',

@@ -2,9 +2,9 @@ import { manualStep, type ChangeStep } from '#bundle/plan/changeStep.ts';
 import type { Secret } from '#bundle/runbook/deployment.ts';
 import { facts } from '#bundle/runbook/hostFact.ts';
 import { SECRETS_FOLDER } from '#bundle/runbook/library/index.ts';
+import { makeSecretCommand } from '#bundle/runbook/phaseBodies.ts';
 import { placeholdersIn } from '#bundle/runbook/secretsOf.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { quoteShell } from '#formats/shell.ts';
 import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
 
 /** Shell code or a file of a step, with the hosts that use it. */
@@ -53,11 +53,11 @@ function stepsOf({ name, title, hostIds, origin }: Secret, { before, blankIds }:
   const [fromId = '', ...otherIds] = hostIds.toSorted((a, b) =>
     isNew ? 0 : Number(blankIds.has(a)) - Number(blankIds.has(b)),
   );
-  if (origin.type === 'given') {
+  const command = makeSecretCommand({ name, origin });
+  if (command === undefined) {
     const explanation = `Write it to ${SECRETS_FOLDER}/${name} on each host, readable only by root. The plan contains no secrets.`;
     return [manualStep('first', { title: `Enter a secret: ${title}`, explanation, hostIds, check, elementIds: [] })];
   }
-  const words = `${name} ${quoteShell(title)}`;
   const undo = 'The secret stays on the hosts.';
   const common = {
     phase: 'secrets',
@@ -75,10 +75,7 @@ function stepsOf({ name, title, hostIds, origin }: Secret, { before, blankIds }:
       hostIds: [fromId],
       needs: origin.type === 'command' ? [facts.packages] : [],
       provides: [{ name: `secret ${name}` }],
-      commands:
-        origin.type === 'word'
-          ? [`make_word ${words} ${origin.letters}`]
-          : [`make_secret() { ${origin.command}; }`, `make_file ${words}`],
+      commands: [command],
     },
     {
       ...common,

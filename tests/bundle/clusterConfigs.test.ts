@@ -19,12 +19,16 @@ const single = drbd9Design('drbd-single-primary');
 const RES = 'hosts/alice/etc/drbd.d/kolab.res';
 
 describe('DRBD', () => {
-  test('a tie-breaker has no disk and takes part in the mesh', () => {
+  test('a tie-breaker has no disk and no fencing policy', () => {
     const file = fileOf(tieBreakerDesign(), 'hosts/charlie/etc/drbd.d/r0.res');
     expect(file).toContain(
       'on charlie {\n    node-id 2;\n    address 10.1.1.33:7788;\n    volume 0 {\n      disk none;',
     );
-    expect(file).toContain('hosts alice bob charlie;');
+    expect(file.replaceAll(/\s+/g, ' ').match(/connection \{.*?\}/g)).toEqual([
+      'connection { host alice; host bob; }',
+      'connection { host alice; host charlie; net { fencing dont-care; }',
+      'connection { host bob; host charlie; net { fencing dont-care; }',
+    ]);
     expect(file).toContain('quorum majority;\n    on-no-quorum io-error;\n    on-no-data-accessible io-error;');
   });
 

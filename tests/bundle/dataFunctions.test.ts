@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { DATA_FUNCTIONS } from '../../src/bundle/runbook/library/index.ts';
+import { RUNBOOK_LIBRARY } from '../../src/bundle/runbook/library/index.ts';
 import { findUnsentCommand } from '../../src/kinds/common/model/serviceData.ts';
 
 /** What the functions use of the host and of the rest of the library: a mount is a file `mounted`. */
@@ -28,7 +28,7 @@ afterEach(() => {
 });
 
 function shell(line: string): { readonly status: number | null; readonly stdout: string } {
-  return spawnSync('bash', ['-c', `${AROUND}\n${DATA_FUNCTIONS}\n${line}`], { cwd: folder, encoding: 'utf8' });
+  return spawnSync('bash', ['-c', `${RUNBOOK_LIBRARY}\n${AROUND}\n${line}`], { cwd: folder, encoding: 'utf8' });
 }
 
 const BIND = 'mkdir -p vol prog && echo mail >prog/1. && bind_data "$vol/data" "$prog"';
@@ -101,4 +101,17 @@ test('mail that Postfix has not passed on is found in its queue, and nothing in 
 
 test('the owner of data is printed as numeric ids, with an additional group after a dot', () => {
   expect(shell('numeric_ids_of root; numeric_ids_of root:root; numeric_ids_of nobody-here').stdout).toBe('0\n0.0\n');
+});
+
+test('a second host with the same files needs no confirmation', () => {
+  shell(`${BIND}; mkdir -p "vol/data$prog"; echo mail >"vol/data$prog/1."`);
+  expect(shell(COPY)).toMatchObject({ status: 0, stdout: '' });
+});
+
+test.each([
+  ['public files of root are copied without their owner', '', 0, '-a --no-preserve=ownership'],
+  ['a private file of root is left to the administrator', 'secret', 1, 'Copy it to'],
+])('with root squashing, %s', (_, found, status, text) => {
+  const mocks = `is_root_squashed() { :; }; stat() { echo root; }; find() { echo ${found}; }; cp() { echo "$*"; command cp "$@"; }`;
+  expect(shell(`${BIND}; ${mocks}; ${COPY}`)).toMatchObject({ status, stdout: expect.stringContaining(text) });
 });

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { unwrapped } from '../support/runbookText.ts';
 import { bundleDesign } from '../../src/api/bundleDesign.ts';
 import { templateDesign } from '../support/drbdVariants.ts';
 import { reactorTieBreakerDesign } from '../support/reactorDesigns.ts';
@@ -33,7 +34,7 @@ function drill({ on = 'bob', args = '', confirm = 'alice', verify = 'true', fenc
     .replace(/^\. .*/m, () => more)
     .replaceAll('/srv/kolab', 'data');
   host.put('script', script);
-  host.put('ids', /choose_target (p_.*)/.exec(script)[1]);
+  host.put('ids', /choose_target (p_.*)/.exec(unwrapped(script))[1]);
   host.put('state', 'alice\n');
   host.put('data/.keep', '');
   host.put('bin/timeout', '#!/bin/sh\n[ ! -e closed ]');

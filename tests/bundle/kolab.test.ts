@@ -40,6 +40,12 @@ describe('Add the Kolab daemons', () => {
     expect(actionsOf(design)).toEqual([]);
   });
 
+  test('mounts /var/lib/kolab before the first daemon that uses it', () => {
+    expect(fileOf(withKolab(templateDesign('san')), 'crm-commands.txt')).toMatch(
+      /^group .* p_dir_var_lib_kolab p_kolab.saslauthd /m,
+    );
+  });
+
   const examples = productionExamples.map((one) => [one.id, engine.startFrom(one)]);
   test.each([...BASIC.map((id) => [id, templateDesign(id)]), ...examples.filter(([, one]) => actionsOf(one)[0])])(
     'adds no type of finding to %s',

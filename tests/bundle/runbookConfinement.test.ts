@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { FILE_FUNCTIONS } from '../../src/bundle/runbook/library/index.ts';
+import apparmor from '../../src/bundle/runbook/library/apparmor.sh?raw';
 import type { Design, TargetOs } from '../../src/core/model/design.ts';
 import { change, onTarget } from '../rules/designs.ts';
 import { scratchHost, type ScratchHost } from '../support/scratchHost.ts';
@@ -19,7 +19,7 @@ function withRole(templateId: string, role: string, targetOs: TargetOs = 'el-9')
 
 const filesScript = (design: Design): string => scratchHost(design, '', '').script('15-files.sh');
 const booleansOf = (design: Design): readonly string[] =>
-  [...filesScript(design).matchAll(/^ +setsebool -P (\w+) on$/gm)].map(([, name]) => name!);
+  [...filesScript(design).matchAll(/ setsebool -P (\w+) on/g)].map(([, name]) => name!);
 
 describe('SELinux', () => {
   /** `policy` and `label` hold the type of the data directory in the policy and on disk. Changes are logged in `calls`. */
@@ -123,7 +123,7 @@ stat() { if [ "$3" = /srv/pgdata ]; then echo u:r:unlabeled_t:s0; else echo "u:r
 
 describe('AppArmor', () => {
   const MOCKS = `STATE=state DESIGN=design
-${FILE_FUNCTIONS.replaceAll('/etc/apparmor.d', 'profiles')}
+${apparmor.replaceAll('/etc/apparmor.d', 'profiles')}
 aa-enabled() { :; }
 apparmor_parser() { echo "$*" >>calls; }`;
   const slesHost = (): ScratchHost => scratchHost(onTarget('sles-15', presetsDesign)(), 'bob', MOCKS);

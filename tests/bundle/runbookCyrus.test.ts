@@ -33,6 +33,7 @@ rpm() {
 describe.each<TargetOs>(['debian-12', 'el-9'])('Cyrus on %s', (targetOs) => {
   function hostWith(conf: string, programs: readonly string[]): ScratchHost {
     const host = scratchHost({ ...templateDesign('drbd-single-primary'), targetOs }, 'bob', MOCKS);
+    host.redirect('/etc/cyrus.conf', './cyrus.conf');
     host.put('packaged', PACKAGED);
     host.put('cyrus.conf', conf);
     for (const program of programs) host.put(`usr/lib/cyrus/bin/${program}`, '');

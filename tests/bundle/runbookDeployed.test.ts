@@ -69,7 +69,9 @@ function bundle(design: Design): void {
   const fragments = printRunbook({
     title: 'mail',
     slug: 'mail',
-    deployment: joinDeployments([{ hostIds: [...HOSTS.keys()], steps }]),
+    deployment: joinDeployments([
+      { hostIds: [...HOSTS.keys()], steps, library: generators.flatMap((kind) => kind.deploy(view).library ?? []) },
+    ]),
     hosts: HOSTS,
     files: [],
     index: view.index,

@@ -65,9 +65,3 @@ test.each([
   expect(result.status, result.output).toBe(status);
   expect(result.output.includes('bob is still in the cluster')).toBe(status === 1);
 });
-
-test('the monitor timeout does not invalidate a fencing test that a node has passed', () => {
-  const script = scratchHost(design, 'bob', '').script('50-fencing-test.sh');
-  expect(script).toContain('pcmk_host_list=bob');
-  expect(script).not.toContain('pcmk_monitor_timeout');
-});

@@ -10,7 +10,8 @@ test('/etc/hosts ends with a newline and has no stray blanks after the loopback 
   const host = scratchHost(templateDesign('drbd-single-primary'), 'bob', 'back_up_original() { :; }');
   host.put('hosts/bob/etc/hosts', '192.0.2.32 bob\n');
   host.put('local-hosts', '127.0.0.1 localhost\n127.0.1.1 bob.example.org bob\n');
-  const step = host.steps('15-files.sh', /loopback entries/).replaceAll(/(?<!HOST)\/etc\/hosts/g, 'local-hosts');
+  const step = host.steps('15-files.sh', /loopback entries/);
+  host.redirect('/etc/hosts', 'local-hosts');
   expect(host.run(step).status).toBe(0);
   expect(readFileSync(join(host.root, 'local-hosts'), 'utf8')).toBe(
     '127.0.0.1 localhost\n192.0.2.32 bob.example.org bob\n',
@@ -21,8 +22,7 @@ test('a line that /etc/hosts already has with other spacing is not added again, 
   const host = scratchHost(templateDesign('drbd-single-primary'), 'bob', '');
   host.put('hosts/bob/local-hosts', '127.0.0.1 localhost\n192.0.2.32 bob\n');
   host.put('local-hosts', '127.0.0.1\tlocalhost\n');
-  const [putLines] = /^put_lines\(\)[^]*?^\}/m.exec(host.script('15-files.sh')) ?? [];
-  expect(host.run(`back_up_original() { :; }\n${putLines}\nHOST=bob/ put_lines local-hosts`).status).toBe(0);
+  expect(host.run(`back_up_original() { :; }\nHOST=bob/ put_lines local-hosts`).status).toBe(0);
   expect(readFileSync(join(host.root, 'local-hosts'), 'utf8')).toBe(
     '127.0.0.1\tlocalhost\n# BEGIN Quorate\n192.0.2.32 bob\n# END Quorate\n',
   );
@@ -39,6 +39,6 @@ test.each(engine.templates.map(({ id }) => id))(
 test('the LDAP instance is created before the drop-in that makes its start depend on a volume that does not exist yet', () => {
   const script = scratchHost(templateDesign('glusterfs'), 'kolab1', '').script('15-files.sh');
   const events = script.match(/dscreate from-file|put_file \S*dirsrv@kolab\.service\.d/g) ?? [];
-  // Each of the two hosts gets the drop-ins for the mount and for stale locks, and the script of the latter.
-  expect(events.map((text) => text.split(' ')[0])).toEqual(['dscreate', ...Array(6).fill('put_file')]);
+  // The drop-ins for the storage, the directories, the timeout and stale locks, and the script of the latter.
+  expect(events.map((text) => text.split(' ')[0])).toEqual(['dscreate', ...Array(5).fill('put_file')]);
 });

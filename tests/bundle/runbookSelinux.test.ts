@@ -53,7 +53,7 @@ describe('on storage that the cluster mounts', () => {
   });
 
   test('Pacemaker holds the mounts until their source is copied', () => {
-    const held = /--resource p_dir_var_lib_mysql --meta --(set|delete)-parameter target-role/;
+    const held = /^(keep_stopped|release) .*p_dir_var_lib_mysql/m;
     const steps = stepsOf(on('san'), /./).filter(({ run }) => held.test(run));
     expect(steps.map(({ stage }) => stage).toSorted()).toEqual(['load-cib', 'release-services']);
   });
@@ -87,7 +87,7 @@ describe.each([
     const options = `${separate}context=system_u:object_r:mysqld_db_t:s0,noauto`;
     expect(fstab).toMatch(new RegExp(`^${device}/mysql/var/lib/mysql /var/lib/mysql \\w+ \\S+,${options} 0 0$`, 'm'));
     expect(fstab).toContain('\n/srv/kolab/www/var/www /var/www none bind,_netdev,noauto 0 0');
-    expect(stepsOf(design, /^Make mariadb require/)[0]?.run).toContain('systemctl start /var/lib/mysql');
+    expect(stepsOf(design, /^Make mariadb require/)[0]?.installs.text).toContain('systemctl start /var/lib/mysql');
     expect(stepsOf(design, /^Enable the SELinux boolean httpd/)).toMatchObject([{ run: `setsebool -P ${boolean} on` }]);
     expect(fileOf(design, '70-clients.sh')).not.toContain('label_data');
   });
@@ -139,7 +139,7 @@ export -f my_print_defaults`;
   const DIRECTORY = 'var/lib/mysql';
 
   function run(host: ScratchHost, file: string, title: RegExp): ShellResult {
-    return host.run(host.steps(file, title).replaceAll(/\/(etc|var\/lib|srv)\//g, `${host.root}$&`));
+    return host.run(host.movedSteps(file, title));
   }
   const preflight = (host: ScratchHost): ShellResult => run(host, '00-preflight.sh', /directories of mariadb/);
   const prepare = (host: ScratchHost): ShellResult =>

@@ -14,7 +14,7 @@ const design = templateDesign('drbd-single-primary');
 
 /** Runs steps with the host's directories moved into the scratch folder. */
 function run(host: ScratchHost, file: string, title: RegExp, before = ''): ShellResult {
-  const steps = host.steps(file, title).replaceAll(/\/(etc|var\/lib|srv)\//g, `${host.root}$&`);
+  const steps = host.movedSteps(file, title);
   return host.run(`${before}\n${steps}`);
 }
 
@@ -85,7 +85,12 @@ bind_data "$PWD/srv/kolab/ldap" "$PWD"/{etc,var/lib}/dirsrv/slapd-kolab`;
       generator
         .configs(engine.analyze(from))
         .flatMap(({ path, lines }) => [path, ...lines.map(({ text }) => text)])
-        .join('\n');
+        .join('\n')
+        // The length of the name decides where lines break.
+        .replaceAll(/ \\\n +/g, ' ')
+        .replaceAll(/' '|" "/g, ' ')
+        .replaceAll(/else apply|elif apply; then/g, 'apply')
+        .replaceAll(/[;\s]+/g, ' ');
     const uses = /(dirsrv@|slapd-|instance_name = |dsconf |instance |under the name `|in the design \\?\()kolab\b/g;
     expect(textOf(named('kolab'))).toBe(textOf(design));
     expect(textOf(named('ldap-1'))).toBe(
@@ -146,13 +151,15 @@ postconf() { if [ "$1" = -e ]; then echo "\${2##* }" >interfaces; else cat inter
     const { port } = server.address() as AddressInfo;
     const host = scratchHost(design, 'bob', 'sleep() { SECONDS=$((SECONDS + 30)); }');
     const step = host.steps('80-verify.sh', /mariadb accepts/);
-    expect(step).toContain('/dev/tcp/192.0.2.10/3306');
+    expect(step).toContain(' 192.0.2.10 3306');
     const probe = (isActive: boolean): ShellResult =>
-      host.run(`systemctl() { ${isActive}; }\n${step.replace('192.0.2.10/3306', `127.0.0.1/${port}`)}`);
+      host.run(`systemctl() { ${isActive}; }\n${step.replace('192.0.2.10 3306', `127.0.0.1 ${port}`)}`);
     const open = probe(true);
     await once(server.close(), 'close');
     const closed = probe(true);
     expect([open.status, closed.status, probe(false).status]).toEqual([0, 1, 0]);
-    expect(closed.output).toContain('accepts no connections on 192.0.2.10, port 3306. Check ss -ltn and bind-address');
+    expect(closed.output).toContain(
+      `accepts no connections on 127.0.0.1, port ${port}. Check ss -ltn and bind-address`,
+    );
   });
 });

@@ -1,28 +1,25 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { FILE_FUNCTIONS } from '../../src/bundle/runbook/library/index.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { change, onTarget, template } from '../rules/designs.ts';
 import { reactorTieBreakerDesign } from '../support/reactorDesigns.ts';
 import { scratchHost, type ShellResult } from '../support/scratchHost.ts';
 
-const DROP_IN = 'units/cyrus-imapd.service.d/quorate-timeout.conf';
+const DROP_IN = 'etc/systemd/system/cyrus-imapd.service.d/quorate-timeout.conf';
 
 /** Runs the step on a host whose unit has the limit `own`, and `extended` once it has the drop-in. */
 function runWith(own: string, extended: string): ShellResult & { readonly dropIn: string | undefined } {
   const host = scratchHost(
     onTarget('sles-15', 'drbd-single-primary')(),
     'bob',
-    `STATE=state DESIGN=design
-${FILE_FUNCTIONS.replaceAll('/etc/systemd/system', 'units')}
-systemctl() {
+    `systemctl() {
   if [ "$1" = daemon-reload ]; then [ -e ${DROP_IN} ] && touch reloaded
   elif [ -e reloaded ]; then echo 'TimeoutStartUSec=${extended}'
   else echo 'TimeoutStartUSec=${own}'; fi
 }`,
   );
-  const result = host.run(host.steps('15-files.sh', /Allow cyrus-imapd/));
+  const result = host.run(host.movedSteps('15-files.sh', /Allow cyrus-imapd/));
   const path = join(host.root, DROP_IN);
   return { ...result, dropIn: existsSync(path) ? readFileSync(path, 'utf8') : undefined };
 }
@@ -45,7 +42,7 @@ const limitsOf = (design: Design): readonly string[] =>
   [
     ...scratchHost(design, '', '')
       .script('15-files.sh')
-      .matchAll(/^ +extend_start_of (.*)$/gm),
+      .matchAll(/^ +need_start_timeout (.*)$/gm),
   ].map(([, words]) => words!);
 
 test('Pacemaker, drbd-reactor and manual switchover get the same limits, and drbd-reactor one for its agents', () => {

@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import hostFunctions from '../../src/kinds/common/generate/runbook/library/host.sh?raw';
 import { joinDeployments, type RunbookStep } from '../../src/bundle/runbook/deployment.ts';
 import { RUNBOOK_LIBRARY } from '../../src/bundle/runbook/library/index.ts';
 import type { Phase } from '../../src/bundle/runbook/phases.ts';
@@ -17,7 +18,7 @@ import { kernelNfsOnDrbd } from '../support/nfsDesigns.ts';
 let folder = '';
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'quorate-things-'));
-  writeFileSync(join(folder, 'lib.sh'), RUNBOOK_LIBRARY);
+  writeFileSync(join(folder, 'lib.sh'), [RUNBOOK_LIBRARY, hostFunctions].join('\n'));
 });
 afterEach(() => {
   rmSync(folder, { recursive: true });
@@ -152,12 +153,12 @@ describe('what is exported', () => {
   const make = (hostId: string): string => run(nfs, hostId, 'shared-storage', title, programs).says;
 
   test('is made in the new filesystem, and once the cluster has it where it is mounted', () => {
-    expect(make('server-alice')).toBe('mount /dev/drbd0\nmkdir point/www\n');
+    expect(make('server-alice')).toBe('mount /dev/drbd0\nmkdir point/www/kolab\nmkdir point/www\n');
     expect(make('server-bob')).toBe('');
     for (const host of ['server-alice', 'server-bob']) run(nfs, host, 'cluster', /^Mark \/srv/);
     expect(make('server-alice')).toContain('is managed by the cluster');
     writeFileSync(join(folder, 'server-bob.mounted'), '');
-    expect(make('server-bob')).toBe('mkdir /srv/nfs/www\n');
+    expect(make('server-bob')).toBe('mkdir /srv/nfs/www/kolab\nmkdir /srv/nfs/www\n');
   });
 });
 

@@ -89,9 +89,7 @@ describe('the installation of packages', () => {
   const ASKS_POLICY = 'apt-get() { [ "$1" = update ] || ./policy-rc.d dlm start || echo "policy says $?"; }';
 
   function install(host: ScratchHost, after = ''): string {
-    const [functions = ''] = /^POLICY=[^]*?(?=^start_phase)/m.exec(host.script('10-packages.sh')) ?? [];
-    const local = functions.replace('/usr/sbin/policy-rc.d', './policy-rc.d');
-    return host.run(`${local}\ninstall_packages dlm-controld\n${after}`).output;
+    return host.run(`POLICY=./policy-rc.d\ninstall_packages dlm-controld\n${after}`).output;
   }
 
   test('starts no service, and leaves no policy behind', () => {

@@ -27,8 +27,7 @@ function settle(rounds: readonly string[], mocks = ''): ShellResult {
   rounds.forEach((failures, at) => {
     host.put(`failures/${at}`, `${failures}\n`);
   });
-  const [wait] = /^ *failed_actions\(\)[^]*?^ *settle$/m.exec(host.script('70-clients.sh')) ?? ['false'];
-  return host.run(`${wait}\necho "settled after $(<round)"`);
+  return host.run('settle\necho "settled after $(<round)"');
 }
 
 describe('the wait for the cluster', () => {

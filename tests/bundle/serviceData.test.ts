@@ -31,8 +31,7 @@ install() { echo "$*" >>calls && command install -d -m "$5" "$6"; }
 my_print_defaults() { :; }
 export -f my_print_defaults`;
 
-const run = (host, file, title, before = '') =>
-  host.run(`${before}\n${host.steps(file, title).replaceAll(/\/(etc|var\/lib|srv)\//g, `${host.root}$&`)}`);
+const run = (host, file, title, before = '') => host.run(`${before}\n${host.movedSteps(file, title)}`);
 const read = ({ root }, path) => readFileSync(join(root, path), 'utf8');
 
 function stepsOf(design, title) {
@@ -48,7 +47,7 @@ function fileOf(design, ending) {
 test.each(['nas', 'glusterfs'])('on %s, a unit is already activating while it mounts its directories', (template) => {
   const host = scratchHost(templateDesign(template), 'kolab1', MOCKS);
   host.put('state/mail/files', '');
-  expect(run(host, '15-files.sh', /Make mariadb require/).status).toBe(0);
+  expect(run(host, '15-files.sh', /Make mariadb require/, 'unset -f install').status).toBe(0);
   const dropIn = read(host, 'etc/systemd/system/mariadb.service.d/quorate-mounts.conf').replaceAll(host.root, '');
   expect(dropIn.trimEnd().split('\n')).toEqual([
     '[Unit]',
@@ -65,14 +64,16 @@ describe('a package update on a standby host', () => {
   test.each(Object.keys(TARGET_OS))('finds mount points and no symbolic links on %s', (targetOs) => {
     const design = { ...templateDesign('san'), targetOs };
     expect(stepsOf(design, /as mount points/)).toHaveLength(10);
-    expect(fileOf(design, 'crm-commands.txt')).toContain('p_dir_var_lib_mysql p_database');
-    expect(fileOf(design, 'runbook/lib.sh') + fileOf(design, '15-files.sh')).not.toContain('ln -s');
+    expect(fileOf(design, 'crm-commands.txt')).toContain(
+      `p_dir_var_lib_${targetOs === 'ubuntu-26.04' ? 'mariadb' : 'mysql'} p_database`,
+    );
+    expect(fileOf(design, 'runbook/lib.sh') + fileOf(design, '15-files.sh')).not.toMatch(/ln -s(?!fn libstonithd)/);
   });
 
   test('cannot start any service that has data on a mount, nor a daemon that shares its data', () => {
-    const required = stepsOf(presetsDesign(), /require its mounted/).map(({ title, run: shell }) => [
+    const required = stepsOf(presetsDesign(), /require its mounted/).map(({ title, installs }) => [
       title.split(' ')[1],
-      [...shell.matchAll(/ConditionPathIsMountPoint=([\w/]+)/g)].map(([, path]) => path).join(' '),
+      [...installs.text.matchAll(/ConditionPathIsMountPoint=([\w/]+)/g)].map(([, path]) => path).join(' '),
     ]);
     expect(Object.fromEntries(required)).toEqual({
       'postgresql@15-main': '/srv/pgdata /var/lib/postgresql/15/main',
@@ -164,7 +165,7 @@ describe('the conversion of symbolic links', () => {
 
   test('guards each unit before the next service can stop the script', () => {
     const titles = scratchHost(pair(), 'bob', '').steps('15-files.sh', /as mount points|require its mounted/);
-    const verbs = [...titles.matchAll(/^ {2}begin '(\w+)/gm)].map(([, verb]) => verb).join(' ');
+    const verbs = [...titles.matchAll(/^if step '(\w+)/gm)].map(([, verb]) => verb).join(' ');
     expect(verbs).toMatch(/^(Prepare Prepare Make ?){5}$/);
   });
 });
@@ -269,7 +270,7 @@ describe('a service on a DRBD mount without a standby server or a cluster', () =
     expect(fileOf(design, 'alice/etc/drbd.d/switchover-kolab.sh')).toMatch(
       /stop mariadb\n.*umount \/var\/lib\/mysql\n.*umount \/srv\/kolab\n.*drbdadm secondary/,
     );
-    expect(stepsOf(design, /^Make mariadb require/)[0].run).not.toMatch(/RequiresMountsFor|ExecCondition/);
+    expect(stepsOf(design, /^Make mariadb require/)[0].installs.text).not.toMatch(/RequiresMountsFor|ExecCondition/);
   });
 });
 

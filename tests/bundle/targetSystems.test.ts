@@ -43,7 +43,7 @@ describe('Corosync', () => {
     const design = on('sles-15', 'drbd-single-primary');
     expect(fileOf(design, 'corosync.conf')).toMatch(/transport: udpu\n {2}rrp_mode: passive\n/);
     expect(udpPorts(design)).toEqual(new Set(['5405']));
-    expect(linkCheck(design)).toContain('grep FAULTY');
+    expect(linkCheck(design)).toContain('need_corosync_links FAULTY');
     expect(fileOf(withFields(design, 'cluster', { ringNetworkIds: ['network-ring'] }), 'corosync.conf')).not.toContain(
       'rrp_mode',
     );
@@ -118,7 +118,7 @@ describe('the fence handler of DRBD 8.4 on Debian 13', () => {
   });
 });
 
-test('on Debian 13, a promotion of DRBD 8.4 outlasts the 90 s that the fence handler may wait', () => {
+test('on Debian 13, a promotion of DRBD outlasts the 90 s that the fence handler may wait', () => {
   const timeout = (os: TargetOs, generation: string) => {
     const design = withFields(on(os, 'drbd-single-primary'), 'drbd-resource', { generation });
     const operations = engine.analyze(design).view.managed.flatMap((resource) => resource.operations);
@@ -126,7 +126,7 @@ test('on Debian 13, a promotion of DRBD 8.4 outlasts the 90 s that the fence han
   };
   expect([timeout('debian-13', '8.4'), timeout('debian-13', '9'), timeout('debian-12', '8.4')]).toEqual([
     '180s',
-    '90s',
+    '180s',
     '90s',
   ]);
 });

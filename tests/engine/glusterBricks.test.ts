@@ -3,6 +3,7 @@ import { spawnSync } from '../support/hostShell.ts';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import hostFunctions from '../../src/kinds/common/generate/runbook/library/host.sh?raw';
 import { RUNBOOK_LIBRARY } from '../../src/bundle/runbook/library/index.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { generator } from '../../src/engine/generator.ts';
@@ -66,7 +67,7 @@ function onHost<T>(holds: string, use: (host: Host) => T): T {
     const put = (name: string, text: string): void => writeFileSync(join(folder, name), text);
     put('fstab', '');
     put('vdb', holds);
-    put('lib.sh', RUNBOOK_LIBRARY);
+    put('lib.sh', RUNBOOK_LIBRARY + hostFunctions);
     const call = (args: readonly string[], confirm: string) => {
       const env = { ...process.env, PATH: `${join(folder, 'bin')}:${process.env['PATH']}`, CONFIRM: confirm };
       const { status, stdout, stderr } = spawnSync('bash', args, { encoding: 'utf8', env, cwd: folder });

@@ -8,7 +8,7 @@ const ACTIVE = '\u0002';
  * one leaf, so that a text that got out of its quotes makes the list longer.
  */
 export function leavesOf(path: string, text: string): readonly string[] {
-  if (path.endsWith('.sh')) return shellLeaves(text);
+  if (path.endsWith('.sh')) return withoutLayout(shellLeaves(text));
   if (path.endsWith('.xml')) return xmlLeaves(text);
   if (/\/(fstab|exports)$/.test(path)) return text.split(/[ \t\n]+/).map(fromOctal);
   if (path.endsWith('/corosync.conf')) return corosyncLeaves(text);
@@ -81,11 +81,24 @@ function shellLeaves(text: string): readonly string[] {
       at = close;
     } else if (char === '\\') {
       at += 1;
-      word = (word ?? '') + (text.charAt(at) === '\n' ? '' : text.charAt(at));
+      if (text.charAt(at) !== '\n') word = (word ?? '') + text.charAt(at);
     } else word = (word ?? '') + (isActive(text, at) ? ACTIVE : '') + char;
   }
   end();
   return leaves;
+}
+
+/** The length of a text decides whether its step has one line, and into how many arguments its message is split. */
+function withoutLayout(leaves: readonly string[]): readonly string[] {
+  const result: string[] = [];
+  const isWord = (leaf = ''): boolean => !/^[;&|<>()\n]$/.test(leaf);
+  for (const leaf of leaves) {
+    const isInMessage = /^(fail|caution)$/.test(result.at(-2) ?? '') || result.at(-3) === 'confirm';
+    if (isInMessage && isWord(leaf) && isWord(result.at(-1))) result.push(`${result.pop()} ${leaf}`);
+    else if (leaf !== '\n') result.push(leaf);
+    else if (result.at(-1) !== 'then') result.push(';');
+  }
+  return result;
 }
 
 function endOfLine(text: string, at: number): number {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import corosyncFunctions from '../../src/kinds/cluster/generate/runbook/library/corosync.sh?raw';
 import { RUNBOOK_LIBRARY } from '../../src/bundle/runbook/library/index.ts';
 import { patchElement, putElements } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
@@ -33,13 +34,16 @@ const changed = (change: Readonly<Record<string, unknown>>): Design => patchElem
 /** What the step of the runbook says on each member, run as 40-cluster.sh does. */
 async function takeOver(cluster: CorosyncCluster, design: Design): Promise<string> {
   const { steps = [] } = deploy(engine.analyze(design).view);
-  const { done, run, check } = steps.find((step) => step.run.includes('corosync-cfgtool -R')) ?? {};
+  const { done, run, check } = steps.find((step) => step.stage === 'corosync-reload') ?? {};
   const quote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
   const body = `if { ${done}\n} >/dev/null 2>&1; then say done; else\n${run}\nfi\n{ ${check}; } || fail check`;
   const step = `set -euo pipefail; STATE=/run/quorate DESIGN=design\n${body}`;
   const said: string[] = [];
   for (const member of MEMBERS) {
-    const { output } = await cluster.run(member, `bash -c ${quote(`${RUNBOOK_LIBRARY}\n${step}`)} 2>&1`);
+    const { output } = await cluster.run(
+      member,
+      `bash -c ${quote(`${RUNBOOK_LIBRARY}\n${corosyncFunctions}\n${step}`)} 2>&1`,
+    );
     said.push(output);
   }
   return said.join('');

@@ -60,13 +60,15 @@ interface Running {
 async function adjust(design: Design, { confirm = '', connection = '', roles }: Running = {}): Promise<string> {
   const { index, view } = engine.analyze(design);
   const [generation = '9'] = index.all(Resource).map((resource) => resource.generation);
-  const { steps = [] } = deploy(view);
-  const step = steps.find(({ run, hostIds }) => run.includes('drbdadm adjust ') && hostIds.includes('server-alice'));
+  const { steps = [], library = [] } = deploy(view);
+  const step = steps.find(
+    ({ run, hostIds }) => run.includes('drbd_adjust_safely ') && hostIds.includes('server-alice'),
+  );
   const folder = writeConfigs(design);
   try {
     const peer = generation === '9' ? 'role:Secondary' : 'Secondary';
     const set = `CONFIRM='${confirm}' STATE_OF_CONNECTION='${connection}' MODULE=${MODULE[generation]} ROLES='${roles ?? `Primary/${peer}`}'`;
-    const script = `cat >/run/show <<'SHOW'\n${RUNNING[generation]}SHOW\n${set}${STAND_INS}
+    const script = `cat >/run/show <<'SHOW'\n${RUNNING[generation]}SHOW\n${library.join('\n')}\n${set}${STAND_INS}
 if { ${step?.done}\n} >/dev/null 2>&1; then echo done; else set -euo pipefail\n${step?.run}\nfi`;
     const [outcome] = await asHost(folder, 'alice', [`bash -c '${script.replaceAll("'", "'\\''")}'`]);
     return outcome?.stdout ?? '';

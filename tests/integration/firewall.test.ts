@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { FIREWALL_FUNCTIONS, RUNBOOK_LIBRARY } from '../../src/bundle/runbook/library/index.ts';
+import { RUNBOOK_LIBRARY } from '../../src/bundle/runbook/library/index.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { generator } from '../../src/engine/generator.ts';
 import { openLab, type Lab } from '../lab/lab.ts';
@@ -73,7 +73,7 @@ describe.skipIf(!hasTools('unshare', 'nsenter'))('ports are opened, kept and clo
   const open = (host: string, ...ports: readonly string[]): Promise<string> =>
     ask(
       host,
-      `${RUNBOOK_LIBRARY}${FIREWALL_FUNCTIONS}
+      `${RUNBOOK_LIBRARY}
 set -euo pipefail
 HOST=alice BUNDLE=/opt/bundle DESIGN=pair STATE=/var/lib/quorate
 ended() { [ "$1" = 80-verify.sh ] && [ -e /run/in-force ]; }
@@ -165,7 +165,7 @@ detect_firewall\n${ports.join('\n')}\nclose_ports`,
       const program = hasZones ? 'firewall-cmd' : 'ufw';
       const said = await ask(
         name,
-        `${RUNBOOK_LIBRARY}${FIREWALL_FUNCTIONS}
+        `${RUNBOOK_LIBRARY}
 set -euo pipefail
 HOST=alice BUNDLE=/opt/bundle DESIGN=pair STATE=/var/lib/quorate
 ${program}() { return 1; }

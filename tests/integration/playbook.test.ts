@@ -19,6 +19,7 @@ const ADDRESSES: Readonly<Record<string, readonly string[]>> = {
 const STAND_INS: Readonly<Record<string, string>> = {
   // Nothing is installed until it was asked for.
   'dpkg-query': '#!/bin/bash\ngrep -qxF -- "${*: -1}" /run/packages && printf installed\n',
+  modprobe: '#!/bin/sh\n',
   modinfo: '#!/bin/sh\necho 9.2.12\n',
   sudo: '#!/bin/sh\nwhile :; do case $1 in -u | -p) shift 2 ;; -*) shift ;; *) break ;; esac; done\nexec "$@"\n',
 };

@@ -22,6 +22,7 @@ const STAND_INS: Readonly<Record<string, string>> = {
   // Nothing runs but what the files say.
   drbdsetup: '#!/bin/sh\n[ "$1" = show ] || exec /usr/sbin/drbdsetup "$@"\n',
   dscreate: '#!/bin/sh\nmkdir -p /etc/dirsrv/slapd-kolab && : >/etc/dirsrv/slapd-kolab/dse.ldif\n',
+  modprobe: '#!/bin/sh\n',
   modinfo: '#!/bin/sh\necho 9.2.12\n',
   // Nothing is installed until it was asked for.
   'dpkg-query': '#!/bin/bash\ngrep -qxF -- "${*: -1}" /run/packages && printf installed\n',

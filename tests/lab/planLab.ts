@@ -7,7 +7,7 @@ import { isFull } from '../support/full.ts';
 
 const STAND_INS =
   `apt-get attrd_updater chattr chronyc corosync corosync-cfgtool corosync-quorumtool crm_node crm_resource dpkg-query drbdadm drbdsetup
-  exportfs findmnt ip modinfo mount mountpoint ping systemctl timedatectl umount`.split(/\s+/);
+  exportfs findmnt ip modinfo modprobe mount mountpoint ping systemctl timedatectl umount`.split(/\s+/);
 
 export const PLAN_LAB_TOOLS = ['unshare', 'nsenter', 'cibadmin', 'crm_simulate', 'pcs', 'crm', 'drbdadm', 'corosync'];
 

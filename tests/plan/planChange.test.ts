@@ -394,7 +394,10 @@ describe('services on NFS', () => {
 
   test('a longer lease raises the start timeout of systemd too', () => {
     const plan = planOf(nas, patched(nas, { 'filer-nas1': { leaseSeconds: 120 } }));
-    expect(commandsOf(plan)).toContain('extend_start_of mariadb.service 540');
+    expect(commandsOf(plan)).toContain('put_file /etc/systemd/system/mariadb.service.d/quorate-timeout.conf');
+    expect(plan.files.find(({ path }) => path.endsWith('mariadb.service.d/quorate-timeout.conf')).content).toContain(
+      '=540\n',
+    );
   });
 
   test('an added database gets its lock check', () => {

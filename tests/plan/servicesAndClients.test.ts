@@ -16,7 +16,10 @@ const expectedCib = ({ files }, state) =>
 
 /** Each pattern matches a step, and its first match comes after that of the pattern before it. */
 function expectInOrder(plan, ...patterns) {
-  const texts = plan.steps.map((step, at) => `${outline(plan)[at]}\n${step.commands.join('\n')}`);
+  const withContent = (command, path) => `${command} ${plan.files.find((file) => file.path.endsWith(path)).content}`;
+  const texts = plan.steps.map((step, at) =>
+    `${outline(plan)[at]}\n${step.commands.join('\n')}`.replace(/put_file (\S+-mounts\.conf)/, withContent),
+  );
   const positions = patterns.map((pattern) => texts.findIndex((text) => pattern.test(text)));
   expect(positions, outline(plan).join('\n')).toEqual(
     [...new Set(positions)].filter((at) => at >= 0).toSorted((a, b) => a - b),
@@ -39,7 +42,7 @@ describe('a new mount point', () => {
       plan,
       /^interrupts: Stop resources/,
       /\(alice bob\)\nset_line "\$STATE\/\$DESIGN\/binds" .* \/data\/postgresql\/var\/lib/,
-      /\(alice bob\)[^]*ConditionPathIsMountPoint=\/data /,
+      /\(alice bob\)[^]*ConditionPathIsMountPoint=\/data\n/,
       /directory=\/data/,
       /Complete the change/,
     );
@@ -84,7 +87,7 @@ describe('data that moves to another filesystem', () => {
     expectInOrder(
       plan,
       /Stop resources/,
-      /PathIsMountPoint=\/srv\/more /,
+      /PathIsMountPoint=\/srv\/more\n/,
       /^manual: Move the data/,
       /Complete the change/,
     );

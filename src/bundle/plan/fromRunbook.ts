@@ -11,7 +11,7 @@ export function fromRunbook(
   undo: ChangeStep['undo'] = runbookStep.undo ??
     (runbookStep.phase === 'preflight' ? 'It changes nothing.' : 'It only prepares the host, and stays in place.'),
 ): ChangeStep {
-  const { run, destroys, wants, requires: _, writes: __, ...step } = runbookStep;
+  const { run, destroys, wants, requires: _, installs: __, ...step } = runbookStep;
   // A step that is skipped once its item is recorded as deployed does not record it itself, and a preflight check changes nothing.
   const isRecordedLater = step.stage !== 'record' && step.done?.includes('was_deployed');
   const check = step.check ?? (isRecordedLater || step.phase === 'preflight' ? undefined : step.done);

@@ -5,13 +5,7 @@ import { sha256 } from '#formats/sha256.ts';
 import { quoteShell } from '#formats/shell.ts';
 import type { BundleEntry } from '../files/bundleEntry.ts';
 import { textOf, type ConfigFile } from '../files/configFragment.ts';
-import {
-  FILE_FUNCTIONS,
-  FIREWALL_FUNCTIONS,
-  PACKAGE_FUNCTIONS,
-  RUNBOOK_LIBRARY,
-  SECRET_FUNCTIONS,
-} from '../runbook/library/index.ts';
+import { RUNBOOK_LIBRARY } from '../runbook/library/index.ts';
 import { singleLine } from '../runbook/singleLine.ts';
 import type { ChangeStep, ExpectedConfig, HealthCheck } from './changeStep.ts';
 import { expectedName } from './expectedName.ts';
@@ -42,13 +36,12 @@ export function printPlanFiles(source: PlanSource): readonly BundleEntry[] {
   const { title, shown, expected, functions, files } = source;
   const hosts = hostsOf(source);
   const text = (path: string, content: string, executable = false): BundleEntry => ({ path, content, executable });
-  const library = [RUNBOOK_LIBRARY, SECRET_FUNCTIONS, PACKAGE_FUNCTIONS, FILE_FUNCTIONS, FIREWALL_FUNCTIONS];
   const references = expected.flatMap(expectedFiles).map(([path, content]) => text(path, content));
   return [
     text('README.md', printPlanReadme(shown, title, hosts)),
     text('plan.json', printPlanJson(shown)),
     text('apply.sh', printApplyScript(source, hosts), true),
-    text('steps/lib.sh', [library.join(''), planFunctions, ...functions].join('\n')),
+    text('steps/lib.sh', [RUNBOOK_LIBRARY, planFunctions, ...functions].join('\n')),
     text('steps/run.sh', printHostScript(source, references), true),
     ...references,
     ...files.map((file) => text(file.path, textOf(file.lines), file.executable)),

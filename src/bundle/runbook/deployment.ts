@@ -48,7 +48,7 @@ export interface Secret {
   /** The source of the secret: a random string of the given length, the output of a command, or the administrator. */
   readonly origin:
     | { readonly type: 'word'; readonly letters: number }
-    /** `command` writes the secret to the file `"$1"`. */
+    /** `command` writes the secret to the file that is appended as its last argument. */
     | { readonly type: 'command'; readonly command: string }
     | { readonly type: 'given' };
   /** A Markdown sentence on how to configure the secret on an external device. */
@@ -56,13 +56,13 @@ export interface Secret {
   readonly elementIds: readonly ElementId[];
 }
 
-/** One step of the runbook. Shell code is Bash, runs under `set -euo pipefail` and contains no here-documents. */
+/** One step of the runbook. Shell code is Bash, runs under `set -euo pipefail` and contains no here-documents and no function definitions. */
 export interface RunbookStep extends StepPosition, Dependencies {
   /** An imperative: "Create the DRBD metadata for r0". */
   readonly title: string;
   /** The hosts that run the step. */
   readonly hostIds: readonly ElementId[];
-  /** A shell test that exits with status 0 if the step can be skipped. */
+  /** A shell test that exits with status 0 if the step can be skipped. It must change nothing, because a dry run evaluates it. */
   readonly done?: string;
   /** For a destructive step: it runs only if CONFIRM contains `name`. `what` is its effect, without a final period: "Destroys all data on …". */
   readonly destroys?: { readonly name: string; readonly what: string };
@@ -71,8 +71,8 @@ export interface RunbookStep extends StepPosition, Dependencies {
   /** For a preflight check: what the administrator must prepare, as plain sentences for the README. Defaults to the title. */
   readonly requires?: string;
   readonly run: string;
-  /** The absolute path of the file that the step writes whole. */
-  readonly writes?: string;
+  /** A file that `run` installs with `put_file`, by its absolute path. The bundle has it under `hosts/`. */
+  readonly installs?: { readonly path: string; readonly text: string };
   /** A shell command that must succeed afterward, whether the step ran or was skipped. */
   readonly check?: string;
   /** For a plan that takes the step over: the commands that revert it, or a sentence that says why there are none. */
@@ -96,7 +96,28 @@ export interface Drill {
 
 /** A part of the script that fences the active node. Without a `takeover` step, the bundle has no such script. */
 export interface DrillStep extends Pick<RunbookStep, 'title' | 'hostIds' | 'run' | 'elementIds'> {
-  readonly stage: 'takeover' | 'write' | 'running' | 'rejoin';
+  readonly stage: 'takeover' | 'running' | 'rejoin';
+}
+
+/** A directory on a mount, to which the drills write. */
+export interface DrillWrite extends Pick<RunbookStep, 'hostIds' | 'elementIds'> {
+  readonly mountPoint: string;
+  readonly directory: string;
+  readonly user: string;
+  readonly storageId: ElementId;
+}
+
+/** A node of a Pacemaker cluster, which the full drill puts in standby and fences. */
+export interface DrillNode {
+  readonly hostId: ElementId;
+  /** The node that sends the commands and reports the state. */
+  readonly peerId: ElementId;
+  /** The Pacemaker ids of the cluster's resources, by their ids in the simulation. */
+  readonly resourceIds: ReadonlyMap<string, string>;
+  /** How long a takeover may take. */
+  readonly seconds: number;
+  /** What its fence devices take away. Undefined if none can fence it while it runs. */
+  readonly fencing: 'power' | 'storage' | undefined;
 }
 
 /** A command for monitoring a host during a drill. */
@@ -117,9 +138,13 @@ export interface Deployment {
   readonly ports: readonly OpenPort[];
   readonly secrets: readonly Secret[];
   readonly steps: readonly RunbookStep[];
+  /** Shell files with the functions that the steps call, beyond those of `RUNBOOK_LIBRARY`. */
+  readonly library: readonly string[];
   readonly sections: readonly RunbookSection[];
   readonly drills: readonly Drill[];
   readonly drillSteps: readonly DrillStep[];
+  readonly drillWrites: readonly DrillWrite[];
+  readonly drillNodes: readonly DrillNode[];
   /** The types of storage that the design uses, as the lab distinguishes them: "DRBD 8.4 single-primary". */
   readonly storageTypes: readonly string[];
   readonly watches: readonly MonitorCommand[];
@@ -145,9 +170,12 @@ export function joinDeployments(parts: readonly DeploymentPart[]): Deployment {
     ports: parts.flatMap((part) => part.ports ?? []),
     secrets: [...secrets.values()].sort((a, b) => (a.name < b.name ? -1 : 1)),
     steps: mergeSteps(parts.flatMap((part) => part.steps ?? [])),
+    library: [...new Set(parts.flatMap((part) => part.library ?? []))],
     sections: parts.flatMap((part) => part.sections ?? []),
     drills: parts.flatMap((part) => part.drills ?? []),
     drillSteps: parts.flatMap((part) => part.drillSteps ?? []),
+    drillWrites: parts.flatMap((part) => part.drillWrites ?? []),
+    drillNodes: parts.flatMap((part) => part.drillNodes ?? []),
     storageTypes: [...new Set(parts.flatMap((part) => part.storageTypes ?? []))].sort(),
     watches: mergeWatches(parts.flatMap((part) => part.watches ?? [])),
   };
@@ -155,8 +183,8 @@ export function joinDeployments(parts: readonly DeploymentPart[]): Deployment {
 
 /** Merges steps that differ only in hosts and elements. The merged step keeps the position of the first. */
 function mergeSteps(steps: readonly RunbookStep[]): readonly RunbookStep[] {
-  const alike = groupBy(steps, ({ phase, stage, rank, title, done, destroys, run, check }) =>
-    JSON.stringify([phase, stage, rank, title, done, destroys?.name, destroys?.what, run, check]),
+  const alike = groupBy(steps, ({ phase, stage, rank, title, done, destroys, run, installs, check }) =>
+    JSON.stringify([phase, stage, rank, title, done, destroys?.name, destroys?.what, run, installs, check]),
   );
   return [...alike.values()].map((same) => ({
     ...(same.at(-1) ?? same[0]),

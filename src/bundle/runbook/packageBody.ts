@@ -1,8 +1,8 @@
 import type { ElementId } from '#core/model/element.ts';
 import { quoteShell } from '#formats/shell.ts';
-import { linesOf } from '../files/configFragment.ts';
 import type { PackageNeed } from './deployment.ts';
-import { hostBlock, continueOnFailure, type PhaseBody } from './printPhase.ts';
+import type { PhaseBody } from './printPhase.ts';
+import { printCheck, printStep } from './printStep.ts';
 import { hostNamesOf, type RunbookContext } from './runbookContext.ts';
 
 type Body = Pick<PhaseBody, 'hostIds' | 'lines'>;
@@ -13,10 +13,7 @@ export function packageBody(context: RunbookContext): Body {
   return {
     hostIds: hostsOf(packages, context),
     lines: groupsOf(packages, context).flatMap(({ hosts, list, elementIds }) =>
-      linesOf(
-        `\nif on ${hosts.map(quoteShell).join(' ')}; then\n  begin 'Install packages'\n  has_packages ${list} ||\n    install_packages ${list}\n  has_packages ${list} || fail 'a package is missing'\nfi`,
-        ...elementIds,
-      ),
+      printStep({ title: 'Install packages', run: `ensure_packages ${list}`, elementIds }, hosts),
     ),
   };
 }
@@ -34,11 +31,13 @@ export function knownPackagesBody(context: RunbookContext): Body {
     lines: [...places.values()].flatMap((needs) => {
       const [hint, comes] = [needs[0]?.source?.hint ?? '', needs[0]?.source?.comes ?? ''].map(quoteShell);
       return groupsOf(needs, context).flatMap(({ hosts, list, elementIds }) =>
-        hostBlock(
+        printCheck(
+          {
+            title: 'Check that the required packages are available',
+            run: `need_packages ${hint} ${comes} ${list}`,
+            elementIds,
+          },
           hosts,
-          'Check that the required packages are available',
-          continueOnFailure(`need_packages ${hint} ${comes} ${list}`),
-          elementIds,
         ),
       );
     }),

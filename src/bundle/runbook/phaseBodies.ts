@@ -1,18 +1,12 @@
 import { groupBy } from '#core/model/groupBy.ts';
 import { isBeforeBuiltIn } from './order.ts';
-import { quoteShell } from '#formats/shell.ts';
+import { quoteShell, shellCommand } from '#formats/shell.ts';
 import { linesOf, uniqueLines, type ConfigFile, type ConfigLine } from '../files/configFragment.ts';
 import type { Secret } from './deployment.ts';
-import {
-  FILE_FUNCTIONS,
-  FIREWALL_FUNCTIONS,
-  KNOWN_PACKAGE_FUNCTIONS,
-  PACKAGE_FUNCTIONS,
-  SECRET_FUNCTIONS,
-} from './library/index.ts';
 import { knownPackagesBody, packageBody } from './packageBody.ts';
-import { PHASE_NAMES, PHASES, type Phase } from './phases.ts';
-import { hostBlock, stepLines, type PhaseBody } from './printPhase.ts';
+import { PHASE_NAMES, type Phase } from './phases.ts';
+import { stepLines, type PhaseBody } from './printPhase.ts';
+import { printCheck, printPreviewingStep, printStep } from './printStep.ts';
 import { hostNamesOf, hostNamesOfSecret, type RunbookContext } from './runbookContext.ts';
 import { placeholdersIn, secretsOf } from './secretsOf.ts';
 
@@ -22,15 +16,15 @@ const SHARED_FILES: ReadonlySet<string> = new Set(['etc/fstab', 'etc/hosts']);
 /** The contents of each non-empty runbook script: its `built-in` stage and the steps that element kinds contribute. */
 export function phaseBodies(context: RunbookContext): readonly PhaseBody[] {
   const own: Partial<Record<Phase, Omit<PhaseBody, 'phase'>>> = {
-    secrets: { ...secretBody(context), functions: SECRET_FUNCTIONS },
-    preflight: { ...knownPackagesBody(context), functions: KNOWN_PACKAGE_FUNCTIONS },
-    packages: { ...packageBody(context), functions: PACKAGE_FUNCTIONS },
-    files: { ...fileBody(context), functions: FILE_FUNCTIONS },
-    network: { ...portBody(context), functions: FIREWALL_FUNCTIONS },
+    secrets: secretBody(context),
+    preflight: knownPackagesBody(context),
+    packages: packageBody(context),
+    files: fileBody(context),
+    network: portBody(context),
     verify: leftPortsBody(context),
   };
   return PHASE_NAMES.flatMap((phase): PhaseBody[] => {
-    const { lines = [], hostIds = [], functions } = own[phase] ?? {};
+    const { lines = [], hostIds = [] } = own[phase] ?? {};
     const steps = context.deployment.steps.filter((step) => step.phase === phase);
     const early = stepLines(steps.filter(isBeforeBuiltIn), context);
     const late = stepLines(
@@ -44,7 +38,6 @@ export function phaseBodies(context: RunbookContext): readonly PhaseBody[] {
       {
         phase,
         hostIds: context.deployment.hostIds.filter((id) => wanted.has(id)),
-        ...(lines.length > 0 && functions !== undefined ? { functions } : {}),
         lines: all,
       },
     ];
@@ -65,52 +58,44 @@ function secretBody(context: RunbookContext): Body {
   };
 }
 
-function makeLines(secret: Secret, context: RunbookContext): ConfigLine[] {
-  const { name, title, origin, elementIds } = secret;
-  const [first] = hostNamesOfSecret(secret, context).map(quoteShell);
-  if (first === undefined || origin.type === 'given') return [];
-  const words = `${name} ${quoteShell(title)}`;
-  const make =
-    origin.type === 'word'
-      ? `make_word ${words} ${origin.letters}`
-      : `make_secret() { ${origin.command}; }\n  make_file ${words}`;
-  return linesOf(`\nif on ${first}; then\n  ${make}\nfi`, ...elementIds);
+/** The command that generates a secret, unless it exists. Undefined for one that the administrator enters. */
+export function makeSecretCommand({ name, origin }: Pick<Secret, 'name' | 'origin'>): string | undefined {
+  if (origin.type === 'given') return undefined;
+  return origin.type === 'word' ? `make_word ${name} ${origin.letters}` : `make_file ${name} ${origin.command}`;
 }
 
-function needLines(secret: Secret, context: RunbookContext): ConfigLine[] {
-  const { name, title, origin, elementIds } = secret;
-  const hosts = hostNamesOfSecret(secret, context).map(quoteShell);
-  const words = `${name} ${quoteShell(title)}`;
+function makeLines(secret: Secret, context: RunbookContext): readonly ConfigLine[] {
+  const [first] = hostNamesOfSecret(secret, context);
+  const run = makeSecretCommand(secret);
+  return first === undefined || run === undefined ? [] : printStep({ ...secret, run }, [first]);
+}
+
+function needLines(secret: Secret, context: RunbookContext): readonly ConfigLine[] {
+  const { name, origin } = secret;
+  const hosts = hostNamesOfSecret(secret, context);
   const [first = '', ...others] = hosts;
   const waiting = origin.type === 'given' ? hosts : others;
-  const need = origin.type === 'given' ? `need_secret ${words}` : `need_copy ${words} ${first}`;
-  if (waiting.length === 0) return [];
-  return linesOf(`\nif on ${waiting.join(' ')}; then\n  ${need}\nfi`, ...elementIds);
+  const run = origin.type === 'given' ? `need_secret ${name}` : shellCommand('need_copy', name, first);
+  return waiting.length === 0 ? [] : printStep({ ...secret, run }, waiting);
 }
 
+/** Hosts that get files with the same names share a step. */
 function fileBody(context: RunbookContext): Body {
   const { hostIds } = context.deployment;
   const filesByHost = groupBy(context.files, ({ path }) => /^hosts\/([^/]+)\/etc\//.exec(path)?.[1]);
+  const commandOf = (file: ConfigFile): string => {
+    const own = file.path.replace(/^hosts\/[^/]+\//, '');
+    return SHARED_FILES.has(own) ? `put_lines /${own}\n` : `put_file /${own} ${modeOf(file)}\n`;
+  };
+  const alike = groupBy(hostIds, (id) => (filesByHost.get(context.hosts.get(id) ?? '') ?? []).map(commandOf).join(''));
+  const title = 'Install configuration files';
   return {
     hostIds,
-    lines: hostIds.flatMap((id) => {
-      const host = context.hosts.get(id) ?? '';
-      const prefix = `hosts/${host}/`;
-      const files = filesByHost.get(host) ?? [];
-      const commands = files.map((file) => {
-        const own = file.path.slice(prefix.length);
-        if (SHARED_FILES.has(own)) return `  put_lines /${own}`;
-        return `  put_file /${own} ${modeOf(file)}`;
-      });
-      if (commands.length === 0) return [];
-      const reload = '  if [ -d /run/systemd/system ]; then systemctl daemon-reload; fi';
-      return linesOf(
-        [`\nif on ${quoteShell(host)}; then`, "  begin 'Install configuration files'", ...commands, reload, 'fi'].join(
-          '\n',
-        ),
-        id,
-      );
-    }),
+    lines: [...alike].flatMap(([commands, elementIds]) =>
+      commands === ''
+        ? []
+        : printPreviewingStep({ title, run: `${commands}reload_units`, elementIds }, hostNamesOf(elementIds, context)),
+    ),
   };
 }
 
@@ -136,7 +121,7 @@ function portBody(context: RunbookContext): Body {
           elementIds,
         })),
       );
-      const head = linesOf(`\nif on ${quoteShell(host)}; then\n  begin 'Open ports'\n  detect_firewall`, id);
+      const head = linesOf(`\nif step 'Open ports' ${quoteShell(host)} && apply; then\n  detect_firewall`, id);
       return [...head, ...uniqueLines(commands), ...linesOf('  close_ports\nfi', id)];
     }),
   };
@@ -148,10 +133,6 @@ function portBody(context: RunbookContext): Body {
 function leftPortsBody(context: RunbookContext): Body {
   const { ports, hostIds } = context.deployment;
   if (ports.length === 0) return { hostIds: [], lines: [] };
-  const body = `[ ! -s "$STATE/$DESIGN/ports-left" ] ||
-  caution 'ports from a previous design are still open. After this script completes, run ${PHASES.network.file} again to close them'`;
-  return {
-    hostIds,
-    lines: hostBlock(hostNamesOf(hostIds, context), 'Check for open ports from a previous design', body, hostIds),
-  };
+  const step = { title: 'Check for open ports from a previous design', run: 'warn_of_left_ports', elementIds: hostIds };
+  return { hostIds, lines: printCheck(step, hostNamesOf(hostIds, context)) };
 }

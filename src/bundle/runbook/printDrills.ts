@@ -20,7 +20,10 @@ With drbd-reactor, run \`drbd-reactorctl evict\`.`;
 
 const SCRIPT = `
 Begin with \`runbook/${DRILL_SCRIPT}\` on a standby node. After confirmation, it fences the active node while the services run,
-and checks that the standby takes over, writes and accepts connections.`;
+and checks that the standby takes over, writes and accepts connections.
+
+Before the handover, run \`runbook/${DRILL_SCRIPT} --full\` on a machine outside the cluster from which \`ssh HOST\` logs in as root.
+It puts each node in standby and then fences each, while the hosts write, and ends with a table of expected and observed results.`;
 
 /** The failover drills, each with its expected sequence of events. */
 export function printDrills(context: RunbookContext): readonly ConfigLine[] {

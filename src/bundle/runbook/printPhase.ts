@@ -5,14 +5,12 @@ import { linesOf, type ConfigFragment, type ConfigLine } from '../files/configFr
 import type { RunbookStep } from './deployment.ts';
 import { PHASE_NAMES, PHASES, READ_ONLY_PHASES, type Phase } from './phases.ts';
 import { hostNamesOf, type RunbookContext } from './runbookContext.ts';
-import { singleLine } from './singleLine.ts';
+import { printCheck, printStep } from './printStep.ts';
 
 /** A runbook script without its header and footer. */
 export interface PhaseBody {
   readonly phase: Phase;
   readonly hostIds: readonly ElementId[];
-  /** Functions that only this script uses. */
-  readonly functions?: string;
   readonly lines: readonly ConfigLine[];
 }
 
@@ -20,62 +18,27 @@ export interface PhaseBody {
 export function stepLines(steps: readonly RunbookStep[], context: RunbookContext): readonly ConfigLine[] {
   return [...steps]
     .sort((a, b) => byStepOrder(a, b) || (a.title < b.title ? -1 : a.title > b.title ? 1 : 0))
-    .flatMap((step) => printStep(step, context));
+    .flatMap((step) => {
+      const hosts = hostNamesOf(step.hostIds, context);
+      return hosts.length === 0 ? [] : (READ_ONLY_PHASES.has(step.phase) ? printCheck : printStep)(step, hosts);
+    });
 }
 
-function printStep(step: RunbookStep, context: RunbookContext): readonly ConfigLine[] {
-  const hosts = hostNamesOf(step.hostIds, context);
-  if (hosts.length === 0) return [];
-  const { title, done, destroys, run, check, elementIds } = step;
-  const work = [
-    ...(destroys ? [`confirm ${quoteShell(destroys.name)} ${quoteShell(singleLine(destroys.what))}`] : []),
-    run,
-  ].join('\n');
-  const body = [
-    ...(done === undefined
-      ? [work]
-      : [`if {\n${indent(done)}\n} >/dev/null 2>&1; then`, '  say "  nothing left to do"', 'else', indent(work), 'fi']),
-    ...(check === undefined
-      ? []
-      : [`{\n${indent(check)}\n} || fail ${quoteShell(`step "${singleLine(title)}" failed`)}`]),
-  ].join('\n');
-  return hostBlock(hosts, title, READ_ONLY_PHASES.has(step.phase) ? continueOnFailure(body) : body, elementIds);
-}
-
-/** A block that runs on the given hosts: it prints the title, then runs the body. */
-export function hostBlock(
-  hosts: readonly string[],
-  title: string,
-  body: string,
-  elementIds: readonly ElementId[],
-): readonly ConfigLine[] {
-  const all = `begin ${quoteShell(singleLine(title))}\n${body}`;
-  return linesOf(`\nif on ${hosts.map(quoteShell).join(' ')}; then\n${indent(all)}\nfi`, ...elementIds);
-}
-
-/** Wraps shell code so that a failure is counted and the script continues. Bash ignores `set -e` inside a condition. */
-export function continueOnFailure(body: string): string {
-  return `set +e\n(\n  set -e\n${indent(body)}\n)\nnoted $?\nset -e`;
-}
-
-function indent(text: string): string {
-  // Only a newline ends a shell line. Other line terminators can occur in quoted names and must be preserved.
-  return text.replace(/(^|\n)(?=[^\n])/g, '$1  ');
-}
+/** The lines between the description of a script and its first command. Names from the design are single-quoted on purpose (SC2016). */
+export const PROLOGUE = `# shellcheck disable=SC2016 source=/dev/null
+set -euo pipefail
+. "$(dirname "$0")/lib.sh"`;
 
 /** The complete script. It first checks that the previous script has run on this host. */
 export function printPhase(body: PhaseBody, bodies: readonly PhaseBody[], context: RunbookContext): ConfigFragment {
-  const { phase, functions = '', lines } = body;
+  const { phase, lines } = body;
   const hosts = hostNamesOf(body.hostIds, context);
   const { file, title } = PHASES[phase];
   const head = `#!/bin/bash
 # ${title}. Run it as root on: ${hosts.join(', ')}.
-# You can safely run this script again. Completed steps are skipped.
-# shellcheck disable=SC2016 # Names from the design are single-quoted on purpose and must not expand.
-set -euo pipefail
-# shellcheck source=/dev/null
-. "$(dirname "$0")/lib.sh"
-${functions}
+# You can safely run this script again. Completed steps are skipped. --dry-run only prints the steps.
+${PROLOGUE}
+read_options "$@"
 start_phase ${[context.slug, file, ...hosts].map(quoteShell).join(' ')}`;
   const order = phasesBefore(body, bodies).map(([before, hostIds]) => {
     return ['after', PHASES[before].file, ...hostNamesOf(hostIds, context)].map(quoteShell).join(' ');

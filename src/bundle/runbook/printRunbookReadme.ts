@@ -20,6 +20,9 @@ export function printRunbookReadme(bodies: readonly PhaseBody[], context: Runboo
 Copy the entire bundle to each host. Run the scripts as root, in the order shown. Complete each script on all of its hosts
 before you start the next one. If a script fails, fix the reported problem and run it again. Completed steps are skipped.
 
+To review a script, run it with \`--dry-run\`. It then changes nothing, and prints the commands that it would run on this host.
+The functions are in \`lib.sh\`, and the files that the scripts install are under \`hosts/\`.
+
 After you change the design, copy the new bundle and start again with the first script. A script does not run if the
 previous one was run with a different bundle.
 

@@ -3,6 +3,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { ScenarioEvent, SimulationState } from '#core/model/simulationState.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
+import type { Offer } from '#core/storage/offer.ts';
 import type { ConfigFile } from '../files/configFragment.ts';
 import type { Deployment, Secret } from './deployment.ts';
 
@@ -27,6 +28,7 @@ export interface SimulatedGroup {
   readonly index: DesignIndex;
   readonly managed: readonly ManagedResource[];
   readonly simulation: SimulationState;
+  offerOf(storageId: ElementId, serverId: ElementId): Offer;
   /** Returns the group's state after one more event. `at` is the event's index in the scenario. */
   after(event: ScenarioEvent, at: number): SimulatedGroup;
 }

@@ -48,6 +48,7 @@ export interface DrbdEndpoint extends Located {
 /** A `connection` or a `connection-mesh`. */
 export interface DrbdConnection extends Located {
   readonly paths: readonly (readonly DrbdEndpoint[])[];
+  readonly fencing?: Setting | undefined;
 }
 
 export interface DrbdResource extends Located {
@@ -155,6 +156,14 @@ function withPeers(
       ...(isDiskless && { disk: { name: 'disk', value: 'none', at: host.at } }),
     })),
   });
+  // DRBD keeps no bitmap for a peer that is diskless by design.
+  const isToDiskless = (section: Statement): boolean =>
+    inner(inner(inner([section], 'volume'), 'disk'), 'bitmap').some(({ values }) => values[0] === 'no');
+  // The connection to a diskless peer may have no fencing policy.
+  const leading = Math.max(
+    0,
+    sections.findIndex((section) => !isToDiskless(section)),
+  );
   const peers = sections.map((section) => {
     const options = inner([section], 'net').flatMap((net) => readOptions(net, report) ?? []);
     const nameSetting = options.find((option) => option.name === '_name');
@@ -171,7 +180,7 @@ function withPeers(
     );
     for (const status of inner([section], '_cstate'))
       leaveOut(report, status, 'The state of a connection is read only from the status of DRBD.', 'detail');
-    if (section !== sections[0])
+    if (section !== sections[leading])
       for (const option of options.filter((one) => one !== nameSetting))
         leaveOut(
           report,
@@ -180,17 +189,12 @@ function withPeers(
           'detail',
         );
     const [nodeId] = inner([section], '_peer_node_id').map(readSetting);
-    // DRBD keeps no bitmap for a peer that is diskless by design.
-    const bitmaps = inner(inner(inner([section], 'volume'), 'disk'), 'bitmap');
     const address = paths[0]?.find(({ isLocal }) => !isLocal)?.address;
     const host = { at: section.at, name, nameSetting, lowerResource: undefined, nodeId, address, volumes: [] };
     return {
       options,
       paths,
-      host: remote(
-        host,
-        bitmaps.some(({ values }) => values[0] === 'no'),
-      ),
+      host: remote(host, isToDiskless(section)),
     };
   });
   const address = local.address ?? peers[0]?.paths[0]?.find(({ isLocal }) => isLocal)?.address;
@@ -198,13 +202,20 @@ function withPeers(
   return {
     ...resource,
     isRunning: true,
-    options: [...resource.options, ...(peers[0]?.options.filter(({ name }) => !name.startsWith('_')) ?? [])],
+    options: [...resource.options, ...(peers[leading]?.options.filter(({ name }) => !name.startsWith('_')) ?? [])],
     hosts: [
       { ...local, address },
       ...others.map((host) => (host.volumes.length === 0 ? remote(host) : host)),
       ...peers.flatMap(({ host }) => (host.name === undefined && !host.address ? [] : host)),
     ],
-    connections: [...resource.connections, ...peers.map(({ host, paths }) => ({ at: host.at, paths }))],
+    connections: [
+      ...resource.connections,
+      ...peers.map(({ host, paths, options }) => ({
+        at: host.at,
+        paths,
+        fencing: options.find(({ name }) => name === 'fencing'),
+      })),
+    ],
   };
 }
 
@@ -277,11 +288,16 @@ function readPart(statement: Statement, place: string): Partial<DrbdVolume> {
 }
 
 function readConnection({ block = [], at }: Statement, report: Report): DrbdConnection {
+  const nets = block.filter(({ keyword }) => keyword === 'net');
+  const options = nets.flatMap((net) => net.block ?? []);
+  const fencing = options.findLast(({ keyword }) => keyword === 'fencing');
+  for (const option of options.filter((one) => one !== fencing))
+    leaveOut(report, option, `${quoted(option.keyword)} in a connection was not imported.`);
   const endpoints = (statements: readonly Statement[]): DrbdEndpoint[] =>
     statements.flatMap((statement): DrbdEndpoint[] => {
       const { keyword, values } = statement;
       if (keyword === 'hosts') return values.map((host) => ({ host, address: undefined, at: statement.at }));
-      if (keyword === 'path') return [];
+      if (keyword === 'path' || nets.includes(statement)) return [];
       if (keyword !== 'host' && keyword !== 'address') {
         leaveOut(report, statement, `${quoted(keyword)} in a connection was not imported.`);
         return [];
@@ -294,7 +310,11 @@ function readConnection({ block = [], at }: Statement, report: Report): DrbdConn
       return [{ host: keyword === 'host' ? values[0] : undefined, address, at: statement.at }];
     });
   const paths = [block, ...block.flatMap((inner) => (inner.keyword === 'path' ? [inner.block ?? []] : []))];
-  return { at, paths: paths.map(endpoints).filter((path) => path.length > 0) };
+  return {
+    at,
+    paths: paths.map(endpoints).filter((path) => path.length > 0),
+    ...(fencing && { fencing: readSetting(fencing) }),
+  };
 }
 
 function readAddress(words: readonly string[], { at }: Statement): DrbdAddress {

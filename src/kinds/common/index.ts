@@ -220,3 +220,4 @@ export { VIRTUAL_ADDRESS } from './model/claims.ts';
 export { refuseOtherCluster } from './edits/refuseOtherCluster.ts';
 export * from './model/causes.ts';
 export { addressGestures } from './edits/addressGestures.ts';
+export { SAME_SETTINGS } from './generate/runbook/runningDataSteps.ts';

@@ -52,6 +52,8 @@ function isCompared(
 ): boolean {
   const line = items.get(`fstab ${key.replace(/^mount /, '')}`);
   if (line && !isAutomatic(line.value)) return false;
+  // A step installs these files only if the host's own settings call for them.
+  if (/^file .*\/(?:quorate-timeout\.conf|zz-quorate\.cnf)$/.test(key)) return false;
   if (key.startsWith('port ')) return !isStandIn(key.split(' ').at(-1) ?? '', { before, after });
   const lacksAddress = (id: ElementId): boolean =>
     [before, after].some(({ index }) => {

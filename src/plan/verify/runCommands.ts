@@ -1,4 +1,4 @@
-import { linesOf, textOf, type ConfigFile } from '#bundle/files/configFragment.ts';
+import { textOf, type ConfigFile } from '#bundle/files/configFragment.ts';
 import { addCorosyncBlock, copyItems, renameInResource } from './editSettings.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { fieldsOf, itemsOf, putFile, splitStatement, TABLES, type HostItems } from './hostItems.ts';
@@ -94,11 +94,6 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     putFile(items, path, files.get(`hosts/${host}${path}`)?.lines ?? []),
   rm: (args, { items }) => {
     for (const path of args) if (path.startsWith('/etc/')) putFile(items, path, []);
-  },
-  printf: ([format, ...args], { items }) => {
-    const [operator, path = ''] = args.slice(-2);
-    if (format === '%s\\n' && operator === '>' && path.endsWith('/quorate-mounts.conf'))
-      putFile(items, path, linesOf(args.slice(0, -2).join('\n')));
   },
   set_line: setLine,
   corosync_edit: ([blocks = '', name, statement], { items }) => {

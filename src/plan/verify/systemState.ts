@@ -1,3 +1,4 @@
+import { stepFiles } from '#bundle/runbook/stepFiles.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { ChangeSide } from '#kinds/contract/kindPlanner.ts';
 import { filesByHost } from '../changedFiles.ts';
@@ -13,7 +14,8 @@ export const POOL = '';
 
 /** What the hosts have once the bundle of a design has run. */
 export function deployedState(side: ChangeSide, hostIds: readonly ElementId[]): SystemState {
-  const { deployment, hostNames, files } = side;
+  const { deployment, hostNames } = side;
+  const files = new Map([...side.files, ...stepFiles(deployment, hostNames).map((file) => [file.path, file] as const)]);
   const pool = poolItems(side);
   const state = new Map([[POOL, pool], ...hostIds.map((id): [ElementId, HostItems] => [id, new Map()])]);
   const on = (id: ElementId): HostItems => state.get(id) ?? new Map();

@@ -1,6 +1,9 @@
 # The administrator runs apply.sh, which runs the steps on the hosts.
 INVOKED_AS=./apply.sh
 
+# A killed run may have left its policy behind, even though every package is installed.
+if [ "$(id -u)" -eq 0 ]; then allow_starts; fi
+
 # keep_file FILE: saves the file, or the fact that it does not exist, for restore_files. A repeated step keeps the first copy.
 keep_file() {
   grep -qxsF -- "$1" "$WORK/kept" && return 0

@@ -48,6 +48,10 @@ after() {
   local before=$1
   shift
   if ! on "$@" || ended "$before"; then return 0; fi
+  if is_dry_run; then
+    say "$before must run first with this bundle, and can change which of these steps are needed."
+    return 0
+  fi
   [ ! -e "$STATE/$DESIGN/$before" ] || fail "$before ran on $HOST with a different bundle. Run it again with this bundle"
   fail "run $before on $HOST first"
 }
@@ -56,6 +60,7 @@ after() {
 # its marker is emptied so that it must run again. The empty marker still shows that it completed once.
 begin_phase() {
   local mark
+  if is_dry_run; then return 0; fi
   for mark in "$STATE/$DESIGN"/[0-9][0-9]-*.sh; do
     if [ ! -e "$mark" ] || [[ $(basename "$mark") < $PHASE ]] || ended "$(basename "$mark")"; then continue; fi
     : >"$mark"
@@ -75,6 +80,10 @@ require_same_design() {
 
 # end_phase: records that this script completed, and with which bundle, so that the next script can run.
 end_phase() {
+  if is_dry_run; then
+    say "$PHASE: dry run, nothing was changed on $HOST."
+    return 0
+  fi
   [ "$PROBLEMS" -eq 0 ] || fail "$PROBLEMS of the checks failed. Fix the problems reported above, then run this script again"
   mkdir -p "$STATE/$DESIGN"
   (cd "$BUNDLE" && sha256sum MANIFEST.sha256) >"$STATE/$DESIGN/$PHASE"
@@ -82,8 +91,6 @@ end_phase() {
   sync --file-system /etc "$STATE"
   say "$PHASE: done on $HOST."
 }
-
-begin() { say "- $1"; }
 
 # is_ours FILE: succeeds if 15-files.sh installed the file.
 is_ours() { grep -qxsF -- "$1" "$STATE/$DESIGN/files"; }
@@ -96,6 +103,9 @@ remember_deployed() {
   mkdir -p "$STATE/$DESIGN"
   was_deployed "$1" || printf '%s\n' "$1" >>"$STATE/$DESIGN/deployed"
 }
+
+# leave_marker NAME: records that a step has run on this host.
+leave_marker() { mkdir -p "$STATE/$DESIGN" && : >"$STATE/$DESIGN/$1"; }
 
 # is_blank DEVICE: succeeds if the device is readable and empty. blkid(8) does not distinguish empty from unreadable.
 is_blank() {
@@ -116,21 +126,15 @@ need_empty() {
   fail "$1 is not empty. Check its contents, which might belong to a stopped service or to another host. Erase it with wipefs only if the data is no longer needed"
 }
 
-# Number of failed checks, in scripts that continue after a failure.
-PROBLEMS=0
-
-# noted STATUS: counts a failed check.
-noted() { [ "$1" -eq 0 ] || PROBLEMS=$((PROBLEMS + 1)); }
-
 # caution WORDS: prints a warning. The script continues.
 caution() { say "  warning: $*"; }
 
-# confirm NAME EFFECT: exits unless NAME is in CONFIRM, a space-separated list.
+# confirm NAME EFFECT...: exits unless NAME is in CONFIRM, a space-separated list.
 confirm() {
   case " ${CONFIRM:-} " in
     *" $1 "*) return 0 ;;
   esac
-  fail "this step requires confirmation. Effect: $2. To proceed, run: CONFIRM=$1 $INVOKED_AS"
+  fail "this step requires confirmation. Effect: ${*:2}. To proceed, run: CONFIRM=$1 $INVOKED_AS"
 }
 
 # secret NAME: prints the secret, or exits if it is missing on this host.
@@ -211,7 +215,7 @@ resolves_to() { [ "$(first_address "$1")" = "$(first_address "$2")" ]; }
 # reports WHAT every 30 seconds.
 wait_for() {
   local end=$((SECONDS + $1)) report=$SECONDS
-  until bash -c "$2" >/dev/null 2>&1; do
+  until (set +euo pipefail && eval "$2") >/dev/null 2>&1; do
     [ "$SECONDS" -lt "$end" ] || return 1
     if [ "$SECONDS" -ge "$report" ]; then
       say "  waiting up to $((end - SECONDS)) s for $3"
@@ -275,12 +279,4 @@ read_from_peers() {
       caution "not tested: $peer has left no file in $1. Complete the runbook there, and check that both hosts mount the same storage"
     fi
   done
-}
-
-# allows_start_of UNIT SECONDS: succeeds unless systemd would abort the start of the unit earlier. UNIT may be a template.
-allows_start_of() {
-  systemctl show --property=TimeoutStartUSec "${1/@./@any.}" | awk -F '[= ]' -v wanted="$2" '
-    { for (at = 2; at <= NF; at++) limit += $at * ($at ~ /[mu]s$/ ? 0.001 : $at ~ /[0-9]s$/ ? 1 : $at ~ /min$/ ? 60 : 3600) }
-    /infinity/ { limit = 0 }
-    END { exit !(limit == 0 || limit >= wanted) }'
 }

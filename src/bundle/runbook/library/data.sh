@@ -6,6 +6,9 @@ directories_of() {
   printf '%s\n' "$told" | sed 's,/*$,,' | sort -u
 }
 
+# all_directories_of COMMAND DEFAULT...: like directories_of, but it always includes the defaults.
+all_directories_of() { { directories_of "$@" && printf '%s\n' "${@:2}"; } | sort -u; }
+
 # numeric_ids_of USER[:GROUP]: prints the UID and, if a group is given, a dot and its GID.
 numeric_ids_of() {
   local user=${1%%:*} group=${1#*:} number
@@ -95,16 +98,27 @@ set_aside() {
   say "  renamed $1 to $2"
 }
 
+# is_root_squashed PATH: succeeds unless root can create a file of its own in the nearest existing parent of the path.
+is_root_squashed() {
+  local parent=$1 probe owner
+  until parent=$(dirname "$parent") && [ -d "$parent" ]; do :; done
+  probe=$(mktemp -p "$parent" 2>/dev/null) || return 0
+  owner=$(stat -c %u "$probe")
+  rm "$probe"
+  [ "$owner" != "$EUID" ]
+}
+
 # copy_data MOUNT: copies the saved original of each directory from standard input to its source on the mount. Existing data
-# there is kept, but using it requires confirmation. An interrupted copy starts over.
+# there is kept, and requires confirmation if it differs. An interrupted copy starts over.
 copy_data() {
-  local directory old owner copy part up mount copied=$STATE/$DESIGN/copied
+  local directory old owner options copy part up mount copied=$STATE/$DESIGN/copied
   mount=$(realpath -m "$1")
   while read -r directory; do
     if ! resolves_under "$directory" "$1"; then continue; fi
     copy=$(data_path_of "$directory")
     if holds_data "$copy"; then
       [ ! -d "$directory.before-quorate" ] || grep -qxsF -- "$copy" "$copied" ||
+        diff --recursive --brief --no-dereference "$directory.before-quorate/" "$copy" >/dev/null 2>&1 ||
         confirm "$directory" "The service uses the existing data in $copy. The data in $directory.before-quorate is not used"
       continue
     fi
@@ -115,15 +129,20 @@ copy_data() {
     # Another host might be copying to the same target. The first to finish succeeds, and the other fails.
     part=$copy.part-$HOST
     old=$(realpath "$directory.before-quorate")
-    # With root squashing, copy as the owner of the data, into a directory that was created for that user.
-    owner=root
-    rm -rf "$part" 2>/dev/null || true
-    { (umask 022 && mkdir -p "$(dirname "$copy")" && mkdir "$part") 2>/dev/null && rmdir "$part"; } ||
+    owner=root options=(-a)
+    if is_root_squashed "$copy"; then
       owner=$(stat -c %U "$old")
+      # The files of root then belong to the anonymous user, which is safe only for those that everyone may read anyway.
+      if [ -z "$(find "$old" '(' ! -uid 0 -o ! -perm -o=r -o -perm /6000 -o ! -gid 0 -perm -g=w ')' -print -quit)" ]; then
+        options+=(--no-preserve=ownership)
+      elif [ "$owner" = root ]; then
+        fail "root is squashed on $1, so a copy of $directory.before-quorate would lose its owners. Copy it to $copy on the storage system itself, then run this script again"
+      fi
+    fi
     {
       (umask 022 && runuser -u "$owner" -- mkdir -p "$(dirname "$copy")") &&
         runuser -u "$owner" -- rm -rf "$part" &&
-        runuser -u "$owner" -- cp -a "$old" "$part" &&
+        runuser -u "$owner" -- cp "${options[@]}" "$old" "$part" &&
         sync -f "$part" &&
         runuser -u "$owner" -- mv -T "$part" "$copy"
     } || fail "$owner could not copy $directory.before-quorate. Copy it to $copy on the storage system itself, then run this script again"

@@ -7,6 +7,21 @@ WRITTEN=0
 # Nodes other than this one that took over resources.
 ELSEWHERE=''
 
+# read_drill_options ARGUMENT...: sets TARGET to a node, --check, --full or nothing.
+read_drill_options() {
+  local option
+  TARGET=''
+  for option in "$@"; do
+    if [ "$option" = --dry-run ]; then
+      read_options "$option"
+    else
+      [[ -z $TARGET && $option =~ ^([^-].*|--check|--full)?$ ]] || fail 'specify one node, --check, --full, or nothing'
+      TARGET=$option
+    fi
+  done
+  INVOKED_AS+=${TARGET:+ $TARGET}
+}
+
 # started_on ID: prints the nodes on which Pacemaker has completed the start of a resource.
 started_on() {
   crm_mon -1 --output-as=xml | awk -v id="$1" '
@@ -14,7 +29,6 @@ started_on() {
     /<\/resource>/ || /<resource .*\/>/ { wanted = 0 }
     wanted && match($0, /<node name="[^"]*/) { print substr($0, RSTART + 12, RLENGTH - 12) }'
 }
-export -f started_on
 
 # choose_target ID...: sets TARGET to the node to fence, and MOVING to those of the resources that it runs.
 choose_target() {
@@ -31,11 +45,26 @@ choose_target() {
   [ "${#MOVING[@]}" -gt 0 ] || fail "$TARGET runs no resource that $HOST can take over. Check crm_mon -1"
 }
 
+# fence_target power|storage: fences TARGET with that kind of device, after confirmation and verification.
+fence_target() {
+  local report effect=Power-cycles
+  [ "$1" = power ] || effect='Revokes the storage access of'
+  confirm "$TARGET" "$effect $TARGET while its services run. Clients are interrupted, and data that has not reached the storage is lost"
+  say '  running 80-verify.sh first'
+  report=$("$BUNDLE/runbook/80-verify.sh" 2>&1) || {
+    say "$report"
+    fail 'nothing was fenced, because 80-verify.sh fails on this node. A takeover could fail too'
+  }
+  say "  fencing $TARGET"
+  fence "$TARGET"
+  [ "$1" = power ] || say "  Storage fencing does not restart $TARGET, which may still hold its addresses. Reboot it now, unless another device has."
+}
+
 # await_takeover SECONDS: waits until each resource in MOVING has started on another node than TARGET.
 await_takeover() {
   local id node began=$SECONDS
   for id in "${MOVING[@]}"; do
-    wanted=$id fenced=$TARGET wait_for $((began + $1 - SECONDS)) 'started_on "$wanted" | grep -vxF "$fenced"' "$id to start on another node" || {
+    wait_for $((began + $1 - SECONDS)) "started_on $id | grep -vxF $TARGET" "$id to start on another node" || {
       crm_mon -1 -rf || true
       fail "$id has not started on another node than $TARGET within $1 s. The deployment does not fail over: read journalctl -u pacemaker"
     }
@@ -82,6 +111,7 @@ need_no_failures() {
 
 # end_drill: states what the drill has shown.
 end_drill() {
+  if is_dry_run; then return 0; fi
   [ -z "$ELSEWHERE" ] || caution "resources moved to$ELSEWHERE. To test the writes there, run $PHASE --check on each of these nodes"
   if [ "$WRITTEN" -gt 0 ]; then
     say "$PHASE: $HOST writes to its storage."

@@ -9,9 +9,18 @@ remember() {
   is_ours "$1" || printf '%s\n' "$1" >>"$STATE/$DESIGN/files"
 }
 
+# is_installed FILE: succeeds if the file has the content that the bundle gives it.
+is_installed() { (filled "$BUNDLE/hosts/$HOST$1") 2>/dev/null | cmp -s - "$1"; }
+
+reload_units() { is_dry_run || [ ! -d /run/systemd/system ] || systemctl daemon-reload; }
+
 # put_file FILE MODE: replaces the entire file with the version from the bundle.
 put_file() {
   local source=$BUNDLE/hosts/$HOST$1 new
+  if is_dry_run; then
+    if is_installed "$1"; then say "  $1 is up to date"; else say "  would install hosts/$HOST$1 as $1"; fi
+    return 0
+  fi
   new=$(umask 077 && mktemp)
   (filled "$source") >"$new" || {
     rm -f "$new"
@@ -30,6 +39,10 @@ put_file() {
 put_lines() {
   local source=$BUNDLE/hosts/$HOST$1 new start='# BEGIN Quorate' end='# END Quorate'
   [ -r "$source" ] || fail "$source cannot be read: copy the whole bundle to this host"
+  if is_dry_run; then
+    say "  would make sure that $1 has the lines of hosts/$HOST$1"
+    return 0
+  fi
   new=$(mktemp)
   if [ -e "$1" ]; then
     awk -v start="$start" -v end="$end" '$0 == start { skip = 1 } !skip { print } $0 == end { skip = 0 }' "$1" >"$new"

@@ -1,3 +1,6 @@
+# firewalld rules belong to zones (firewalld.zones(5)); ufw(8) has a single list. Each rule is recorded in the state folder,
+# so that a changed design removes its own rules and no others.
+
 # detect_firewall: detects the active firewall and reads its existing rules.
 detect_firewall() {
   local zone
@@ -126,4 +129,9 @@ close_one() {
     read -r -a words <<<"$zone $rule"
     ufw delete allow "${words[@]}" >/dev/null
   fi </dev/null
+}
+
+warn_of_left_ports() {
+  [ ! -s "$STATE/$DESIGN/ports-left" ] ||
+    caution 'ports from a previous design are still open. After this script completes, run 20-network-firewall.sh again to close them'
 }

@@ -22,8 +22,7 @@ export function listDataCommand(service: ServiceProgram, targetOs: TargetOs): st
 export function listAllDataCommand(service: ServiceProgram, targetOs: TargetOs): string {
   const listed = listDataCommand(service, targetOs);
   if (workloadOf(service, targetOs).configuredDirectories === undefined) return listed;
-  const packaged = packagedDirectories(service, targetOs).map(quoteShell).join(' ');
-  return `{ ${listed}; printf '%s\\n' ${packaged}; } | sort -u`;
+  return `all_${listed}`;
 }
 
 /**

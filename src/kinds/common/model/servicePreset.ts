@@ -29,7 +29,8 @@ export function perOsFamily<T>(debian: T, redHat: T, suse: T = redHat): (context
 /** Shell commands that detect and remove a package's default of listening only on the loopback address. */
 export interface LoopbackDefault {
   readonly isLocal: string;
-  readonly change: string;
+  /** Shell code, or a file to install. */
+  readonly change: string | { readonly path: string; readonly text: string };
 }
 
 /** The defaults for one piece of software, as its packages install it. */

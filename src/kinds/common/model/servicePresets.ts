@@ -115,7 +115,7 @@ const PRESETS = {
     packages: perOsFamily(['mariadb-server'], ['mariadb-server'], ['mariadb']),
     unit: 'mariadb',
     companions: ['mariadb.socket'],
-    directories: ['/var/lib/mysql'],
+    directories: ({ system }) => [system.mariadbDirectory],
     configuredDirectories: "my_print_defaults --mysqld | sed -nE 's/^--datadir=//p' | tail -n 1",
     lockedFiles: ['aria_log_control', 'ibdata1'],
     user: 'mysql',
@@ -127,7 +127,7 @@ const PRESETS = {
       const file = `${isDebian(context) ? '/etc/mysql/mariadb.conf.d' : '/etc/my.cnf.d'}/zz-quorate.cnf`;
       return {
         isLocal: "my_print_defaults --mysqld | sed -n 's/^--bind[-_]address=//p' | tail -n 1 | grep -Fx 127.0.0.1",
-        change: `printf '%s\\n' '[mysqld]' 'bind-address = *' >${file}\nchmod 644 ${file}`,
+        change: { path: file, text: '[mysqld]\nbind-address = *' },
       };
     },
   },

@@ -43,6 +43,8 @@ export interface TargetSystem {
   readonly hasFixedGanesha: boolean;
   /** The default major version of PostgreSQL, where it is part of the unit and the paths. */
   readonly postgresqlVersion: number | undefined;
+  /** The data directory that is compiled into MariaDB. Debian's package changed it in 1:11.8.6-5. */
+  readonly mariadbDirectory: string;
   /** True if SELinux is enforcing by default. */
   readonly hasSelinux: boolean;
   /** The folder with the environment files of services. */
@@ -74,6 +76,7 @@ const DEBIAN: TargetSystem = {
   hasCyrusPidInData: false,
   hasFixedGanesha: false,
   postgresqlVersion: 15,
+  mariadbDirectory: '/var/lib/mysql',
   hasSelinux: false,
   defaultsFolder: 'etc/default',
   lvm: { hasDevicesFile: false, hasAutoactivation: true },
@@ -145,6 +148,7 @@ export const TARGET_SYSTEMS: Readonly<Record<TargetOs, TargetSystem>> = {
     hasCyrusPidInData: true,
     hasFixedGanesha: true,
     postgresqlVersion: 18,
+    mariadbDirectory: '/var/lib/mariadb',
   },
   'el-8': {
     ...RED_HAT,

@@ -188,12 +188,15 @@ function manageBinds(
   const { index } = paths;
   const mount = dataMountOf(service, service.serverId, index);
   if (!mount || areBindsInFstab(service, mount, index)) return [];
+  // kolab-saslauthd keeps its cache in the directory of kolabd, and Wallace its keyring.
+  const position =
+    service.role === 'kolabd' ? group.services.findIndex((one) => presetOf(one).isKolabDaemon) - 0.75 : at - 0.5;
   return dataBinds(service, mount, paths).map((bind) => ({
     ...manageService(service, at, group, index),
     ...bindResource(bind),
     // A mount that is in use cannot disappear, and the storage below it has its own monitor.
     operations: withLongerStart([...START_STOP, { ...watchMount([]), interval: '120s' }], o2cbStallOf(service, index)),
-    form: { type: 'member', group: group.id, rank: GROUP_RANK.service + at - 0.5 },
+    form: { type: 'member', group: group.id, rank: GROUP_RANK.service + position },
     title: bind.directory,
     isAuxiliary: true,
   }));

@@ -29,6 +29,7 @@ import { rule as dualPrimaryWithoutClusterFilesystem } from './dual-primary-with
 import { rule as extraOptionInvalid } from './extra-option-invalid/rule.ts';
 import { rule as extraOptionUnknown } from './extra-option-unknown/rule.ts';
 import { rule as fenceHandlerMissing } from './fence-handler-missing/rule.ts';
+import { rule as fencingOnTieBreaker } from './fencing-on-tie-breaker/rule.ts';
 import { rule as fencingResourceOnly } from './fencing-resource-only/rule.ts';
 import { rule as filesystemLargerThanDevice } from './filesystem-larger-than-device/rule.ts';
 import { rule as firstSyncTakesDays } from './first-sync-takes-days/rule.ts';
@@ -144,6 +145,7 @@ export const rules: readonly Rule[] = [
   extraOptionInvalid,
   extraOptionUnknown,
   fenceHandlerMissing,
+  fencingOnTieBreaker,
   fencingResourceOnly,
   filesystemLargerThanDevice,
   firstSyncTakesDays,

@@ -1,5 +1,6 @@
 import type { ElementId } from '#core/model/element.ts';
 import { isLinked } from '#kinds/common/index.ts';
+import { hasFencedTieBreaker } from '../model/fencedTieBreaker.ts';
 import { pairsOf } from '../model/pairs.ts';
 import { storageUnder } from '../model/storageUnder.ts';
 import { usedNetworkIds } from '../model/usedNetworkIds.ts';
@@ -19,7 +20,11 @@ export function connectReplicas(scene: ResourceContext): void {
     const key = pairOf(a, b);
     if (connected.includes(key) || !before.includes(key) || !isUp(scene, a) || !isUp(scene, b)) continue;
     const text = `${serverName(scene, a)} and ${serverName(scene, b)} stop replicating ${scene.resource.resourceName}.`;
+    const isToTieBreaker = scene.replicas.some(
+      ({ role, serverId }) => role === 'tie-breaker' && [a, b].includes(serverId),
+    );
     const pause =
+      (!isToTieBreaker || hasFencedTieBreaker(scene.resource)) &&
       scene.resource.fencing === 'resource-and-stonith' &&
       (scene.resource.mode === 'dual-primary' || isManaged(scene.resource, scene.context.simulation))
         ? ' Writes are suspended until the fence-peer handler succeeds.'

@@ -28,8 +28,9 @@ function manageResource(resource: Resource, index: DesignIndex): ManagedResource
   const replicas = index.by(Replica, 'resourceId', resource.id);
   const primaryFirst = [...replicas].sort((a, b) => rankOf(a) - rankOf(b));
   const dual = resource.mode === 'dual-primary';
-  // A promotion runs the fence handler, whose timeout is 90 s.
-  const waitsForHandler = hasSlowFenceHandler(resource, index.design.targetOs);
+  // A promotion runs the fence handler, whose timeout is 90 s. It waits that long for a third host that Pacemaker does not know.
+  const waitsForHandler =
+    hasSlowFenceHandler(resource, index.design.targetOs) || (replicas.length > 2 && resource.fencing !== 'dont-care');
   return {
     id: managedIdOf(resource),
     agent: { standard: 'ocf', provider: 'linbit', type: 'drbd' },

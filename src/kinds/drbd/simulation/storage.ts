@@ -11,6 +11,7 @@ import { activationNeeds, logicalVolumePath, offerThroughGroup, volumeGroupOn } 
 import { deviceSize } from '../model/deviceSize.ts';
 import { drbdDevice, promotionNeeds } from '../model/drbdDevice.ts';
 import { Replica, Resource, type Volume } from '../model/elements.ts';
+import { hasFencedTieBreaker } from '../model/fencedTieBreaker.ts';
 import { storageUnder } from '../model/storageUnder.ts';
 import { pairOf, resourceFacts, type ResourceFacts } from './facts.ts';
 import { primariesOf } from './primaries.ts';
@@ -65,6 +66,15 @@ function refusalOf(
     const effect = resource.onNoQuorum === 'suspend-io' ? 'writes are suspended' : 'writes fail with I/O errors';
     return `${server} has lost DRBD quorum for ${resource.resourceName}: ${effect}.`;
   }
+  const lost = hasFencedTieBreaker(resource)
+    ? index
+        .by(Replica, 'resourceId', resource.id)
+        .find(
+          (peer) => peer.role === 'tie-breaker' && facts?.connected.includes(pairOf(peer.serverId, serverId)) === false,
+        )
+    : undefined;
+  if (lost)
+    return `${server} has suspended I/O on ${resource.resourceName}: the fence-peer handler fails for the lost tiebreaker ${index.get(lost.serverId)?.name}.`;
   const usable = backingsOf(volume, index).filter(
     ({ serverId: holder, storageIds }) =>
       (holder === serverId || facts?.connected.includes(pairOf(holder, serverId)) === true) &&

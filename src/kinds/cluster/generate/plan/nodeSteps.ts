@@ -6,7 +6,7 @@ import { Mount } from '#kinds/common/index.ts';
 import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
 import { importedCibOf } from '../../model/importedCib.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
-import { awaitMembersCommand, hasJoinedCommand } from '../runbook/clusterHosts.ts';
+import { awaitMembersCommand } from '../runbook/clusterHosts.ts';
 import type { ClusterChange } from './cibSteps.ts';
 import { clusterFacts } from './clusterFacts.ts';
 import type { Node, NodeChange } from './findNodeChange.ts';
@@ -62,7 +62,7 @@ export function nodeSteps(change: ClusterChange, node: NodeChange, context: Chan
         ...units.map((unit) => `systemctl enable --now ${unit}`),
         awaitMembersCommand([{ id: member.serverId, host }], 300),
       ],
-      check: `${hasJoinedCommand({ id: member.serverId, host })} && crm_resource --wait --timeout=900s`,
+      check: `have_joined ${host} && crm_resource --wait --timeout=900s`,
       undo: [stop],
       joiningId: member.serverId,
       needs: [

@@ -22,7 +22,13 @@ function applySteps({ data, units, serverIds }: StartList, { before, after }: Ch
     textOf(files.get(`hosts/${hostNames.get(hostId)}/${path}`)?.lines ?? []);
   const hostIds = serverIds.filter((id) => textOn(id, before) !== textOn(id, after));
   if (hostIds.length === 0) return [];
-  const added = [...new Set(units.flatMap(({ resources }) => resources).flatMap(({ elementIds }) => elementIds))]
+  const added = [
+    ...new Set(
+      units
+        .flatMap(({ resources }) => resources)
+        .flatMap(({ elementIds, isAuxiliary }) => (isAuxiliary ? [] : elementIds)),
+    ),
+  ]
     .flatMap((id) => (before.index.get(id) ? [] : (after.index.find(Service, id) ?? [])))
     .map((service) => service.name);
   // --with-targets also stops the services, which any node may then start (drbd-reactorctl(1), restart).

@@ -1,6 +1,6 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { quoteShell } from '#formats/shell.ts';
+import { shellCommand } from '#formats/shell.ts';
 import { inServerOrder } from '#kinds/common/index.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
 
@@ -21,23 +21,9 @@ export function clusterHosts({ members }: ClusterPlan, index: DesignIndex): read
   });
 }
 
-/** A shell test for whether Pacemaker reports all these hosts as members (crm_node(8)). */
-export function allOnlineCommand(hosts: readonly ClusterHost[]): string {
-  return hosts.map(({ host }) => `crm_node --list | grep ' ${host} member' >/dev/null`).join(' && ');
-}
-
-/**
- * A shell test for whether Pacemaker has completed the join of this host. After a boot, a host is a Corosync member well
- * before that.
- */
-export function hasJoinedCommand({ host }: ClusterHost): string {
-  return `crm_mon -1 --output-as=xml | grep '<node name="${host}" .* online="true" .* pending="false"' >/dev/null`;
-}
-
 /** Waits for all nodes to join the cluster, and exits the script on timeout. */
 export function awaitMembersCommand(hosts: readonly ClusterHost[], seconds: number): string {
-  return `wait_for ${seconds} ${quoteShell(hosts.map(hasJoinedCommand).join(' && '))} 'all nodes to join the cluster' ||
-  fail 'not all nodes have joined the cluster. Check crm_mon -1 and corosync-cfgtool -s'`;
+  return shellCommand('await_nodes', seconds, ...hosts.map(({ host }) => host));
 }
 
 /** The name of a cluster's secret or file. It includes the cluster name if there are several clusters. */

@@ -1,5 +1,4 @@
-import type { DrillStep } from '#bundle/runbook/deployment.ts';
-import { PHASES } from '#bundle/runbook/phases.ts';
+import type { DrillNode, DrillStep } from '#bundle/runbook/deployment.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import { quoteShell } from '#formats/shell.ts';
@@ -17,7 +16,6 @@ export function drillSteps(plan: ClusterPlan, index: DesignIndex): readonly Dril
   if (fenceTests(plan, index).length === 0) return [];
   const hosts = clusterHosts(plan, index);
   const staysOn = plan.fences.some(({ device }) => fencesStorage(device));
-  const effect = staysOn ? 'Revokes the storage access of' : 'Power-cycles';
   return hosts.flatMap(({ id: hostId }): DrillStep[] => {
     const resources = plan.units
       .filter(({ type, serverIds }) => /^(group|primitive)$/.test(type) && serverIds.length > 1)
@@ -26,15 +24,8 @@ export function drillSteps(plan: ClusterPlan, index: DesignIndex): readonly Dril
     if (ids.length === 0) return [];
     const scope = { hostIds: [hostId], elementIds: [plan.cluster.id] };
     const takeover = `choose_target ${ids.join(' ')}
-confirm "$TARGET" "${effect} $TARGET while its services run. Clients are interrupted, and data that has not reached the storage is lost"
-say '  running ${PHASES.verify.file} first'
-report=$("$BUNDLE/runbook/${PHASES.verify.file}" 2>&1) || {
-  say "$report"
-  fail 'nothing was fenced, because ${PHASES.verify.file} fails on this node. A takeover could fail too'
-}
-say "  fencing $TARGET"
-stonith_admin --reboot "$TARGET" --timeout 300 || fail "$TARGET was not fenced. Check journalctl -u pacemaker"
-${staysOn ? 'say "  Storage fencing does not restart $TARGET, which may still hold its addresses. Reboot it now, unless another device has."\n' : ''}await_takeover ${TAKEOVER_SECONDS + Math.max(...resources.map(startSeconds))}`;
+fence_target ${staysOn ? 'storage' : 'power'}
+await_takeover ${TAKEOVER_SECONDS + Math.max(...resources.map(startSeconds))}`;
     const units = resources.flatMap(({ id, agent }) => {
       const primitive = plan.ids.primitiveOf(id);
       return primitive && agent.standard === 'systemd' ? [`need_active ${primitive} ${quoteShell(agent.type)}`] : [];
@@ -45,6 +36,23 @@ ${staysOn ? 'say "  Storage fencing does not restart $TARGET, which may still ho
       { ...scope, stage: 'takeover', title: 'Fence the active node', run: takeover },
       { ...scope, stage: 'rejoin', title: 'Wait for the fenced node', run: awaitMembersCommand(hosts, BOOT_SECONDS) },
     ];
+  });
+}
+
+/** The nodes for the full drill, including those that run nothing. */
+export function drillNodes(plan: ClusterPlan, index: DesignIndex): readonly DrillNode[] {
+  const tests = fenceTests(plan, index);
+  const [first, second, ...others] = clusterHosts(plan, index);
+  if (!first || !second) return [];
+  const resources = plan.units.flatMap((unit) => unit.resources);
+  const resourceIds = new Map(
+    resources.flatMap(({ id }) => [plan.ids.primitiveOf(id) ?? []].flat().map((own) => [id, own] as const)),
+  );
+  const seconds = TAKEOVER_SECONDS + Math.max(0, ...resources.map(startSeconds));
+  return [first, second, ...others].map(({ id, host }) => {
+    const staysOn = plan.fences.some(({ hosts, device }) => hosts.includes(host) && fencesStorage(device));
+    const fencing = tests.some(({ target }) => target.id === id) ? (staysOn ? 'storage' : 'power') : undefined;
+    return { hostId: id, peerId: id === first.id ? second.id : first.id, resourceIds, seconds, fencing };
   });
 }
 

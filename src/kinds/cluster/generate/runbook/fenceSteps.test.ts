@@ -3,6 +3,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import { clusterPlans } from '../config/clusterPlans.ts';
+import { fenceTestRecord } from './fenceTestRecord.ts';
 import { change, template } from '#tests/rules/designs.ts';
 import { joinDeployments } from '#bundle/runbook/deployment.ts';
 import type { Design } from '#core/model/design.ts';
@@ -22,10 +24,12 @@ afterEach(() => {
 
 /** What the test of bob's fencing does on alice, in a cluster where all goes well. */
 function fenceBob(design: Design): string {
-  const { steps } = joinDeployments([deploy(engine.analyze(design).view)]);
+  const { steps, library } = joinDeployments([deploy(engine.analyze(design).view)]);
   const step = steps.find(({ title }) => title === 'Fence bob from alice');
   const script = [
     'set -euo pipefail',
+    ...library,
+    'say() { echo "$*"; }',
     'wait_for() { true; }',
     'crm_node() { echo 2 bob member; }',
     'corosync-cmapctl() { echo "runtime.members.2.join_count (u32) = 1"; }',
@@ -45,4 +49,12 @@ test('a member is fenced once, and once more when the device that does it has ch
 test('a marker that does not name the device is not accepted as a test result', () => {
   writeFileSync(join(folder, 'mail/fenced-bob'), '');
   expect(fenceBob(pair())).toBe('fenced bob');
+});
+
+test('the marker of an earlier bundle, which lists the devices without their monitor timeout, stays valid', () => {
+  const { devices } = fenceTestRecord(clusterPlans(engine.analyze(pair()).view)[0].plan, 'bob');
+  expect(devices).toMatch(/^fence_bob fence_ipmilan ip=10\.3\.1\.32 lanplus=1 password_script=.*pcmk_host_list=bob/);
+  expect(devices).not.toContain('pcmk_monitor_timeout');
+  writeFileSync(join(folder, 'mail/fenced-bob'), `${devices}\n`);
+  expect(fenceBob(pair())).toBe('done');
 });

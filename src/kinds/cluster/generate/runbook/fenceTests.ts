@@ -31,6 +31,5 @@ export function fenceTests(plan: ClusterPlan, index: DesignIndex): readonly Fenc
 
 /** A shell command that fails with the message `fault` unless the node has passed a fencing test with its current devices. */
 export function requireFenceTestLine(plan: ClusterPlan, host: string, fault: string): string {
-  return `[ "$(crm_attribute --node ${host} --name ${FENCING_TESTED_ATTRIBUTE} --query --quiet 2>/dev/null)" = ${fenceTestRecord(plan, host).digest} ] ||
-  fail '${fault}'`;
+  return `is_fencing_proven ${host} ${fenceTestRecord(plan, host).digest} ||\n  fail '${fault}'`;
 }

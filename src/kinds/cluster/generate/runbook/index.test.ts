@@ -1,5 +1,6 @@
 import { byStepOrder } from '#bundle/runbook/order.ts';
 import { describe, expect, test } from 'vitest';
+import { scratchHost } from '#tests/support/scratchHost.ts';
 import { change, template } from '#tests/rules/designs.ts';
 import { tieBreakerDesign } from '#tests/support/drbdVariants.ts';
 import { reactorTieBreakerDesign } from '#tests/support/reactorDesigns.ts';
@@ -42,12 +43,20 @@ function withQuorumDevice(): Design {
 
 describe('what is on the hosts before', () => {
   test('another cluster is never stopped, except the empty one of the package', () => {
-    const runs = stepsOf(pair(), 'files').filter(({ run }) => run.includes('systemctl'));
-    expect(runs.map(({ run }) => run)).toEqual([
-      expect.stringMatching(
-        /"\$\(name_in\)" = debian \] && \[ -z "\$\(resources_in\)" \]; } \|\| fail[^]*\nsystemctl stop/,
-      ),
-      expect.stringMatching(/elif \{ pgrep -x pacemakerd [^]*\nelse\n {2}systemctl stop dlm\nfi$/),
+    const host = scratchHost(
+      pair(),
+      'bob',
+      'COROSYNC_CONF=conf STORED_CIB=cib\npgrep() { :; }\nsystemctl() { echo "$*"; }',
+    );
+    const stops = (name: string, cib: string): boolean => {
+      host.put('conf', `cluster_name: ${name}\n`);
+      host.put('cib', cib);
+      return host.run(host.steps('15-files.sh', /default cluster/)).output.includes('stop pacemaker corosync');
+    };
+    expect([stops('debian', ''), stops('debian', '<primitive id="a"/>'), stops('other', '')]).toEqual([
+      true,
+      false,
+      false,
     ]);
   });
 
@@ -118,9 +127,9 @@ test('members share keys, and a key for messages only where they are encrypted',
 test('the configuration is loaded in maintenance, on the last member, when all are there', () => {
   const load = lastOf(pair(), 'cluster');
   expect(load?.hostIds).toEqual(['server-bob']);
-  expect(load?.run).toMatch(
-    /"alice" \S+ online.*"bob" \S+ online[^]*maintenance-mode --update true[^]*cibadmin --replace/,
-  );
+  expect(load?.run).toMatch(/^await_nodes 300 alice bob\ndraft_cib [^]*\nload_cib /);
+  const host = scratchHost(pair(), 'bob', 'cibadmin() { false; }\ncrm_attribute() { echo "${CIB_file:+draft} $*"; }');
+  expect(host.run('touch cib; draft_cib cib').output).toMatch(/^draft .*maintenance-mode --update true/);
   expect(stepsOf(pair(), 'resources')[0]?.run).toContain('maintenance-mode --delete');
 });
 
@@ -144,10 +153,8 @@ describe('fencing', () => {
 
   test('is recorded only after the member is down, so a failed test is not skipped the next time', () => {
     const [proof] = stepsOf(pair(), 'fencing').filter(({ destroys }) => destroys);
-    expect(proof?.done).toContain('fenced-bob');
-    expect(proof?.run).toMatch(
-      /stonith_admin --reboot bob[^]*did not power it off[^]*\nprintf .*fenced-bob"\n[^]*did not rejoin/,
-    );
+    expect(proof?.done).toContain('was_fenced bob');
+    expect(proof?.run).toMatch(/test_power_fencing bob\nremember_fenced bob \w+\nawait_reboot \d+ bob/);
   });
 
   test('of a changed device is repeated, and the attribute of the member is updated', () => {
@@ -158,12 +165,11 @@ describe('fencing', () => {
         .join('\n');
     const [, before = ''] = /--update (\S+)/.exec(proofOf(pair())) ?? [];
     const changed = proofOf(change(pair, { 'fence-bob': { ip: '10.3.1.99' } })());
-    expect(proofOf(pair())).toContain(" 'fence_bob fence_ipmilan ip=10.3.1.32 lanplus=1 password_script=");
-    expect(changed).toContain(" 'fence_bob fence_ipmilan ip=10.3.1.99 ");
+    expect(proofOf(pair())).toContain(`was_fenced bob ${before}`);
     expect(before).toMatch(/^[0-9a-f]{16}$/);
     expect(changed).not.toContain(before);
     expect(stepsOf(pair(), 'fencing').find(({ destroys }) => destroys?.name === 'alice')?.run).toContain(
-      `--node bob --name fencing-proven --query --quiet 2>/dev/null)" = ${before} ] ||`,
+      `is_fencing_proven bob ${before} ||`,
     );
   });
 
@@ -182,22 +188,20 @@ describe('fencing', () => {
 
 test('nothing is started before each member was fenced by the devices that it has now', () => {
   const run = stepsOf(pair(), 'resources').find(({ title }) => title.startsWith('Disable maintenance mode'))?.run ?? '';
-  expect([...run.matchAll(/--node (\w+) --name fencing-proven/g)].map(([, host]) => host)).toEqual(['bob', 'alice']);
+  expect([...run.matchAll(/is_fencing_proven (\w+)/g)].map(([, host]) => host)).toEqual(['bob', 'alice']);
   expect(run.indexOf('run 50-fencing-test.sh on bob first')).toBeLessThan(run.indexOf('maintenance-mode --delete'));
   expect(stepsOf(change(pair, { 'cluster-kolab': { fencing: 'off' } })(), 'resources')[0]?.run).not.toContain('proven');
 });
 
 test('in the end all resources run on allowed members, and a failover is reported', () => {
   const run = lastOf(pair(), 'resources')?.run;
-  expect(run).toContain("\nplaced p_drbd_kolab 'is promoted' alice 'alice bob' 'g_kolab --move' ");
-  expect(run).toContain("\nplaced p_fs_kolab runs alice 'alice bob' 'g_kolab --move' ");
+  expect(run).toContain("\nplaced p_drbd_kolab 'is promoted' alice 'alice bob' 'g_kolab --move'\n");
+  expect(run).toContain("\nplaced p_fs_kolab runs alice 'alice bob' 'g_kolab --move'\n");
 });
 
 describe('services', () => {
   const holds = (design: Design): string[] =>
-    [...(lastOf(design, 'cluster')?.run ?? '').matchAll(/--resource (\S+) --meta --set-parameter target-role/g)]
-      .map(([, id = '']) => id)
-      .sort();
+    [...(lastOf(design, 'cluster')?.run ?? '').matchAll(/keep_stopped (\S+)/g)].map(([, id = '']) => id).sort();
   const held = ['p_database', 'p_imap', 'p_ldap', 'p_smtp', 'p_web'];
 
   test.each(['drbd-single-primary', 'drbd-cross-link', 'drbd-dual-primary', 'san', 'nas', 'glusterfs'] as const)(
@@ -207,16 +211,17 @@ describe('services', () => {
       const mounts = engine.analyze(design).managed.flatMap(({ id, isAuxiliary }) => (isAuxiliary ? id : []));
       expect(holds(design)).toEqual([...held, ...mounts].sort());
       expect(lastOf(design, 'resources')?.run ?? '').not.toContain('placed p_imap ');
-      const start = stepsOf(design, 'clients').filter(({ run }) => run.includes('--delete-parameter target-role'));
+      const start = stepsOf(design, 'clients').filter(({ run }) => run.includes('\nrelease '));
       expect(start.map(({ hostIds }) => hostIds.length)).toEqual([1]);
-      for (const id of held) expect(start[0]?.run).toContain(`${id} --meta --delete-parameter target-role`);
+      for (const id of held) expect(start[0]?.run).toMatch(new RegExp(`^release .*\\b${id}\\b`, 'm'));
       expect(lastOf(design, 'clients')?.run).toContain('\nplaced p_imap runs ');
     },
   );
 
   test('go on where they run already: the configuration may be loaded again', () => {
-    expect(lastOf(pair(), 'cluster')?.run).toContain(
-      "crm_resource --resource p_imap --locate 2>/dev/null | grep 'running on: ' >/dev/null ||\n",
+    const mock = `crm_resource() { if [ "$3" != --locate ]; then echo "$2 $7"; elif [ "$2" = up ]; then echo 'running on: bob'; fi; }`;
+    expect(scratchHost(pair(), 'bob', mock).run('CIB_DRAFT=x; keep_stopped up; keep_stopped down').output).toBe(
+      'down Stopped\n',
     );
   });
 
@@ -226,12 +231,14 @@ describe('services', () => {
       steps.find(({ title }) => title === 'Record in the cluster that the data of p_imap is available on this node'),
     ).toMatchObject({
       hostIds: ['server-alice', 'server-bob'],
-      run: expect.stringContaining('owner=$(numeric_ids_of cyrus)'),
+      run: 'report_owner p_imap cyrus',
     });
     const start = steps.find(({ title }) => title === 'Allow the cluster to start the services');
     expect(start?.hostIds).toEqual(['server-bob']);
-    expect(start?.run).toContain('\nagree p_imap cyrus alice bob\n');
-    expect(start?.run, 'sendmail writes as this group').toContain('\nagree p_smtp postfix:postdrop alice bob\n');
+    expect(start?.run).toContain('need_same_owner p_imap cyrus alice bob\n');
+    expect(start?.run, 'sendmail writes as this group').toContain(
+      'need_same_owner p_smtp postfix:postdrop alice bob\n',
+    );
     expect(start?.wants).toContain('Only their data fails over');
   });
 
@@ -246,7 +253,7 @@ describe('services', () => {
 
 test('the verification checks all votes and the placement of all resources', () => {
   const checks = stepsOf(pair(), 'verify').map(({ run }) => run);
-  expect(checks.some((check) => check.includes('Total votes: +2$'))).toBe(true);
+  expect(checks.some((check) => check.includes('need_quorum kolab 2 '))).toBe(true);
   const placed = checks.filter((check) => check.includes('crm_resource --list'));
   expect(placed.join('\n')).toContain("\nplaced p_imap runs alice 'alice bob' ");
 });
@@ -255,13 +262,18 @@ test('a failed check reports what it is waiting for', () => {
   const words = stepsOf(pair(), 'verify')
     .map(({ run }) => run)
     .join('\n');
-  expect(words).toContain("fail 'kolab is incomplete: expected 2 votes and the nodes alice, bob");
-  expect(words).toContain("in maintenance mode. Run 60-resources.sh on the host listed for that script'");
-  expect(words).toMatch(/placed p_imap .*'It stays stopped until 70-clients\.sh has run on all nodes/);
+  const mocks = ['crm_mon', 'stonith_admin', 'crm_attribute', 'crm_node', 'corosync-quorumtool'].map(
+    (name) => `${name}() { echo true; }`,
+  );
+  const host = scratchHost(pair(), 'bob', mocks.join('\n'));
+  const { output } = host.run(host.steps('80-verify.sh', /has quorum|is idle/));
+  expect(output).toContain('kolab is incomplete: expected 2 votes and the nodes alice, bob');
+  expect(output).toContain('in maintenance mode. Run 60-resources.sh on the host listed for that script');
+  expect(words).toMatch(/placed p_imap .* held/);
   expect(words).toMatch(/placed p_drbd_kolab runs 'alice bob'.*\nplaced p_drbd_kolab 'is promoted' alice /);
 });
 
 test('the votes of a quorum device count', () => {
   const checks = stepsOf(withQuorumDevice(), 'verify').map(({ run }) => run);
-  expect(checks.join('\n')).toContain('Total votes: +3$');
+  expect(checks.join('\n')).toContain('need_quorum kolab 3 ');
 });

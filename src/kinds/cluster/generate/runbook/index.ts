@@ -23,9 +23,11 @@ import type { ClusterPlan } from '../config/planCluster.ts';
 import { isOnSharedGroup, plannedFilesystems } from '../config/plannedFilesystems.ts';
 import { clusterHosts, clusterScopedName } from './clusterHosts.ts';
 import { conflictSteps } from './conflictSteps.ts';
-import { drillSteps } from './drillSteps.ts';
+import { drillNodes, drillSteps } from './drillSteps.ts';
 import { fenceSteps } from './fenceSteps.ts';
+import { heldServices } from './heldServices.ts';
 import { kdumpSteps } from './kdumpSteps.ts';
+import { pacemakerLibrary } from './library/index.ts';
 import { loadSteps } from './loadSteps.ts';
 import { lockUnitSteps } from './lockUnitSteps.ts';
 import { packages, repositorySteps } from './packages.ts';
@@ -54,9 +56,11 @@ export function deploy(context: ViewContext): DeploymentPart {
         isReactor(placed.plan.cluster) ? reactorSteps(placed.plan, index) : pacemakerSteps(placed, context),
       ),
     ],
+    library: ofPacemaker.flatMap(({ plan }) => pacemakerLibrary(heldServices(plan, context).length > 0)),
     sections: plans.flatMap(({ plan }) => [updateSection(plan, index), teardown(plan, index)]),
     drills: drills(index),
     drillSteps: ofPacemaker.flatMap(({ plan }) => drillSteps(plan, index)),
+    drillNodes: ofPacemaker.flatMap(({ plan }) => drillNodes(plan, index)),
     watches: plans.flatMap(({ plan }) => watches(plan, index)),
   };
 }
@@ -157,7 +161,7 @@ function secrets({ plan, folder }: PlacedPlan, index: DesignIndex): readonly Sec
     name: clusterScopedName(name, plan, folder),
     title,
     hostIds,
-    origin: { type: 'command', command: `head -c ${bytes} /dev/urandom >"$1"` },
+    origin: { type: 'command', command: `make_key ${bytes}` },
     elementIds: [cluster.id],
   });
   return [

@@ -6,7 +6,8 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { template } from '#tests/rules/designs.ts';
 import { engine } from '#engine/engine.ts';
 import { clusterPlans } from '../config/clusterPlans.ts';
-import { changedCib, loadSteps } from './loadSteps.ts';
+import library from './library/cib.sh?raw';
+import { loadSteps } from './loadSteps.ts';
 
 let folder = '';
 beforeEach(() => {
@@ -29,8 +30,8 @@ function replace(now: string, next: string): string {
     'confirm() { [ "${CONFIRM:-}" = "$1" ] || { echo "CONFIRM=$1: $2"; exit 1; }; }',
     'say() { echo "$*"; }',
     'cibadmin() { cat "${CIB_file:-now}"; }',
-    'cib=next',
-    ...changedCib('cib'),
+    library,
+    'CIB_DRAFT=next review_cib cib',
     'echo replaced',
   ].join('\n');
   return spawnSync('bash', ['-c', script], { cwd: folder, encoding: 'utf8' }).stdout;
@@ -78,5 +79,6 @@ test('it is compared with what the runbook itself holds in place', () => {
   const { view } = engine.analyze(template('drbd-single-primary')());
   const [placed] = clusterPlans(view);
   const [load] = placed ? loadSteps(placed, view) : [];
-  expect(load?.run).toMatch(/p_imap --meta --set-parameter target-role[^]*\nids_in\(\)[^]*\ncibadmin --replace/);
+  expect(load?.run).toMatch(/keep_stopped p_imap[^]*\nload_cib /);
+  expect(library).toMatch(/^load_cib.*\n +review_cib .*\n +cibadmin --replace/m);
 });

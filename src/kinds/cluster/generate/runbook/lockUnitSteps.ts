@@ -5,12 +5,6 @@ import type { ClusterPlan } from '../config/planCluster.ts';
 import { clusterHosts } from './clusterHosts.ts';
 
 /**
- * A shell test that succeeds if stopping a lock daemon could lose data or get the node fenced. Pacemaker adopts a daemon that systemd started, so
- * cluster filesystems may depend on an active unit.
- */
-const IN_USE = `pgrep -x pacemakerd || dlm_tool ls | grep '^name ' || lvmlockctl --info | grep '^LS '`;
-
-/**
  * Keeps systemd from starting the lock daemons, which Debian enables on installation. A dlm_controld started at boot fences every member that is
  * not running it yet (dlm.conf(5), enable_startup_fencing). The package may be left over from another design, so dlm is disabled in every Pacemaker
  * cluster.
@@ -31,17 +25,7 @@ export function lockUnitSteps(plan: ClusterPlan, index: DesignIndex): readonly R
       phase: 'files',
       stage: 'stop-services',
       title: 'Stop unused lock daemons that systemd has started',
-      run: units.map(stopUnused).join('\n'),
+      run: units.map((unit) => `stop_unused_lock_daemon ${unit}`).join('\n'),
     },
   ];
-}
-
-function stopUnused(unit: string): string {
-  return `if ! systemctl is-active --quiet ${unit}; then
-  say '  ${unit} is not running as a systemd unit'
-elif { ${IN_USE}; } >/dev/null 2>&1; then
-  caution '${unit} was started by systemd and may be in use, so it keeps running; after the next reboot only the cluster starts it'
-else
-  systemctl stop ${unit}
-fi`;
 }

@@ -6,6 +6,7 @@ import type { Design } from '#core/model/design.ts';
 import { engine } from '#engine/engine.ts';
 import { clusterPlans } from '../config/clusterPlans.ts';
 import { clusterHosts } from './clusterHosts.ts';
+import { pacemakerLibrary } from './library/index.ts';
 import { placementCheckLines } from './placementCheckLines.ts';
 
 /** The output of the placement checks when crm_resource(8) reports these locations. */
@@ -29,6 +30,7 @@ function look(
     'fail() { echo "FAULT $*"; exit 1; }',
     'caution() { echo "$*"; }',
     `crm_resource() { case "$2 $3" in\n${[...stopped, ...answers].join('\n')}\n'p_imap --meta') echo "\${ROLE:-}" ;;\n*) return 1 ;; esac; }`,
+    ...pacemakerLibrary(true),
     ...placementCheckLines(plan, resources, clusterHosts(plan, view.index), view),
   ].join('\n');
   const { stdout, stderr } = spawnSync('bash', ['-c', script], {

@@ -5,8 +5,6 @@ import { isEnabledCheck } from '#kinds/common/index.ts';
 import type { PlacedPlan } from '../config/clusterPlans.ts';
 import { clusterHosts, clusterScopedName } from './clusterHosts.ts';
 
-/** Where corosync-qnetd keeps its certificates (corosync-qnetd-certutil(8)). */
-const QNETD = '/etc/corosync/qnetd/nssdb';
 /** Where corosync-qdevice keeps its certificates (corosync-qdevice-net-certutil(8)). */
 const QDEVICE = '/etc/corosync/qdevice/net/nssdb';
 
@@ -17,21 +15,7 @@ const QDEVICE = '/etc/corosync/qdevice/net/nssdb';
 export function qdeviceSecrets({ plan, folder }: PlacedPlan, index: DesignIndex): readonly Secret[] {
   const { device, name } = plan;
   if (!device) return [];
-  const command = [
-    'local nss',
-    'nss=$(mktemp -d)',
-    `[ -e ${QNETD}/cert9.db ] || corosync-qnetd-certutil -i >/dev/null`,
-    `cp ${QNETD}/qnetd-cacert.crt "$nss"`,
-    'certutil -N -d "$nss" --empty-password',
-    `certutil -A -d "$nss" -t CT,c,c -n 'QNet CA' -i "$nss/qnetd-cacert.crt"`,
-    'head -c 64 /dev/urandom >"$nss/noise"',
-    `certutil -R -d "$nss" -s CN=${name} -o "$nss/request" -z "$nss/noise" >/dev/null 2>&1`,
-    `corosync-qnetd-certutil -s -c "$nss/request" -n ${name} >/dev/null`,
-    `certutil -A -d "$nss" -t u,u,u -n 'Cluster Cert' -i ${QNETD}/cluster-${name}.crt`,
-    `pk12util -d "$nss" -o "$nss/qdevice-net-node.p12" -W '' -n 'Cluster Cert' >/dev/null`,
-    'tar -C "$nss" -cf "$1" qnetd-cacert.crt qdevice-net-node.p12',
-    'rm -rf "$nss"',
-  ].join('\n    ');
+  const command = `make_qdevice_certificates ${name}`;
   return [
     {
       name: clusterScopedName('qdevice_certificates', plan, folder),

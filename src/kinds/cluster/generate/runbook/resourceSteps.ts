@@ -8,7 +8,6 @@ import { firstPromotions } from './firstPromotions.ts';
 import { heldServices } from './heldServices.ts';
 import { heldUnits } from './heldUnits.ts';
 import { placementCheckLines } from './placementCheckLines.ts';
-import { SETTLE_COMMAND } from './settle.ts';
 
 /** Runbook steps that end maintenance mode and check that resources run on allowed nodes, except services that are still kept stopped. */
 export function resourceSteps(plan: ClusterPlan, context: ViewContext): readonly RunbookStep[] {
@@ -38,13 +37,13 @@ export function resourceSteps(plan: ClusterPlan, context: ViewContext): readonly
       ...common,
       stage: 'end-maintenance' as const,
       title: 'Disable maintenance mode so that the cluster starts its resources',
-      done: '[ "$(crm_attribute --type crm_config --name maintenance-mode --query --quiet --default false)" = false ]',
+      done: 'is_out_of_maintenance',
       run: [
         awaitMembersCommand(hosts, 300),
         ...proofs,
         ...promotions.before,
         'crm_attribute --type crm_config --name maintenance-mode --delete',
-        SETTLE_COMMAND,
+        'settle',
         ...promotions.after,
       ].join('\n'),
       elementIds,
@@ -53,7 +52,7 @@ export function resourceSteps(plan: ClusterPlan, context: ViewContext): readonly
       ...atTheEnd,
       stage: 'cluster-volume-group' as const,
       title: `Allow the cluster to activate the volume group of ${id}`,
-      done: `! crm_resource --resource ${cloneId} --meta --get-parameter target-role | grep -x Stopped >/dev/null`,
+      done: `! is_held ${cloneId}`,
       run: `crm_resource --resource ${cloneId} --meta --delete-parameter target-role`,
       elementIds,
     })),
@@ -61,7 +60,7 @@ export function resourceSteps(plan: ClusterPlan, context: ViewContext): readonly
       ...atTheEnd,
       stage: 'resources-running' as const,
       title: 'Check that the resources are running',
-      run: [SETTLE_COMMAND, 'crm_mon -1', ...places].join('\n'),
+      run: ['settle', 'crm_mon -1', ...places].join('\n'),
       elementIds: [...elementIds, ...new Set(resources.flatMap((resource) => resource.elementIds))],
     },
   ];

@@ -1,11 +1,10 @@
 import type { RunbookStep } from '#bundle/runbook/deployment.ts';
-import { PHASES } from '#bundle/runbook/phases.ts';
+import { SAME_SETTINGS } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
 import { clusterHosts, type ClusterHost } from './clusterHosts.ts';
 import { heldServices, type HeldService } from './heldServices.ts';
 import { placementCheckLines } from './placementCheckLines.ts';
-import { SETTLE_COMMAND } from './settle.ts';
 
 /**
  * Starts the services that were kept stopped. Runs on the last eligible node, after every node has reported that the data is on the storage with
@@ -21,6 +20,7 @@ export function serviceSteps(plan: ClusterPlan, context: ViewContext): readonly 
   const places = placementCheckLines(plan, resources, taking, context);
   if (held.length === 0) return [];
   const services = held.filter(({ isMount }) => !isMount);
+  const ids = held.map(({ id }) => id).join(' ');
   const elementIds = services.map(({ service }) => service.id);
   return [
     ...services.map(({ id, service, owner, hostIds }): RunbookStep => ({
@@ -28,8 +28,7 @@ export function serviceSteps(plan: ClusterPlan, context: ViewContext): readonly 
       stage: 'service-ready',
       title: `Record in the cluster that the data of ${id} is available on this node`,
       hostIds,
-      run: `owner=$(numeric_ids_of ${owner}) || fail 'the user ${owner} does not exist because its package is not installed'
-crm_attribute --node "$HOST" --name ${attributeOf(id)} --update "$owner"`,
+      run: `report_owner ${id} ${owner}`,
       elementIds: [service.id],
     })),
     {
@@ -38,14 +37,8 @@ crm_attribute --node "$HOST" --name ${attributeOf(id)} --update "$owner"`,
       title: 'Allow the cluster to start the services',
       hostIds: last,
       wants: SAME_SETTINGS,
-      done: held.map(({ id }) => `! ${isHeld(id)}`).join(' &&\n'),
-      run: [
-        AGREE,
-        ...services.map((own) => agreeLine(own, taking)),
-        // Without --force, the attributes of the group's other members are reported as duplicates.
-        ...held.map(({ id }) => `crm_resource --resource ${id} --meta --delete-parameter target-role --force`),
-        SETTLE_COMMAND,
-      ].join('\n'),
+      done: `! is_held ${ids}`,
+      run: [...services.map((own) => ownerLine(own, taking)), `release ${ids}`, 'settle'].join('\n'),
       elementIds,
     },
     {
@@ -53,41 +46,13 @@ crm_attribute --node "$HOST" --name ${attributeOf(id)} --update "$owner"`,
       stage: 'services-running',
       title: 'Check that the services are running',
       hostIds: last,
-      run: [SETTLE_COMMAND, 'crm_mon -1', ...places].join('\n'),
+      run: ['settle', 'crm_mon -1', ...places].join('\n'),
       elementIds,
     },
   ];
 }
 
-/** Only data fails over, not configuration. An unconfigured Postfix on the other host would bounce the queued mail. */
-const SAME_SETTINGS =
-  'First copy the configuration of the services in `/etc`, including certificates, to every host that can run them. Only their data fails over.';
-
-/** A shell test for whether the cluster keeps a service stopped. */
-function isHeld(id: string): string {
-  return `crm_resource --resource ${id} --meta --get-parameter target-role 2>/dev/null | grep -x Stopped >/dev/null`;
-}
-
-/** The name of the node attribute that holds the numeric owner ID of a service's data. It is set once the data is available on that node. */
-function attributeOf(id: string): string {
-  return `data-of-${id}`;
-}
-
-/** Shell function `agree ID OWNER MEMBER...`: checks that every node has reported the data with the same owner ID as this node. */
-const AGREE = `agree() {
-  local id=$1 who=$2 own member owner
-  own=$(numeric_ids_of "$who") || fail "the user $who does not exist because its package is not installed"
-  shift 2
-  for member in "$@"; do
-    wait_for 60 "crm_attribute --node $member --name ${attributeOf('$id')} --query --quiet" "$member to report the data of $id" ||
-      fail "run ${PHASES.clients.file} on $member first: the data of $id has not been verified on that node"
-    owner=$(crm_attribute --node "$member" --name "${attributeOf('$id')}" --query --quiet)
-    [ "$owner" = "$own" ] ||
-      fail "the owner $who of $id has the ID $owner on $member but $own on this host, so its files would have the wrong owner after a failover (see usermod(8), groupmod(8))"
-  done
-}`;
-
-function agreeLine({ id, owner, hostIds }: HeldService, taking: readonly ClusterHost[]): string {
+function ownerLine({ id, owner, hostIds }: HeldService, taking: readonly ClusterHost[]): string {
   const hosts = taking.flatMap((host) => (hostIds.includes(host.id) ? [host.host] : []));
-  return ['agree', id, owner, ...hosts].join(' ');
+  return ['need_same_owner', id, owner, ...hosts].join(' ');
 }

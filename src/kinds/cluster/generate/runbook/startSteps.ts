@@ -1,4 +1,3 @@
-import { completionMarker } from '#bundle/runbook/completionMarker.ts';
 import type { RunbookStep } from '#bundle/runbook/deployment.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isEnabledCheck } from '#kinds/common/index.ts';
@@ -29,8 +28,7 @@ export function startSteps({ plan, folder }: PlacedPlan, index: DesignIndex): re
       title: 'Enable and start Corosync',
       done: isEnabledCheck('corosync'),
       run: 'systemctl enable --now corosync',
-      check: `wait_for 60 'corosync-cmapctl -g totem.cluster_name' 'Corosync to start' &&
-corosync-cmapctl -g totem.cluster_name | grep ' = ${name}$' >/dev/null`,
+      check: `await_corosync ${name}`,
     },
     ...reloadSteps(plan, index),
     ...lockSteps(plan, index),
@@ -41,10 +39,7 @@ corosync-cmapctl -g totem.cluster_name | grep ' = ${name}$' >/dev/null`,
       stage: 'pacemaker',
       title: 'Enable and start Pacemaker',
       done: isEnabledCheck('pacemaker'),
-      run: `if [ ! -e ${completionMarker('cluster')} ] && grep -qs '<primitive' /var/lib/pacemaker/cib/cib.xml; then
-  fail 'found the configuration of another cluster. Move /var/lib/pacemaker/cib/* to another location'
-fi
-systemctl enable --now pacemaker`,
+      run: 'need_no_stored_resources\nsystemctl enable --now pacemaker',
       check: `wait_for 60 'crm_node --name' 'Pacemaker to start'`,
     },
   ];
@@ -76,8 +71,7 @@ function keyStep(
     stage: 'authkeys',
     title: `Install the key ${file}`,
     done: `cmp -s "$SECRETS/${secret}" ${file}`,
-    run: `mkdir -p ${file.replace(/\/[^/]+$/, '')}
-install -m ${mode} -o root -g ${group} "$SECRETS/${secret}" ${file}`,
+    run: `install -D -m ${mode} -o root -g ${group} "$SECRETS/${secret}" ${file}`,
     check: `cmp -s "$SECRETS/${secret}" ${file}`,
   };
 }

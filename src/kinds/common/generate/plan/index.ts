@@ -91,7 +91,7 @@ export function plan(context: ChangeContext): ChangePart {
         return !context.blankIds.has(hostId) && before.index.by(Mount, 'serverId', hostId).some(has);
       // The data of a service that stays on a host is in place, or moves with its relocation.
       const isInPlace = ({ id }: Service): boolean =>
-        step.writes === undefined &&
+        step.installs === undefined &&
         !context.manualIds.has(id) &&
         !context.blankIds.has(hostId) &&
         places.some((place) => place.service.id === id && place.hostId === hostId);

@@ -74,7 +74,8 @@ export function relocationSteps(relocation: Relocation, context: ChangeContext):
     elementIds: [service.id],
   };
   const dropIns = newSteps.flatMap((step): ChangeStep[] => {
-    const file = step.elementIds.includes(service.id) && to && usesBinds(service, context) ? step.writes : undefined;
+    const file =
+      step.elementIds.includes(service.id) && to && usesBinds(service, context) ? step.installs?.path : undefined;
     if (file === undefined) return [];
     const own = fromRunbook(step, ['restore_files', RELOAD_UNITS]);
     // An imported host has the drop-in only if a bundle has set it up.

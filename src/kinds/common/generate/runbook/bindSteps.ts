@@ -1,7 +1,6 @@
 import type { RunbookStep } from '#bundle/runbook/deployment.ts';
-import { PHASES } from '#bundle/runbook/phases.ts';
 import { singleLine } from '#bundle/runbook/singleLine.ts';
-import { quoteShell } from '#formats/shell.ts';
+import { quoteShell, shellCommand } from '#formats/shell.ts';
 import { mountUnitName, quoteSystemd, quoteSystemdArgument } from '#formats/systemd.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { areBindsInFstab, dataBinds } from '../../model/dataBinds.ts';
@@ -28,6 +27,7 @@ export function bindSteps(context: ViewContext): readonly RunbookStep[] {
       ...(directories.length === 0 ? [] : [preflightPart(at, daemon ?? label, context)]),
       ...units.map((unit) => ({ ...dropInPart(unit, dropIn), rank: at.rank + 0.5 })),
       ...(daemon === undefined || bound.length === 0 ? [] : [verifyPart(daemon, bound)]),
+      ...(at.service.role === 'smtp' && bound.includes(POSTFIX_QUEUE) ? maildropParts(at.rank) : []),
     ];
     return parts.map((part) => ({ ...part, hostIds: [at.hostId], elementIds: [at.service.id, at.mount.id] }));
   });
@@ -95,20 +95,31 @@ function mountingDropIn(storage: string, directories: readonly string[]): readon
 
 /** The drop-in is installed after the host's other files, because dscreate starts a new instance through its unit while the data is still local. */
 function dropInPart(unit: string, lines: readonly string[]): Part {
-  const folder = `/etc/systemd/system/${unit}.service.d`;
-  const writes = `${folder}/quorate-mounts.conf`;
-  const file = quoteShell(writes);
-  const print = `printf '%s\\n' ${lines.map(quoteShell).join(' ')}`;
+  const path = `/etc/systemd/system/${unit}.service.d/quorate-mounts.conf`;
+  const file = quoteShell(path);
   return {
     phase: 'files',
     stage: 'data-mount-points',
     title: `Make ${unit} require its mounted data directories`,
-    writes,
-    done: `is_ours ${file} && ${print} | cmp -s - ${file}`,
-    run: `(umask 022 && mkdir -p ${quoteShell(folder)} && ${print} >${file})
-systemctl daemon-reload
-remember ${file}`,
+    installs: { path, text: lines.join('\n') },
+    done: `is_installed ${file}`,
+    run: `put_file ${file} 644\nsystemctl daemon-reload`,
   };
+}
+
+const POSTFIX_QUEUE = '/var/spool/postfix';
+
+function maildropParts(rank: number): readonly Part[] {
+  const title = 'Let a standby host accept local mail';
+  return [
+    { phase: 'files', stage: 'data-mount-points', rank: rank + 0.75, title, run: `create_maildrop ${POSTFIX_QUEUE}` },
+    {
+      phase: 'verify',
+      stage: 'postfix-queue',
+      title: 'Check for undelivered local mail',
+      run: `check_maildrop ${POSTFIX_QUEUE}`,
+    },
+  ];
 }
 
 function verifyPart(unit: string, bound: readonly string[]): Part {
@@ -116,11 +127,6 @@ function verifyPart(unit: string, bound: readonly string[]): Part {
     phase: 'verify',
     stage: 'data-check',
     title: `Check that ${unit} uses its mounted data directories`,
-    run: `directories=(${bound.map(quoteShell).join(' ')})
-for directory in "\${directories[@]}"; do
-  are_bound "$directory" || fail "$directory is not prepared as a mount point. Run ${PHASES.files.file} again"
-  ! systemctl is-active --quiet ${unit} || mountpoint -q "$directory" ||
-    fail "${unit} is running, but nothing is mounted at $directory. Its data is written to the local disk"
-done`,
+    run: shellCommand('need_bound', unit, ...bound),
   };
 }

@@ -5,20 +5,15 @@ export interface ClusterUnit extends Pick<RunbookStep, 'hostIds' | 'elementIds'>
   readonly unit: string;
 }
 
-/** Shell that succeeds unless systemd starts the unit at boot. A unit that is not installed counts as disabled. */
-export function isDisabledCheck(unit: string): string {
-  return `[ "$(systemctl is-enabled ${unit} 2>/dev/null)" != enabled ]`;
-}
-
 /** Disables the unit at boot. It does not stop the unit, so it is safe on a cluster in production. */
 export function disableStep({ unit, ...scope }: ClusterUnit, at: Pick<RunbookStep, 'phase' | 'stage'>): RunbookStep {
   return {
     ...scope,
     ...at,
     title: `Disable ${unit} at boot (managed by the cluster)`,
-    done: isDisabledCheck(unit),
+    done: `is_disabled ${unit}`,
     run: `systemctl disable ${unit}`,
-    check: isDisabledCheck(unit),
+    check: `is_disabled ${unit}`,
   };
 }
 
@@ -29,7 +24,6 @@ export function verifyDisabledStep({ unit, ...scope }: ClusterUnit): RunbookStep
     phase: 'verify',
     stage: 'units-disabled',
     title: `Check that only the cluster starts ${unit}`,
-    run: `${isDisabledCheck(unit)} ||
-  fail '${unit} is enabled, so systemd starts it at boot outside the cluster: run systemctl disable ${unit} (without --now)'`,
+    run: `need_disabled ${unit}`,
   };
 }

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { queueStep } from './dataSteps.ts';
+import library from './library/mail.sh?raw';
 
 const SETTINGS = {
   'apparmor.d/postfix-common': '  /var/spool/postfix/etc/* r,\n',
@@ -24,7 +25,7 @@ function cautions(hasRsyslog: boolean, chroot: 'y' | 'n'): string {
 postconf() { if [ "$1" = -h ]; then echo /var/spool/postfix; else printf 'n\\n${chroot}\\n'; fi; }
 systemctl() { ${hasRsyslog}; }
 caution() { echo "$*"; }`;
-  const run = queueStep({ hostIds: [], elementIds: [] }).run.replace(' /etc |', ` ${etc} |`);
+  const run = library.replace(' /etc |', ` ${etc} |`) + queueStep({ hostIds: [], elementIds: [] }).run;
   const { status, stdout, stderr } = spawnSync('bash', ['-c', `${host}\n${run}`], { encoding: 'utf8' });
   rmSync(etc, { recursive: true });
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });

@@ -1,8 +1,7 @@
 import type { RunbookStep } from '#bundle/runbook/deployment.ts';
 import { recordSteps } from '#bundle/runbook/deployedState.ts';
-import { PHASES } from '#bundle/runbook/phases.ts';
 import { singleLine } from '#bundle/runbook/singleLine.ts';
-import { quoteShell } from '#formats/shell.ts';
+import { quoteShell, shellCommand } from '#formats/shell.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { dataLabels } from '../../model/dataLabels.ts';
 import { isBelow } from '../../model/dataMount.ts';
@@ -95,15 +94,10 @@ function wordsOf({ service, mount }: DataPlace, home: DataPlace, { index, paths 
 
 type Part = Omit<RunbookStep, 'phase' | 'stage' | 'hostIds' | 'elementIds'>;
 
-/** Shell that checks all directories with a library function and reports those that fail. */
-function testOf({ list, mount }: Words, look: 'resolve_to_mount' | 'exist_on_mount'): string {
-  return `${list} |\n  ${look} ${quoteShell(mount)}`;
-}
-
 function bindPart(at: DataPlace, words: Words, context: ViewContext): Part {
   const { unit, target, unsent } = words;
   const bound = boundDirectories(at, context);
-  const isMoved = testOf(words, 'resolve_to_mount');
+  const isMoved = `${words.list} |\n  resolve_to_mount ${quoteShell(words.mount)}`;
   // On a host that is already in service, the queue is on the storage.
   const local = unsent && `${isMoved} >/dev/null ||\n${unsent}`;
   const points = bound.map(quoteShell).join(' ');
@@ -131,8 +125,7 @@ function switchEffect({ name, unit, target, home }: Words, isHome: boolean): Non
 /** Lines of shell that exit if the service is running, or if mail would stay behind in its local queue. */
 function needIdle({ unit, daemon, unsent }: Words, isHome: boolean): string {
   const waiting = `${unit} still has queued mail, which would never be delivered. Start it, wait until the queue is empty${unit === 'postfix' ? ' (postqueue -f, mailq)' : ''}, stop it, and run this script again`;
-  return `! systemctl is-active --quiet ${daemon} ||
-  fail '${daemon} is running. Stop it so that its data does not change during the migration'
+  return `need_stopped ${daemon}
 ${isHome || unsent === undefined ? '' : `[ -z "$(${unsent})" ] ||\n  fail ${quoteShell(waiting)}\n`}`;
 }
 
@@ -152,14 +145,19 @@ function directSteps(at: DataPlace, { unit }: Words, { index }: ViewContext): re
 function copyStep(at: DataPlace, words: Words, context: ViewContext): Omit<RunbookStep, 'hostIds' | 'elementIds'> {
   const { unit, target, list, isLabeled } = words;
   const calls = isLabeled ? ['copy_data', 'label_data'] : ['copy_data'];
-  return writeOnce(at, context, {
+  const isSquashed = context.paths.systemPath(at.mount.sourceId, at.hostId)?.share?.squashesRoot;
+  const step = writeOnce(at, context, {
     stage: 'copy-data',
     // The title uses the unit name, because steps are sorted by title and service names are arbitrary.
     title: `Copy the data of ${unit} to ${target}`,
     marker: copyMarker(words),
     run: calls.map((call) => `${list} |\n  ${call} ${quoteShell(words.mount)}`).join('\n'),
   });
+  return isSquashed ? { ...step, wants: SQUASHED_COPY } : step;
 }
+
+const SQUASHED_COPY =
+  'With root squashing, the script copies a directory of root only if all its files belong to root and are public. Otherwise it stops, and you copy it on the NFS server. A host whose own files differ from that copy then needs the directory in `CONFIRM`.';
 
 function copyMarker({ unit, daemon, hasInstances }: Words): string {
   return `copied-${hasInstances ? daemon : unit}`;
@@ -167,15 +165,11 @@ function copyMarker({ unit, daemon, hasInstances }: Words): string {
 
 /** Fails with instructions if a service would write outside its storage. */
 function lookPart(words: Words, look: 'resolve_to_mount' | 'exist_on_mount'): Part {
-  const { name, unit, mount, target, home } = words;
-  const how = `configure the service to use directories there, or make sure that the design lists them under Directories to move and run CONFIRM=${unit} runbook/${PHASES.files.file}`;
-  const why =
-    look === 'resolve_to_mount'
-      ? `${name} would not store its data in ${target} on ${mount}. To fix this, ${how}`
-      : `the data of ${name} is not in ${target} on ${mount}. The scripts up to and including this one copy it there when they run on ${home} with ${mount} mounted. If they have all run on ${home}, ${how}, then run the subsequent scripts`;
+  const { name, unit, mount, target, home, list } = words;
+  const copier = look === 'exist_on_mount' ? [home] : [];
   return {
     title: `Check that the data of ${unit} is on its designated storage`,
-    run: `${testOf(words, look)} ||\n  fail ${quoteShell(why)}`,
+    run: `${list} |\n  ${shellCommand('need_data_place', name, unit, mount, target, ...copier)}`,
   };
 }
 
@@ -190,13 +184,6 @@ export function queueStep(common: Pick<RunbookStep, 'hostIds' | 'elementIds'>): 
     phase: 'verify',
     stage: 'postfix-queue',
     title: 'Check that no other service uses the Postfix queue directory',
-    run: `queue=$(postconf -h queue_directory)
-grep -rlsE --exclude-dir=postfix --exclude-dir=selinux --exclude-dir='apparmor*' --exclude='*.before-quorate' --exclude=postfix --exclude=postfix.conf -- "^[^#]*$queue/" /etc |
-  while read -r file; do
-    caution "$file refers to a path in $queue, which fails over without that service. Use a socket under /run instead. If Postfix runs in a chroot, disable the chroot (postconf -F '*/*/chroot = n', postfix reload)"
-  done || true
-if systemctl is-active --quiet rsyslog && [[ $(postconf -Fh '*/*/chroot') == *y* ]]; then
-  caution "Postfix runs in a chroot and can lose its connection to syslog when $queue fails over. Disable the chroot (postconf -F '*/*/chroot = n', postfix reload)"
-fi`,
+    run: 'warn_of_queue_sockets',
   };
 }

@@ -1,7 +1,7 @@
 import { recordSteps, deployedTestCommand } from '#bundle/runbook/deployedState.ts';
 import type { RunbookStep } from '#bundle/runbook/deployment.ts';
 import { isPlainPath } from '#core/model/isPlainPath.ts';
-import { quoteShell } from '#formats/shell.ts';
+import { quoteShell, shellCommand } from '#formats/shell.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { Disk, Filesystem, Mount } from '../../model/elements/index.ts';
 import { formatBytes } from '../../model/formatBytes.ts';
@@ -27,11 +27,10 @@ export function diskSteps({ index }: Pick<ViewContext, 'index'>): readonly Runbo
 
 function lookStep(disk: Disk): RunbookStep {
   const { id, serverId, device, size } = disk;
-  const word = quoteShell(device);
   const volume = /^\/dev\/([^/]+)\/([^/]+)$/.exec(device);
   const isVolume = volume !== null && !['disk', 'mapper', 'md'].includes(volume[1] ?? '');
   const least = size === undefined ? '' : ` with at least ${size} bytes (${formatBytes(size)})`;
-  const hint = isVolume ? `. Create it first: lvcreate -n ${volume[2]} -L <size> ${volume[1]}` : '';
+  const hint = isVolume ? [`Create it first: lvcreate -n ${volume[2]} -L <size> ${volume[1]}`] : [];
   return {
     phase: 'preflight',
     stage: 'disks',
@@ -39,12 +38,7 @@ function lookStep(disk: Disk): RunbookStep {
     requires: `Provide the ${isToBeEmpty(disk) ? 'empty ' : ''}${isVolume ? 'logical volume' : 'block device'} ${device}${least}.`,
     hostIds: [serverId],
     run: [
-      `[ -b ${word} ] || fail ${quoteShell(`${device} is not a block device${hint}`)}`,
-      ...(size === undefined
-        ? []
-        : [
-            `[ "$(blockdev --getsize64 ${word})" -ge ${size} ] || fail ${quoteShell(`${device} is smaller than the ${size} bytes specified in the design`)}`,
-          ]),
+      shellCommand('need_disk', device, size ?? 0, ...hint),
       ...(isToBeEmpty(disk) ? [emptyTest(device)] : []),
     ].join('\n'),
     elementIds: [id],

@@ -1,6 +1,6 @@
-import { recordDeployedCommand, deployedTestCommand } from '#bundle/runbook/deployedState.ts';
+import { recordDeployedCommand } from '#bundle/runbook/deployedState.ts';
 import type { RunbookStep } from '#bundle/runbook/deployment.ts';
-import { quoteShell } from '#formats/shell.ts';
+import { quoteShell, shellCommand } from '#formats/shell.ts';
 import type { Filesystem } from '../../model/elements/index.ts';
 import { inodeShareOptions } from '../../model/inodeShareOptions.ts';
 
@@ -20,18 +20,13 @@ export interface NewFilesystem extends Pick<RunbookStep, 'phase' | 'stage' | 'ho
  * The step that creates a filesystem. It is skipped if blkid(8), bypassing its cache, finds that type on the device.
  */
 export function formatStep({ type, device, name, what, thing, ...step }: NewFilesystem): RunbookStep {
-  const isThere = `[ "$(blkid -p -s TYPE -o value ${quoteShell(device)})" = ${type} ]`;
-  // On a later run, the device might be in use on another host and unreadable here, so the recorded state also counts.
-  const test =
-    thing === undefined
-      ? isThere
-      : `${isThere} || { ${deployedTestCommand(thing)} && ! is_blank ${quoteShell(device)}; }`;
+  const test = shellCommand('has_filesystem', device, type, ...(thing === undefined ? [] : [thing]));
   return {
     ...step,
     title: `Create ${type} on ${device}`,
     done: test,
     destroys: { name, what: what ?? `Destroys all data on ${device}` },
-    check: thing === undefined ? test : `{ ${test}; } && ${recordDeployedCommand(thing)}`,
+    check: thing === undefined ? test : `${test} && ${recordDeployedCommand(thing)}`,
   };
 }
 

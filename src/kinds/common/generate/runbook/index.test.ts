@@ -1,5 +1,6 @@
 import { byStepOrder } from '#bundle/runbook/order.ts';
 import { describe, expect, test } from 'vitest';
+import { scratchHost } from '#tests/support/scratchHost.ts';
 import { change, template } from '#tests/rules/designs.ts';
 import { reactorTieBreakerDesign } from '#tests/support/reactorDesigns.ts';
 import { joinDeployments, type Deployment, type RunbookStep } from '#bundle/runbook/deployment.ts';
@@ -55,13 +56,13 @@ test.each<[TargetOs, string]>([
 test('Postfix has ended before its queue moves, and does not start at boot', () => {
   expect(stepOf(pair(), /^Stop postfix until the cluster/)?.run).toBe('systemctl stop postfix postfix@-');
   expect(stepOf(pair(), /^Disable postfix at boot \(managed by the cluster\)$/)?.run).toBe('systemctl disable postfix');
-  expect(stepOf(pair(), /^Prepare the data directories of postfix/)?.run).toContain('is-active --quiet postfix@-');
+  expect(stepOf(pair(), /^Prepare the data directories of postfix/)?.run).toContain('need_stopped postfix@-');
   expect(stepOf({ ...pair(), targetOs: 'debian-13' }, /^Stop postfix until/)?.run).toBe('systemctl stop postfix');
 });
 
 test('a data disk must exist, be large enough, and be empty unless the design says it holds data', () => {
   const empty = stepOf(pair(), /\/dev\/vg0\/kolab exists/);
-  expect(empty?.run).toContain('-ge 536870912000');
+  expect(empty?.run).toContain('need_disk /dev/vg0/kolab 536870912000');
   expect(empty?.run).toContain('need_empty /dev/vg0/kolab');
   expect(empty?.hostIds).toEqual(['server-alice', 'server-bob']);
   const used = change('drbd-single-primary', { 'disk-alice-kolab': { content: 'in-use' } });
@@ -105,7 +106,7 @@ describe('the data of a service', () => {
     ['apache2', 'sles-15', '/srv/www'],
   ])('%s of %s comes in %s', (name, targetOs, directories) => {
     const step = stepOf({ ...pair(), targetOs }, new RegExp(`^Prepare the data directories of ${name}`));
-    const head = `are_bound ${directories} &&\n.*directories_of .* ${directories}(; } \\| sort -u)?`;
+    const head = `are_bound ${directories} &&\n.*directories_of .* ${directories}`;
     expect(step?.done).toMatch(new RegExp(`^${head} \\|\n  resolve_to_mount /srv/kolab$`));
   });
 
@@ -126,14 +127,14 @@ describe('the data of a service', () => {
       ['files', ['server-bob'], 'cyrus-imapd'],
     ]);
     for (const { run } of prepared)
-      expect(run).toMatch(/cyrus-imapd is running\. Stop it[^]*bind_data \/srv\/kolab\/imap \/var\/lib\/cyrus /);
+      expect(run).toMatch(/need_stopped cyrus-imapd[^]*bind_data \/srv\/kolab\/imap \/var\/lib\/cyrus /);
     expect(prepared[0]?.destroys?.what).toContain('The data on this host is copied there');
     expect(prepared[1]?.destroys?.what).toMatch(
       /uses the data from alice, .* is NOT used\. The original directories are kept/,
     );
     const copy = stepOf(pair(), /^Copy the data of cyrus-imapd/);
     expect(copy).toMatchObject({ phase: 'clients', hostIds: ['server-alice'] });
-    expect(copy?.run).toMatch(/mountpoint -q[^]*copy_data \/srv\/kolab\n.*\n: >.*copied-cyrus-imapd"$/);
+    expect(copy?.run).toMatch(/need_initial_mount[^]*copy_data \/srv\/kolab\nleave_marker copied-cyrus-imapd$/);
   });
 
   test('starts on the preferred server of the failover mount, wherever the service is drawn', () => {
@@ -146,7 +147,7 @@ describe('the data of a service', () => {
       ({ title }) => title === 'Check that the data of cyrus-imapd is on its designated storage',
     );
     const found = looks.flatMap(({ phase, hostIds, run }) =>
-      hostIds.map((id) => `${phase} ${id} ${/exist_on_mount|resolve_to_mount/.exec(run)?.[0]}`),
+      hostIds.map((id) => `${phase} ${id} ${run.endsWith(' alice') ? 'exist_on_mount' : 'resolve_to_mount'}`),
     );
     // On the other server, which may come first, nothing is copied yet.
     expect(found.toSorted()).toEqual([
@@ -157,7 +158,8 @@ describe('the data of a service', () => {
       'verify server-alice exist_on_mount',
       'verify server-bob exist_on_mount',
     ]);
-    for (const { run } of looks) expect(run).toContain('CONFIRM=cyrus-imapd runbook/15-files.sh');
+    for (const { run } of looks)
+      expect(scratchHost(pair(), 'bob', '').run(run).output).toContain('CONFIRM=cyrus-imapd runbook/15-files.sh');
   });
 
   test('of a service that no cluster starts is copied between its mount and its start', () => {

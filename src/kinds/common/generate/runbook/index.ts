@@ -13,9 +13,11 @@ import { cyrusSteps } from './cyrusSteps.ts';
 import { dataSteps } from './dataSteps.ts';
 import { diskSteps } from './diskSteps.ts';
 import { dovecotSteps } from './dovecotSteps.ts';
+import { drillWrites } from './drillWrites.ts';
 import { iscsiTargetSteps } from './iscsiTargetSteps.ts';
 import { kolabSteps } from './kolabSteps.ts';
 import { ldapSecrets, ldapSteps } from './ldapSteps.ts';
+import { library } from './library/index.ts';
 import { libvirtSteps } from './libvirtSteps.ts';
 import { linkSteps, monitorPackages } from './linkSteps.ts';
 import { listenerSteps } from './listenerSteps.ts';
@@ -26,6 +28,7 @@ import { moduleSteps, packages } from './packages.ts';
 import { ports } from './ports.ts';
 import { migrationPorts, rawVolumeSteps } from './rawVolumeSteps.ts';
 import { releaseSections } from './releaseData.ts';
+import { runningDataSteps } from './runningDataSteps.ts';
 import { selinuxContentPackages, selinuxContentSteps } from './selinuxContentSteps.ts';
 import { selinuxPackages, selinuxSteps } from './selinuxSteps.ts';
 import { serviceSteps } from './serviceSteps.ts';
@@ -34,7 +37,6 @@ import { staleLockNotes } from './staleLockNotes.ts';
 import { startTimeoutSteps } from './startTimeoutSteps.ts';
 import { systemSteps } from './systemSteps.ts';
 import { workloadSteps } from './workloadSteps.ts';
-import { writeTestSteps } from './writeTestSteps.ts';
 
 /** A note on IPaddr2's link check, which the generated CIB does not enable but is the default since June 2025 (resource-agents, pull request 2056). */
 const LINK_WATCHED =
@@ -92,6 +94,7 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...lockWaitSteps(context),
       ...dataSteps(context),
       ...bindSteps(context),
+      ...runningDataSteps(context),
       ...selinuxSteps(context),
       ...selinuxContentSteps(context),
       ...apparmorSteps(context),
@@ -108,9 +111,10 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...listenerSteps(context),
       ...serviceSteps(context),
     ],
+    library: library(index),
     sections: [...releaseSections(context), ...bindTeardown(context), ...teardownSection(context)],
     drills: drills(context),
-    drillSteps: writeTestSteps(context),
+    drillWrites: drillWrites(context),
   };
 }
 

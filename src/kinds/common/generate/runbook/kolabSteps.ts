@@ -79,7 +79,7 @@ function unmanagedSteps(index: DesignIndex): readonly RunbookStep[] {
     const units = unitsOn(hostId);
     const lines = (Object.keys(KOLAB_PRESETS) as KolabDaemon[])
       .filter((daemon) => !units.some((unit) => KOLAB_PRESETS[daemon].pattern.test(unit)))
-      .map((daemon) => `unmanaged ${quoteShell(CONSEQUENCES[daemon])} ${packagedUnits(daemon).join(' ')}`);
+      .map((daemon) => `warn_if_installed ${quoteShell(CONSEQUENCES[daemon])} ${packagedUnits(daemon).join(' ')}`);
     if (lines.length === 0) return [];
     return [
       {
@@ -88,21 +88,12 @@ function unmanagedSteps(index: DesignIndex): readonly RunbookStep[] {
         title: 'Check for Kolab daemons that the design does not manage',
         requires: 'If Kolab is installed, add its daemons to the design. The preflight only warns about them.',
         hostIds: [hostId],
-        run: [UNMANAGED, ...lines].join('\n'),
+        run: lines.join('\n'),
         elementIds: partners.filter((one) => candidateServersOf(one).includes(hostId)).map(({ id }) => id),
       },
     ];
   });
 }
-
-const UNMANAGED = `unmanaged() {
-  local unit
-  for unit in "\${@:2}"; do
-    systemctl cat "$unit" >/dev/null 2>&1 || continue
-    caution "$unit is installed, but the design does not manage it. $1. In Quorate, choose Add the Kolab daemons in the menu of the IMAP service"
-    return 0
-  done
-}`;
 
 /** Names the address of a service for the readers that can run on another host, and warns if Kolab still uses localhost. */
 function addressSteps({ role, name, readers }: Setting, index: DesignIndex): readonly RunbookStep[] {

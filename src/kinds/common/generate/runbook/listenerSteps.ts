@@ -1,6 +1,7 @@
 import type { RunbookStep } from '#bundle/runbook/deployment.ts';
 import type { TargetOs } from '#core/model/design.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
+import { shellCommand } from '#formats/shell.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { candidateServersOf } from '../../model/dataMount.ts';
 import type { Service } from '../../model/elements/index.ts';
@@ -46,7 +47,7 @@ function bindSteps(service: Service, targetOs: TargetOs, scope: Scope): readonly
         name: unit,
         what: `Makes ${unit} listen on all addresses from its next start, if it listens only on the loopback address. No data is erased`,
       },
-      run: change,
+      ...(typeof change === 'string' ? { run: change } : { installs: change, run: `put_file ${change.path} 644` }),
       check: `! ${isLocal}`,
     },
   ];
@@ -67,10 +68,6 @@ function probeSteps(
   const daemon = agent !== undefined && agent === presetOf(service).agent ? label : unit;
   const ports = servicePorts(service, targetOs).flatMap(({ protocol, first }) => (protocol === 'tcp' ? [first] : []));
   if (ports.length === 0 || (agent !== undefined && 'serverId' in address)) return [];
-  const runsHere =
-    agent === undefined ? `systemctl is-active --quiet ${daemon}` : `[ -n "$(ip -o address show to ${ip})" ]`;
-  const connects = ports.map((port) => `timeout 5 bash -c ": </dev/tcp/${ip}/${port}"`).join(' || ');
-  const where = `${ip}, port ${ports.join(' or ')}`;
   const setting = presetOf(service).listenSetting ?? 'its configuration';
   return [
     {
@@ -78,12 +75,7 @@ function probeSteps(
       phase: 'verify',
       stage: 'service-addresses',
       title: `Check that ${label} accepts connections on ${ip}`,
-      run: `if ${runsHere}; then
-  wait_for 30 '${connects}' 'a connection to ${where}' ||
-    fail '${daemon} is running but accepts no connections on ${where}. Check ss -ltn and ${setting}, then restart the service'
-else
-  say '  ${daemon} is not running on this host'
-fi`,
+      run: shellCommand('need_listener', agent === undefined ? 'unit' : 'address', daemon, setting, ip, ...ports),
     },
   ];
 }

@@ -36,8 +36,7 @@ export function nameSteps(index: DesignIndex): readonly RunbookStep[] {
 
 /**
  * Removes the hostname from loopback entries in hosts(5). Debian's installer maps the FQDN and the hostname to
- * 127.0.1.1, so the host would advertise an unusable address. The names keep their order, because `hostname -f` returns
- * the first name on the first matching line.
+ * 127.0.1.1, so the host would advertise an unusable address.
  */
 function loopbackSteps(hostIds: readonly string[]): readonly RunbookStep[] {
   if (hostIds.length === 0) return [];
@@ -47,31 +46,12 @@ function loopbackSteps(hostIds: readonly string[]): readonly RunbookStep[] {
       stage: 'loopback-hostname',
       title: 'Remove the hostname from the loopback entries in /etc/hosts',
       hostIds,
-      done: `! awk -v host="$HOST" '${LOOPBACK_NAMES} mine != "" { found = 1 } END { exit !found }' /etc/hosts`,
-      run: `back_up_original /etc/hosts
-address=$(awk -v host="$HOST" '$2 == host { print $1; exit }' "$BUNDLE/hosts/$HOST/etc/hosts")
-hosts=$(awk -v host="$HOST" -v address="$address" '${LOOPBACK_NAMES} {
-  if (mine == "") { print; next }
-  if (mine != " " host && !said[mine]++) print address mine
-  if (others != "") print $1 others
-}' /etc/hosts)
-printf '%s\\n' "$hosts" >/etc/hosts`,
+      done: '! has_loopback_hostname',
+      run: 'remove_loopback_hostname "$BUNDLE/hosts/$HOST/etc/hosts"',
       elementIds: [],
     },
   ];
 }
-
-/** Awk code that splits the names on a loopback line into this host's (with or without a domain) and the others. */
-const LOOPBACK_NAMES = `{ mine = others = "" }
-/^(127\\.|::1[ \\t])/ {
-  line = $0
-  sub(/#.*/, "", line)
-  count = split(line, name)
-  for (i = 2; i <= count; i++) {
-    if (name[i] == host || index(name[i], host ".") == 1 || index(host, name[i] ".") == 1) mine = mine " " name[i]
-    else others = others " " name[i]
-  }
-}`;
 
 function addressStep(server: Server, index: DesignIndex): RunbookStep[] {
   const addresses = index.by(Address, 'serverId', server.id).filter(({ ip }) => isIpAddress(ip));

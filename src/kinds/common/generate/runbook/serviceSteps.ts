@@ -8,7 +8,7 @@ import { candidateServersOf } from '../../model/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
 import { daemonUnit, serviceUnit } from '../../model/serviceUnits.ts';
 import { workloadOf } from '../../model/workload.ts';
-import { disableStep, isDisabledCheck, verifyDisabledStep, type ClusterUnit } from './bootSteps.ts';
+import { disableStep, verifyDisabledStep, type ClusterUnit } from './bootSteps.ts';
 import { dataPlaces } from './dataPlaces.ts';
 import { isEnabledCheck } from './isEnabledCheck.ts';
 
@@ -97,7 +97,7 @@ export function disableManagedUnitSteps({
       title: `Check that only the cluster starts ${unit}`,
       hostIds,
       run: `systemctl cat ${daemon} >/dev/null || fail '${daemon} is not installed'`,
-      check: isDisabledCheck(unit),
+      check: `is_disabled ${unit}`,
       elementIds,
     },
     ...companions.flatMap((companion) => socketSteps({ unit: companion, hostIds, elementIds })),

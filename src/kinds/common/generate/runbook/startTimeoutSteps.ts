@@ -25,13 +25,15 @@ export function startTimeoutSteps({ managed, managers }: ViewContext): readonly 
   return [...groupBy(starts, ({ hostId, unit }) => `${hostId} ${unit}`).values()].map((same): RunbookStep => {
     const [{ hostId, unit }] = same;
     const seconds = Math.max(...same.map((start) => start.seconds));
+    const path = `/etc/systemd/system/${unit}.d/quorate-timeout.conf`;
     return {
       phase: 'files',
       stage: 'start-timeouts',
       title: `Allow ${unit} at least ${seconds} s to start`,
       hostIds: [hostId],
       done: `allows_start_of ${quoteShell(unit)} ${seconds}`,
-      run: `extend_start_of ${quoteShell(unit)} ${seconds}`,
+      installs: { path, text: `[Service]\nTimeoutStartSec=${seconds}` },
+      run: `put_file ${quoteShell(path)} 644\nneed_start_timeout ${quoteShell(unit)} ${seconds}`,
       elementIds: same.flatMap(({ elementIds }) => elementIds),
     };
   });

@@ -30,10 +30,7 @@ export function systemSteps(index: DesignIndex): readonly RunbookStep[] {
       stage: 'free-space',
       title: 'Check free disk space for packages',
       requires: `Keep ${ROOM} MiB free in /usr and /var.`,
-      run: `for directory in /usr /var; do
-  free=$(df --output=avail -B 1M "$directory" | tail -n 1)
-  [ "$free" -ge ${ROOM} ] || fail "$directory has $free MiB free, but packages and logs require ${ROOM} MiB"
-done`,
+      run: `need_free_space ${ROOM}`,
     },
     {
       ...common,
@@ -41,8 +38,16 @@ done`,
       stage: 'clock',
       title: 'Check time synchronization',
       requires: 'Make an NTP server reachable. The preflight only warns if the clock is not synchronized yet.',
-      run: `timedatectl show -p NTPSynchronized --value 2>/dev/null | grep -qx yes ||
-  caution 'the clock is not synchronized with an NTP server yet. 10-packages.sh installs chrony, and 20-network-firewall.sh waits for synchronization'`,
+      run: 'warn_of_free_clock',
+    },
+    {
+      ...common,
+      phase: 'preflight',
+      stage: 'automatic-updates',
+      title: 'Check for automatic updates',
+      requires:
+        'Turn off automatic updates, and automatic restarts by needrestart. The preflight only warns about them.',
+      run: 'warn_of_automatic_updates',
     },
     {
       ...common,
@@ -57,8 +62,7 @@ done`,
       phase: 'network',
       stage: 'clock',
       title: 'Check that the clock is synchronized',
-      run: `wait_for 120 'timedatectl show -p NTPSynchronized --value | grep -qx yes' 'the clock to synchronize' ||
-  fail 'the clock is not synchronized with an NTP server. Check chronyc sources'`,
+      run: 'await_clock',
     },
   ];
 }

@@ -21,10 +21,9 @@ export function writeOnce(
   const point = quoteShell(mount.path);
   const file = `"$STATE/$DESIGN/${marker}"`;
   const common = { stage, title, done: `[ -e ${file} ]` };
-  const record = `mkdir -p "$STATE/$DESIGN"\n: >${file}`;
+  const record = `leave_marker ${quoteShell(marker)}`;
   if (mountedBy !== 'hand') {
-    const why = `nothing is mounted at ${mount.path} on this host, which provides the initial data. Check crm_mon -1. If it is mounted on another host, move it here, then run this script again`;
-    return { ...common, phase: 'clients', run: `mountpoint -q ${point} || fail ${quoteShell(why)}\n${run}\n${record}` };
+    return { ...common, phase: 'clients', run: `need_initial_mount ${point}\n${run}\n${record}` };
   }
   const device = paths.systemPath(mount.sourceId, hostId)?.device ?? '';
   const why = `cannot mount ${device} on this host. If it is in use on another host, move ${mount.path} to this host (with drbd-reactorctl evict or the switchover script), then run this script again`;

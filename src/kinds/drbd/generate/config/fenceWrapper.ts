@@ -1,9 +1,15 @@
 import { linesOf, type ConfigLine } from '#bundle/files/configFragment.ts';
+import type { Resource } from '../../model/elements.ts';
 
 export const FENCE_WRAPPER = 'etc/drbd.d/fence-peer.sh';
 
+export function stockFenceHandler({ generation }: Resource): string {
+  return `/usr/lib/drbd/crm-fence-peer${generation === '9' ? '.9' : ''}.sh`;
+}
+
 /** The wrapper script for the fence-peer handler, used on a target OS with `hasSlowFenceHandler`. */
-export const FENCE_WRAPPER_LINES: readonly ConfigLine[] = linesOf(`#!/bin/bash
+export function fenceWrapper(resource: Resource): readonly ConfigLine[] {
+  return linesOf(`#!/bin/bash
 # Since 2.1.7, Pacemaker records the state of a node as a timestamp, or 0 if the node is down. The packaged fence handler
 # knows only the earlier words, and would delay every failover by its timeout of 90 s. This wrapper translates them.
 cibadmin() {
@@ -16,4 +22,5 @@ cibadmin() {
   return "\${PIPESTATUS[0]}"
 }
 export -f cibadmin
-exec /usr/lib/drbd/crm-fence-peer.sh "$@"`);
+exec ${stockFenceHandler(resource)} "$@"`);
+}

@@ -4,7 +4,7 @@ import { LVM_FILE, LVM_ORDER } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { Resource } from '../../model/elements.ts';
 import { block, line } from './drbdLines.ts';
-import { FENCE_WRAPPER, FENCE_WRAPPER_LINES } from './fenceWrapper.ts';
+import { FENCE_WRAPPER, fenceWrapper } from './fenceWrapper.ts';
 import { groupScripts } from './groupScript.ts';
 import { lvmFilter } from './lvmFilter.ts';
 import { sharedPeerStatements } from './netLines.ts';
@@ -67,6 +67,7 @@ function hostFiles(
   const own = here.flatMap((plan) => plan.replicas).filter(({ replica }) => replica.serverId === hostId);
   const lvm = lvmFilter(own, index);
   const common = sharedPeerStatements(here.map(({ resource }) => resource));
+  const wrapped = here.find(({ needsFenceWrapper }) => needsFenceWrapper);
   const cron = verifyCron(hostId, here);
   const file = (path: string, lines: ConfigFragment['lines']): ConfigFragment => {
     return { hostId, path, lines, exclusive: true };
@@ -75,9 +76,7 @@ function hostFiles(
     file('etc/drbd.conf', MAIN_FILE),
     file('etc/drbd.d/global_common.conf', globalCommon(here.map(({ resource }) => resource))),
     ...here.map((plan) => ({ ...file(`etc/drbd.d/${plan.name}.res`, resourceFile(plan, common)), removable: true })),
-    ...(here.some(({ needsFenceWrapper }) => needsFenceWrapper)
-      ? [{ ...file(FENCE_WRAPPER, FENCE_WRAPPER_LINES), executable: true }]
-      : []),
+    ...(wrapped ? [{ ...file(FENCE_WRAPPER, fenceWrapper(wrapped.resource)), executable: true }] : []),
     ...(cron.length === 0 ? [] : [file('etc/cron.d/drbd-verify', cron)]),
     ...(lvm.length === 0 ? [] : [{ hostId, path: LVM_FILE, order: LVM_ORDER.devices, lines: lvm }]),
   ];

@@ -16,7 +16,9 @@ export function lvmFilter(replicas: readonly ReplicaPlan[], index: DesignIndex):
   const hidden = replicas.flatMap((replica) => hiddenDisks(replica, index));
   const grouped = hidden.filter(({ volume }) => volumeGroupOn(volume) !== '');
   const raw = hidden.filter((disk) => !grouped.includes(disk));
-  if (onLvm.length === 0 && hidden.length === 0) return [];
+  // A devices file keeps LVM away from DRBD devices too, and LVM warns about a filter beside it. For a hidden disk, the filter stays
+  // as a safeguard on hosts without that file.
+  if (hidden.length === 0 && (onLvm.length === 0 || hasDevicesFile(index.design.targetOs))) return [];
   const owners: ElementId[] = [
     ...new Set([...onLvm.map(({ replica }) => replica.id), ...hidden.map(({ volume }) => volume.id)]),
   ];

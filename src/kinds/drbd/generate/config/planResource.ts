@@ -3,6 +3,7 @@ import type { ElementId } from '#core/model/element.ts';
 import { isPlainPath } from '#core/model/isPlainPath.ts';
 import { isHostName } from '#core/network/isHostName.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
+import { managerOn } from '#core/resources/managerOn.ts';
 import { Address, Server } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { Replica, Volume, type Resource } from '../../model/elements.ts';
@@ -42,6 +43,8 @@ export interface ResourcePlan {
   /** True if its cluster manager relies on DRBD quorum to choose the primary. */
   readonly decidesItself: boolean;
   readonly needsFenceWrapper: boolean;
+  /** The replicas that Pacemaker never promotes: tiebreakers, and those outside the cluster. */
+  readonly unpromotedIds: readonly ElementId[];
 }
 
 /**
@@ -57,6 +60,8 @@ export function planResource(designed: Resource, context: ViewContext): Resource
   const resource: Resource = isManual ? { ...designed, fencing: 'dont-care' } : designed;
   const volumes = [...index.by(Volume, 'resourceId', resource.id)].sort((a, b) => a.number - b.number);
   const replicas = [...index.by(Replica, 'resourceId', resource.id)].sort((a, b) => a.nodeId - b.nodeId);
+  const isManaged = ({ serverId }: Replica): boolean => managerOn(serverId, context.managers) !== undefined;
+  const isOutside = (replica: Replica): boolean => !isManaged(replica) && replicas.filter(isManaged).length > 1;
   return {
     resource,
     name: requireGrammar(resource.resourceName, isResourceName, { elementId: resource.id, field: 'resourceName' }),
@@ -65,6 +70,7 @@ export function planResource(designed: Resource, context: ViewContext): Resource
     isManual,
     decidesItself: usesDrbdQuorumManager(resource, context),
     needsFenceWrapper: hasSlowFenceHandler(resource, index.design.targetOs),
+    unpromotedIds: replicas.flatMap((one) => (one.role === 'tie-breaker' || isOutside(one) ? one.id : [])),
   };
 }
 

@@ -6,7 +6,7 @@ import type { Resource, Volume } from '../../model/elements.ts';
 import { pairsOf } from '../../model/pairs.ts';
 import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
 import { block, line } from './drbdLines.ts';
-import { FENCE_WRAPPER } from './fenceWrapper.ts';
+import { FENCE_WRAPPER, stockFenceHandler } from './fenceWrapper.ts';
 import { netLines, optionalStatement, peerStatements } from './netLines.ts';
 import type { ReplicaPlan, ResourcePlan } from './planResource.ts';
 
@@ -31,12 +31,14 @@ function handlerLines(resource: Resource, needsFenceWrapper: boolean): readonly 
   ].map(line);
 }
 
-function fenceHandlers({ fencing, generation }: Resource, needsWrapper: boolean): readonly string[] {
-  if (fencing === 'dont-care') return [];
-  const handler = needsWrapper ? `/${FENCE_WRAPPER}` : `${SCRIPTS}/crm-fence-peer.sh`;
-  return generation === '9'
-    ? [`fence-peer "${SCRIPTS}/crm-fence-peer.9.sh";`, `unfence-peer "${SCRIPTS}/crm-unfence-peer.9.sh";`]
-    : [`fence-peer "${handler}";`, `after-resync-target "${SCRIPTS}/crm-unfence-peer.sh";`];
+function fenceHandlers(resource: Resource, needsWrapper: boolean): readonly string[] {
+  if (resource.fencing === 'dont-care') return [];
+  return [
+    `fence-peer "${needsWrapper ? `/${FENCE_WRAPPER}` : stockFenceHandler(resource)}";`,
+    resource.generation === '9'
+      ? `unfence-peer "${SCRIPTS}/crm-unfence-peer.9.sh";`
+      : `after-resync-target "${SCRIPTS}/crm-unfence-peer.sh";`,
+  ];
 }
 
 /**
@@ -115,24 +117,34 @@ function onSection(replica: ReplicaPlan, plan: ResourcePlan): readonly ConfigLin
   return block(`on ${replica.host}`, own, replica.replica.id, replica.replica.serverId);
 }
 
-/** With one network, a connection mesh. With several networks, each pair of hosts gets one path per network (drbd.conf(5), path). */
-function connections(plan: ResourcePlan): readonly ConfigLine[] {
-  const { replicas, resource } = plan;
+/**
+ * With one network, a connection mesh. With several networks, each pair of hosts gets one path per network (drbd.conf(5), path).
+ *
+ * The fence handler only keeps Pacemaker from promoting a peer, so a peer that is never promoted gets no fencing policy. With one,
+ * the loss of a tiebreaker would suspend I/O until it is back, and that of a host outside the cluster for 90 s (crm-fence-peer.9.sh).
+ */
+function connections({ replicas, resource, unpromotedIds }: ResourcePlan): readonly ConfigLine[] {
   const paths = Math.min(...replicas.map((replica) => replica.endpoints.length));
-  if (paths <= 1) {
+  const isExempt = ({ replica }: ReplicaPlan): boolean =>
+    resource.fencing !== 'dont-care' && unpromotedIds.includes(replica.id);
+  if (paths <= 1 && !replicas.some(isExempt)) {
     const hosts = replicas.map((replica) => replica.host).join(' ');
     return block('connection-mesh', [line(`hosts ${hosts};`)], resource.id);
   }
   return pairsOf(replicas).flatMap((pair) => {
     const ids: ElementId[] = pair.map(({ replica }) => replica.id);
-    const sections = Array.from({ length: paths }, (_, at) =>
+    const pathAt = (at: number): readonly ConfigLine[] =>
       block(
         'path',
         pair.map(({ host, endpoints }) => line(`host ${host} address ${endpoints[at] ?? ''};`)),
         ...ids,
-      ),
-    );
-    return block('connection', sections.flat(), ...ids);
+      );
+    const ends =
+      paths <= 1
+        ? pair.map(({ host }) => line(`host ${host};`))
+        : Array.from({ length: paths }, (_, at) => pathAt(at)).flat();
+    const net = block('net', pair.some(isExempt) ? [line('fencing dont-care;')] : [], ...ids);
+    return block('connection', [...ends, ...net], ...ids);
   });
 }
 

@@ -4,7 +4,7 @@ import { quoteShell } from '#formats/shell.ts';
 import { needsAgent, type Program, type Switchover } from './planSwitchovers.ts';
 
 /** Matches all DRBD connection states that mean connected. DRBD 8.4 also reports resynchronization here (drbdadm(8), cstate). */
-export const CONNECTED = '^(Connected|(WFBitMap|Sync|PausedSync|Verify).*)$';
+const CONNECTED = '^(Connected|(WFBitMap|Sync|PausedSync|Verify).*)$';
 
 /** The shell commands that start and stop a resource. They can be repeated safely. */
 interface Action {
@@ -52,6 +52,11 @@ require_peers() {
   exit 1
 }
 
+if [[ " $* " == *' --dry-run '* && $1 =~ ^(start|stop)$ ]]; then
+  echo 'would run:'
+  exec sed -n "/^  $1)/,/;;/{//!p}" "$0"
+fi
+
 case "\${1:-}" in
   start)
 ${names.map((name) => `    [ "\${2:-}" = --peer-is-down ] || require_peers ${name}`).join('\n')}`,
@@ -61,7 +66,7 @@ ${names.map((name) => `    [ "\${2:-}" = --peer-is-down ] || require_peers ${nam
     ...linesOf('    ;;\n  stop)', ...ids),
     ...body(actions.toReversed(), 'stop'),
     ...linesOf(
-      '    ;;\n  *)\n    echo "Usage: $0 start [--peer-is-down] | stop" >&2\n    exit 2\n    ;;\nesac',
+      '    ;;\n  *)\n    echo "Usage: $0 start [--peer-is-down] [--dry-run] | stop [--dry-run]" >&2\n    exit 2\n    ;;\nesac',
       ...ids,
     ),
   ];

@@ -1,6 +1,6 @@
 # drbdadm ARGUMENT...: drbdadm repeats a drbdsetup command that has failed, so the secret is removed from its error output.
 drbdadm() {
-  { command drbdadm "$@" 2>&1 >&3 3>&- | sed -E 's/(shared-secret[= ]).*/\1.../' >&2; } 3>&1
+  { command drbdadm "$@" 2>&1 >&3 3>&- | sed -E 's/(shared-secret[= ]).*/\1.../' >&2 && return "${PIPESTATUS[0]}"; } 3>&1
 }
 
 # drbd_file RESOURCE: prints the file that defines the resource.
@@ -93,12 +93,6 @@ drbd_reconnect() {
 drbd_forget() {
   drbdsetup del-peer "$1" "$2" 2>/dev/null || true
   drbdsetup forget-peer "$1" "$2" || caution "the bitmap of the node $2 of $1 was not freed on $HOST"
-}
-
-# drbd_has_data RESOURCE: succeeds if all disks of the resource are attached and up to date on this host.
-drbd_has_data() {
-  local disks
-  disks=$(drbdadm dstate "$1") && [ -n "$disks" ] && ! grep -v '^UpToDate/' <<<"$disks"
 }
 
 # drbd_need_blank DEVICE...: exits unless each device is empty, or CONFIRM names it as HOST:DEVICE.

@@ -121,7 +121,11 @@ function planResourceChange(
     return steps && { before, after, repair: undefined, steps };
   }
   const repair = findRepair(before, after, context);
-  const options = optionSteps(repair ? { ...before, replicas: after.replicas } : before, after, context);
+  const options = optionSteps(
+    repair ? { ...before, replicas: after.replicas, unpromotedIds: after.unpromotedIds } : before,
+    after,
+    context,
+  );
   if (!repair || !options) requireNothingBlank(before, context);
   if (!options) return undefined;
   // A new disk is not grown, and the volume can grow only after it has the data.

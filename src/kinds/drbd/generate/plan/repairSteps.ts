@@ -4,7 +4,7 @@ import type { ElementId } from '#core/model/element.ts';
 import { quoteShell } from '#formats/shell.ts';
 import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
 import type { DiskPlan } from '../config/planResource.ts';
-import { isUpCheck, serversOf } from '../runbook/resourceHosts.ts';
+import { serversOf } from '../runbook/resourceHosts.ts';
 import { replicaIdsOf, type Repair, type Replacement } from './findRepair.ts';
 
 const NO_UNDO = 'A replacement is not reverted.';
@@ -65,8 +65,8 @@ function leaveStep({ old, now }: Replacement, { plan: { name } }: Repair): reado
       impact: 'degraded',
       explanation: `The step is skipped if ${old.host} cannot be reached. It fails while the device is in use there. The disks keep their data.`,
       hostIds: [old.replica.serverId],
-      commands: [`! ${isUpCheck(name)} || drbdadm down ${name}`],
-      check: `! ${isUpCheck(name)}`,
+      commands: [`! drbd_is_up ${name} || drbdadm down ${name}`],
+      check: `! drbd_is_up ${name}`,
       needs: [facts.idle],
     },
   ];
@@ -171,13 +171,13 @@ function syncStep({ now, disks, isNewHost }: Replacement, { plan: { name }, sour
     explanation:
       'The services keep running. While they write, DRBD slows the synchronization down as far as c-min-rate. If the wait ends first, run the script again.',
     hostIds: [now.replica.serverId],
-    commands: [`if ${isUpCheck(name)}; then drbdadm adjust ${name}; else drbdadm up ${name}; fi`, `drbd_await ${name}`],
-    check: disks.length > 0 ? `drbd_has_data ${name}` : isUpCheck(name),
+    commands: [`if drbd_is_up ${name}; then drbdadm adjust ${name}; else drbdadm up ${name}; fi`, `drbd_await ${name}`],
+    check: disks.length > 0 ? `drbd_has_data ${name}` : `drbd_is_up ${name}`,
     needs: [
       facts.file(`/etc/drbd.d/${name}.res`),
       { ...facts.ports, on: [now.replica.serverId, ...serversOf(sources)] },
     ],
-    ...(isNewHost && { undo: [`! ${isUpCheck(name)} || drbdadm down ${name}`] }),
+    ...(isNewHost && { undo: [`! drbd_is_up ${name} || drbdadm down ${name}`] }),
     provides: [facts.replicas],
   };
 }

@@ -1,6 +1,6 @@
 import { byStepOrder } from '#bundle/runbook/order.ts';
-import { execFileSync } from '#tests/support/hostShell.ts';
 import { expect, test } from 'vitest';
+import { scratchHost } from '#tests/support/scratchHost.ts';
 import { template } from '#tests/rules/designs.ts';
 import { drbd84Design, tieBreakerDesign } from '#tests/support/drbdVariants.ts';
 import type { RunbookStep } from '#bundle/runbook/deployment.ts';
@@ -11,7 +11,7 @@ import { deploy } from './index.ts';
 
 function adjusts(design: Design): readonly RunbookStep[] {
   const { steps = [] } = deploy(engine.analyze(design).view);
-  return steps.filter(({ run }) => run.includes('drbdadm adjust '));
+  return steps.filter(({ run }) => run.includes('drbd_adjust_safely '));
 }
 
 test('every host of a resource takes over changes, after it was brought up', () => {
@@ -22,26 +22,25 @@ test('every host of a resource takes over changes, after it was brought up', () 
 });
 
 test('the dry run is shown without the secret, and read, before anything is changed', () => {
-  const [{ run } = { run: '' }] = adjusts(template('drbd-single-primary')());
-  expect(run.indexOf('drbdadm -d adjust')).toBeLessThan(run.indexOf('drbdadm adjust'));
-  const [shows = ''] = /^say .*\$changes.*$/m.exec(run) ?? [];
-  const env = { ...process.env, changes: 'drbdsetup net-options --timeout=9 --shared-secret=open sesame\nnext' };
-  expect(execFileSync('bash', ['-c', `say() { echo "$*"; }; ${shows}`], { env, encoding: 'utf8' })).toBe(
-    'drbdsetup net-options --timeout=9 --shared-secret=...\nnext\n',
-  );
-  expect(run.trimEnd()).toMatch(/drbdadm adjust \S+$/);
+  const mock = `drbdadm() { if [ "$1" = -d ]; then echo "drbdsetup $verb --shared-secret=open sesame"; else echo "$*"; fi; }`;
+  const adjust = (verb: string): string =>
+    scratchHost(drbd84Design(), 'bob', mock).run(`verb=${verb}\n${adjusts(drbd84Design())[0].run}`).output;
+  expect(adjust('net-options')).toBe('drbdsetup net-options --shared-secret=...\nadjust kolab\n');
+  expect(adjust('detach')).toMatch(/^drbdsetup detach \S+\n.*cannot be applied while kolab is running.*\n$/);
 });
 
 test('a node id is asked for where DRBD has one', () => {
-  expect(adjusts(tieBreakerDesign()).map(({ done = '' }) => /\$2 != "(\d);"/.exec(done)?.[1])).toEqual(['0', '1', '2']);
-  for (const { done } of adjusts(drbd84Design())) expect(done).not.toContain('node-id');
+  expect(adjusts(tieBreakerDesign()).map(({ done }) => done)).toEqual(
+    [0, 1, 2].map((id) => `drbd_is_adjusted r0 ${id}`),
+  );
+  for (const { done } of adjusts(drbd84Design())) expect(done).toBe('drbd_is_adjusted kolab');
 });
 
 test('two primaries are not disconnected: one is demoted first, by its manager or manually, and returns last', () => {
   const managed = template('drbd-dual-primary')();
   const wordsOf = (design: Design): string => {
     const [{ run } = { run: '' }] = adjusts(design);
-    return / {4}fail '(data is primary .*)'/.exec(run)?.[1] ?? '';
+    return /'(Take .*)'/.exec(run)?.[1] ?? '';
   };
   expect(wordsOf(managed)).toMatch(
     /crm_resource --ban --resource p_drbd_\S+-clone --node alice, .*run this script.*--clear --resource p_drbd_\S+-clone --node alice/,
@@ -54,6 +53,7 @@ test('two primaries are not disconnected: one is demoted first, by its manager o
 });
 
 test('roles are queried with the command of the DRBD version', () => {
-  for (const { run } of adjusts(tieBreakerDesign())) expect(run).toContain('roles=$(drbdsetup status r0)');
-  for (const { run } of adjusts(drbd84Design())) expect(run).toContain('roles=$(drbdadm role kolab)');
+  const mocks = `drbdadm() { echo Secondary/Primary; }\ndrbdsetup() { printf 'r0 role:Primary\\n  disk:UpToDate\\n  bob role:Secondary\\n'; }`;
+  const { output } = scratchHost(drbd84Design(), 'bob', mocks).run('drbd_roles r0 8.4; drbd_roles r0 9');
+  expect(output).toBe('Secondary\nPrimary\nPrimary\nSecondary\n');
 });

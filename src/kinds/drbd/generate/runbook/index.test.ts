@@ -1,5 +1,6 @@
 import { byStepOrder } from '#bundle/runbook/order.ts';
 import { describe, expect, test } from 'vitest';
+import { scratchHost } from '#tests/support/scratchHost.ts';
 import { change, template } from '#tests/rules/designs.ts';
 import { drbd84Design, drbd9Design, threeReplicaDesign, tieBreakerDesign } from '#tests/support/drbdVariants.ts';
 import { reactorTieBreakerDesign } from '#tests/support/reactorDesigns.ts';
@@ -37,12 +38,12 @@ describe('the kernel module', () => {
   ])('of DRBD 9 has to be known on %s before anything is changed', (targetOs, known) => {
     const [look] = stepsOf({ ...pair(), targetOs }, 'preflight');
     expect(look?.done).toContain(known);
-    expect(look?.done).toContain(String.raw`'^9\.'`);
+    expect(look?.done).toContain('drbd_has_module 9');
   });
 
   test('of 8.4 is that of the kernel', () => {
     const [look] = stepsOf(drbd84Design(), 'preflight');
-    expect(look?.done).toContain(String.raw`'^8\.4\.'`);
+    expect(look?.done).toContain('drbd_has_module 8.4');
     expect(look?.done).not.toContain('drbd-dkms');
   });
 });
@@ -67,7 +68,7 @@ describe('metadata', () => {
   test('is created once on every disk, after confirmation', () => {
     const [step] = stepsOf(pair(), 'storage').filter(({ destroys }) => destroys);
     expect(step).toMatchObject({ hostIds: ['server-alice', 'server-bob'], destroys: { name: 'kolab' } });
-    expect(step?.done).toContain('drbdadm dump-md kolab');
+    expect(step?.done).toContain('drbd_has_metadata kolab');
     expect(step?.run).toMatch(/need_empty \/dev\/vg0\/kolab\ndrbdadm create-md --force kolab/);
   });
 
@@ -91,11 +92,18 @@ test('the initial sync starts once, on one host, after confirmation', () => {
   const forced = shared.filter(({ run }) => run.includes('--force'));
   expect(forced).toHaveLength(1);
   expect(forced[0]).toMatchObject({ destroys: { name: 'kolab' } });
-  expect(forced[0]?.done).toContain('UpToDate');
+  expect(forced[0]?.done).toContain('drbd_has_data kolab');
   // Not even with confirmation after a failover, when another host has newer data.
-  expect(forced[0]?.run).toMatch(
-    /^\[ ! -e .*filled-kolab.* \|\|\n {2}fail .*\n! drbdadm dstate kolab .*Outdated.* \|\|\n {2}fail .*\ndrbdadm primary --force kolab\n: >.*filled-kolab"$/,
+  const host = scratchHost(
+    pair(),
+    'alice',
+    'drbdadm() { if [ "$1" = dstate ]; then echo "$disks"; else echo "$*"; fi; }',
   );
+  const outputs = ['Outdated/DUnknown', 'Inconsistent/Inconsistent', 'Inconsistent/Inconsistent'].map(
+    (disks) => host.run(`disks=${disks}\n${forced[0].run}`).output,
+  );
+  const refusal = expect.stringMatching(/has already been initialized.*\n$/);
+  expect(outputs).toEqual([refusal, 'primary --force kolab\n', refusal]);
   expect(shared.at(-1)?.run).toBe('drbdadm secondary kolab');
 });
 
@@ -110,7 +118,13 @@ test('the verification requires every host to see all other disks as up to date'
   expect(checkOn('server-alice')).toMatch(/disk:UpToDate' <<<"\$status" \| wc -l\)" -eq 1/);
   expect(checkOn('server-charlie')).toMatch(/peer-disk:UpToDate' <<<"\$status" \| wc -l\)" -eq 2/);
   expect(checkOn('server-charlie')).not.toContain('(^| )disk');
-  expect(stepsOf(drbd84Design(), 'verify')[0]?.check).toContain('UpToDate/UpToDate');
+  const host = scratchHost(
+    drbd84Design(),
+    'bob',
+    'drbdadm() { if [ "$1" = cstate ]; then echo Connected; else echo "UpToDate/$peer"; fi; }',
+  );
+  const [{ check }] = stepsOf(drbd84Design(), 'verify');
+  expect(['UpToDate', 'Outdated'].map((peer) => host.run(`peer=${peer}; ${check}`).status)).toEqual([0, 1]);
 });
 
 describe('recovery from split brain', () => {
@@ -161,14 +175,16 @@ test('taking a resource down keeps its data', () => {
 });
 
 test('a sync in progress is distinguished from a fault, with its expected duration', () => {
-  const [{ run } = { run: '' }] = stepsOf(pair(), 'verify');
-  expect(run).toMatch(/^drbdadm status kolab[^]*\nwait_for \d+ /);
+  const mocks =
+    'drbdadm() { echo SyncTarget; }\ndrbdsetup() { echo replication:SyncTarget; }\nsleep() { SECONDS=$((SECONDS + 600)); }';
+  const outputOf = (design: Design): string =>
+    scratchHost(design, 'bob', mocks).run(stepsOf(design, 'verify')[0].run).output;
+  const run = outputOf(pair());
   expect(run).toMatch(
-    /fail 'synchronization or verification of kolab is still in progress[^]*initial synchronization of [\d.]+ [GT]iB takes at least \d+ (minutes|hours)/,
+    /waiting up to[^]*synchronization or verification of kolab is still in progress[^]*initial synchronization of [\d.]+ [GT]iB takes at least \d+ (minutes|hours)/,
   );
   expect(run).toContain('drbdsetup status kolab --verbose --statistics');
-  const [old] = stepsOf(drbd84Design(), 'verify');
-  expect(old?.run).toContain('Monitor it with cat /proc/drbd');
+  expect(outputOf(drbd84Design())).toContain('Monitor it with cat /proc/drbd');
 });
 
 test('the page explains where verification shows differences, and how to repair them', () => {

@@ -10,7 +10,7 @@ import type {
 import { STATE_FOLDER } from '#bundle/runbook/library/index.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { escapeMarkdown } from '#formats/markdown.ts';
-import { quoteShell } from '#formats/shell.ts';
+import { shellCommand } from '#formats/shell.ts';
 import { Address, supportStatusOf } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { Resource } from '../../model/elements.ts';
@@ -18,14 +18,21 @@ import { usedNetworkIds } from '../../model/usedNetworkIds.ts';
 import { planResource, type ResourcePlan } from '../config/planResource.ts';
 import { planSwitchovers } from '../config/planSwitchovers.ts';
 import { initramfsSteps } from './initramfsSteps.ts';
+import library from './library.sh?raw';
 import { moduleSteps, moduleUpdateSections, packages } from './packages.ts';
 import { recordResource, resourceStateKey } from './recordResource.ts';
 import { serversOf, withDisk } from './resourceHosts.ts';
 import { sharedSteps } from './sharedSteps.ts';
 import { splitBrain } from './splitBrain.ts';
 import { storageSteps } from './storageSteps.ts';
-import { firstStartSteps, switchoverPackages, switchoverSection, switchoverUpdateSection } from './switchover.ts';
-import { verifySteps } from './verifySteps.ts';
+import {
+  firstStartSteps,
+  switchoverChecks,
+  switchoverPackages,
+  switchoverSection,
+  switchoverUpdateSection,
+} from './switchover.ts';
+import { runningSteps, verifySteps } from './verifySteps.ts';
 import { volumeSteps } from './volumeSteps.ts';
 
 /** Deploys DRBD resources on empty disks, with recovery procedures. */
@@ -49,8 +56,10 @@ export function deploy(context: ViewContext): DeploymentPart {
         ...recordResource(plan, context),
       ]),
       ...switchovers.flatMap((one) => firstStartSteps(one, context)),
-      ...plans.flatMap((plan) => verifySteps(plan, context)),
+      ...plans.flatMap((plan) => [...verifySteps(plan, context), ...runningSteps(plan, context)]),
+      ...switchovers.flatMap(switchoverChecks),
     ],
+    library: [library],
     sections: [
       ...switchovers.map(switchoverUpdateSection),
       ...moduleUpdateSections(plans, context),
@@ -99,11 +108,6 @@ function sharedSecret(plans: readonly ResourcePlan[]): readonly Secret[] {
  */
 function conflictSteps(plan: ResourcePlan): readonly RunbookStep[] {
   const { name, resource, volumes, replicas } = plan;
-  const files = '/etc/drbd.conf /etc/drbd.d/*.res';
-  const inFiles = (pattern: string): string => `grep -lEs ${quoteShell(pattern)} ${files} | head -n 1`;
-  // The existing resource's data might be in use, on this host or on its peers.
-  const away =
-    'Choose a different name or minor number in the design. Only if the data of the existing resource is no longer needed, run drbdadm down on all its hosts and remove its configuration file';
   return [
     {
       phase: 'preflight',
@@ -112,16 +116,7 @@ function conflictSteps(plan: ResourcePlan): readonly RunbookStep[] {
       requires: `Keep the name and the minor numbers of the DRBD resource ${name} free.`,
       hostIds: serversOf(replicas),
       done: `is_ours /etc/drbd.d/${name}.res`,
-      run: [
-        `file=$(${inFiles(`^[[:space:]]*resource[[:space:]]+"?${name.replaceAll('.', '\\.')}"?([[:space:]{]|$)`)}) || true
-[ -z "$file" ] || fail ${quoteShell(`a resource named ${name} already exists in `)}"$file. ${away}"`,
-        ...volumes.map(
-          ({ minor }) => `file=$(${inFiles(`minor[[:space:]]+${minor};|/dev/drbd${minor};`)}) || true
-[ -z "$file" ] || fail "minor number ${minor} is already used in $file. ${away}"
-[ ! -e /sys/block/drbd${minor} ] || [ "$(cat /sys/block/drbd${minor}/size)" -eq 0 ] ||
-  fail '/dev/drbd${minor} is in use. ${away}'`,
-        ),
-      ].join('\n'),
+      run: shellCommand('drbd_need_unused', name, ...volumes.map(({ minor }) => minor)),
       elementIds: [resource.id, ...volumes.map(({ id }) => id)],
     },
   ];
@@ -183,7 +178,7 @@ function withModuleSource(step: RunbookStep, index: DesignIndex): RunbookStep {
   const status = supportStatusOf(`drbd-${generation}`, index.design.targetOs);
   const requires =
     status?.have === 'elsewhere'
-      ? `Add the package repository for DRBD ${generation}, which is available ${status.where}.`
+      ? `Add the package repository for DRBD ${generation}, which is available ${status.where}. With Secure Boot, enroll the key that signs its module (mokutil --import) and reboot.`
       : `Use a kernel for which the DRBD ${generation} module is available.`;
   return { ...step, requires };
 }

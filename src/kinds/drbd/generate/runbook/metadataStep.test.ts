@@ -7,10 +7,11 @@ import { deploy } from './index.ts';
 
 /** Whether the runbook finds metadata, given the output and exit status of `drbdadm dump-md` on a host where the resource is down. */
 function hasMetadata(says: string, status: number): boolean {
-  const { steps } = joinDeployments([deploy(engine.analyze(template('drbd-single-primary')()).view)]);
+  const { steps, library } = joinDeployments([deploy(engine.analyze(template('drbd-single-primary')()).view)]);
   const step = steps.find(({ title }) => title === 'Create the DRBD metadata for kolab');
   const script = [
     'set -euo pipefail',
+    ...library,
     'drbdsetup() { return 10; }',
     'drbdadm() { [ "$1" = dump-md ] || return 10; echo "$SAYS" >&2; return "$STATUS"; }',
     `if {\n${step?.done ?? ''}\n} >/dev/null 2>&1; then exit 0; else exit 3; fi`,

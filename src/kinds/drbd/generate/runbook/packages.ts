@@ -20,7 +20,10 @@ const GUIDE = 'https://linbit.com/drbd-user-guide/drbd-guide-9_0-en/';
  */
 const SOURCES: Readonly<Record<SystemFamily, Readonly<Record<Resource['generation'], Source>>>> = {
   debian: {
-    '8.4': { install: '', hint: 'the kernel of this system does not provide DRBD 8.4; it loads DRBD 9 instead' },
+    '8.4': {
+      install: '',
+      hint: 'the running kernel has no module for DRBD 8.4. If modinfo drbd finds none, install the generic kernel or, on Ubuntu before 25.10, its linux-modules-extra package. If it finds DRBD 9, remove that or select it in the design',
+    },
     '9': {
       install:
         'DEBIAN_FRONTEND=noninteractive apt-get install -y -q "linux-headers-$(uname -r)" && DEBIAN_FRONTEND=noninteractive apt-get install -y -q drbd-dkms',
@@ -79,7 +82,7 @@ export function moduleSteps(plans: readonly ResourcePlan[], { index }: ViewConte
     const own = plans.filter(({ resource }) => resource.generation === generation);
     if (own.length === 0) return [];
     const { install, known, hint } = SOURCES[family][generation];
-    const has = `modinfo -F version drbd 2>/dev/null | grep '^${generation.replace('.', '\\.')}\\.' >/dev/null`;
+    const has = `drbd_has_module ${generation}`;
     const common = {
       hostIds: [...new Set(own.flatMap(({ replicas }) => serversOf(replicas)))],
       elementIds: own.map(({ resource }) => resource.id),
@@ -100,9 +103,7 @@ export function moduleSteps(plans: readonly ResourcePlan[], { index }: ViewConte
         title: `Install the DRBD ${generation} kernel module`,
         done: `${has} && command -v drbdadm`,
         run: install === '' ? `fail ${quoteShell(hint)}` : `{ ${install}; } || fail ${quoteShell(hint)}`,
-        // A loaded module of another version stays until it is unloaded.
-        check: `${has} &&
-{ [ ! -e /sys/module/drbd/version ] || grep '^${generation.replace('.', '\\.')}\\.' /sys/module/drbd/version || modprobe -r drbd; }`,
+        check: `drbd_load_module ${generation}`,
       },
     ];
   });

@@ -29,13 +29,3 @@ export function isManaged(plan: ResourcePlan, { managers }: ViewContext): boolea
 export function serversOf(replicas: readonly ReplicaPlan[]): ElementId[] {
   return replicas.map(({ replica }) => replica.serverId);
 }
-
-/** A shell test for whether the resource is up, shown by `local/peer` disk states (drbdadm(8), dstate). */
-export function isUpCheck(name: string): string {
-  return `drbdadm dstate ${name} 2>/dev/null | grep / >/dev/null`;
-}
-
-/** A shell test for whether all volumes of the resource are UpToDate on this host. */
-export function isHealthyCheck(name: string): string {
-  return `disks=$(drbdadm dstate ${name}) && [ -n "$disks" ] && ! grep -v '^UpToDate/' <<<"$disks"`;
-}

@@ -1,11 +1,9 @@
 import { deployedTestCommand } from '#bundle/runbook/deployedState.ts';
 import type { RunbookStep } from '#bundle/runbook/deployment.ts';
-import { quoteShell } from '#formats/shell.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import type { ResourcePlan } from '../config/planResource.ts';
-import { CONNECTED } from '../config/switchoverScript.ts';
 import { resourceStateKey } from './recordResource.ts';
-import { isHealthyCheck, isManaged, preferredServerOf, withDisk } from './resourceHosts.ts';
+import { isManaged, preferredServerOf, withDisk } from './resourceHosts.ts';
 
 /**
  * The steps that run once, on one host, after the resource is up everywhere: start the initial synchronization and stay
@@ -22,19 +20,16 @@ export function sharedSteps(plan: ResourcePlan, context: ViewContext): readonly 
   };
   const others = withDisk(plan).filter(({ replica }) => replica.id !== home.replica.id);
   const isLeft = deployedTestCommand(resourceStateKey(name));
-  const filled = `"$STATE/$DESIGN/filled-${name}"`;
   // Once in service, the resource might be stopped or up to date only on another host, so the script leaves it alone.
-  const isLeftOrGood = `${isLeft} || { ${isHealthyCheck(name)}; }`;
-  const isPrimary = `drbdadm role ${name} | grep '^Primary' >/dev/null`;
-  const test = `drbdadm cstate ${name} | grep -E '${CONNECTED}' && ! drbdadm cstate ${name} | grep -Ev '${CONNECTED}'`;
+  const isLeftOrGood = `${isLeft} || drbd_has_data ${name}`;
+  const isPrimary = `drbd_is_primary ${name}`;
   return [
     {
       ...common,
       stage: 'drbd-connected' as const,
       title: `Check that ${name} is connected on all ${replicas.length} hosts`,
       done: isLeft,
-      run: `wait_for 300 ${quoteShell(test)} ${quoteShell(`${name} to connect to its peers`)} ||
-  fail ${quoteShell(`${name} is not connected. On all hosts, check drbdadm status ${name}, the firewall and the shared secret`)}`,
+      run: `drbd_await_peers ${name}`,
     },
     {
       ...common,
@@ -45,14 +40,7 @@ export function sharedSteps(plan: ResourcePlan, context: ViewContext): readonly 
         name,
         what: `Overwrites any data of ${name} on ${others.map(({ host }) => host).join(' and ')} with the data from ${home.host}`,
       },
-      // This runs only once, before the resource is used. Repeating it after a failover or during a resync would make
-      // outdated data authoritative, even with confirmation.
-      run: `[ ! -e ${filled} ] ||
-  fail ${quoteShell(`${name} has already been initialized. Read 95-split-brain-recovery.md before you decide which data to keep`)}
-! drbdadm dstate ${name} | grep -v '^UpToDate/' | grep -E 'UpToDate|Outdated|Consistent' ||
-  fail ${quoteShell(`${name} has already been initialized. Wait for it to connect and resynchronize, or see 95-split-brain-recovery.md`)}
-drbdadm primary --force ${name}
-: >${filled}`,
+      run: `drbd_need_uninitialized ${name}\ndrbdadm primary --force ${name}\nleave_marker filled-${name}`,
       check: isLeftOrGood,
     },
     {

@@ -8,7 +8,7 @@ import type { ViewContext } from '#kinds/contract/kind.ts';
 import type { ReplicaPlan, ResourcePlan } from '../config/planResource.ts';
 import { adjustSteps } from './adjustSteps.ts';
 import { resourceStateKey } from './recordResource.ts';
-import { isUpCheck, serversOf, withDisk } from './resourceHosts.ts';
+import { serversOf, withDisk } from './resourceHosts.ts';
 
 /** The per-host steps: create the metadata and bring up the resources as secondary. */
 export function storageSteps(plans: readonly ResourcePlan[], context: ViewContext): readonly RunbookStep[] {
@@ -29,16 +29,15 @@ function serviceSteps(plans: readonly ResourcePlan[], { index, managers }: ViewC
   // A tiebreaker outside the cluster needs the drbd service.
   const own = hostIds.filter((hostId) => !left.includes(hostId));
   const elementIds = plans.map(({ resource }) => resource.id);
-  const isEnabled = '"$(systemctl is-enabled drbd 2>/dev/null)"';
   const steps: readonly RunbookStep[] = [
     {
       phase: 'storage',
       stage: 'drbd-unit',
       title: 'Disable DRBD at boot (managed by the cluster)',
       hostIds: left,
-      done: `[ ${isEnabled} != enabled ]`,
+      done: 'is_disabled drbd',
       run: 'systemctl disable drbd',
-      check: `[ ${isEnabled} != enabled ]`,
+      check: 'is_disabled drbd',
       elementIds,
     },
     verifyDisabledStep({ unit: 'drbd', hostIds: left, elementIds }),
@@ -47,7 +46,7 @@ function serviceSteps(plans: readonly ResourcePlan[], { index, managers }: ViewC
       stage: 'drbd-unit',
       title: 'Enable DRBD at boot',
       hostIds: own,
-      done: `[ ${isEnabled} = enabled ]`,
+      done: '! is_disabled drbd',
       run: 'systemctl enable drbd',
       elementIds,
     },
@@ -59,8 +58,8 @@ function serviceSteps(plans: readonly ResourcePlan[], { index, managers }: ViewC
             title: 'Make the SELinux domain of DRBD permissive',
             hostIds: left,
             // The SELinux policy does not allow everything DRBD does (Clusters from Scratch, Replicate Storage Using
-            // DRBD).
-            done: `[ "$(getenforce)" != Enforcing ] || semanage permissive -l | grep drbd_t`,
+            // DRBD). A policy without the module, as on EL 10, does not confine DRBD, and semanage would fail.
+            done: `[ "$(getenforce)" != Enforcing ] || ! semodule -l | grep -w drbd || semanage permissive -l | grep drbd_t`,
             run: 'semanage permissive -a drbd_t',
             elementIds,
           },
@@ -73,9 +72,7 @@ function serviceSteps(plans: readonly ResourcePlan[], { index, managers }: ViewC
 function metadataStep({ name, resource }: ResourcePlan, { replica, disks }: ReplicaPlan): RunbookStep {
   // Excludes devices that hold the metadata of several volumes.
   const devices = [...new Set(disks.map(({ path }) => path))];
-  // After a crash, such as the fencing test, dump-md only reports that the activity log must be applied, which `drbdadm up` does.
-  const dump = `drbdadm dump-md ${name} </dev/null`;
-  const exists = `${isUpCheck(name)} ||\n${dump} >/dev/null || { ${dump} 2>&1 || true; } | grep apply-al >/dev/null`;
+  const exists = `drbd_has_metadata ${name}`;
   // The step never overwrites a filesystem, even when confirmed.
   return {
     phase: 'storage',
@@ -86,7 +83,7 @@ function metadataStep({ name, resource }: ResourcePlan, { replica, disks }: Repl
     destroys: { name, what: `Destroys all data on ${devices.join(' and ')}` },
     run: `${devices.map((device) => `need_empty ${quoteShell(device)}`).join('\n')}
 drbdadm create-md --force ${name} </dev/null`,
-    check: `{ ${exists}; }`,
+    check: exists,
     undo: 'The metadata stays on the new disk.',
     needs: [facts.file(`/etc/drbd.d/${name}.res`)],
     elementIds: [resource.id, replica.id],
@@ -102,7 +99,7 @@ function upSteps({ name, resource, replicas }: ResourcePlan, { managers }: ViewC
     hostIds: ids,
     done: isUpOrLeft,
     run: `drbdadm up ${name}`,
-    check: `{ ${isUpOrLeft}; }`,
+    check: isUpOrLeft,
     undo: [`drbdadm down ${name}`],
     needs: [facts.file(`/etc/drbd.d/${name}.res`), facts.ports],
     elementIds: [resource.id],
@@ -111,8 +108,8 @@ function upSteps({ name, resource, replicas }: ResourcePlan, { managers }: ViewC
   const own = hostIds.filter((id) => !left.includes(id));
   // Do not bring up an already deployed resource, because the cluster may have stopped it on purpose.
   const steps = [
-    up(left, `${isUpCheck(name)} || ${deployedTestCommand(resourceStateKey(name))}`),
-    up(own, isUpCheck(name)),
+    up(left, `drbd_is_up ${name} || ${deployedTestCommand(resourceStateKey(name))}`),
+    up(own, `drbd_is_up ${name}`),
   ];
   return steps.filter((step) => step.hostIds.length > 0);
 }

@@ -2,6 +2,7 @@ import { linesOf } from '#bundle/files/configFragment.ts';
 import { recordDeployedCommand, deployedTestCommand } from '#bundle/runbook/deployedState.ts';
 import type { PackageNeed, RunbookSection, RunbookStep } from '#bundle/runbook/deployment.ts';
 import { escapeMarkdown } from '#formats/markdown.ts';
+import { shellCommand } from '#formats/shell.ts';
 import { KOLAB_CONF, mayBeKolab, TARGET_SYSTEMS } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { needsAgent, type Switchover } from '../config/planSwitchovers.ts';
@@ -37,6 +38,38 @@ export function firstStartSteps(switchover: Switchover, context: ViewContext): r
       elementIds: plans.map(({ resource }) => resource.id),
     },
   ];
+}
+
+/** Checks that the primary has what the switchover script starts. No cluster manager would notice if it had not. */
+export function switchoverChecks(switchover: Switchover): readonly RunbookStep[] {
+  const { plans, path, hostIds, resources, fixedMounts, fixedServices } = switchover;
+  const [{ name, resource }] = plans;
+  return hostIds.flatMap((hostId): RunbookStep[] => {
+    const programs = [...resources, ...fixedServices].filter(
+      (one) => one.serverIds.includes(hostId) && !needsAgent(one),
+    );
+    const tests = [
+      ...fixedMounts.flatMap((mount) => (mount.serverId === hostId ? [['mountpoint', mount.path]] : [])),
+      ...programs.map(({ agent, parameters: { directory = '' } }) =>
+        agent.standard === 'systemd' ? ['systemctl', 'is-active', agent.type] : ['mountpoint', directory],
+      ),
+    ];
+    if (tests.length === 0) return [];
+    const lines = tests.map(
+      (words) =>
+        `  ${shellCommand(...words)} >/dev/null ||\n    ${shellCommand('fail', `${words.at(-1)} is not active on the primary. Run /${path} start`)}`,
+    );
+    return [
+      {
+        phase: 'verify',
+        stage: 'services-running',
+        title: `Check that the primary of ${name} runs its mounts and services`,
+        hostIds: [hostId],
+        run: [`if drbd_is_primary ${name}; then`, ...lines, 'fi'].join('\n'),
+        elementIds: [resource.id],
+      },
+    ];
+  });
 }
 
 /** The procedures for a planned switchover, a failed primary and a reboot (DRBD user's guide, basic manual failover). */

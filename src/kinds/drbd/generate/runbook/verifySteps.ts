@@ -1,12 +1,14 @@
 import type { RunbookStep } from '#bundle/runbook/deployment.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { printSize } from '#core/model/size.ts';
-import { quoteShell } from '#formats/shell.ts';
+import { managerOn } from '#core/resources/managerOn.ts';
+import { shellCommand } from '#formats/shell.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { initialSync } from '../../model/initialSync.ts';
+import { primariesOf } from '../../simulation/primaries.ts';
 import type { ReplicaPlan, ResourcePlan } from '../config/planResource.ts';
 import { verifyCron } from '../config/verifyCron.ts';
-import { withDisk } from './resourceHosts.ts';
+import { serversOf, withDisk } from './resourceHosts.ts';
 
 /** Checks that all hosts are connected, all replicas are up to date, and any specified verification is scheduled. */
 export function verifySteps(plan: ResourcePlan, { index }: Pick<ViewContext, 'index'>): readonly RunbookStep[] {
@@ -17,8 +19,8 @@ export function verifySteps(plan: ResourcePlan, { index }: Pick<ViewContext, 'in
       stage: 'drbd-status',
       title: `Check that ${name} is connected and up to date`,
       hostIds: [replica.replica.serverId],
-      run: [`drbdadm status ${name} || cat /proc/drbd`, settle(replica, plan, index)].join('\n'),
-      check: resource.generation === '9' ? isGood9(replica, plan) : isGood84(name),
+      run: awaitSync(plan, index),
+      check: resource.generation === '9' ? isGood9(replica, plan) : `drbd_is_in_sync ${name}`,
       elementIds: [resource.id, replica.replica.id],
     })),
     ...replicas
@@ -35,33 +37,39 @@ export function verifySteps(plan: ResourcePlan, { index }: Pick<ViewContext, 'in
   ];
 }
 
+/** Checks that a host is primary, and that the module, the tools and the cluster manager work together. */
+export function runningSteps(plan: ResourcePlan, { simulation, managers }: ViewContext): readonly RunbookStep[] {
+  const { name, resource, replicas, decidesItself } = plan;
+  const { generation, fencing } = resource;
+  const common = { phase: 'verify', stage: 'drbd-status', rank: 1, elementIds: [resource.id] } as const;
+  // drbd-reactor 1.11 refuses to start with older versions.
+  const versions = decidesItself ? '9.1.7 9.29' : `${generation} ${generation}`;
+  const tools = replicas.map(({ replica: { serverId, role } }): RunbookStep => {
+    const fences =
+      fencing !== 'dont-care' && role !== 'tie-breaker' && managerOn(serverId, managers)?.decidesBy === 'votes';
+    const run = `drbd_need_versions ${versions}${fences ? `\ndrbd_need_fence_handler ${name}` : ''}`;
+    return { ...common, title: `Check that the tools of ${name} work together`, hostIds: [serverId], run };
+  });
+  if (primariesOf(resource, simulation).length === 0) return tools;
+  const run = `drbd_need_primary ${name} ${generation}`;
+  return [...tools, { ...common, title: `Check that ${name} has a primary`, hostIds: serversOf(replicas), run }];
+}
+
 const GIB = 1_024 ** 3;
 /** The maximum wait for a synchronization, in seconds, so that neither an administrator nor a playbook is blocked. */
 const MAX_SYNC_WAIT = 600;
 
-/**
- * A synchronization or verification in progress is not an error. The check waits if it should finish soon, and
- * otherwise reports it. A tiebreaker sees only that peer disks are inconsistent (drbdsetup(8), status; drbdadm(8),
- * cstate).
- */
-function settle({ replica }: ReplicaPlan, { name, resource }: ResourcePlan, index: DesignIndex): string {
+/** A synchronization or verification in progress is not an error. The check waits if it should finish soon, and otherwise reports it. */
+function awaitSync({ name, resource }: ResourcePlan, index: DesignIndex): string {
   const { bytes, seconds } = initialSync(resource, index);
-  const states = '(PausedSync|Sync|WFBitMap|Verify)[A-Za-z]*';
-  const isTieBreaker = replica.role === 'tie-breaker';
-  const busy =
-    resource.generation === '9'
-      ? `drbdsetup status ${name} | grep -E 'replication:${states}${isTieBreaker ? '|peer-disk:Inconsistent' : ''}'`
-      : `drbdadm cstate ${name} | grep -Ex '${states}'`;
   const isWorthReporting = bytes >= GIB && Number.isFinite(seconds) && seconds > 60;
-  const size = isWorthReporting
-    ? ` (the initial synchronization of ${printSize(Math.round(bytes / GIB) * GIB)} takes at least ${formatAtBest(seconds)})`
-    : '';
-  const watch = resource.generation === '9' ? `drbdsetup status ${name} --verbose --statistics` : 'cat /proc/drbd';
+  const remark = isWorthReporting
+    ? [
+        `the initial synchronization of ${printSize(Math.round(bytes / GIB) * GIB)} takes at least ${formatAtBest(seconds)}`,
+      ]
+    : [];
   const limit = Math.min(MAX_SYNC_WAIT, Math.max(60, Math.ceil(seconds)));
-  return `wait_for ${limit} ${quoteShell(`! ${busy}`)} ${quoteShell(`${name} to finish synchronizing`)} || {
-  ${busy} || true
-  fail ${quoteShell(`synchronization or verification of ${name} is still in progress, which is normal${size}. Monitor it with ${watch}, and run this script again when it has finished`)}
-}`;
+  return shellCommand('drbd_await_sync', name, resource.generation, limit, ...remark);
 }
 
 function formatAtBest(seconds: number): string {
@@ -82,9 +90,4 @@ function isGood9({ replica }: ReplicaPlan, plan: ResourcePlan): string {
     ...(isTieBreaker ? [] : [count('(^| )disk:UpToDate', volumes)]),
     count('peer-disk:UpToDate', peers),
   ].join(' &&\n');
-}
-
-function isGood84(name: string): string {
-  return `disks=$(drbdadm cstate ${name} && drbdadm dstate ${name}) &&
-! grep -Evx 'Connected|UpToDate/UpToDate' <<<"$disks"`;
 }

@@ -7,6 +7,7 @@ import { Replica, Resource, Volume } from '../../index.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import { reportConflicts } from '#import/config/reportConflicts.ts';
 import { applyOptions, DRBD_DEFAULTS } from './applyOptions.ts';
+import { checkConnectionFencing, isDiskless } from './checkConnectionFencing.ts';
 import { checkDefinition } from './checkDefinition.ts';
 import { settingsToCompare, definitionsOf, type Definition } from './definitions.ts';
 import { generationOf } from './generationOf.ts';
@@ -37,6 +38,7 @@ export function importDrbd(context: ImportContext): ImportedResource[] {
     const result = importResource(context, definition, imported);
     imported.set(definition.name, result);
     checkDefinition(context.draft, result.resource, definition);
+    checkConnectionFencing(context.draft, result.resource, definition);
     reportConflicts(context.draft, result.resource, copies.map(settingsToCompare));
     return [result];
   });
@@ -69,14 +71,13 @@ function importResource(
             return [{ volumeId, backingId: context.devices.disk(server, undefined, one.at).id }];
           return diskEntry(context, server, one, volumeId);
         });
-    const isDiskless = host.volumes.length > 0 && host.volumes.every(({ disk }) => disk?.value === 'none');
-    const role = isDiskless ? ('tie-breaker' as const) : ('secondary' as const);
+    const role = isDiskless(host) ? ('tie-breaker' as const) : ('secondary' as const);
     const replica = draft.add(
       Replica,
       { name: `${name} on ${server.name}`, at: host.at },
       { resourceId: resource.id, serverId: server.id, nodeId: index, role, disks },
     );
-    if (host.isRemote && !isDiskless)
+    if (host.isRemote && !isDiskless(host))
       draft.report(
         host.at,
         `drbdsetup show does not list the disks of ${server.name}. Add its output from that host, or that of drbdadm dump.`,

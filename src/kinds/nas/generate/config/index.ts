@@ -104,10 +104,7 @@ function serverFiles({ id }: Server, index: DesignIndex): readonly ConfigFragmen
   return [
     ...ownFile(id, 'etc/idmapd.conf', users),
     ...(server?.implementation === 'kernel'
-      ? [
-          ...ownFile(id, nfsConfPath(index), nfsConf(server, index)),
-          ...ownFile(id, 'etc/systemd/system/nfsdcld.service.d/quorate.conf', trackerLines(server, index)),
-        ]
+      ? [...ownFile(id, nfsConfPath(index), nfsConf(server, index)), ...helperDropIns(id, server, index)]
       : []),
     ...(server?.implementation === 'ganesha'
       ? ownFile(id, 'etc/ganesha/ganesha.conf', ganeshaConf(server, index))
@@ -116,11 +113,17 @@ function serverFiles({ id }: Server, index: DesignIndex): readonly ConfigFragmen
 }
 
 /**
- * A workaround for the NFS client tracker. On Debian, the agent stops the server through its init script (resource-agents 4.12, nfsserver,
- * set_exec_mode), which leaves the tracker with an open file on the mount. The unmount would fail, and the host would be fenced.
+ * Drop-ins that stop the helpers with the NFS server. They keep a database in /var/lib/nfs open, so its unmount would fail and the host
+ * would be fenced. The agent leaves fsidd running up to resource-agents 4.18 (issue 2164), and nfsdcld on Debian (issue 2005).
  */
-function trackerLines({ id }: NfsHost, { design }: DesignIndex): readonly ConfigLine[] {
-  return systemFamily(design.targetOs) === 'debian' ? linesOf('[Unit]\nPartOf=nfs-server.service', id) : [];
+function helperDropIns(hostId: ElementId, { id }: NfsHost, { design }: DesignIndex): readonly ConfigFragment[] {
+  return ['fsidd', ...(systemFamily(design.targetOs) === 'debian' ? ['nfsdcld'] : [])].flatMap((unit) =>
+    ownFile(
+      hostId,
+      `etc/systemd/system/${unit}.service.d/quorate.conf`,
+      linesOf('[Unit]\nPartOf=nfs-server.service', id),
+    ),
+  );
 }
 
 /** The path for the NFS settings: a drop-in, which preserves the distribution's file with the pipefs location. RHEL 8 does not support drop-ins. */

@@ -61,17 +61,13 @@ test('the page of manual steps has the lines of exports(5)', () => {
   expect(text).toContain('111 (rpcbind)');
 });
 
-test('a clustered server that squashes root lists the directories of the services', () => {
-  const pageOf = (design: Design): string =>
+test('a clustered server that squashes root creates the directories of the services', () => {
+  const stepsOf = (design: Design): string =>
     deployed(design)
-      .sections.flatMap(({ page, lines }) => (page === 'outside' ? lines.map(({ text }) => text) : []))
+      .steps.map(({ run }) => run)
       .join('\n');
-  const told = pageOf(kernelNfsOnDrbd());
-  expect(told).toMatch(
-    /After `60-resources.sh` and before\n`70-clients.sh`, create them on the host where `\/srv\/nfs` is mounted:\n/,
-  );
-  expect(told).toContain('- [ ] Create the directory `/srv/nfs/www/kolab`, owned by the UID that `id -u www-data`');
-  expect(pageOf(change(kernelNfsOnDrbd, { 'export-www': { rootSquash: 'no_root_squash' } })())).toBe('');
+  expect(stepsOf(kernelNfsOnDrbd())).toContain('mkdir -p --mode=1777 /srv/nfs/www/kolab\n');
+  expect(stepsOf(change(kernelNfsOnDrbd, { 'export-www': { rootSquash: 'no_root_squash' } })())).not.toContain('1777');
 });
 
 describe('clients unmount during the teardown', () => {

@@ -6,6 +6,7 @@ import { quoteShell } from '#formats/shell.ts';
 import { candidateServersOf, isBelow, Mount, pathInside } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { Export, NfsServer } from '../../model/elements.ts';
+import { squashedDirectories } from './squashedDirectories.ts';
 
 /** Creates the exported directories in the filesystem that fails over. The agents do not create them. */
 export function directorySteps({ index, managers, paths }: ViewContext): readonly RunbookStep[] {
@@ -17,10 +18,19 @@ export function directorySteps({ index, managers, paths }: ViewContext): readonl
       .filter(
         ({ path }) => mount !== undefined && isPlainPath(path) && isBelow(path, mount.path) && path !== mount.path,
       );
-    if (!mount || device === undefined || exports.length === 0) return [];
-    const inside = exports.map(({ path }) => pathInside(path, mount.path));
+    const open = squashedDirectories(server.id, index).filter(
+      ({ path }) => mount && isPlainPath(path) && isBelow(path, mount.path) && path !== mount.path,
+    );
+    if (!mount || device === undefined || exports.length + open.length === 0) return [];
     const point = quoteShell(mount.path);
-    const list = (root: string): string => inside.map((part) => `${root}/${quoteShell(part)}`).join(' ');
+    // A directory that exists keeps its mode.
+    const create = (root: string): string =>
+      [['mkdir -p --mode=1777', open] as const, ['mkdir -p', exports] as const]
+        .filter(([, list]) => list.length > 0)
+        .map(([command, list]) =>
+          [command, ...list.map(({ path }) => `${root}/${quoteShell(pathInside(path, mount.path))}`)].join(' '),
+        )
+        .join('\n  ');
     const elementIds = [server.id, ...exports.map(({ id }) => id)];
     const homes = candidateServersOf(mount).filter((id) => managerOn(id, managers));
     const thing = `mount ${mount.path}`;
@@ -32,13 +42,13 @@ export function directorySteps({ index, managers, paths }: ViewContext): readonl
         title,
         hostIds: [mount.serverId],
         run: `if mountpoint -q ${point}; then
-  mkdir -p ${list(point)}
+  ${create(point)}
 elif ${deployedTestCommand(thing)}; then
   say ${quoteShell(`  ${mount.path} is managed by the cluster; new directories are created on the node where it is mounted`)}
 else
   point=$(mktemp -d)
   mount ${quoteShell(device)} "$point"
-  mkdir -p ${list('"$point"')}
+  ${create('"$point"')}
   umount "$point"
   rmdir "$point"
 fi`,
@@ -49,7 +59,7 @@ fi`,
         stage: 'nfs-directories',
         title,
         hostIds: homes.filter((id) => id !== mount.serverId),
-        run: `! mountpoint -q ${point} || mkdir -p ${list(point)}`,
+        run: `if mountpoint -q ${point}; then\n  ${create(point)}\nfi`,
         elementIds,
       },
       ...recordSteps({

@@ -80,12 +80,14 @@ describe('steps', () => {
       ({ title }) => title === 'Create the exported directories in /srv/nfs',
     );
     expect(step).toMatchObject({ phase: 'shared-storage', hostIds: ['server-alice'] });
-    expect(step?.run).toContain('mount /dev/drbd0 "$point"\n  mkdir -p "$point"/www\n  umount "$point"');
+    expect(step?.run).toContain(
+      'mount /dev/drbd0 "$point"\n  mkdir -p --mode=1777 "$point"/www/kolab\n  mkdir -p "$point"/www\n  umount "$point"',
+    );
     expect(step?.run).toContain('mkdir -p /srv/nfs/www\n');
   });
 
   test('the whole mount needs no directory', () => {
-    const design = patchElement(kernelNfsOnDrbd(), 'export-www', { path: '/srv/nfs' });
+    const design = patchElement(kernelNfsOnDrbd(), 'export-www', { path: '/srv/nfs', rootSquash: 'no_root_squash' });
     expect(deployed(design).steps.map(({ title }) => title)).not.toContain(
       'Create the exported directories in /srv/nfs',
     );
@@ -103,7 +105,7 @@ describe('steps', () => {
       (deployed(change('nas', { 'export-kolab': { rootSquash } })()).sections ?? [])
         .flatMap(({ lines }) => lines.map(({ text }) => text))
         .join('\n');
-    expect(page('root_squash')).toMatch(/Create the directory `\/[^`]*\/imap`, .* `id -u cyrus` reports/);
-    expect(page('no_root_squash')).not.toContain('id -u cyrus');
+    expect(page('root_squash')).toMatch(/Create the directory `\/[^`]*\/imap` with the mode 1777/);
+    expect(page('no_root_squash')).not.toContain('Create the directory');
   });
 });

@@ -2,22 +2,17 @@ import { linesOf, type ConfigLine } from '#bundle/files/configFragment.ts';
 import type { RunbookSection } from '#bundle/runbook/deployment.ts';
 import { PHASES } from '#bundle/runbook/phases.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import type { ElementId } from '#core/model/element.ts';
 import { escapeMarkdown } from '#formats/markdown.ts';
-import { dataMountOf, dataUser, Mount, pathInside, servicesOn } from '#kinds/common/index.ts';
-import { Export, Filer, NfsServer } from '../../model/elements.ts';
+import { Export, Filer } from '../../model/elements.ts';
 import { exportsLines } from '../config/exportsLines.ts';
+import { squashedDirectories } from './squashedDirectories.ts';
 
 /**
- * The manual steps on filers before clients can mount, and on clustered servers whose exports squash root.
+ * The manual steps on filers before clients can mount.
  *
  * @throws ConfigProblem for a relative path or an invalid hostname.
  */
 export function manualSections(index: DesignIndex): readonly RunbookSection[] {
-  return [...filerSections(index), ...ownSections(index)];
-}
-
-function filerSections(index: DesignIndex): readonly RunbookSection[] {
   return index.all(Filer).map((filer) => ({
     page: 'outside',
     topic: 'nas-filers',
@@ -27,43 +22,15 @@ function filerSections(index: DesignIndex): readonly RunbookSection[] {
         filer.id,
       ),
       ...exportsLines(filer, index).map(({ text, elementIds }) => ({ text: `- [ ] Export \`${text}\``, elementIds })),
-      ...directoryLines(filer.id, index),
+      ...squashedDirectories(filer.id, index).flatMap(({ path, elementIds }) =>
+        linesOf(
+          `- [ ] Create the directory \`${path}\` with the mode 1777, so that \`${PHASES.clients.file}\` can copy the data of its service there. Afterward, you can restrict it to the user of that service`,
+          ...elementIds,
+        ),
+      ),
       ...settingLines(filer, index),
     ],
   }));
-}
-
-/** Manual steps on clustered NFS servers: the runbook creates the exported directories, but their contents belong to users known only to clients. */
-function ownSections(index: DesignIndex): readonly RunbookSection[] {
-  return index.all(NfsServer).flatMap((server): RunbookSection[] => {
-    const lines = directoryLines(server.id, index);
-    const mount = index.find(Mount, server.mountId);
-    if (lines.length === 0 || mount === undefined) return [];
-    const words = `## ${escapeMarkdown(server.name)}
-
-The exports use root squashing, so root on a client cannot create the following directories. After \`${PHASES.resources.file}\` and before
-\`${PHASES.clients.file}\`, create them on the host where \`${mount.path}\` is mounted:
-`;
-    return [{ page: 'outside', topic: 'nfs-servers', lines: [...linesOf(words, server.id), ...lines] }];
-  });
-}
-
-/** With root squashing, clients cannot create service directories, so they are created on the server (exports(5)). */
-function directoryLines(filerId: ElementId, index: DesignIndex): readonly ConfigLine[] {
-  const squashed = index.by(Export, 'filerId', filerId).filter(({ rootSquash }) => rootSquash !== 'no_root_squash');
-  return squashed.flatMap((served) =>
-    servicesOn(served, index).flatMap((service) => {
-      const mount = dataMountOf(service, service.serverId, index);
-      if (mount?.sourceId !== served.id) return [];
-      const path = `${served.path}/${pathInside(service.dataPath, mount.path)}`;
-      const user = dataUser(service.role, index.design.targetOs);
-      return linesOf(
-        `- [ ] Create the directory \`${path}\`, owned by the UID that \`id -u ${user}\` reports on the clients. Copy any data owned by root into it on the server side, because \`${PHASES.clients.file}\` does not copy that data`,
-        service.id,
-        served.id,
-      );
-    }),
-  );
 }
 
 const OLD_GANESHA =

@@ -7,7 +7,7 @@ import { QuorateError } from '../src/api/errors.ts';
 import type { BundleEntry } from '../src/bundle/files/bundleEntry.ts';
 import { hasCheckpoint } from './checkpoint.ts';
 import { ensureFilerImage } from './devices/filer.ts';
-import { ensureImage, type Image } from './hosts/images.ts';
+import { ensureImage, withFiles, type Image } from './hosts/images.ts';
 import { ensurePackageFiles } from './hosts/packageFiles.ts';
 import { readOptions, USAGE, type Options } from './support/options.ts';
 import { changedDesign } from './plan/changes.ts';
@@ -72,14 +72,14 @@ function checkOptions(
 
 async function imagesOf(
   plan: LabPlan,
-  { imageFolder, update, convert }: Options,
+  { imageFolder, update, convert, added }: Options,
   signal: AbortSignal,
 ): Promise<LabImages> {
   const images: Image[] = [];
   const suite = SUITES[plan.analysis.design.targetOs] ?? '';
   const updated = update || convert ? planUpdates(plan) : [];
   for (const { id, packageSets } of plan.guests) {
-    const image = await ensureImage(imageFolder, suite, packageSets, signal);
+    const image = await withFiles(await ensureImage(imageFolder, suite, packageSets, signal), added, signal);
     for (const { serverId, packages } of updated) if (id === serverId) await ensurePackageFiles(image, packages);
     images.push(image);
   }

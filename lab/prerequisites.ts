@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Service } from '../src/kinds/common/index.ts';
+import { Resource } from '../src/kinds/drbd/index.ts';
 import { SanArray } from '../src/kinds/san/index.ts';
 import type { Options } from './support/options.ts';
 import type { LabPlan } from './plan/planLab.ts';
@@ -31,7 +32,7 @@ const DAEMON_NOTE =
 /** What this machine lacks for a run, as sentences. */
 export function missingPrerequisites(
   { analysis: { index }, writers }: LabPlan,
-  { ansible }: Options,
+  { ansible, added }: Options,
   path: string,
 ): string[] {
   if (process.platform !== 'linux' || process.arch !== 'x64') return ['The lab requires Linux on x86-64.'];
@@ -46,6 +47,10 @@ export function missingPrerequisites(
   if (writers.some(({ place }) => 'iqn' in place) && !existsSync(ISCSI_DRIVER)) packages.add('qemu-block-extra');
   return [
     ...(process.getuid?.() === 0 ? [] : ['The lab must run as root, because it creates namespaces and mounts images.']),
+    ...index
+      .all(Resource)
+      .filter(({ generation }) => generation === '9' && added.length === 0)
+      .map(({ name }) => `${name} uses DRBD 9, which Debian does not ship. Supply its modules or packages with --add.`),
     ...['/dev/net/tun', '/dev/loop-control']
       .filter((device) => !existsSync(device))
       .map((device) => `${device} is missing.`),

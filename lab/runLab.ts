@@ -105,7 +105,7 @@ async function boot(lab: Lab, images: LabImages, { ansible, resume }: Options): 
   await createNetwork(plan);
   if (!resume) {
     await mkdir(storageFolder(folder));
-    await createSshConfig(folder);
+    await createSshConfig(folder, guests);
     for (const guest of guests) {
       await createInitramfs(guest, join(folder, 'ssh_key.pub'));
       await createDisks(guest);

@@ -15,6 +15,7 @@ export async function loadSoftdog(plan: LabPlan, guests: readonly Guest[]): Prom
 
 /** The hostnames whose SBD slot holds a fencing message. A killed node cannot react to it, and clears it when it boots. */
 export async function poisonedHosts(plan: LabPlan, guests: readonly Guest[]): Promise<readonly string[]> {
+  if (!plan.analysis.index.all(FenceDevice).some((device) => isSbd(device) && device.diskIds?.length)) return [];
   const guest = sbdGuests(plan, guests)
     .filter(({ isRunning }) => isRunning)
     .toSorted((a, b) => a.startedAt - b.startedAt)[0];

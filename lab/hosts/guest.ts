@@ -21,7 +21,7 @@ export class Guest {
   isHeld = false;
   startedAt = 0;
   readonly #sshConfig: string;
-  #isRebooting = false;
+  #isShuttingDown = false;
   #qemu: ChildProcess | undefined;
   #replies: AsyncIterator<string> | undefined;
 
@@ -47,7 +47,7 @@ export class Guest {
     const qemu = spawn(program, args, { stdio: ['pipe', 'pipe', log], detached: true });
     qemu.stdin?.on('error', () => undefined);
     qemu.on('exit', (code) => {
-      if (code === 0 && !this.#isRebooting) void this.#afterReset();
+      if (code === 0 && !this.#isShuttingDown) void this.#afterReset();
     });
     this.#qemu = qemu;
     this.#replies = qemu.stdout ? createInterface(qemu.stdout)[Symbol.asyncIterator]() : undefined;
@@ -63,14 +63,19 @@ export class Guest {
     await this.#disconnect();
   }
 
+  /** Shuts down in an orderly way. */
+  async shutDown(): Promise<void> {
+    this.#isShuttingDown = true;
+    // The connection may end before the command returns.
+    await this.attempt('systemctl poweroff', { seconds: 30 });
+    await waitFor(`${this.name} to shut down`, BOOT_SECONDS, () => !this.isRunning);
+    this.#isShuttingDown = false;
+    await this.#disconnect();
+  }
+
   /** Reboots in an orderly way, and waits until the guest is back. */
   async reboot(): Promise<void> {
-    this.#isRebooting = true;
-    // The connection may end before the command returns.
-    await this.attempt('systemctl reboot', { seconds: 30 });
-    await waitFor(`${this.name} to shut down`, BOOT_SECONDS, () => !this.isRunning);
-    this.#isRebooting = false;
-    await this.#disconnect();
+    await this.shutDown();
     await this.start();
     await this.waitForSsh();
   }

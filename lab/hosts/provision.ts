@@ -13,7 +13,7 @@ import { diskFile } from './qemuCommand.ts';
 const LVM_BYTES = 8 * 1024 ** 2;
 
 /** Creates the SSH key and client configuration of a run. */
-export async function createSshConfig(runFolder: string): Promise<void> {
+export async function createSshConfig(runFolder: string, guests: readonly Guest[]): Promise<void> {
   const key = join(runFolder, 'ssh_key');
   if (!existsSync(key)) await run(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', key]);
   await writeFile(
@@ -33,7 +33,7 @@ ServerAliveInterval 60
 ControlMaster auto
 ControlPath /run/ssh-%h
 ControlPersist yes
-`,
+${guests.map(({ name, plan }) => `Host ${name}\n  HostName ${plan.sshAddress}\n`).join('')}`,
   );
 }
 

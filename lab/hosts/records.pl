@@ -1,4 +1,4 @@
-# The server for the lab's clients. A request is one line: a mount point, a file name and a record, separated by tabs.
+# The server for the lab's clients. A request is one line: a directory on a mount, a file name and a record, separated by tabs.
 # It appends the record, and replies "ok" only after fsync(2). Without a record, it replies with all stored records.
 use strict;
 use warnings;
@@ -16,7 +16,7 @@ while (1) {
   while (my $line = <$client>) {
     chomp $line;
     my ($mount, $name, $record) = split /\t/, $line;
-    last if (stat $mount)[0] == (stat "$mount/..")[0];
+    last if (stat $mount)[0] == (stat '/')[0];
     # The file is closed after each request, so that the cluster can unmount the filesystem.
     if (defined $record) {
       sysopen my $file, "$mount/$name", O_WRONLY | O_APPEND | O_CREAT or last;

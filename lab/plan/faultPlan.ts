@@ -12,9 +12,9 @@ import type { FaultName } from '../support/faultNames.ts';
 import type { LabPlan, WriterPlan } from './planLab.ts';
 import { mainService } from './updatePlan.ts';
 
-/** A server that is killed or isolated, or a network that is cut. */
+/** A server that is shut down, killed or isolated, or a network that is cut. */
 export interface Fault {
-  readonly action: 'kill' | 'cut' | 'isolate';
+  readonly action: 'stop' | 'kill' | 'cut' | 'isolate';
   readonly element: ElementBase;
   /** What fails in the simulation, in order. */
   readonly failedIds: readonly ElementId[];
@@ -93,7 +93,11 @@ export function isWritable(writer: WriterPlan, { index, simulation, offers }: An
     index
       .by(Address, 'serverId', serverId)
       .some(({ id, networkId }) => networkId === writer.networkId && simulation.failed.has(id));
-  return placementOf(simulation, writer.managedId).startedOn.some(
-    (serverId) => !isCutOff(serverId) && offers.offerOf(writer.storageId, serverId).access === 'read-write',
+  const serverIds = writer.serverId ? [writer.serverId] : placementOf(simulation, writer.managedId ?? '').startedOn;
+  return serverIds.some(
+    (serverId) =>
+      !simulation.failed.has(serverId) &&
+      !isCutOff(serverId) &&
+      offers.offerOf(writer.storageId, serverId).access === 'read-write',
   );
 }

@@ -3,7 +3,7 @@ import { loadInput, toEngineDesign } from '../../src/api/loadInput.ts';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import type { Design, TargetOs } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { Disk, FloatingAddress, Service } from '../../src/kinds/common/index.ts';
+import { Disk, FloatingAddress, Server, Service } from '../../src/kinds/common/index.ts';
 import { Lun } from '../../src/kinds/san/index.ts';
 import { productionExamples } from '../../src/templates/production/index.ts';
 import type { Options } from '../support/options.ts';
@@ -16,8 +16,13 @@ const DISK_BYTES = 640 * 1024 ** 2;
 export const SUITES: Readonly<Partial<Record<TargetOs, string>>> = { 'debian-12': 'bookworm', 'debian-13': 'trixie' };
 
 /** The design as the lab deploys it: with small disks, and with the target OS and the services of the options. */
-export function labDesign({ source, os, services }: Pick<Options, 'source' | 'os' | 'services'>): Design {
-  const design = openDesign(source);
+export function labDesign({
+  source,
+  os,
+  services,
+  without = [],
+}: Pick<Options, 'source' | 'os' | 'services' | 'without'>): Design {
+  const design = without.reduce(withoutServer, openDesign(source));
   const targetOs = (os ?? design.targetOs) as TargetOs;
   if (!Object.hasOwn(SUITES, targetOs)) {
     const choices = Object.keys(SUITES).join(' or --os ');
@@ -38,6 +43,15 @@ function openDesign(source: string): Design {
     throw new LabError(`Cannot read ${source} (${(error as NodeJS.ErrnoException).code}). The templates are: ${ids}.`);
   }
   return toEngineDesign(loadInput(content));
+}
+
+function withoutServer(design: Design, name: string): Design {
+  const servers = engine.analyze(design).index.all(Server);
+  const server = servers.find(({ hostName }) => hostName === name);
+  if (server) return engine.remove(design, [server.id]);
+  throw new LabError(
+    `The design has no server "${name}". Its servers are: ${servers.map(({ hostName }) => hostName).join(', ')}.`,
+  );
 }
 
 function withSmallDisks(design: Design): Design {

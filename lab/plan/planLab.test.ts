@@ -1,17 +1,18 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
+import { missingPrerequisites } from '../prerequisites.ts';
 import { bundleDesign } from '../../src/api/bundleDesign.ts';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { testedServices } from '../stages/serviceData.ts';
-import { DEFAULT_FAULTS } from '../support/faultNames.ts';
 import { afterEvent, afterReboot, faultOf, fencedIn, isWritable, outcomesOf } from './faultPlan.ts';
 import { labDesign } from './labDesign.ts';
 import { planLab, type LabPlan } from './planLab.ts';
 import { planStandbyUpdate, planUpdates } from './updatePlan.ts';
 
 const designOf = (source: string, services?: string[], os?: string) => labDesign({ source, services, os });
-const faultsOf = (plan: LabPlan) => DEFAULT_FAULTS.flatMap((name) => faultOf(name, plan, plan.analysis) ?? []);
+const faultsOf = (plan: LabPlan) =>
+  (['active', 'storage', 'drill'] as const).flatMap((name) => faultOf(name, plan, plan.analysis) ?? []);
 
 describe('the plan of a lab', () => {
   test.each([
@@ -153,10 +154,10 @@ describe('the designs in lab/designs', () => {
 describe('what the lab refuses', () => {
   test('it names every element that it cannot host', () => {
     const template = engine.fromTemplate('drbd-single-primary')!;
-    const design = patchElement(patchElement(template, 'drbd-kolab', { generation: '9' }), 'fence-bob', {
+    const design = patchElement(patchElement(template, 'cluster-kolab', { fencing: 'off' }), 'fence-bob', {
       agent: 'fence_virsh',
     });
-    expect(() => planLab(design)).toThrow(/kolab uses DRBD 9.*\n- fence_bob is not an IPMI device/);
+    expect(() => planLab(design)).toThrow(/has no fencing.*\n- fence_bob is not an IPMI device/);
   });
 
   test('an address that would become a second command of ip', () => {
@@ -179,4 +180,30 @@ describe('what the lab refuses', () => {
   ])('bad input %#', (read, message) => {
     expect(read).toThrow(message);
   });
+});
+
+test('DRBD 9 needs modules or packages from the user', () => {
+  const plan = planLab(designOf('drbd-tie-breaker'));
+  const asks = (added: string[]) =>
+    missingPrerequisites(plan, { added }, '').some((text) => /--add|requires Linux/.test(text));
+  expect([asks([]), asks(['drbd.ko'])]).toEqual([true, process.platform !== 'linux' || process.arch !== 'x64']);
+});
+
+test.each([
+  ['ha-nfs', ['web2', 'web3'], ['web1']],
+  ['drbd-two-sites', [], []],
+  ['drbd-tie-breaker', [], []],
+])('on %s, only the loss of a client stops its writes', (source, without, clients) => {
+  const { guests, writers, analysis } = planLab(labDesign({ source, without }));
+  const stops = ({ id }) =>
+    writers.some((writer) => !isWritable(writer, afterEvent(analysis, { type: 'fail', elementId: id })));
+  expect(guests).toHaveLength(3);
+  expect(guests.filter(stops).map(({ hostName }) => hostName)).toEqual(clients);
+});
+
+test('the clients of a GlusterFS pool without a cluster write through their mounts', () => {
+  expect(planLab(designOf('gluster-arbiters')).writers.map(({ serverId }) => serverId)).toEqual([
+    'server-web1',
+    'server-web2',
+  ]);
 });

@@ -7,6 +7,7 @@ import { canonicalIp } from '../../src/core/network/subnet.ts';
 import type { Analysis } from '../../src/engine/analysis.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Cluster, FenceDevice, Member } from '../../src/kinds/cluster/index.ts';
+import { drillWrites } from '../../src/kinds/common/generate/runbook/drillWrites.ts';
 import {
   Address,
   dataMountOf,
@@ -69,15 +70,20 @@ export interface Interface {
   readonly addresses: readonly string[];
 }
 
-/** A client that writes records through a virtual IP address to the mount or the LUN that fails over with it. */
+/**
+ * A client that writes records through a virtual IP address to the mount or the LUN that fails over with it, or through
+ * a server to its NFS or GlusterFS mount.
+ */
 export interface WriterPlan {
   readonly ip: string;
-  readonly networkId: ElementId;
+  readonly networkId?: ElementId;
   readonly place: { readonly path: string } | LunPlan;
   /** The storage of that mount or LUN. */
   readonly storageId: ElementId | undefined;
   /** The id of the address in the cluster. */
-  readonly managedId: string;
+  readonly managedId?: string;
+  /** The server that has the address, if that is not a virtual one. */
+  readonly serverId?: ElementId;
 }
 
 export interface LunPlan {
@@ -104,13 +110,16 @@ export function planLab(design: Design, changed: Design = design): LabPlan {
   if (changed !== design) return { ...planLab(design), guests: planLab(changed).guests };
   const analysis = engine.analyze(design);
   const { index } = analysis;
-  const writers = index.all(FloatingAddress).flatMap((address) => planWriter(address, analysis));
+  const floating = index.all(FloatingAddress).flatMap((address) => planWriter(address, analysis));
+  const writers = [...floating, ...planShareWriters(analysis, floating)];
   const reasons = [...whyUnsupported(index)];
   const switchover = planSwitchover(analysis);
   if (index.all(Cluster).length > 0 && writers.length === 0)
     reasons.push('The clients of the lab need a virtual IP address that fails over with a mount or a service.');
-  if (index.all(Cluster).length === 0 && !switchover)
-    reasons.push('Without a cluster, the lab needs a mount on DRBD that has a standby server.');
+  if (index.all(Cluster).length === 0 && !switchover && writers.length === 0)
+    reasons.push(
+      'Without a cluster, the lab needs a mount on DRBD that has a standby server, or an NFS or GlusterFS mount.',
+    );
   if (reasons.length > 0) throw new LabError(['The lab cannot host this design:', ...reasons].join('\n- '));
   const deployment = joinDeployments(generators.map((kind) => kind.deploy(analysis.view)));
   const deviceAddresses = [
@@ -147,7 +156,7 @@ function planGuest(
   at: number,
   { analysis: { index }, deployment, bridges }: Pick<LabPlan, 'analysis' | 'deployment' | 'bridges'>,
 ): GuestPlan {
-  const sshAddress = GATEWAY.replace(/\d+$/, String(11 + at));
+  const sshAddress = sshAddressAt(at);
   const own = index.by(Address, 'serverId', id);
   const interfaces = bridges.flatMap((bridge): Interface[] => {
     const ips = bridge.networkId
@@ -183,7 +192,8 @@ function packageSets(
   index: DesignIndex,
 ): GuestPlan['packageSets'] {
   const needs = deployment.packages.filter(({ hostIds }) => hostIds.includes(serverId));
-  const isOfCluster = (id: ElementId): boolean => Boolean(index.find(Cluster, id) ?? index.find(FenceDevice, id));
+  const isOfCluster = (id: ElementId): boolean =>
+    index.find(Cluster, id) !== undefined || index.find(FenceDevice, id)?.agent === 'fence_ipmilan';
   const shared = needs.filter((need) => need.elementIds.every(isOfCluster)).flatMap((need) => need.packages);
   const all = needs.flatMap((need) => need.packages);
   if (disks.some(({ device }) => logicalVolumeAt(device))) all.push('lvm2');
@@ -207,6 +217,20 @@ function planWriter(
   const { iqn = '' } = workloadOf(service, targetOs).parameters;
   const initiator = service.allowedInitiators?.[0] ?? 'iqn.2026-01.org.example:lab';
   return [{ ip, networkId, place: { iqn, lun: unit.lun, initiator }, storageId: unit.storageId, managedId }];
+}
+
+function sshAddressAt(position: number): string {
+  return GATEWAY.replace(/\d+$/, String(11 + position));
+}
+
+/** One client for each mount of a network filesystem to which no virtual IP address leads. */
+function planShareWriters({ index, view }: Analysis, others: readonly WriterPlan[]): readonly WriterPlan[] {
+  return drillWrites(view).flatMap(({ storageId, directory: path, hostIds: [serverId = '', ...standbyIds] }) => {
+    const isShare = view.paths.systemPath(storageId, serverId)?.share !== undefined;
+    if (!isShare || standbyIds.length > 0 || others.some((other) => other.storageId === storageId)) return [];
+    const ip = sshAddressAt(index.all(Server).findIndex(({ id }) => id === serverId));
+    return { ip, serverId, place: { path }, storageId };
+  });
 }
 
 function planSwitchover({ index, view }: Analysis): SwitchoverPlan | undefined {

@@ -3,7 +3,6 @@ import { isInSubnet, parseIp, parseSubnet } from '../../src/core/network/subnet.
 import { Cluster, FenceDevice } from '../../src/kinds/cluster/index.ts';
 import { isReactor } from '../../src/kinds/cluster/model/managers.ts';
 import { Address, Disk, FloatingAddress, Network, Server } from '../../src/kinds/common/index.ts';
-import { Resource } from '../../src/kinds/drbd/index.ts';
 import { Export, Filer } from '../../src/kinds/nas/index.ts';
 import { SanArray, SanController } from '../../src/kinds/san/index.ts';
 
@@ -28,12 +27,8 @@ export function whyUnsupported(index: DesignIndex): readonly string[] {
       'has no fencing, so it cannot recover from a killed node safely.',
     ),
     ...each(
-      index.all(Resource).filter(({ generation }) => generation === '9'),
-      'uses DRBD 9, which Debian does not ship. Select DRBD 8.4 in a copy of the design.',
-    ),
-    ...each(
       index.all(FenceDevice).filter((device) => !isIpmi(device) && !isSbd(device)),
-      'is not an IPMI device with an IPv4 address, nor SBD with a disk. The lab emulates no other fence devices.',
+      'is not an IPMI device with an IPv4 address, nor SBD. The lab emulates no other fence devices.',
     ),
     ...each(
       index.all(SanArray).filter((array) => array.transport !== 'iscsi' || array.authentication === 'mutual-chap'),
@@ -70,6 +65,6 @@ export function isIpmi({ agent, ip }: FenceDevice): boolean {
   return agent === 'fence_ipmilan' && parseIp(ip)?.bits === 32;
 }
 
-export function isSbd({ agent, diskIds = [] }: FenceDevice): boolean {
-  return agent === 'fence_sbd' && diskIds.length > 0;
+export function isSbd({ agent }: FenceDevice): boolean {
+  return agent === 'fence_sbd';
 }

@@ -22,7 +22,7 @@ test('a row has the longest outage of each stage, and counts each record once', 
     { name: '00-preflight.sh', seconds: 60, groups: [] },
     { name: 'Update of bob', seconds: 120, groups: [group(99, 10), group(1, 500)] },
     { name: 'Update of alice', seconds: 120, groups: [group(99, 10), group(9, 500)] },
-    { name: 'Fault: active', seconds: 300, groups: [group(99, 10), group(31, 100), group(2, 234)] },
+    { name: 'Fault: kill alice', seconds: 300, groups: [group(99, 10), group(31, 100), group(2, 234)] },
   ];
   expect(printRow('drbd-single-primary', results, 'abc12345')).toBe(
     '| `drbd-single-primary` | `--update` | 31 s | – | – | 9 s | 0 of 1,234 | 10 | abc12345 |',

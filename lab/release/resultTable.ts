@@ -24,7 +24,7 @@ export function printRow(template: string, results: readonly StageResult[], comm
   const cells = [
     `\`${template}\``,
     `\`${RELEASE_RUNS[template]?.join(' ')}\``,
-    ...[...(['active', 'storage', 'drill'] as const).map(faultStageName), UPDATE_STAGE].map(outage),
+    ...[...(['kill', 'storage', 'drill'] as const).map(faultStageName), UPDATE_STAGE].map(outage),
     `0 of ${sum(records).toLocaleString('en-US')}`,
     Math.round(sum(results.map(({ seconds }) => seconds)) / 60),
     commit,

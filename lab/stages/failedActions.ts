@@ -45,7 +45,11 @@ export class FailedActions {
 function isCaused({ resourceId, task, node }: FailedAction, plan: LabPlan, before: Analysis, after: Analysis): boolean {
   if (after.simulation.failed.size === 0) return false;
   const serverId = plan.guests.find(({ hostName }) => hostName === node)?.id ?? '';
-  if (after.simulation.failed.has(serverId) || plan.writers.some((writer) => !isWritable(writer, after))) return true;
+  if (
+    after.simulation.failed.has(serverId) ||
+    plan.writers.some((writer) => !writer.serverId && !isWritable(writer, after))
+  )
+    return true;
   const runsIn = ({ simulation }: Analysis): boolean =>
     placementOf(simulation, resourceId).startedOn.includes(serverId);
   if (runsIn(before)) return !runsIn(after);

@@ -1,21 +1,32 @@
 import { DRILL_SCRIPT } from '../../src/bundle/runbook/phases.ts';
+import type { ElementBase } from '../../src/core/model/element.ts';
 import type { Analysis } from '../../src/engine/analysis.ts';
 import { setNetwork, setServerLinks } from '../hosts/network.ts';
 import { afterEvent, afterReboot, faultOf, fencedIn, outcomesOf, type Fault } from '../plan/faultPlan.ts';
 import type { UpdatePlan } from '../plan/updatePlan.ts';
 import type { FaultName } from '../support/faultNames.ts';
 import { measurePhases } from './failoverPhases.ts';
+import { fullDrillEvents } from './fullDrill.ts';
 import { stateOf, type Event, type NextEvent } from './playEvents.ts';
 import { awaitVerification, runScript } from './runbook.ts';
+import { splitBrainEvents } from './splitBrain.ts';
 import { guestOf, type Check, type Lab } from './stage.ts';
 import { updateHost } from './update.ts';
 
 /** The events that cause and end a fault. There are none if the design lacks the part that fails. */
 export function faultEvents(lab: Lab, name: FaultName): readonly NextEvent[] {
+  if (name === 'full-drill') return fullDrillEvents(lab);
+  if (name === 'split-brain') return splitBrainEvents(lab);
   const fault = faultOf(name, lab.plan, stateOf(lab));
   if (!fault) return [];
   if (name === 'drill') return [(before) => drill(lab, fault, before)];
   return [(before) => failure(lab, name, fault, before), (before) => recovery(lab, fault, before)];
+}
+
+/** The events that shut a server down or kill it, and boot it again. */
+export function serverEvents(lab: Lab, action: 'stop' | 'kill', server: ElementBase): readonly NextEvent[] {
+  const fault = { action, element: server, failedIds: [server.id] };
+  return [(before) => failure(lab, action, fault, before), (before) => recovery(lab, fault, before)];
 }
 
 /** Resources end up where they would after a failure and recovery of the host, but nothing is fenced. */
@@ -38,7 +49,7 @@ function drill(lab: Lab, fault: Fault, before: Analysis): Event {
     title: `First failover drill: fence ${active.name}`,
     outcomes: [afterReboot(before, active.plan.id)],
     passesThrough: outcomesOf(before, fault),
-    fencedId: active.plan.id,
+    fencedIds: [active.plan.id],
     cause: async () => {
       output = await runScript(standby, `${DRILL_SCRIPT} ${active.name}`, active.name);
       await awaitVerification(standby);
@@ -52,6 +63,7 @@ function drill(lab: Lab, fault: Fault, before: Analysis): Event {
 }
 
 const TITLES = {
+  stop: ['Shut down', 'Boot'],
   kill: ['Kill', 'Boot'],
   cut: ['Cut the network', 'Restore the network'],
   isolate: ['Isolate', 'Reconnect'],
@@ -63,10 +75,14 @@ function failure(lab: Lab, name: FaultName, fault: Fault, before: Analysis): Eve
     title: `${TITLES[action][0]} ${element.name}${name === 'standby' ? ' (standby)' : ''}`,
     outcomes: outcomesOf(before, fault),
     isOutageAllowed: true,
-    ...(name !== 'storage' && { measure: (causedAt: number) => measurePhases(lab, name, causedAt) }),
+    ...(action === 'stop' && { fencedIds: [], passesThrough: [before] }),
+    ...(/^(?:active|standby|isolation)$/.test(name) && {
+      measure: (causedAt: number) => measurePhases(lab, name, causedAt),
+    }),
     cause: async () => {
       for (const guest of lab.guests) guest.isHeld = true;
-      await (action === 'kill' ? guestOf(lab, element.id).kill() : setLinks(lab, fault, false));
+      if (action === 'stop') await guestOf(lab, element.id).shutDown();
+      else await (action === 'kill' ? guestOf(lab, element.id).kill() : setLinks(lab, fault, false));
     },
   };
 }
@@ -81,9 +97,10 @@ function recovery(lab: Lab, fault: Fault, before: Analysis): Event {
     title: `${TITLES[fault.action][1]} ${fault.element.name}`,
     outcomes: [after],
     cause: async () => {
-      if (fault.action !== 'kill') await setLinks(lab, fault, true);
+      if (fault.action === 'cut' || fault.action === 'isolate') await setLinks(lab, fault, true);
       for (const guest of lab.guests) guest.isHeld = false;
       await Promise.all(lab.guests.map((guest) => guest.start()));
+      await Promise.all(lab.guests.map((guest) => guest.waitForSsh()));
     },
   };
 }

@@ -12,7 +12,7 @@ import { FailedActions } from './failedActions.ts';
 import { LunWriter } from './lunWriter.ts';
 import { postgresWriters, RowWriter } from './postgres.ts';
 import { list, probesOf } from './probes.ts';
-import { recordChecks, RecordWriter } from './recordWriter.ts';
+import { lostCheck, recordChecks, RecordWriter } from './recordWriter.ts';
 import { checkData } from './serviceData.ts';
 import { isFailed, type Check, type Lab, type Report } from './stage.ts';
 
@@ -32,10 +32,12 @@ export interface Event {
   readonly outcomes: readonly Analysis[];
   /** Writes may stay stopped. The records are then counted after the recovery. */
   readonly isOutageAllowed?: true;
-  /** A server that is fenced and boots again before the event ends. */
-  readonly fencedId?: ElementId;
+  /** The servers that are fenced during the event. Default: those that the simulation fences. */
+  readonly fencedIds?: readonly ElementId[];
   /** The states during the event that can explain a failed action. Default: the outcomes. */
   readonly passesThrough?: readonly Analysis[];
+  /** How long the outcome must last. */
+  readonly stableSeconds?: number;
   cause(): Promise<unknown>;
   /** Measurements to add once the hosts have settled. */
   measure?(causedAt: number): Promise<readonly Check[]>;
@@ -68,7 +70,13 @@ export async function playEvents(
   ];
   for (const { writer } of clients) void writer.write();
   const failedActions = new FailedActions(lab.plan, lab.history.failures);
-  const normal: NextEvent = (state) => ({ title: 'Normal state', outcomes: [state], cause: () => Promise.resolve() });
+  const normal: NextEvent = (state) => ({
+    title: 'Normal state',
+    outcomes: [state],
+    // An earlier stage has ended with a stable state.
+    ...(lab.history.events.length > 0 && { stableSeconds: 0 }),
+    cause: () => Promise.resolve(),
+  });
   try {
     for (const next of [normal, ...events]) {
       const before = stateOf(lab);
@@ -117,7 +125,7 @@ async function observe(
       before;
     const [wasFenced, isFenced] = [fencedIn(before), fencedIn(state)];
     const toFence = lab.guests.filter(
-      ({ plan: { id } }) => id === event.fencedId || (isFenced.has(id) && !wasFenced.has(id)),
+      ({ plan: { id } }) => event.fencedIds?.includes(id) ?? (isFenced.has(id) && !wasFenced.has(id)),
     );
     const status = probed.find(({ command }) => command === CRM_MON)?.output;
     const actions = failedActions.check(status, before, event.passesThrough ?? event.outcomes);
@@ -138,12 +146,22 @@ async function observe(
     if (differences !== '' && differences !== waitingFor) progress(`    Waiting. ${differences}`);
     waitingFor = differences;
     matchingSince = differences === '' ? (matchingSince ?? Date.now()) : undefined;
-    const seconds = clients.every(({ writer }) => writer.isWriting) ? STABLE_SECONDS : monitorSeconds(lab);
+    const isOff = ({ plan }: Client, { simulation }: Analysis): boolean => simulation.failed.has(plan.serverId ?? '');
+    const seconds = clients.every((client) => client.writer.isWriting || isOff(client, state))
+      ? (event.stableSeconds ?? STABLE_SECONDS)
+      : monitorSeconds(lab);
     const isStable = matchingSince !== undefined && Date.now() - matchingSince >= seconds * 1000;
     if (!isStable && !isFailed(actions) && Date.now() < deadline) continue;
     const stable = { subject: `As simulated for ${seconds} s`, expected: 'yes', observed: isStable ? 'yes' : 'no' };
     const records = await Promise.all(
-      clients.map(({ writer }) => recordChecks(writer, started, event.isOutageAllowed)),
+      // The time for which the server of a client is off is no outage of the storage.
+      clients
+        .filter((client) => !isOff(client, state))
+        .map(async (client) =>
+          isOff(client, before)
+            ? [await lostCheck(client.writer)]
+            : recordChecks(client.writer, started, event.isOutageAllowed),
+        ),
     );
     return { state, checks: [...checks, stable, ...records.flat(), ...((await event.measure?.(started)) ?? [])] };
   }

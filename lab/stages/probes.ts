@@ -2,8 +2,10 @@ import { parseXml } from '@rgrove/parse-xml';
 import type { ElementId } from '../../src/core/model/element.ts';
 import { placementOf, type SimulationState } from '../../src/core/model/simulationState.ts';
 import { quoteShell } from '../../src/formats/shell.ts';
-import { Replica, Resource } from '../../src/kinds/drbd/index.ts';
-import { resourceFacts } from '../../src/kinds/drbd/simulation/facts.ts';
+import { QuorumDevice } from '../../src/kinds/cluster/index.ts';
+import { Replica, Resource, Volume } from '../../src/kinds/drbd/index.ts';
+import { pairsOf } from '../../src/kinds/drbd/model/pairs.ts';
+import { pairOf, resourceFacts } from '../../src/kinds/drbd/simulation/facts.ts';
 import { Brick, GlusterVolume } from '../../src/kinds/gluster/index.ts';
 import { Lun } from '../../src/kinds/san/index.ts';
 import { initiatorsOf, isAlive, pathsTo } from '../../src/kinds/san/model/sanPaths.ts';
@@ -32,6 +34,7 @@ export function list(names: readonly string[]): string {
 
 function clusterProbes({ analysis, guests }: LabPlan): readonly Probe[] {
   const nodes = guests.filter(({ isClusterNode }) => isClusterNode);
+  if (nodes.length === 0) return [];
   const common = { serverIds: nodes.map(({ id }) => id), command: CRM_MON };
   const online: Probe = {
     ...common,
@@ -64,27 +67,37 @@ function clusterProbes({ analysis, guests }: LabPlan): readonly Probe[] {
           }),
       ),
   }));
-  return [online, ...placements];
+  const votes = analysis.index.all(QuorumDevice).map(({ name, serverId }): Probe => ({
+    ...common,
+    subject: `Connection to ${name}`,
+    command: 'corosync-qdevice-tool -s',
+    predict: ({ failed }) => (failed.has(serverId) ? 'lost' : 'up'),
+    read: (output) => (/^State:\s+Connected/m.test(output) ? 'up' : 'lost'),
+  }));
+  return [online, ...placements, ...votes];
 }
 
 function drbdProbes({ analysis: { index } }: LabPlan): readonly Probe[] {
   const state = (isReplicating: boolean): string => (isReplicating ? 'in sync' : 'not in sync');
-  return index.all(Resource).map(({ id, name, resourceName }) => ({
-    subject: `Replicas of ${name}`,
-    serverIds: index.by(Replica, 'resourceId', id).map(({ serverId }) => serverId),
-    command: `drbdadm dstate ${quoteShell(resourceName)}`,
-    predict: (simulation) => {
-      const { connected = [], replicas = {} } = resourceFacts(simulation, id) ?? {};
-      return state(connected.length > 0 && Object.values(replicas).every(({ disk }) => disk === 'UpToDate'));
-    },
-    read: (output) =>
-      state(
-        output
-          .trim()
-          .split(/[\s/]/)
-          .every((disk) => disk === 'UpToDate'),
-      ),
-  }));
+  return index.all(Resource).map(({ id, name, resourceName, generation }) => {
+    const serverIds = index
+      .by(Replica, 'resourceId', id)
+      .flatMap(({ role, serverId }) => (role === 'tie-breaker' ? [] : serverId));
+    const disks = serverIds.length * index.by(Volume, 'resourceId', id).length;
+    return {
+      subject: `Replicas of ${name}`,
+      serverIds,
+      command: `${generation === '9' ? 'drbdsetup status' : 'drbdadm dstate'} ${quoteShell(resourceName)}`,
+      predict: (simulation) => {
+        const { connected = [], replicas = {} } = resourceFacts(simulation, id) ?? {};
+        return state(
+          pairsOf(serverIds).every(([a, b]) => connected.includes(pairOf(a, b))) &&
+            serverIds.every((serverId) => replicas[serverId]?.disk === 'UpToDate'),
+        );
+      },
+      read: (output) => state(output.match(/UpToDate/g)?.length === disks),
+    };
+  });
 }
 
 function sanProbes({ analysis: { index } }: LabPlan): readonly Probe[] {

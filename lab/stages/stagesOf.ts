@@ -1,4 +1,5 @@
 import { PHASES } from '../../src/bundle/runbook/phases.ts';
+import { Server } from '../../src/kinds/common/index.ts';
 import { changedDesign, CHANGES } from '../plan/changes.ts';
 import { planLab, type LabPlan } from '../plan/planLab.ts';
 import { planUpdates } from '../plan/updatePlan.ts';
@@ -6,11 +7,11 @@ import type { FaultName } from '../support/faultNames.ts';
 import type { Options } from '../support/options.ts';
 import { applyChange, configureAddedService, type Written } from './applyChange.ts';
 import { prepareConversion } from './conversion.ts';
-import { faultEvents, updateEvent } from './faults.ts';
+import { faultEvents, serverEvents, updateEvent } from './faults.ts';
 import { deployWithPlaybook } from './playbook.ts';
 import { playEvents, type NextEvent } from './playEvents.ts';
 import { lostCheck } from './recordWriter.ts';
-import { rerunRunbook } from './rerun.ts';
+import { checkDryRun, rerunRunbook } from './rerun.ts';
 import { phasesOf, runPhase } from './runbook.ts';
 import { storeData } from './serviceData.ts';
 import type { Check, Lab, Stage } from './stage.ts';
@@ -25,7 +26,10 @@ export function stagesOf(options: Options, { switchover, analysis }: LabPlan): r
   const changed = planLab(changedDesign(analysis.design, changes));
   const scripts = phasesOf(runFolder).map((phase): Stage => ({
     name: PHASES[phase].file,
-    run: (lab) => runPhase(lab, phase),
+    run: async (lab, report) => {
+      if (options.dryRuns) await checkDryRun(lab, phase, report);
+      await runPhase(lab, phase);
+    },
   }));
   const configure: Stage = {
     name: 'Configuration of the added services',
@@ -80,6 +84,14 @@ function eventStages(
     ]),
   );
   // The drill script verifies the design of its bundle, which a change has outdated.
-  const injected = [...new Set(faults)].filter((name) => name !== 'drill' || changes.length === 0);
-  return [...updates, ...injected.map((name) => stage(faultStageName(name), (lab) => faultEvents(lab, name)))];
+  const injected = [...new Set(faults)].filter((name) => !name.endsWith('drill') || changes.length === 0);
+  const stagesFor = (name: FaultName): readonly Stage[] =>
+    name === 'stop' || name === 'kill'
+      ? plan.analysis.index
+          .all(Server)
+          .map((server) =>
+            stage(`${faultStageName(name)} ${server.hostName}`, (lab) => serverEvents(lab, name, server)),
+          )
+      : [stage(faultStageName(name), (lab) => faultEvents(lab, name))];
+  return [...updates, ...injected.flatMap(stagesFor)];
 }

@@ -1,6 +1,16 @@
-/** The faults that a run can inject. `drill` runs the bundle's script for the first failover drill. */
-export const FAULT_NAMES = ['active', 'storage', 'standby', 'isolation', 'drill'] as const;
+/** The faults that a run can inject. docs/reference/lab.md describes them. */
+export const FAULT_NAMES = [
+  'stop',
+  'kill',
+  'active',
+  'storage',
+  'standby',
+  'isolation',
+  'drill',
+  'full-drill',
+  'split-brain',
+] as const;
 
 export type FaultName = (typeof FAULT_NAMES)[number];
 
-export const DEFAULT_FAULTS: readonly FaultName[] = ['active', 'storage', 'drill'];
+export const DEFAULT_FAULTS: readonly FaultName[] = ['stop', 'kill', 'storage', 'drill'];

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -11,16 +12,19 @@ export const USAGE = `Usage: npm run lab -- TEMPLATE|FILE [options]
 Boots the servers of a design under QEMU, runs its runbook, injects faults, and compares the outcome with the simulation.
 
   --services ROLE[,ROLE]  Keep only the services of these types, which is faster. For example: imap,smtp
+  --without HOST[,HOST]   Leave these servers out, such as all clients but one.
+  --add FILE[,FILE]       Install these kernel modules (.ko) and packages (.deb) in every guest. DRBD 9 needs that.
   --os debian-12|debian-13
                           Override the target OS of the design.
   --ansible               Deploy with the bundle's playbook.
+  --dry-runs              Before each script, run it with --dry-run, and check that this changes nothing.
   --rerun                 Run the runbook a second time, and check that this changes nothing.
   --update                Before the faults, follow the rolling update on every host, and reinstall the packages of its services.
   --convert               With --resume, convert guests that were deployed with symbolic links by an earlier version.
   --changes NAME[,NAME]   Before the faults, plan and apply these changes to the running hosts:
                           fencing, service, grow, brick, resource, node, mount
-  --faults NAME[,NAME]    The faults to inject, in this order: active, storage, standby, isolation, drill.
-                          Default: active,storage,drill
+  --faults NAME[,NAME]    The faults to inject, in this order: ${FAULT_NAMES.join(', ')}.
+                          Default: ${DEFAULT_FAULTS.join()}
   --until STEP            Stop after a script, such as 40.
   --resume                Continue an earlier run from its last checkpoint.
   --keep                  At the end, leave the guests running until you press Ctrl+C.
@@ -36,6 +40,10 @@ export interface Options {
   /** A template id or the path of a design file. */
   readonly source: string;
   readonly services: readonly string[] | undefined;
+  readonly without?: readonly string[] | undefined;
+  /** The absolute paths of kernel modules and packages. */
+  readonly added: readonly string[];
+  readonly dryRuns: boolean;
   readonly os: string | undefined;
   readonly ansible: boolean;
   readonly rerun: boolean;
@@ -66,6 +74,9 @@ export function readOptions(args: readonly string[], env: NodeJS.ProcessEnv): Op
   return {
     source,
     services: values.services?.split(','),
+    without: values.without?.split(','),
+    added: values.add?.split(',').map(readAddedFile) ?? [],
+    dryRuns: values['dry-runs'] === true,
     os: values.os,
     ansible: values.ansible === true,
     rerun: values.rerun === true,
@@ -79,6 +90,12 @@ export function readOptions(args: readonly string[], env: NodeJS.ProcessEnv): Op
     imageFolder: join(folder, 'images'),
     runFolder: join(folder, 'runs', name),
   };
+}
+
+function readAddedFile(file: string): string {
+  if (!/\.(?:ko|deb)$/.test(file)) throw new LabError(`--add takes .ko and .deb files. "${file}" is neither.`);
+  if (!existsSync(file)) throw new LabError(`${file} does not exist.`);
+  return resolve(file);
 }
 
 function readNames<T extends string>(option: string, list: string | undefined, names: readonly T[]): T[] | undefined {
@@ -95,6 +112,9 @@ const CONFIG = {
   allowPositionals: true,
   options: {
     services: TEXT,
+    without: TEXT,
+    add: TEXT,
+    'dry-runs': FLAG,
     os: TEXT,
     changes: TEXT,
     faults: TEXT,

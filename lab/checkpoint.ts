@@ -5,6 +5,7 @@ import { storageFolder } from './devices/storageFolder.ts';
 import type { Guest } from './hosts/guest.ts';
 import type { StageResult } from './report.ts';
 import type { History, Lab } from './stages/stage.ts';
+import { slowdown } from './support/slowdown.ts';
 import { LabError, run } from './support/system.ts';
 
 /** The state of a run between two stages. The memory and the disks of the guests are snapshots in their disk images. */
@@ -37,13 +38,18 @@ export async function saveCheckpoint({ plan, guests, folder }: Lab, checkpoint: 
   await Promise.all(guests.map((guest) => guest.save()));
   for (const guest of guests) for (const name of await filesOf(guest, SET_ASIDE)) await rm(join(guest.folder, name));
   await copyFolder(storageFolder(folder), `${storageFolder(folder)}.saved`);
-  await writeFile(fileOf(folder), JSON.stringify({ ...checkpoint, guests: plan.guests }));
+  await writeFile(fileOf(folder), JSON.stringify({ ...checkpoint, guests: plan.guests, slowdown: slowdown() }));
   await Promise.all(guests.map((guest) => guest.monitor('cont')));
 }
 
 /** Restores the storage of arrays and filers. QEMU restores each guest when it starts. */
 export async function restoreCheckpoint({ plan, guests, folder }: Lab): Promise<Checkpoint> {
-  const saved = JSON.parse(await readFile(fileOf(folder), 'utf8')) as Checkpoint & { readonly guests: unknown };
+  const saved = JSON.parse(await readFile(fileOf(folder), 'utf8')) as Checkpoint & {
+    readonly guests: unknown;
+    readonly slowdown?: number;
+  };
+  if ((saved.slowdown ?? 1) !== slowdown())
+    throw new LabError(`The saved guests need --slowdown ${saved.slowdown ?? 1}.`);
   if (JSON.stringify(saved.guests) !== JSON.stringify(plan.guests)) {
     throw new LabError(
       'The saved guests have other packages, disks or networks. Repeat the options of the first run, or start without --resume.',

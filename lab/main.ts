@@ -17,6 +17,7 @@ import { planUpdates } from './plan/updatePlan.ts';
 import { missingPrerequisites } from './prerequisites.ts';
 import { runRelease } from './release/runRelease.ts';
 import { EXIT, runLab, type LabImages } from './runLab.ts';
+import { slowedDown } from './support/slowdown.ts';
 import { LabError } from './support/system.ts';
 import { writeEntries } from './support/writeEntries.ts';
 
@@ -86,12 +87,13 @@ async function imagesOf(
   return { guests: images, filer: await ensureFilerImage(plan, imageFolder, signal) };
 }
 
-async function runInNamespaces({ runFolder }: Options, signal: AbortSignal): Promise<number> {
+async function runInNamespaces({ runFolder, slowdown }: Options, signal: AbortSignal): Promise<number> {
   await mkdir(dirname(runFolder), { recursive: true });
   const lock = ['flock', '--no-fork', '--nonblock', '--conflict-exit-code', String(LOCKED), `${runFolder}.lock`];
   const namespaces = ['unshare', '--net', '--mount', '--pid', '--kill-child', '--mount-proc'];
   const command = [...lock, ...namespaces, process.execPath, ...process.argv.slice(1)];
-  const inner = spawn('sh', ['-c', `${INNER}=$$ exec "$@"`, 'sh', ...command], {
+  const [program = '', ...args] = slowedDown(['sh', '-c', `${INNER}=$$ exec "$@"`, 'sh', ...command], slowdown);
+  const inner = spawn(program, args, {
     stdio: ['pipe', 'inherit', 'inherit'],
     // Ctrl+C must not reach the commands of a stage, which would then be reported as failed.
     detached: true,

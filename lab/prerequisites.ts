@@ -32,7 +32,7 @@ const DAEMON_NOTE =
 /** What this machine lacks for a run, as sentences. */
 export function missingPrerequisites(
   { analysis: { index }, writers }: LabPlan,
-  { ansible, added }: Options,
+  { ansible, added, slowdown }: Options,
   path: string,
 ): string[] {
   if (process.platform !== 'linux' || process.arch !== 'x64') return ['The lab requires Linux on x86-64.'];
@@ -40,6 +40,7 @@ export function missingPrerequisites(
     ...PROGRAMS,
     ...(index.all(SanArray).length > 0 ? { tgtd: 'tgt' } : {}),
     ...(index.all(Service).some(({ role }) => role === 'samba') ? { smbclient: 'smbclient' } : {}),
+    ...(slowdown > 1 ? { faketime: 'faketime' } : {}),
     ...(ansible ? { 'ansible-playbook': 'ansible-core' } : {}),
   };
   const isInstalled = (program: string): boolean => path.split(':').some((folder) => existsSync(join(folder, program)));

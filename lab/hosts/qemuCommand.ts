@@ -1,6 +1,7 @@
 import { accessSync, constants, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { GuestPlan } from '../plan/planLab.ts';
+import { slowdown } from '../support/slowdown.ts';
 import type { Image } from './images.ts';
 import { macAddress } from './network.ts';
 
@@ -27,6 +28,8 @@ export function diskFile(folder: string, number: number): string {
 
 /** Some cloud machines have `/dev/kvm` without hardware virtualization. It then runs only kernels that were built for it. */
 export function hasKvm(): boolean {
+  // The timers of KVM are in the kernel, where libfaketime has no effect.
+  if (slowdown() > 1) return false;
   try {
     accessSync('/dev/kvm', constants.R_OK | constants.W_OK);
     return /^flags\s*:.* (vmx|svm)\b/m.test(readFileSync('/proc/cpuinfo', 'utf8'));
@@ -41,7 +44,7 @@ export function hasKvm(): boolean {
  */
 function clockArguments(): readonly string[] {
   const bogoMips = /^bogomips\s*: ([\d.]+)/m.exec(readFileSync('/proc/cpuinfo', 'utf8'))?.[1];
-  return bogoMips ? ['tsc=reliable', `tsc_early_khz=${Math.round(Number(bogoMips) * 500)}`] : [];
+  return bogoMips ? ['tsc=reliable', `tsc_early_khz=${Math.round(Number(bogoMips) * 500 * slowdown())}`] : [];
 }
 
 /** The command that runs a guest, with the QEMU Machine Protocol on standard input and output. */

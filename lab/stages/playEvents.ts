@@ -151,7 +151,8 @@ async function observe(
       ? (event.stableSeconds ?? STABLE_SECONDS)
       : monitorSeconds(lab);
     const isStable = matchingSince !== undefined && Date.now() - matchingSince >= seconds * 1000;
-    if (!isStable && !isFailed(actions) && Date.now() < deadline) continue;
+    const isLost = isFailed(actions) || fenced.some((guest) => !toFence.includes(guest));
+    if (!isStable && !isLost && Date.now() < deadline) continue;
     const stable = { subject: `As simulated for ${seconds} s`, expected: 'yes', observed: isStable ? 'yes' : 'no' };
     const records = await Promise.all(
       // The time for which the server of a client is off is no outage of the storage.

@@ -25,6 +25,7 @@ Boots the servers of a design under QEMU, runs its runbook, injects faults, and 
                           fencing, service, grow, brick, resource, node, mount
   --faults NAME[,NAME]    The faults to inject, in this order: ${FAULT_NAMES.join(', ')}.
                           Default: ${DEFAULT_FAULTS.join()}
+  --slowdown 1-9          Run all clocks this many times slower, for more servers than cores. This turns KVM off.
   --until STEP            Stop after a script, such as 40.
   --resume                Continue an earlier run from its last checkpoint.
   --keep                  At the end, leave the guests running until you press Ctrl+C.
@@ -51,6 +52,7 @@ export interface Options {
   readonly convert: boolean;
   readonly changes: readonly ChangeName[];
   readonly faults: readonly FaultName[];
+  readonly slowdown: number;
   readonly until: string | undefined;
   readonly resume: boolean;
   readonly keep: boolean;
@@ -71,6 +73,8 @@ export function readOptions(args: readonly string[], env: NodeJS.ProcessEnv): Op
   if (!/^[\w./-]{1,50}$/.test(folder)) {
     throw new LabError(`Set QUORATE_LAB_DIR to a path of at most 50 letters, digits and "./_-". ${folder} is not one.`);
   }
+  const { slowdown = '1' } = values;
+  if (!/^[1-9]$/.test(slowdown)) throw new LabError('--slowdown takes a whole number from 1 to 9.');
   return {
     source,
     services: values.services?.split(','),
@@ -84,6 +88,7 @@ export function readOptions(args: readonly string[], env: NodeJS.ProcessEnv): Op
     convert: values.convert === true,
     changes: readNames('--changes', values.changes, CHANGE_NAMES) ?? [],
     faults: readNames('--faults', values.faults, FAULT_NAMES) ?? DEFAULT_FAULTS,
+    slowdown: Number(slowdown),
     until: values.until,
     resume: values.resume === true,
     keep: values.keep === true,
@@ -118,6 +123,7 @@ const CONFIG = {
     os: TEXT,
     changes: TEXT,
     faults: TEXT,
+    slowdown: TEXT,
     until: TEXT,
     name: TEXT,
     ansible: FLAG,

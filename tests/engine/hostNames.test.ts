@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
+import library from '../../src/kinds/common/generate/runbook/library/host.sh?raw';
 import { nameSteps } from '../../src/kinds/common/generate/runbook/nameSteps.ts';
 import { templateDesign } from '../support/drbdVariants.ts';
 import { withFolder } from '../support/writeBundle.ts';
@@ -39,7 +40,7 @@ test('the step is done when no loopback line has the hostname', () => {
 function afterStep(hosts: string): string {
   return withFolder((folder) => {
     writeFileSync(join(folder, 'hosts'), `${hosts}\n`);
-    expect(bash(folder, `back_up_original() { :; }\n${loopbackStep().run}`).status).toBe(0);
+    expect(bash(folder, `back_up_original() { :; }\nsay() { echo "$*"; }\n${loopbackStep().run}`).status).toBe(0);
     return readFileSync(join(folder, 'hosts'), 'utf8');
   });
 }
@@ -59,7 +60,7 @@ function bash(folder: string, lines: string): { status: number | null } {
     join(bundled, 'hosts'),
     '127.0.0.1 localhost\n192.0.2.31 n1\n198.51.100.31 n1-storage\n192.0.2.32 n2\n',
   );
-  const here = lines
+  const here = `${library}\n${lines}`
     .replaceAll('/hosts/$HOST/', '/hosts.d/$HOST/')
     .replaceAll(/(?<!\$HOST)\/etc\/hosts/g, join(folder, 'hosts'));
   return spawnSync('bash', ['-euo', 'pipefail', '-c', here], { env: { ...process.env, HOST: 'n1', BUNDLE: folder } });

@@ -19,7 +19,10 @@ describe.each(['fence_mpath', 'fence_scsi'] as const)('%s', (agent) => {
   });
 
   test('the fencing test unfences first and asks for a reboot', () => {
-    expect(bundleText(design, /50-fencing-test\.sh$/)).toMatch(/--unfence kolab2[^]*--reboot kolab2[^]*Reboot it now/);
+    expect(bundleText(design, /50-fencing-test\.sh$/)).toContain('test_storage_fencing kolab2');
+    expect(bundleText(design, /runbook\/lib\.sh$/)).toMatch(
+      /^test_storage_fencing\(\) \{\s+unfence "\$1"\s+fence "\$1"[^}]*Reboot it now/m,
+    );
   });
 });
 

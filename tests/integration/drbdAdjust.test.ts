@@ -111,7 +111,7 @@ describe.skipIf(!hasTools('drbdadm', 'unshare'))('a changed design reaches a res
     const said = await adjust(design, { confirm: 'kolab', roles });
     expect(said).toMatch(/(del-path|disconnect) /);
     expect(said).toMatch(
-      /FAIL kolab is primary on this host and on another host\. .*crm_resource --ban --resource p_drbd_kolab-clone --node alice/,
+      /FAIL kolab is primary on this host and on another host\. .*crm_resource --ban --resource p_drbd_kolab-clone --node alice.*Run this script.*--clear/,
     );
     expect(said).not.toMatch(/^adjusted/m);
   });

@@ -22,6 +22,7 @@ const RUN_ELSEWHERE: readonly (readonly [command: RegExp, file: string, text: st
   [/^npm test$/, '.ci/run', 'npm test'],
   [/^npm install (--save-dev )?\.\/quorate-\*\.tgz$/, 'e2e/package.spec.ts', 'npm pack'],
   [/^CONFIRM=\w+ runbook\/30-storage\.sh$/, 'tests/integration/glusterRunbook.test.ts', "'30-storage.sh', confirm"],
+  [/^CONFIRM=full-drill runbook\/90-failover-drill\.sh --full$/, 'tests/bundle/fullDrill.test.ts', '--full'],
 ];
 
 /** Arguments of `unshare`. In a network namespace, the port is free and nothing else can connect. */

@@ -52,7 +52,13 @@ const PREPARE = [
 ];
 
 /** DRBD as it tells of itself in good health. */
-const DRBD = '#!/bin/sh\necho "kolab role:Primary\n  disk:UpToDate\n  bob role:Secondary\n    peer-disk:UpToDate"\n';
+const DRBD = `#!/bin/sh
+case $1 in
+  --version) echo "DRBD_KERNEL_VERSION=9.2.14"; /usr/sbin/drbdadm --version | grep ^DRBDADM_ ;;
+  dump) DRBD_DRIVER_VERSION_OVERRIDE=9.2.14 exec /usr/sbin/drbdadm "$@" ;;
+  *) echo "kolab role:Primary\n  disk:UpToDate\n  bob role:Secondary\n    peer-disk:UpToDate" ;;
+esac
+`;
 
 /** The pair with one service. */
 function design(): Design {

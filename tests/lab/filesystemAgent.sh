@@ -11,7 +11,10 @@ case $1 in
     if [ "${OCF_RESKEY_options:-}" = bind ]; then
       mkdir -p "$OCF_RESKEY_device" && exec mount --bind "$OCF_RESKEY_device" "$directory"
     fi
-    mkdir -p "$directory" "$kept" && mount -t tmpfs data "$directory" && cp -a "$kept/." "$directory"
+    mkdir -p "$directory" "$kept" && mount -t tmpfs data "$directory" && cp -a "$kept/." "$directory" || exit
+    # The device gets the number of this filesystem, as if that were on it.
+    number=$(mountpoint -d "$directory")
+    rm -f "$OCF_RESKEY_device" && mknod "$OCF_RESKEY_device" b "${number%:*}" "${number#*:}"
     ;;
   stop)
     mountpoint -q "$directory" || exit 0

@@ -10,6 +10,7 @@ const STAND_INS: Readonly<Record<string, string>> = {
   systemctl: SYSTEMCTL,
   timedatectl: '#!/bin/sh\necho yes\n',
   ping: '#!/bin/sh\nexit 0\n',
+  postconf: '#!/bin/sh\n[ "$*" = "-h setgid_group" ] && echo postfix\n',
   // A package that is not on the machine that runs the judges counts as installed once it was asked for.
   'apt-get':
     '#!/bin/sh\nfor word; do case $word in -* | install | update) ;; *) echo "$word" >>/run/packages ;; esac; done\n',
@@ -27,6 +28,7 @@ export async function addRunbookHost(lab: Lab, name: string, bundle: string): Pr
   await lab.add(name, address, '127.0.0.1 localhost\n');
   // Fence devices are behind a router, which none of the machines is.
   await lab.run(name, 'ip route add default dev eth0');
+  await lab.run(name, 'useradd --system --user-group postfix');
   const writes = Object.entries(STAND_INS).map(([program, text]) => `base64 -d >${program} <<<${btoa(text)}`);
   await lab.run(name, ['cd /usr/local/sbin', ...writes, `chmod 755 ${Object.keys(STAND_INS).join(' ')}`].join(' && '));
   cpSync(bundle, `/proc/${lab.processOf(name)}/root${FOLDER}`, { recursive: true });

@@ -119,7 +119,7 @@ export {
 } from './model/serviceGroups.ts';
 export { DLM_ID, GROUP_RANK, pacemakerIdSuffix } from './model/managedIds.ts';
 export { bindResource, dataBinds } from './model/dataBinds.ts';
-export { dataOwner, dataUser } from './model/serviceData.ts';
+export { dataOwner } from './model/serviceData.ts';
 export { presetOf, SERVICE_ROLES } from './model/servicePresets.ts';
 export { isDeviceMapperName } from './model/isDeviceMapperName.ts';
 export { uniqueNames } from './model/uniqueNames.ts';

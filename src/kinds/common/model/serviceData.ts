@@ -43,8 +43,3 @@ export function dataOwner(service: ServiceProgram, targetOs: TargetOs): string {
   const { group } = presetOf(service);
   return `${workloadOf(service, targetOs).user}${group === undefined ? '' : `:${group}`}`;
 }
-
-/** The user that owns the data of a service, by the name that its packages give it. */
-export function dataUser(role: Role, targetOs: TargetOs): string {
-  return workloadOf({ role }, targetOs).user;
-}

@@ -1,368 +1,139 @@
 #!/bin/bash
 # Preflight checks. Run it as root on: alice, bob.
-# You can safely run this script again. Completed steps are skipped.
-# shellcheck disable=SC2016 # Names from the design are single-quoted on purpose and must not expand.
+# You can safely run this script again. Completed steps are skipped. --dry-run only prints the steps.
+# shellcheck disable=SC2016 source=/dev/null
 set -euo pipefail
-# shellcheck source=/dev/null
 . "$(dirname "$0")/lib.sh"
-
-# has_packages NAME...
-has_packages() {
-  local name
-  for name in "$@"; do
-    if command -v dpkg-query >/dev/null; then
-      [ "$(dpkg-query -W -f '${db:Status-Status}' "$name" 2>/dev/null)" = installed ] || return 1
-    else
-      rpm -q --whatprovides "$name" >/dev/null 2>&1 || return 1
-    fi
-  done
-}
-
-# can_install NAME: succeeds if the package is available. Only repository metadata is downloaded.
-can_install() {
-  if command -v apt-cache >/dev/null; then
-    apt-cache policy "$1" 2>/dev/null | grep 'Candidate: [^(]' >/dev/null
-  elif command -v dnf >/dev/null; then
-    dnf -q repoquery --whatprovides "$1" 2>/dev/null | grep . >/dev/null
-  elif command -v zypper >/dev/null; then
-    zypper --non-interactive --quiet search --provides --match-exact "$1" >/dev/null 2>&1
-  else
-    return 1
-  fi
-}
-
-# need_packages HINT COMES NAME...: requires each package to be installed, available, or provided by a repository that
-# 10-packages.sh enables. The shell command COMES tests for that repository.
-need_packages() {
-  local hint=$1 comes=$2 name missing=
-  shift 2
-  for name in "$@"; do
-    has_packages "$name" || can_install "$name" || missing+=" $name"
-  done
-  [ -n "$missing" ] || return 0
-  if [ -n "$comes" ] && bash -c "$comes" >/dev/null 2>&1; then
-    say "  10-packages.sh will enable the repository for:$missing"
-    return 0
-  fi
-  fail "the package manager cannot find:$missing. ${hint:-Refresh the package lists (apt-get update, dnf makecache, zypper refresh). If that does not help, enable the repository that provides the packages}"
-}
-
+read_options "$@"
 start_phase drbd-cross-link 00-preflight.sh alice bob
 require_same_design
 
-if on alice bob; then
-  begin 'Check that the operating system is Debian 12'
-  set +e
-  (
-    set -e
-    { grep -Eq '^ID="?debian"?$' /etc/os-release && grep -Eq '^VERSION_ID="?12([.].*)?"?$' /etc/os-release; } || fail 'this bundle was generated for Debian 12'
-  )
-  noted $?
+if step 'Check that the operating system is Debian 12' alice bob && check; then (
   set -e
+  { grep -Eq '^ID="?debian"?$' /etc/os-release && grep -Eq '^VERSION_ID="?12([.].*)?"?$' /etc/os-release; } || \
+      fail 'this bundle was generated for Debian 12'
+); noted $?; fi
+
+if step 'Check free disk space for packages' alice bob; then check need_free_space 1024; fi
+
+if step 'Check time synchronization' alice bob; then check warn_of_free_clock; fi
+
+if step 'Check for automatic updates' alice bob; then check warn_of_automatic_updates; fi
+
+if step 'Check the IP addresses of alice' alice; then check need_addresses 192.0.2.31 10.1.1.31 10.2.1.31; fi
+
+if step 'Check the IP addresses of bob' bob; then check need_addresses 192.0.2.32 10.1.1.32 10.2.1.32; fi
+
+if step 'Check that the required packages are available' alice bob; then
+  check need_packages '' '' 389-ds-base apache2 chrony corosync cyrus-imapd drbd-utils fence-agents ipmitool \
+      mariadb-server pacemaker pcs postfix psmisc resource-agents xfsprogs
 fi
 
-if on alice bob; then
-  begin 'Check free disk space for packages'
-  set +e
-  (
-    set -e
-    for directory in /usr /var; do
-      free=$(df --output=avail -B 1M "$directory" | tail -n 1)
-      [ "$free" -ge 1024 ] || fail "$directory has $free MiB free, but packages and logs require 1024 MiB"
-    done
-  )
-  noted $?
+if step 'Check that /dev/vg0/imap exists and is empty' alice bob && check; then (
   set -e
-fi
+  need_disk /dev/vg0/imap 536870912000 'Create it first: lvcreate -n imap -L <size> vg0'
+  was_deployed 'disk /dev/vg0/imap' || need_empty /dev/vg0/imap
+); noted $?; fi
 
-if on alice bob; then
-  begin 'Check time synchronization'
-  set +e
-  (
-    set -e
-    timedatectl show -p NTPSynchronized --value 2>/dev/null | grep -qx yes ||
-      caution 'the clock is not synchronized with an NTP server yet. 10-packages.sh installs chrony, and 20-network-firewall.sh waits for synchronization'
-  )
-  noted $?
+if step 'Check that /dev/vg0/ldap exists and is empty' alice bob && check; then (
   set -e
-fi
+  need_disk /dev/vg0/ldap 53687091200 'Create it first: lvcreate -n ldap -L <size> vg0'
+  was_deployed 'disk /dev/vg0/ldap' || need_empty /dev/vg0/ldap
+); noted $?; fi
 
-if on alice; then
-  begin 'Check the IP addresses of alice'
-  set +e
-  (
-    set -e
-    need_addresses 192.0.2.31 10.1.1.31 10.2.1.31
-  )
-  noted $?
+if step 'Check that this host is in no cluster other than kolab' alice bob && check; then (
   set -e
-fi
+  if is_ours /etc/corosync/corosync.conf &>/dev/null; then skip; else
+    need_no_other_cluster kolab p_drbd_ldap p_fs_ldap p_ip_ldap p_dir_etc_dirsrv_slapd_kolab \
+        p_dir_var_lib_dirsrv_slapd_kolab p_ldap p_dir_var_lib_mysql p_database p_drbd_imap p_fs_imap p_ip_imap \
+        p_dir_var_lib_cyrus p_dir_var_spool_cyrus_mail p_dir_var_spool_cyrus_news p_dir_var_spool_sieve p_imap \
+        p_dir_var_spool_postfix p_dir_var_lib_postfix p_smtp p_dir_var_www p_web fence_alice fence_bob
+  fi
+); noted $?; fi
 
-if on bob; then
-  begin 'Check the IP addresses of bob'
-  set +e
-  (
-    set -e
-    need_addresses 192.0.2.32 10.1.1.32 10.2.1.32
-  )
-  noted $?
+if step 'Check that fence_alice at 10.3.1.31 is reachable' bob; then check need_reach 10.3.1.31; fi
+
+if step 'Check that fence_bob at 10.3.1.32 is reachable' alice; then check need_reach 10.3.1.32; fi
+
+if step 'Check that DRBD 8.4 is available' alice bob && check; then (
   set -e
-fi
+  if drbd_has_module 8.4 &>/dev/null; then skip; else
+    fail 'the running kernel has no module for DRBD 8.4. If modinfo drbd finds none, install the' \
+        'generic kernel or, on Ubuntu before 25.10, its linux-modules-extra package. If it finds' \
+        'DRBD 9, remove that or select it in the design'
+  fi
+); noted $?; fi
 
-if on alice bob; then
-  begin 'Check that the required packages are available'
-  set +e
-  (
-    set -e
-    need_packages '' '' 389-ds-base apache2 chrony corosync cyrus-imapd drbd-utils fence-agents ipmitool mariadb-server pacemaker pcs postfix psmisc resource-agents xfsprogs
-  )
-  noted $?
+if step 'Check that no existing DRBD resource conflicts with imap' alice bob && check; then (
   set -e
-fi
+  if is_ours /etc/drbd.d/imap.res &>/dev/null; then skip; else
+    drbd_need_unused imap 1
+  fi
+); noted $?; fi
 
-if on alice bob; then
-  begin 'Check that /dev/vg0/imap exists and is empty'
-  set +e
-  (
-    set -e
-    [ -b /dev/vg0/imap ] || fail '/dev/vg0/imap is not a block device. Create it first: lvcreate -n imap -L <size> vg0'
-    [ "$(blockdev --getsize64 /dev/vg0/imap)" -ge 536870912000 ] || fail '/dev/vg0/imap is smaller than the 536870912000 bytes specified in the design'
-    was_deployed 'disk /dev/vg0/imap' || need_empty /dev/vg0/imap
-  )
-  noted $?
+if step 'Check that no existing DRBD resource conflicts with ldap' alice bob && check; then (
   set -e
-fi
+  if is_ours /etc/drbd.d/ldap.res &>/dev/null; then skip; else
+    drbd_need_unused ldap 0
+  fi
+); noted $?; fi
 
-if on alice bob; then
-  begin 'Check that /dev/vg0/ldap exists and is empty'
-  set +e
-  (
-    set -e
-    [ -b /dev/vg0/ldap ] || fail '/dev/vg0/ldap is not a block device. Create it first: lvcreate -n ldap -L <size> vg0'
-    [ "$(blockdev --getsize64 /dev/vg0/ldap)" -ge 53687091200 ] || fail '/dev/vg0/ldap is smaller than the 53687091200 bytes specified in the design'
-    was_deployed 'disk /dev/vg0/ldap' || need_empty /dev/vg0/ldap
-  )
-  noted $?
+if step 'Check that no other LDAP instance conflicts with dirsrv@kolab' alice bob && check; then (
   set -e
-fi
-
-if on alice bob; then
-  begin 'Check that this host is in no cluster other than kolab'
-  set +e
-  (
-    set -e
-    if {
-      is_ours /etc/corosync/corosync.conf
-    } >/dev/null 2>&1; then
-      say "  nothing left to do"
-    else
-      name_in() { { sed -n 's/^[[:space:]]*cluster_name:[[:space:]]*//p' /etc/corosync/corosync.conf 2>/dev/null || true; } | head -n 1; }
-      resources_in() { { grep -o '<primitive [^>]*' /var/lib/pacemaker/cib/cib.xml 2>/dev/null || true; } | sed -n 's/.* id="\([^"]*\)".*/\1/p'; }
-      found=$(name_in)
-      [ "$(name_in)" = kolab ] || ! [ -e /etc/corosync/corosync.conf ] || { [ "$(name_in)" = debian ] && [ -z "$(resources_in)" ]; } ||
-        fail "this host belongs to the cluster $found (/etc/corosync/corosync.conf). Check that this is the right host. If that cluster is no longer needed, remove it (pcs cluster destroy, crm cluster remove)"
-      running=$(corosync-cmapctl -g totem.cluster_name 2>/dev/null | sed 's/.* = //') || running=
-      case $running in
-        '' | kolab) ;;
-        debian) [ -z "$(resources_in)" ] || fail 'the cluster debian is running on this host. Check that this is the right host. If that cluster is no longer needed, remove it (pcs cluster destroy, crm cluster remove)' ;;
-        *) fail "the cluster $running is running on this host. Check that this is the right host. If that cluster is no longer needed, remove it (pcs cluster destroy, crm cluster remove)" ;;
-      esac
-      others=$(resources_in | grep -vxF -e p_drbd_ldap -e p_fs_ldap -e p_ip_ldap -e p_dir_etc_dirsrv_slapd_kolab -e p_dir_var_lib_dirsrv_slapd_kolab -e p_ldap -e p_dir_var_lib_mysql -e p_database -e p_drbd_imap -e p_fs_imap -e p_ip_imap -e p_dir_var_lib_cyrus -e p_dir_var_spool_cyrus_mail -e p_dir_var_spool_cyrus_news -e p_dir_var_spool_sieve -e p_imap -e p_dir_var_spool_postfix -e p_dir_var_lib_postfix -e p_smtp -e p_dir_var_www -e p_web -e fence_alice -e fence_bob || true)
-      [ -z "$others" ] ||
-        fail "the existing cluster has resources that are not in this design (/var/lib/pacemaker/cib/cib.xml): ${others//$'\n'/, }. Check crm_mon -1 --inactive"
-    fi
-  )
-  noted $?
-  set -e
-fi
-
-if on bob; then
-  begin 'Check that fence_alice at 10.3.1.31 is reachable'
-  set +e
-  (
-    set -e
-    need_reach 10.3.1.31
-  )
-  noted $?
-  set -e
-fi
-
-if on alice; then
-  begin 'Check that fence_bob at 10.3.1.32 is reachable'
-  set +e
-  (
-    set -e
-    need_reach 10.3.1.32
-  )
-  noted $?
-  set -e
-fi
-
-if on alice bob; then
-  begin 'Check that DRBD 8.4 is available'
-  set +e
-  (
-    set -e
-    if {
-      modinfo -F version drbd 2>/dev/null | grep '^8\.4\.' >/dev/null
-    } >/dev/null 2>&1; then
-      say "  nothing left to do"
-    else
-      fail 'the kernel of this system does not provide DRBD 8.4; it loads DRBD 9 instead'
-    fi
-  )
-  noted $?
-  set -e
-fi
-
-if on alice bob; then
-  begin 'Check that no existing DRBD resource conflicts with imap'
-  set +e
-  (
-    set -e
-    if {
-      is_ours /etc/drbd.d/imap.res
-    } >/dev/null 2>&1; then
-      say "  nothing left to do"
-    else
-      file=$(grep -lEs '^[[:space:]]*resource[[:space:]]+"?imap"?([[:space:]{]|$)' /etc/drbd.conf /etc/drbd.d/*.res | head -n 1) || true
-      [ -z "$file" ] || fail 'a resource named imap already exists in '"$file. Choose a different name or minor number in the design. Only if the data of the existing resource is no longer needed, run drbdadm down on all its hosts and remove its configuration file"
-      file=$(grep -lEs 'minor[[:space:]]+1;|/dev/drbd1;' /etc/drbd.conf /etc/drbd.d/*.res | head -n 1) || true
-      [ -z "$file" ] || fail "minor number 1 is already used in $file. Choose a different name or minor number in the design. Only if the data of the existing resource is no longer needed, run drbdadm down on all its hosts and remove its configuration file"
-      [ ! -e /sys/block/drbd1 ] || [ "$(cat /sys/block/drbd1/size)" -eq 0 ] ||
-        fail '/dev/drbd1 is in use. Choose a different name or minor number in the design. Only if the data of the existing resource is no longer needed, run drbdadm down on all its hosts and remove its configuration file'
-    fi
-  )
-  noted $?
-  set -e
-fi
-
-if on alice bob; then
-  begin 'Check that no existing DRBD resource conflicts with ldap'
-  set +e
-  (
-    set -e
-    if {
-      is_ours /etc/drbd.d/ldap.res
-    } >/dev/null 2>&1; then
-      say "  nothing left to do"
-    else
-      file=$(grep -lEs '^[[:space:]]*resource[[:space:]]+"?ldap"?([[:space:]{]|$)' /etc/drbd.conf /etc/drbd.d/*.res | head -n 1) || true
-      [ -z "$file" ] || fail 'a resource named ldap already exists in '"$file. Choose a different name or minor number in the design. Only if the data of the existing resource is no longer needed, run drbdadm down on all its hosts and remove its configuration file"
-      file=$(grep -lEs 'minor[[:space:]]+0;|/dev/drbd0;' /etc/drbd.conf /etc/drbd.d/*.res | head -n 1) || true
-      [ -z "$file" ] || fail "minor number 0 is already used in $file. Choose a different name or minor number in the design. Only if the data of the existing resource is no longer needed, run drbdadm down on all its hosts and remove its configuration file"
-      [ ! -e /sys/block/drbd0 ] || [ "$(cat /sys/block/drbd0/size)" -eq 0 ] ||
-        fail '/dev/drbd0 is in use. Choose a different name or minor number in the design. Only if the data of the existing resource is no longer needed, run drbdadm down on all its hosts and remove its configuration file'
-    fi
-  )
-  noted $?
-  set -e
-fi
-
-if on alice bob; then
-  begin 'Check that no other LDAP instance conflicts with dirsrv@kolab'
-  set +e
-  (
-    set -e
-    if {
-      [ -e /etc/dirsrv/slapd-kolab/dse.ldif ] ||
-      directories_of false /etc/dirsrv/slapd-kolab /var/lib/dirsrv/slapd-kolab |
-        resolve_to_mount /srv/ldap
-    } >/dev/null 2>&1; then
-      say "  nothing left to do"
-    else
-      for other in /etc/dirsrv/slapd-*/dse.ldif; do
-        case $other in *.removed/dse.ldif | *.before-quorate/dse.ldif) continue ;; esac
-        [ -e "$other" ] || continue
-        other=$(basename "$(dirname "$other")")
-        fail "this host has the LDAP instance $other, but the design uses dirsrv@kolab. To use the existing instance, enter ${other#slapd-} as the instance name of the LDAP service and generate the bundle again. Otherwise, remove the instance"
-      done
-    fi
-  )
-  noted $?
-  set -e
-fi
-
-if on alice bob; then
-  begin 'Check that the data directories of apache2 can be mounted'
-  set +e
-  (
-    set -e
-    directories_of false /var/www |
-      need_bindable /srv/imap /srv/imap/www apache2 /var/www
-  )
-  noted $?
-  set -e
-fi
-
-if on alice bob; then
-  begin 'Check that the data directories of cyrus-imapd can be mounted'
-  set +e
-  (
-    set -e
-    directories_of 'sed -nE '\''s/^(configdirectory|sievedir|[a-z0-9]*partition-[A-Za-z0-9]+):[[:space:]]*([^[:space:]]+).*$/\2/p'\'' /etc/imapd.conf' /var/lib/cyrus /var/spool/cyrus/mail /var/spool/cyrus/news /var/spool/sieve |
-      need_bindable /srv/imap /srv/imap/spool cyrus-imapd /var/lib/cyrus /var/spool/cyrus/mail /var/spool/cyrus/news /var/spool/sieve
-  )
-  noted $?
-  set -e
-fi
-
-if on alice bob; then
-  begin 'Check that the data directories of dirsrv@kolab can be mounted'
-  set +e
-  (
-    set -e
+  if {
+    [ -e /etc/dirsrv/slapd-kolab/dse.ldif ] ||
     directories_of false /etc/dirsrv/slapd-kolab /var/lib/dirsrv/slapd-kolab |
-      need_bindable /srv/ldap /srv/ldap/slapd dirsrv@kolab /etc/dirsrv/slapd-kolab /var/lib/dirsrv/slapd-kolab
-  )
-  noted $?
-  set -e
-fi
+      resolve_to_mount /srv/ldap
+  } &>/dev/null; then skip; else
+    for other in /etc/dirsrv/slapd-*/dse.ldif; do
+      case $other in *.removed/dse.ldif | *.before-quorate/dse.ldif) continue ;; esac
+      [ -e "$other" ] || continue
+      other=$(basename "$(dirname "$other")")
+      fail \
+          "this host has the LDAP instance $other, but the design uses dirsrv@kolab. To use the existing instance, enter ${other#slapd-} as the instance name of the LDAP service and generate the bundle again. Otherwise, remove the instance"
+    done
+  fi
+); noted $?; fi
 
-if on alice bob; then
-  begin 'Check that the data directories of mariadb can be mounted'
-  set +e
-  (
-    set -e
-    directories_of 'my_print_defaults --mysqld | sed -nE '\''s/^--datadir=//p'\'' | tail -n 1' /var/lib/mysql |
-      need_bindable /srv/ldap /srv/ldap/mysql mariadb /var/lib/mysql
-  )
-  noted $?
+if step 'Check that the data directories of apache2 can be mounted' alice bob && check; then (
   set -e
-fi
+  directories_of false /var/www |
+    need_bindable /srv/imap /srv/imap/www apache2 /var/www
+); noted $?; fi
 
-if on alice bob; then
-  begin 'Check that the data directories of postfix@- can be mounted'
-  set +e
-  (
-    set -e
-    directories_of 'postconf -h queue_directory data_directory' /var/spool/postfix /var/lib/postfix |
-      need_bindable /srv/imap /srv/imap/postfix postfix@- /var/spool/postfix /var/lib/postfix
-  )
-  noted $?
+if step 'Check that the data directories of cyrus-imapd can be mounted' alice bob && check; then (
   set -e
-fi
+  directories_of \
+      'sed -nE '\''s/^(configdirectory|sievedir|[a-z0-9]*partition-[A-Za-z0-9]+):[[:space:]]*([^[:space:]]+).*$/\2/p'\'' /etc/imapd.conf' \
+      /var/lib/cyrus /var/spool/cyrus/mail /var/spool/cyrus/news /var/spool/sieve |
+    need_bindable /srv/imap /srv/imap/spool cyrus-imapd /var/lib/cyrus /var/spool/cyrus/mail /var/spool/cyrus/news \
+        /var/spool/sieve
+); noted $?; fi
 
-if on alice bob; then
-  begin 'Check for Kolab daemons that the design does not manage'
-  set +e
-  (
-    set -e
-    unmanaged() {
-      local unit
-      for unit in "${@:2}"; do
-        systemctl cat "$unit" >/dev/null 2>&1 || continue
-        caution "$unit is installed, but the design does not manage it. $1. In Quorate, choose Add the Kolab daemons in the menu of the IMAP service"
-        return 0
-      done
-    }
-    unmanaged 'Logins fail unnoticed if it stops' kolab-saslauthd
-    unmanaged 'IMAP is unreachable in a healthy cluster if it stops' guam
-    unmanaged 'Accepted mail in its spool stays on a failed host' wallace
-    unmanaged 'It also runs on a standby host, and its state does not fail over' kolabd kolab-server
-  )
-  noted $?
+if step 'Check that the data directories of dirsrv@kolab can be mounted' alice bob && check; then (
   set -e
-fi
+  directories_of false /etc/dirsrv/slapd-kolab /var/lib/dirsrv/slapd-kolab |
+    need_bindable /srv/ldap /srv/ldap/slapd dirsrv@kolab /etc/dirsrv/slapd-kolab /var/lib/dirsrv/slapd-kolab
+); noted $?; fi
+
+if step 'Check that the data directories of mariadb can be mounted' alice bob && check; then (
+  set -e
+  directories_of 'my_print_defaults --mysqld | sed -nE '\''s/^--datadir=//p'\'' | tail -n 1' /var/lib/mysql |
+    need_bindable /srv/ldap /srv/ldap/mysql mariadb /var/lib/mysql
+); noted $?; fi
+
+if step 'Check that the data directories of postfix@- can be mounted' alice bob && check; then (
+  set -e
+  directories_of 'postconf -h queue_directory data_directory' /var/spool/postfix /var/lib/postfix |
+    need_bindable /srv/imap /srv/imap/postfix postfix@- /var/spool/postfix /var/lib/postfix
+); noted $?; fi
+
+if step 'Check for Kolab daemons that the design does not manage' alice bob && check; then (
+  set -e
+  warn_if_installed 'Logins fail unnoticed if it stops' kolab-saslauthd
+  warn_if_installed 'IMAP is unreachable in a healthy cluster if it stops' guam
+  warn_if_installed 'Accepted mail in its spool stays on a failed host' wallace
+  warn_if_installed 'It also runs on a standby host, and its state does not fail over' kolabd kolab-server
+); noted $?; fi
 
 end_phase

@@ -1,227 +1,65 @@
 #!/bin/bash
 # Preflight checks. Run it as root on: alice, bob.
-# You can safely run this script again. Completed steps are skipped.
-# shellcheck disable=SC2016 # Names from the design are single-quoted on purpose and must not expand.
+# You can safely run this script again. Completed steps are skipped. --dry-run only prints the steps.
+# shellcheck disable=SC2016 source=/dev/null
 set -euo pipefail
-# shellcheck source=/dev/null
 . "$(dirname "$0")/lib.sh"
-
-# has_packages NAME...
-has_packages() {
-  local name
-  for name in "$@"; do
-    if command -v dpkg-query >/dev/null; then
-      [ "$(dpkg-query -W -f '${db:Status-Status}' "$name" 2>/dev/null)" = installed ] || return 1
-    else
-      rpm -q --whatprovides "$name" >/dev/null 2>&1 || return 1
-    fi
-  done
-}
-
-# can_install NAME: succeeds if the package is available. Only repository metadata is downloaded.
-can_install() {
-  if command -v apt-cache >/dev/null; then
-    apt-cache policy "$1" 2>/dev/null | grep 'Candidate: [^(]' >/dev/null
-  elif command -v dnf >/dev/null; then
-    dnf -q repoquery --whatprovides "$1" 2>/dev/null | grep . >/dev/null
-  elif command -v zypper >/dev/null; then
-    zypper --non-interactive --quiet search --provides --match-exact "$1" >/dev/null 2>&1
-  else
-    return 1
-  fi
-}
-
-# need_packages HINT COMES NAME...: requires each package to be installed, available, or provided by a repository that
-# 10-packages.sh enables. The shell command COMES tests for that repository.
-need_packages() {
-  local hint=$1 comes=$2 name missing=
-  shift 2
-  for name in "$@"; do
-    has_packages "$name" || can_install "$name" || missing+=" $name"
-  done
-  [ -n "$missing" ] || return 0
-  if [ -n "$comes" ] && bash -c "$comes" >/dev/null 2>&1; then
-    say "  10-packages.sh will enable the repository for:$missing"
-    return 0
-  fi
-  fail "the package manager cannot find:$missing. ${hint:-Refresh the package lists (apt-get update, dnf makecache, zypper refresh). If that does not help, enable the repository that provides the packages}"
-}
-
+read_options "$@"
 start_phase iscsi-target-on-drbd 00-preflight.sh alice bob
 require_same_design
 
-if on alice bob; then
-  begin 'Check that the operating system is Debian 12'
-  set +e
-  (
-    set -e
-    { grep -Eq '^ID="?debian"?$' /etc/os-release && grep -Eq '^VERSION_ID="?12([.].*)?"?$' /etc/os-release; } || fail 'this bundle was generated for Debian 12'
-  )
-  noted $?
+if step 'Check that the operating system is Debian 12' alice bob && check; then (
   set -e
+  { grep -Eq '^ID="?debian"?$' /etc/os-release && grep -Eq '^VERSION_ID="?12([.].*)?"?$' /etc/os-release; } || \
+      fail 'this bundle was generated for Debian 12'
+); noted $?; fi
+
+if step 'Check free disk space for packages' alice bob; then check need_free_space 1024; fi
+
+if step 'Check time synchronization' alice bob; then check warn_of_free_clock; fi
+
+if step 'Check for automatic updates' alice bob; then check warn_of_automatic_updates; fi
+
+if step 'Check the IP addresses of alice' alice; then check need_addresses 192.0.2.31 10.1.1.31 10.2.1.31; fi
+
+if step 'Check the IP addresses of bob' bob; then check need_addresses 192.0.2.32 10.1.1.32 10.2.1.32; fi
+
+if step 'Check that the required packages are available' alice bob; then
+  check need_packages '' '' chrony corosync drbd-utils fence-agents ipmitool pacemaker pcs psmisc resource-agents \
+      targetcli-fb
 fi
 
-if on alice bob; then
-  begin 'Check free disk space for packages'
-  set +e
-  (
-    set -e
-    for directory in /usr /var; do
-      free=$(df --output=avail -B 1M "$directory" | tail -n 1)
-      [ "$free" -ge 1024 ] || fail "$directory has $free MiB free, but packages and logs require 1024 MiB"
-    done
-  )
-  noted $?
+if step 'Check that /dev/vg0/lun0 exists and is empty' alice bob && check; then (
   set -e
-fi
+  need_disk /dev/vg0/lun0 536870912000 'Create it first: lvcreate -n lun0 -L <size> vg0'
+  was_deployed 'disk /dev/vg0/lun0' || need_empty /dev/vg0/lun0
+); noted $?; fi
 
-if on alice bob; then
-  begin 'Check time synchronization'
-  set +e
-  (
-    set -e
-    timedatectl show -p NTPSynchronized --value 2>/dev/null | grep -qx yes ||
-      caution 'the clock is not synchronized with an NTP server yet. 10-packages.sh installs chrony, and 20-network-firewall.sh waits for synchronization'
-  )
-  noted $?
+if step 'Check that this host is in no cluster other than iscsi' alice bob && check; then (
   set -e
-fi
+  if is_ours /etc/corosync/corosync.conf &>/dev/null; then skip; else
+    need_no_other_cluster iscsi p_drbd_lun0 p_iscsi_target p_iscsi_target_lun0 p_ip_iscsi_target fence_alice fence_bob
+  fi
+); noted $?; fi
 
-if on alice; then
-  begin 'Check the IP addresses of alice'
-  set +e
-  (
-    set -e
-    need_addresses 192.0.2.31 10.1.1.31 10.2.1.31
-  )
-  noted $?
-  set -e
-fi
+if step 'Check that fence_alice at 10.3.1.31 is reachable' bob; then check need_reach 10.3.1.31; fi
 
-if on bob; then
-  begin 'Check the IP addresses of bob'
-  set +e
-  (
-    set -e
-    need_addresses 192.0.2.32 10.1.1.32 10.2.1.32
-  )
-  noted $?
-  set -e
-fi
+if step 'Check that fence_bob at 10.3.1.32 is reachable' alice; then check need_reach 10.3.1.32; fi
 
-if on alice bob; then
-  begin 'Check that the required packages are available'
-  set +e
-  (
-    set -e
-    need_packages '' '' chrony corosync drbd-utils fence-agents ipmitool pacemaker pcs psmisc resource-agents targetcli-fb
-  )
-  noted $?
+if step 'Check that DRBD 8.4 is available' alice bob && check; then (
   set -e
-fi
+  if drbd_has_module 8.4 &>/dev/null; then skip; else
+    fail 'the running kernel has no module for DRBD 8.4. If modinfo drbd finds none, install the' \
+        'generic kernel or, on Ubuntu before 25.10, its linux-modules-extra package. If it finds' \
+        'DRBD 9, remove that or select it in the design'
+  fi
+); noted $?; fi
 
-if on alice bob; then
-  begin 'Check that /dev/vg0/lun0 exists and is empty'
-  set +e
-  (
-    set -e
-    [ -b /dev/vg0/lun0 ] || fail '/dev/vg0/lun0 is not a block device. Create it first: lvcreate -n lun0 -L <size> vg0'
-    [ "$(blockdev --getsize64 /dev/vg0/lun0)" -ge 536870912000 ] || fail '/dev/vg0/lun0 is smaller than the 536870912000 bytes specified in the design'
-    was_deployed 'disk /dev/vg0/lun0' || need_empty /dev/vg0/lun0
-  )
-  noted $?
+if step 'Check that no existing DRBD resource conflicts with lun0' alice bob && check; then (
   set -e
-fi
-
-if on alice bob; then
-  begin 'Check that this host is in no cluster other than iscsi'
-  set +e
-  (
-    set -e
-    if {
-      is_ours /etc/corosync/corosync.conf
-    } >/dev/null 2>&1; then
-      say "  nothing left to do"
-    else
-      name_in() { { sed -n 's/^[[:space:]]*cluster_name:[[:space:]]*//p' /etc/corosync/corosync.conf 2>/dev/null || true; } | head -n 1; }
-      resources_in() { { grep -o '<primitive [^>]*' /var/lib/pacemaker/cib/cib.xml 2>/dev/null || true; } | sed -n 's/.* id="\([^"]*\)".*/\1/p'; }
-      found=$(name_in)
-      [ "$(name_in)" = iscsi ] || ! [ -e /etc/corosync/corosync.conf ] || { [ "$(name_in)" = debian ] && [ -z "$(resources_in)" ]; } ||
-        fail "this host belongs to the cluster $found (/etc/corosync/corosync.conf). Check that this is the right host. If that cluster is no longer needed, remove it (pcs cluster destroy, crm cluster remove)"
-      running=$(corosync-cmapctl -g totem.cluster_name 2>/dev/null | sed 's/.* = //') || running=
-      case $running in
-        '' | iscsi) ;;
-        debian) [ -z "$(resources_in)" ] || fail 'the cluster debian is running on this host. Check that this is the right host. If that cluster is no longer needed, remove it (pcs cluster destroy, crm cluster remove)' ;;
-        *) fail "the cluster $running is running on this host. Check that this is the right host. If that cluster is no longer needed, remove it (pcs cluster destroy, crm cluster remove)" ;;
-      esac
-      others=$(resources_in | grep -vxF -e p_drbd_lun0 -e p_iscsi_target -e p_iscsi_target_lun0 -e p_ip_iscsi_target -e fence_alice -e fence_bob || true)
-      [ -z "$others" ] ||
-        fail "the existing cluster has resources that are not in this design (/var/lib/pacemaker/cib/cib.xml): ${others//$'\n'/, }. Check crm_mon -1 --inactive"
-    fi
-  )
-  noted $?
-  set -e
-fi
-
-if on bob; then
-  begin 'Check that fence_alice at 10.3.1.31 is reachable'
-  set +e
-  (
-    set -e
-    need_reach 10.3.1.31
-  )
-  noted $?
-  set -e
-fi
-
-if on alice; then
-  begin 'Check that fence_bob at 10.3.1.32 is reachable'
-  set +e
-  (
-    set -e
-    need_reach 10.3.1.32
-  )
-  noted $?
-  set -e
-fi
-
-if on alice bob; then
-  begin 'Check that DRBD 8.4 is available'
-  set +e
-  (
-    set -e
-    if {
-      modinfo -F version drbd 2>/dev/null | grep '^8\.4\.' >/dev/null
-    } >/dev/null 2>&1; then
-      say "  nothing left to do"
-    else
-      fail 'the kernel of this system does not provide DRBD 8.4; it loads DRBD 9 instead'
-    fi
-  )
-  noted $?
-  set -e
-fi
-
-if on alice bob; then
-  begin 'Check that no existing DRBD resource conflicts with lun0'
-  set +e
-  (
-    set -e
-    if {
-      is_ours /etc/drbd.d/lun0.res
-    } >/dev/null 2>&1; then
-      say "  nothing left to do"
-    else
-      file=$(grep -lEs '^[[:space:]]*resource[[:space:]]+"?lun0"?([[:space:]{]|$)' /etc/drbd.conf /etc/drbd.d/*.res | head -n 1) || true
-      [ -z "$file" ] || fail 'a resource named lun0 already exists in '"$file. Choose a different name or minor number in the design. Only if the data of the existing resource is no longer needed, run drbdadm down on all its hosts and remove its configuration file"
-      file=$(grep -lEs 'minor[[:space:]]+0;|/dev/drbd0;' /etc/drbd.conf /etc/drbd.d/*.res | head -n 1) || true
-      [ -z "$file" ] || fail "minor number 0 is already used in $file. Choose a different name or minor number in the design. Only if the data of the existing resource is no longer needed, run drbdadm down on all its hosts and remove its configuration file"
-      [ ! -e /sys/block/drbd0 ] || [ "$(cat /sys/block/drbd0/size)" -eq 0 ] ||
-        fail '/dev/drbd0 is in use. Choose a different name or minor number in the design. Only if the data of the existing resource is no longer needed, run drbdadm down on all its hosts and remove its configuration file'
-    fi
-  )
-  noted $?
-  set -e
-fi
+  if is_ours /etc/drbd.d/lun0.res &>/dev/null; then skip; else
+    drbd_need_unused lun0 0
+  fi
+); noted $?; fi
 
 end_phase

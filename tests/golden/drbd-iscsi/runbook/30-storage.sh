@@ -1,104 +1,46 @@
 #!/bin/bash
 # Prepare storage on each host. Run it as root on: alice, bob.
-# You can safely run this script again. Completed steps are skipped.
-# shellcheck disable=SC2016 # Names from the design are single-quoted on purpose and must not expand.
+# You can safely run this script again. Completed steps are skipped. --dry-run only prints the steps.
+# shellcheck disable=SC2016 source=/dev/null
 set -euo pipefail
-# shellcheck source=/dev/null
 . "$(dirname "$0")/lib.sh"
-
+read_options "$@"
 start_phase iscsi-target-on-drbd 30-storage.sh alice bob
 after 20-network-firewall.sh alice bob
 begin_phase
 
-if on alice bob; then
-  begin 'Disable DRBD at boot (managed by the cluster)'
-  if {
-    [ "$(systemctl is-enabled drbd 2>/dev/null)" != enabled ]
-  } >/dev/null 2>&1; then
-    say "  nothing left to do"
-  else
-    systemctl disable drbd
-  fi
-  {
-    [ "$(systemctl is-enabled drbd 2>/dev/null)" != enabled ]
-  } || fail 'step "Disable DRBD at boot (managed by the cluster)" failed'
+if step 'Disable DRBD at boot (managed by the cluster)' alice bob; then
+  if is_disabled drbd &>/dev/null; then skip; else apply systemctl disable drbd; fi
+  is_dry_run || is_disabled drbd || fail_step
 fi
 
-if on alice bob; then
-  begin 'Create the DRBD metadata for lun0'
-  if {
-    drbdadm dstate lun0 2>/dev/null | grep / >/dev/null ||
-    drbdadm dump-md lun0 </dev/null >/dev/null || { drbdadm dump-md lun0 </dev/null 2>&1 || true; } | grep apply-al >/dev/null
-  } >/dev/null 2>&1; then
-    say "  nothing left to do"
-  else
+if step 'Create the DRBD metadata for lun0' alice bob; then
+  if drbd_has_metadata lun0 &>/dev/null; then skip; elif apply; then
     confirm lun0 'Destroys all data on /dev/vg0/lun0'
     need_empty /dev/vg0/lun0
     drbdadm create-md --force lun0 </dev/null
   fi
-  {
-    { drbdadm dstate lun0 2>/dev/null | grep / >/dev/null ||
-    drbdadm dump-md lun0 </dev/null >/dev/null || { drbdadm dump-md lun0 </dev/null 2>&1 || true; } | grep apply-al >/dev/null; }
-  } || fail 'step "Create the DRBD metadata for lun0" failed'
+  is_dry_run || drbd_has_metadata lun0 || fail_step
 fi
 
-if on alice bob; then
-  begin 'Bring up lun0'
-  if {
-    drbdadm dstate lun0 2>/dev/null | grep / >/dev/null || was_deployed 'DRBD lun0'
-  } >/dev/null 2>&1; then
-    say "  nothing left to do"
-  else
-    drbdadm up lun0
-  fi
-  {
-    { drbdadm dstate lun0 2>/dev/null | grep / >/dev/null || was_deployed 'DRBD lun0'; }
-  } || fail 'step "Bring up lun0" failed'
+if step 'Bring up lun0' alice bob; then
+  if { drbd_is_up lun0 || was_deployed 'DRBD lun0'; } &>/dev/null; then skip; else apply drbdadm up lun0; fi
+  is_dry_run || { drbd_is_up lun0 || was_deployed 'DRBD lun0'; } || fail_step
 fi
 
-if on alice; then
-  begin 'Apply configuration changes to lun0'
-  if {
-    ! { drbdadm dstate lun0 2>/dev/null | grep / >/dev/null; } || { changes=$(drbdadm -d adjust lun0) && [ -z "$changes" ]; }
-  } >/dev/null 2>&1; then
-    say "  nothing left to do"
-  else
-    ! drbdadm cstate lun0 | grep -x StandAlone >/dev/null ||
-      fail 'lun0 was disconnected manually or by a split brain, and applying the changes would reconnect it. See 95-split-brain-recovery.md'
-    changes=$(drbdadm -d adjust lun0)
-    say "$(sed -E 's/(--shared-secret=).*/\1.../' <<<"$changes")"
-    ! grep -Ev '^drbdsetup(-84)? ((net|disk|peer-device|resource)-options|(dis)?connect|(new|del)-path|del-peer|new-peer .*--bitmap=no)( |$)' <<<"$changes" >/dev/null ||
-      fail 'some of these changes cannot be applied while lun0 is running. Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization'
-    if grep -E '^drbdsetup(-84)? (disconnect|del-path|del-peer)( |$)' <<<"$changes" >/dev/null; then
-      roles=$(drbdadm role lun0)
-      ! grep -x 'Primary/Primary' <<<"$roles" >/dev/null ||
-        fail 'lun0 is primary on this host and on another host. Disconnecting them now would either fence one of them or fail. Take alice out of service first: 1. Run crm_resource --ban --resource p_drbd_lun0-clone --node alice, then run crm_resource --wait. 2. While alice is out of service, run this script again on alice, then on the other hosts of lun0. 3. Only then, because alice has missed the writes made in the meantime, run crm_resource --clear --resource p_drbd_lun0-clone --node alice and wait until its disk is UpToDate again before you continue'
-      confirm lun0 'Disconnects lun0 until this script has also run on its other hosts. No data is replicated during that time'
-    fi
-    drbdadm adjust lun0
+if step 'Apply configuration changes to lun0' alice; then
+  if drbd_is_adjusted lun0 &>/dev/null; then skip; elif apply; then
+    drbd_adjust_safely lun0 8.4 - \
+        'Run crm_resource --ban --resource p_drbd_lun0-clone --node alice, then run crm_resource --wait' \
+        'run crm_resource --clear --resource p_drbd_lun0-clone --node alice and wait until its disk is UpToDate'
   fi
 fi
 
-if on bob; then
-  begin 'Apply configuration changes to lun0'
-  if {
-    ! { drbdadm dstate lun0 2>/dev/null | grep / >/dev/null; } || { changes=$(drbdadm -d adjust lun0) && [ -z "$changes" ]; }
-  } >/dev/null 2>&1; then
-    say "  nothing left to do"
-  else
-    ! drbdadm cstate lun0 | grep -x StandAlone >/dev/null ||
-      fail 'lun0 was disconnected manually or by a split brain, and applying the changes would reconnect it. See 95-split-brain-recovery.md'
-    changes=$(drbdadm -d adjust lun0)
-    say "$(sed -E 's/(--shared-secret=).*/\1.../' <<<"$changes")"
-    ! grep -Ev '^drbdsetup(-84)? ((net|disk|peer-device|resource)-options|(dis)?connect|(new|del)-path|del-peer|new-peer .*--bitmap=no)( |$)' <<<"$changes" >/dev/null ||
-      fail 'some of these changes cannot be applied while lun0 is running. Either revert the design and generate a new bundle, or schedule downtime: stop everything that uses the resource, run drbdadm down on all its hosts, and create new metadata for each new disk, changed node ID or new host with a disk (drbdadm(8), create-md). Those replicas then require a full synchronization'
-    if grep -E '^drbdsetup(-84)? (disconnect|del-path|del-peer)( |$)' <<<"$changes" >/dev/null; then
-      roles=$(drbdadm role lun0)
-      ! grep -x 'Primary/Primary' <<<"$roles" >/dev/null ||
-        fail 'lun0 is primary on this host and on another host. Disconnecting them now would either fence one of them or fail. Take bob out of service first: 1. Run crm_resource --ban --resource p_drbd_lun0-clone --node bob, then run crm_resource --wait. 2. While bob is out of service, run this script again on bob, then on the other hosts of lun0. 3. Only then, because bob has missed the writes made in the meantime, run crm_resource --clear --resource p_drbd_lun0-clone --node bob and wait until its disk is UpToDate again before you continue'
-      confirm lun0 'Disconnects lun0 until this script has also run on its other hosts. No data is replicated during that time'
-    fi
-    drbdadm adjust lun0
+if step 'Apply configuration changes to lun0' bob; then
+  if drbd_is_adjusted lun0 &>/dev/null; then skip; elif apply; then
+    drbd_adjust_safely lun0 8.4 - \
+        'Run crm_resource --ban --resource p_drbd_lun0-clone --node bob, then run crm_resource --wait' \
+        'run crm_resource --clear --resource p_drbd_lun0-clone --node bob and wait until its disk is UpToDate'
   fi
 fi
 

@@ -1,63 +1,53 @@
 #!/bin/bash
 # Prepare storage on each host. Run it as root on: kolab1, kolab2.
-# You can safely run this script again. Completed steps are skipped.
-# shellcheck disable=SC2016 # Names from the design are single-quoted on purpose and must not expand.
+# You can safely run this script again. Completed steps are skipped. --dry-run only prints the steps.
+# shellcheck disable=SC2016 source=/dev/null
 set -euo pipefail
-# shellcheck source=/dev/null
 . "$(dirname "$0")/lib.sh"
-
+read_options "$@"
 start_phase san-with-two-fabrics 30-storage.sh kolab1 kolab2
 after 20-network-firewall.sh kolab1 kolab2
 begin_phase
 
-if on kolab1 kolab2; then
-  begin 'Start iscsid with the configured initiator name'
+if step 'Start iscsid with the configured initiator name' kolab1 kolab2; then
   if {
     systemctl is-enabled --quiet iscsid.socket &&
     systemctl is-enabled --quiet open-iscsi &&
     started_after_change iscsid /etc/iscsi/initiatorname.iscsi /etc/iscsi/iscsid.conf
-  } >/dev/null 2>&1; then
-    say "  nothing left to do"
-  else
+  } &>/dev/null; then skip; elif apply; then
     systemctl enable iscsid.socket open-iscsi
     systemctl restart iscsid
   fi
 fi
 
-if on kolab1 kolab2; then
-  begin 'Check that the iSCSI portals are reachable'
+if step 'Check that the iSCSI portals are reachable' kolab1 kolab2 && apply; then
   timeout 10 bash -c '</dev/tcp/10.10.1.41/3260' ||
     fail 'the portal 10.10.1.41:3260 does not respond. See runbook/01-outside-the-hosts.md'
   timeout 10 bash -c '</dev/tcp/10.10.2.41/3260' ||
     fail 'the portal 10.10.2.41:3260 does not respond. See runbook/01-outside-the-hosts.md'
 fi
 
-if on kolab1 kolab2; then
-  begin 'Log in to the arrays'
+if step 'Log in to the arrays' kolab1 kolab2 && apply; then
   "$BUNDLE/hosts/$HOST/iscsi-initiator.sh"
   {
     sessions=$(iscsiadm -m session) &&
     grep -F ' 10.10.1.41:3260,' <<<"$sessions" | grep -qF ' iqn.2024-05.org.example.san:array1' &&
     grep -F ' 10.10.2.41:3260,' <<<"$sessions" | grep -qF ' iqn.2024-05.org.example.san:array1'
-  } || fail 'step "Log in to the arrays" failed'
+  } || fail_step
 fi
 
-if on kolab1 kolab2; then
-  begin 'Start multipathd with the new configuration'
+if step 'Start multipathd with the new configuration' kolab1 kolab2; then
   if {
     systemctl is-enabled --quiet multipathd &&
     started_after_change multipathd /etc/multipath.conf
-  } >/dev/null 2>&1; then
-    say "  nothing left to do"
-  else
+  } &>/dev/null; then skip; elif apply; then
     [ -z "$(multipath -t 2>&1 >/dev/null)" ] || fail 'multipath -t reports errors in /etc/multipath.conf'
     systemctl enable multipathd
     systemctl restart multipathd
   fi
 fi
 
-if on kolab1 kolab2; then
-  begin 'Check that kolab has 2 paths'
+if step 'Check that kolab has 2 paths' kolab1 kolab2 && apply; then
   wait_for 60 '[ -b /dev/mapper/kolab ] &&
   multipath -ll kolab | grep -cF '\''kolab (3600140500000000000000000000000a1) '\'' | grep -qx 1 &&
   multipath -ll kolab | grep -cF '\'' active ready '\'' | grep -qx 2' '/dev/mapper/kolab with 2 paths' ||
@@ -68,35 +58,26 @@ if on kolab1 kolab2; then
     [ -b /dev/mapper/kolab ] &&
     multipath -ll kolab | grep -cF 'kolab (3600140500000000000000000000000a1) ' | grep -qx 1 &&
     multipath -ll kolab | grep -cF ' active ready ' | grep -qx 2
-  } || fail 'step "Check that kolab has 2 paths" failed'
+  } || fail_step
 fi
 
-if on kolab1 kolab2; then
-  begin 'Create the mount point /srv/kolab and make it immutable'
-  if {
-    mountpoint -q /srv/kolab || lsattr -d /srv/kolab | grep '^[^ ]*i' >/dev/null
-  } >/dev/null 2>&1; then
-    say "  nothing left to do"
-  else
+if step 'Create the mount point /srv/kolab and make it immutable' kolab1 kolab2; then
+  if { mountpoint -q /srv/kolab || lsattr -d /srv/kolab | grep '^[^ ]*i' >/dev/null; } \
+      &>/dev/null; then skip; elif apply; then
     mkdir -p /srv/kolab
     chattr +i /srv/kolab || say '  the filesystem does not support the immutable attribute'
   fi
-  {
-    [ -d /srv/kolab ]
-  } || fail 'step "Create the mount point /srv/kolab and make it immutable" failed'
+  is_dry_run || [ -d /srv/kolab ] || fail_step
 fi
 
-if on kolab1 kolab2; then
-  begin 'Rebuild the initramfs with the multipath and LVM settings'
+if step 'Rebuild the initramfs with the multipath and LVM settings' kolab1 kolab2; then
   if {
     image=/boot/initrd.img-$(uname -r)
     for file in /etc/multipath.conf /etc/lvm/lvmlocal.conf; do
       [ ! -e "$file" ] || [ "$image" -nt "$file" ] || { image=; break; }
     done
     [ -n "$image" ]
-  } >/dev/null 2>&1; then
-    say "  nothing left to do"
-  else
+  } &>/dev/null; then skip; elif apply; then
     update-initramfs -u -k all
   fi
 fi

@@ -4,6 +4,7 @@ import { shellCommand } from '#formats/shell.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { candidateServersOf } from '../../model/dataMount.ts';
 import { Server } from '../../model/elements/index.ts';
+import { isExternalAtBoot } from '../../simulation/externalStorage.ts';
 import { mountsOn } from '../../model/mountsOf.ts';
 import { dataOwner } from '../../model/serviceData.ts';
 import { presetOf } from '../../model/servicePresets.ts';
@@ -34,7 +35,9 @@ function openFileParts(at: DataPlace, context: ViewContext): readonly Part[] {
   const { label, daemon, agent, user } = workloadOf(service, index.design.targetOs);
   // The processes of an OCF agent belong to no unit of their own.
   const processes = agent === undefined ? daemon : user === 'root' ? undefined : `user:${user}`;
-  const others = mountsOn(index, hostId).flatMap(({ path }) => (isPlainPath(path) && path !== '/' ? path : []));
+  const others = mountsOn(index, hostId)
+    .filter((other) => !isExternalAtBoot(other))
+    .flatMap(({ path }) => (isPlainPath(path) && path !== '/' ? path : []));
   const mounts = [...new Set([mount.path, ...others.sort()])].join(' ');
   const type = presetOf(service).data === 'database' ? 'database' : 'other';
   const device = paths.systemPath(mount.sourceId, hostId)?.device;

@@ -40,14 +40,14 @@ test('two primaries are not disconnected: one is demoted first, by its manager o
   const managed = template('drbd-dual-primary')();
   const wordsOf = (design: Design): string => {
     const [{ run } = { run: '' }] = adjusts(design);
-    return /'(Take .*)'/.exec(run)?.[1] ?? '';
+    return run;
   };
   expect(wordsOf(managed)).toMatch(
-    /crm_resource --ban --resource p_drbd_\S+-clone --node alice, .*run this script.*--clear --resource p_drbd_\S+-clone --node alice/,
+    /crm_resource --ban --resource p_drbd_\S+-clone --node alice, .*' 'run crm_resource --clear --resource p_drbd_\S+-clone --node alice/,
   );
   const byHand = wordsOf(removeElements(engine.catalog, managed, ['cluster-kolab']));
   expect(byHand).toMatch(
-    /unmount it, and run drbdadm secondary data\. .*UpToDate again, then run drbdadm primary data/,
+    /unmount it, and run drbdadm secondary data' '.*UpToDate again, then run drbdadm primary data/,
   );
   expect(byHand).not.toContain('crm_');
 });

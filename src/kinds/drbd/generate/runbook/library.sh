@@ -56,8 +56,9 @@ drbd_roles() {
   if [ "$2" = 9 ]; then drbdsetup status "$1" | sed -nE 's/.* role:([A-Za-z]+).*/\1/p'; else drbdadm role "$1" | head -n 1 | tr / '\n'; fi
 }
 
-# drbd_adjust_safely RESOURCE GENERATION NODE_ID [ADVICE]: reviews the dry run of adjust, as drbdadm(8) recommends, and rejects changes
-# that would detach a disk or disconnect two primaries. ADVICE says how to take one primary out of service.
+# drbd_adjust_safely RESOURCE GENERATION NODE_ID LEAVE BACK: reviews the dry run of adjust, as drbdadm(8) recommends, and rejects changes
+# that would detach a disk or disconnect two primaries. LEAVE and BACK say how to take this host out of service and return it.
+# It stays out until its peers have the same options, because it cannot reconnect earlier.
 drbd_adjust_safely() {
   local changes roles
   # A new peer must be diskless, because the metadata slots are fixed at creation (drbdmeta(8), create-md).
@@ -74,7 +75,7 @@ drbd_adjust_safely() {
   if grep -E '^drbdsetup(-84)? (disconnect|del-path|del-peer)( |$)' <<<"$changes" >/dev/null; then
     roles=$(drbd_roles "$1" "$2")
     [[ $roles != Primary*Primary* ]] ||
-      fail "$1 is primary on this host and on another host. Disconnecting them now would either fence one of them or fail. ${4:-Demote one of them first}"
+      fail "$1 is primary on this host and on another host. Disconnecting them now would either fence one of them or fail. Take this host out of service first: 1. $4. 2. Run this script again here, then on the other hosts of $1. 3. Only then, because this host has missed the writes made in the meantime, $5"
     confirm "$1" "Disconnects $1 until this script has also run on its other hosts. No data is replicated during that time"
   fi
   drbdadm adjust "$1"

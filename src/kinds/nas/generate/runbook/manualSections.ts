@@ -3,16 +3,35 @@ import type { RunbookSection } from '#bundle/runbook/deployment.ts';
 import { PHASES } from '#bundle/runbook/phases.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { escapeMarkdown } from '#formats/markdown.ts';
-import { Export, Filer } from '../../model/elements.ts';
+import { Export, Filer, NfsServer } from '../../model/elements.ts';
 import { exportsLines } from '../config/exportsLines.ts';
 import { squashedDirectories } from './squashedDirectories.ts';
 
 /**
- * The manual steps on filers before clients can mount.
+ * The manual steps on filers before clients can mount, and on clustered servers whose exports squash root.
  *
  * @throws ConfigProblem for a relative path or an invalid hostname.
  */
 export function manualSections(index: DesignIndex): readonly RunbookSection[] {
+  return [...filerSections(index), ...ownSections(index)];
+}
+
+function ownSections(index: DesignIndex): readonly RunbookSection[] {
+  return index.all(NfsServer).flatMap((server): RunbookSection[] => {
+    const lines = squashedDirectories(server.id, index).flatMap(({ path, elementIds }) =>
+      linesOf(`- [ ] \`${path}\``, ...elementIds),
+    );
+    if (lines.length === 0) return [];
+    const text = `## ${escapeMarkdown(server.name)}
+
+The exports use root squashing, so the runbook creates these directories with the mode 1777. After \`${PHASES.clients.file}\`, you can restrict
+each to the user of its service:
+`;
+    return [{ page: 'outside', topic: 'nfs-servers', lines: [...linesOf(text, server.id), ...lines] }];
+  });
+}
+
+function filerSections(index: DesignIndex): readonly RunbookSection[] {
   return index.all(Filer).map((filer) => ({
     page: 'outside',
     topic: 'nas-filers',

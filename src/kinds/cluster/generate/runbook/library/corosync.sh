@@ -43,7 +43,7 @@ await_corosync() {
 }
 
 # startup_settings FILE: prints what Corosync reads only at startup, which includes all votequorum options except votes and
-# two_node (votequorum(5)). wait_for_all is omitted because it only matters at startup.
+# the two-node mode (votequorum(5)). wait_for_all is omitted because it only matters at startup.
 startup_settings() {
   grep -E '^ *(transport|rrp_mode|cluster_name|crypto_[a-z]+|provider|auto_tie_breaker(_node)?|last_man_standing):' "$1" || true
 }

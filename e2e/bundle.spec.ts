@@ -89,6 +89,8 @@ test('a line highlights its element, and an element its lines in all files', asy
     .getByRole('treeitem', { name: /^fence_bob,/ })
     .click();
   await expect(text.getByRole('option', { selected: true })).toHaveCount(0);
+  await expect(workbench.bundleRow('cluster')).toHaveAccessibleName(/\d+ highlighted lines/);
+  await workbench.bundleRow('cluster').click();
   const row = workbench.bundleRow('cluster/cib.xml');
   await expect(row).toHaveAccessibleName(/\d+ highlighted lines/);
   await page.getByRole('button', { name: 'Next highlighted line' }).click();

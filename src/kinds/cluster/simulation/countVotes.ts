@@ -16,7 +16,7 @@ export interface VoteInput {
   readonly holdsTieBreaker: boolean;
   /** The number of members that left the partition in its last membership change. */
   readonly left: number;
-  readonly options: Pick<QuorumOptions, 'twoNode' | 'waitForAll'>;
+  readonly options: Pick<QuorumOptions, 'twoNode' | 'waitForAll'> & Partial<QuorumOptions>;
 }
 
 /** Whether a partition has quorum, and the vote totals. */
@@ -53,6 +53,16 @@ export function countVotes(ballot: VoteInput): Count {
   const device = holdsDevice ? ', including the quorum device' : '';
   const why = breaksTie
     ? `${votes} of ${expected} votes, including the tiebreaker node (auto_tie_breaker).`
-    : `${votes} of ${expected} votes${device}; ${needed} required.`;
+    : `${votes} of ${expected} votes${device}; ${needed} required.${votes < needed ? whyNotRescued(ballot) : ''}`;
   return { quorate: votes >= needed || breaksTie, votes, needed, why };
+}
+
+/** Why an option that exists to keep quorum does not keep it. */
+function whyNotRescued({ memberVotes, present, holdsTieBreaker, options }: VoteInput): string {
+  if (options.tieBreaker !== undefined && !holdsTieBreaker && 2 * present === memberVotes)
+    return ' The tiebreaker node is not among them (auto_tie_breaker).';
+  if (!options.lastManStanding) return '';
+  return memberVotes === 2 && options.tieBreaker === undefined
+    ? ' last_man_standing does not go from two nodes to one without auto_tie_breaker.'
+    : ' last_man_standing lowers the expected votes only while the remaining nodes have quorum.';
 }

@@ -65,7 +65,7 @@ function describeQuorum(
     const known = before.partitions.some((other) => other.join() === here.join());
     const same = here.every((id) => before.quorate.includes(id) === state.quorate.includes(id));
     const whole = partitions.length === 1 && state.off.length === 0 && state.unclean.length === 0;
-    if (!count || (known && same) || (whole && before.quorate.length > 0)) return [];
+    if (!count || (known && same) || (whole && count.quorate && before.quorate.length > 0)) return [];
     const plural = here.length > 1 ? 'have' : 'has';
     if (count.quorate) {
       return [{ elementIds: here, text: `${names(here)} ${plural} quorum.`, why: count.why, mood: 'good' }];

@@ -1,3 +1,4 @@
+import { groupBy } from '#core/model/groupBy.ts';
 import { hasPlaceholder } from '#core/model/unknownFields.ts';
 import { unlisted, type Unlisted } from '#core/model/unlisted.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
@@ -22,6 +23,17 @@ export function unlistedElements({ index }: Pick<ViewContext, 'index'>): readonl
         unlisted(SanPath, controller, { serverId, switchId: fabric.id, controllerId: controller.id }, `-${serverId}`),
       ),
     );
-    return [{ cause, elements: [fabric, ...controllers, ...more] }];
+    // Another adapter may be on another fabric, whichever switches the placeholders name.
+    const moved = [...groupBy(paths, ({ serverId }) => serverId).values()].flatMap((own) =>
+      own
+        .filter((path) => hasPlaceholder(path, 'switchId') && adapterOf(path) !== adapterOf(own[0]))
+        .map(({ id }) => ({ id, switchId: fabric.id })),
+    );
+    return [{ cause, elements: [fabric, ...controllers, ...more, ...moved] }];
   });
+}
+
+/** The SCSI host number in the line of `multipath -ll` that a path was imported from. */
+function adapterOf({ imported }: SanPath): string | undefined {
+  return /(\d+):\d+:\d+:\d+ /.exec(imported?.text ?? '')?.[1];
 }

@@ -32,11 +32,14 @@ export function applyGlusterCommand(volumes: Volumes, command: GlusterCommand, r
   const { level, action, name, words, at } = command;
   // An option for all volumes is recorded on one of them.
   const volume = name === 'all' ? volumes.values().next().value : volumes.get(name);
-  const isPreparation =
-    /^(?:remove|replace|reset)-brick$/.test(action) && !/^(?:commit|force)$/.test(words.at(-1) ?? '');
+  const changesBrick = level === 'volume' && /^(?:remove|replace|reset)-brick$/.test(action);
+  if (changesBrick && words.at(-1)?.includes(':/'))
+    throw new ConfigError(at, 'It requires a last word such as commit or force.');
+  const isPreparation = changesBrick && !/^(?:commit|force)$/.test(words.at(-1) ?? '');
   if (level === 'volume' && action === 'create') volumes.set(name, readCreate(name, words, command));
   else if (level === 'volume' && (isPreparation || /^(?:heal|rebalance|sync|reset-brick|clear-locks)$/.test(action)))
     leaveOut(report, command, RUNNING_STATE_ONLY, 'note');
+  else if (level === 'peer' && action === 'detach' && detach(volumes, name)) return;
   else if (level !== 'volume' || !/^(?:start|stop|delete|set|reset|(?:add|remove|replace)-brick)$/.test(action))
     leaveOut(report, command, 'This command was not imported. For its result, add the output of gluster volume info.');
   else if (!volume)
@@ -54,7 +57,17 @@ export function applyGlusterCommand(volumes: Volumes, command: GlusterCommand, r
     const [old, added] = bricksIn(command);
     if (!old || !added) throw new ConfigError(at, 'It requires the old and the new brick.');
     volume.bricks[indexOfBrick(volume, old)] = added;
+    keepPeer(volume, old);
   }
+}
+
+/** A host stays in the pool without a brick, until it is detached. */
+export function keepPeer(volume: GlusterVolumeInfo, { host, at }: Pick<GlusterBrick, 'host' | 'at'>): void {
+  (volume.peers ??= new Map()).set(host, { at });
+}
+
+function detach(volumes: Volumes, host: string): boolean {
+  return [...volumes.values()].filter(({ peers }) => peers?.delete(host)).length > 0;
 }
 
 function bricksIn(command: GlusterCommand): GlusterBrick[] {
@@ -124,6 +137,7 @@ function removeBricks(volume: GlusterVolumeInfo, command: GlusterCommand): void 
   if (removed.size === 0 || removed.size === volume.bricks.length || !isEven)
     throw new ConfigError(command.at, 'It must remove some whole sets, or lower the replica count in every set.');
   volume.bricks.splice(0, volume.bricks.length, ...volume.bricks.filter((_, index) => !removed.has(index)));
+  for (const brick of bricksIn(command)) keepPeer(volume, brick);
   if (shrinkage > 0) Object.assign(volume, { replica, arbiter: 0 });
 }
 

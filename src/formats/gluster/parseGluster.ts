@@ -30,6 +30,8 @@ export interface GlusterVolumeInfo extends Located {
   thinArbiter: GlusterBrick | undefined;
   readonly bricks: GlusterBrick[];
   readonly options: Setting[];
+  /** The hosts that commands have left in the pool of the volume, with or without a brick. */
+  peers?: Map<string, Located>;
 }
 
 export function emptyVolume(name: string, { at }: Located): GlusterVolumeInfo {

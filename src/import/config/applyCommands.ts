@@ -10,7 +10,12 @@ import {
   type Located,
   type Report,
 } from '#formats/config/source.ts';
-import { applyGlusterCommand, readGlusterCommand, type Volumes } from '#formats/gluster/applyGlusterCommand.ts';
+import {
+  applyGlusterCommand,
+  keepPeer,
+  readGlusterCommand,
+  type Volumes,
+} from '#formats/gluster/applyGlusterCommand.ts';
 import type { GlusterVolumeInfo } from '#formats/gluster/parseGluster.ts';
 import { applyPcsCommand } from '#formats/pacemaker/applyPcsCommand.ts';
 import { createConfigEditor } from '#formats/pacemaker/configEditor.ts';
@@ -168,13 +173,22 @@ function replayGluster(replay: Replay, all: readonly Command[]): void {
     );
   }
   const hosts = new Set(
-    [...volumes.values(), ...[...printed.values()].flat()].flatMap(({ bricks, thinArbiter }) =>
-      [...bricks, thinArbiter].map((brick) => brick?.host.split('.', 1)[0]),
+    [...volumes.values(), ...[...printed.values()].flat()].flatMap(({ bricks, thinArbiter, peers }) =>
+      [...bricks.map(({ host }) => host), thinArbiter?.host, ...(peers?.keys() ?? [])].flatMap(
+        (host) => host?.split('.', 1) ?? [],
+      ),
     ),
+  );
+  // A probed name may be an alias of a host with a brick, unless there is only one such host.
+  const known = [...volumes.values(), ...[...printed.values()].flat().filter((one) => !outdated.has(one))];
+  const [single] = new Set(known.flatMap(({ bricks }) => bricks.map(({ host }) => host))).size === 1 ? known : [];
+  const detached = new Set(
+    commands.map(readGlusterCommand).flatMap(({ action, name }) => (action === 'detach' ? name : [])),
   );
   for (const command of all.filter(isPeer)) {
     const { name } = readGlusterCommand(command);
-    if (!hosts.has(name.split('.', 1)[0]))
+    if (single && !detached.has(name)) keepPeer(single, { host: name, at: command.at });
+    else if (!hosts.has(name.split('.', 1)[0] ?? ''))
       leaveOut(report, command, `${quoted(name)} holds no brick under this name, so this peer was not imported.`);
   }
   const created = [...volumes.values()].filter((volume) => !loaded.has(volume));

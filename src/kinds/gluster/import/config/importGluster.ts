@@ -8,6 +8,7 @@ import { leaveOut, quoted } from '#formats/config/source.ts';
 import { isBelow, type Network, type Server } from '#kinds/common/index.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../../index.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
+import type { HostDocument } from '#import/config/documents.ts';
 import { reportConflicts, type Copy } from '#import/config/reportConflicts.ts';
 import { parentOf } from '../../model/mountPointOf.ts';
 import { applyVolumeOptions, layoutOf } from './glusterOptions.ts';
@@ -54,23 +55,36 @@ export function importGluster(context: ImportContext): GlusterImport {
       return bricks.length > 0;
     });
   const sets = createDisjointSets();
-  const idsOf = ({ bricks }: GlusterVolumeInfo): string[] => bricks.map(({ host, at }) => hosts.named(host, at).id);
+  const idsOf = (info: GlusterVolumeInfo): string[] => peersOf(info).map(({ host, at }) => hosts.named(host, at).id);
   for (const ids of infos.map(idsOf)) for (const id of ids) sets.join(ids[0] ?? id, id);
   for (const group of groupBy(infos, (info) => sets.find(idsOf(info)[0] ?? '')).values()) {
-    const pool = addPool(
-      scope,
-      group.flatMap(({ bricks }) => bricks),
-      group[0].at,
-      true,
-    );
+    const pool = addPool(scope, group.flatMap(peersOf), group[0].at, true);
     for (const copies of groupBy(group, ({ name }) => name).values())
       reportConflicts(draft, addVolume(scope, pool, copies[0]), copies.map(copyOf));
   }
+  for (const document of documents('gluster-text')) addShownPeers(scope, document);
   return { brickMounts: scope.brickMounts, mount: (request, clients) => mountVolume(scope, request, clients) };
 }
 
 /** `server` is given for localhost, which may have no name. */
 type PeerName = Pick<GlusterBrick, 'host' | 'at'> & { readonly server?: Server };
+
+function peersOf({ bricks, peers }: GlusterVolumeInfo): readonly PeerName[] {
+  return [...bricks, ...[...(peers ?? [])].map(([host, { at }]) => ({ host, at }))];
+}
+
+/** Adds the peers without a brick that a status lists, unless they may be other names of known peers. */
+function addShownPeers(scope: Scope, document: HostDocument<'gluster-text'>): void {
+  const { hosts, pools } = scope;
+  const shown = document.content.status.peers.filter(({ host }) => !isLocalhost(host));
+  if (shown.length === 0) return;
+  const viewer = hosts.findOf(document);
+  const matched = new Set([viewer, ...shown.map(({ host }) => hosts.find(host))]);
+  const [, pool] = [...pools].find(([server]) => matched.has(server) || pools.size === 1) ?? [];
+  const unmatched = [...pools].filter(([server, own]) => own === pool && !matched.has(server));
+  // A status does not name the host that printed it.
+  if (pool && unmatched.length <= (viewer ? 0 : 1)) addPeers(scope, pool, shown);
+}
 
 function addPool(scope: Scope, peers: readonly PeerName[], at: SourceLine, isListed: boolean): ImportedPool {
   const { draft, hosts, networks } = scope;

@@ -1,6 +1,8 @@
+import type { SourceLine } from '#core/model/imported.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
 import {
   ConfigError,
+  ConfigLimitError,
   contentLines,
   leaveOut,
   lineAt,
@@ -15,6 +17,8 @@ import { formatCount, MAX_CONFIG_LENGTH } from '../limits.ts';
 import { applyCommands } from './applyCommands.ts';
 import { countCitations, type Citations } from './citations.ts';
 import { cleanText } from './cleanText.ts';
+import { findExcerpt, isMessage } from './findExcerpt.ts';
+import { formatOfPath } from './formats.ts';
 import { reasonToSkip, type ConfigText } from './holdsConfig.ts';
 import { isPlainText } from './isProse.ts';
 import type { ReadFile } from './markLines.ts';
@@ -23,6 +27,7 @@ import { PARSERS, type ConfigDocument } from './parsers.ts';
 import { removeQuoting } from './removeQuoting.ts';
 import { removeSecrets } from './removeSecrets.ts';
 import { scanText, type ScannedText } from './scanText.ts';
+import type { DetectedSection } from './splitSections.ts';
 
 export interface ParsedConfig {
   readonly documents: readonly ConfigDocument[];
@@ -41,15 +46,19 @@ interface Reading {
   readonly documents: ConfigDocument[];
   readonly citations: Citations;
   readonly errors: Remark[];
+  /** The errors in the passages that were left out. They count only if nothing else was read. */
+  readonly excerpts: Remark[];
   readonly report: Report;
 }
 
 const MAX_ERRORS = 100;
+/** Each excerpt causes its section to be parsed again. */
+const MAX_EXCERPTS = 10;
 
 /** Detects and parses the configuration in the files, and applies their commands. It fails with the first error of each malformed section. */
 export function readConfig(given: readonly ConfigText[]): Result<ParsedConfig, readonly Remark[]> {
   const [secrets, remarks, errors]: [Remark[], Remark[], Remark[]] = [[], [], []];
-  const reading: Reading = { documents: [], citations: new Map(), errors, report: reportTo(remarks) };
+  const reading: Reading = { documents: [], citations: new Map(), errors, excerpts: [], report: reportTo(remarks) };
   const skipped: ParsedConfig['skipped'][number][] = [];
   const files: (ReadFile & { readonly position: number })[] = [];
   let length = 0;
@@ -73,7 +82,7 @@ export function readConfig(given: readonly ConfigText[]): Result<ParsedConfig, r
     const scanned = scanText(name, { ...unquoted, text }, isFound);
     for (const remark of scanned.remarks) remarks.push(remark);
     reportOtherText(scanned, reading.report);
-    files.push({ ...parseSections(scanned, reading), position });
+    files.push({ ...parseSections(scanned, reading, !isFound && !formatOfPath(name) && isMessage(scanned)), position });
     if (errors.length >= MAX_ERRORS) break;
   }
   if (errors.length > 0) return fail(errors);
@@ -87,6 +96,7 @@ export function readConfig(given: readonly ConfigText[]): Result<ParsedConfig, r
     const documents = applyCommands(commands, reading.documents, report).toSorted(
       (a, b) => placeOf(a) - placeOf(b) || a.at.line - b.at.line,
     );
+    if (documents.length === 0 && reading.excerpts.length > 0) return fail(reading.excerpts);
     return succeed({ documents, secrets, remarks, skipped, files, citations });
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
@@ -94,25 +104,61 @@ export function readConfig(given: readonly ConfigText[]): Result<ParsedConfig, r
   }
 }
 
-function parseSections(scanned: ScannedText, { documents, citations, errors, report }: Reading): ReadFile {
-  const marked = new Set<number>();
-  const starts = new Map(scanned.sections.map((section) => [section, lineAt(section, 0)]));
-  for (const [section, at] of starts) {
-    const { format, path, host } = section;
+/** In a message, a passage that is not valid on its own is left out, and the rest of its section is parsed again. */
+function parseSections(scanned: ScannedText, reading: Reading, mayHaveExcerpts: boolean): ReadFile {
+  const { errors, excerpts, report } = reading;
+  const file = { ...scanned, marked: new Set<number>(), starts: new Map<DetectedSection, SourceLine>() };
+  const pending = scanned.sections.toReversed();
+  for (let section = pending.pop(); section && errors.length < MAX_ERRORS; section = pending.pop()) {
     try {
-      const isOfFile = format === 'crm-mon' && /\bpcs -f\b/.test(scanned.whole.lines[section.headingIndex ?? -1] ?? '');
-      const content = isOfFile
-        ? readStatusOfFile(section, report)
-        : PARSERS[format]({ ...section, markUsed: (line) => void marked.add(line) }, report);
-      // The line at which a whole configuration starts says nothing about its use.
-      countCitations(citations, Array.isArray(content) ? content : { ...content, at: undefined }, 1);
-      documents.push({ format, path, host, at, content } as ConfigDocument);
+      parseSection(section, file, reading);
     } catch (error) {
       if (!(error instanceof ConfigError)) throw error;
-      if (errors.push({ at: error.at, message: error.message }) >= MAX_ERRORS) break;
+      const { at, message } = error;
+      const isExcerpt = mayHaveExcerpts && excerpts.length < MAX_EXCERPTS && !(error instanceof ConfigLimitError);
+      (isExcerpt ? excerpts : errors).push({ at, message });
+      if (!isExcerpt) continue;
+      const [start, end] = findExcerpt(section, at.line, scanned);
+      const lines = contentLines({
+        ...section,
+        firstLine: section.firstLine + start,
+        lines: section.lines.slice(start, end),
+      });
+      leaveOut(
+        report,
+        { at, lines },
+        `${message} This passage was taken as an excerpt and not imported. Add the whole file.`,
+      );
+      const rest = { ...section, lines: [...section.lines].fill('', start, end) };
+      if (contentLines(rest).length > 0) pending.push(rest);
     }
   }
-  return { ...scanned, marked, starts };
+  return { ...file, sections: [...file.starts.keys()] };
+}
+
+/** @throws ConfigError before it records anything. */
+function parseSection(
+  section: DetectedSection,
+  {
+    whole,
+    marked,
+    starts,
+  }: ScannedText & { readonly marked: Set<number>; readonly starts: Map<DetectedSection, SourceLine> },
+  { documents, citations, report }: Reading,
+): void {
+  const { format, path, host } = section;
+  const [used, remarks]: [number[], Remark[]] = [[], []];
+  const isOfFile = format === 'crm-mon' && /\bpcs -f\b/.test(whole.lines[section.headingIndex ?? -1] ?? '');
+  const content = isOfFile
+    ? readStatusOfFile(section, reportTo(remarks))
+    : PARSERS[format]({ ...section, markUsed: (line) => void used.push(line) }, reportTo(remarks));
+  for (const line of used) marked.add(line);
+  for (const one of remarks) report(one.at, one.message, one.kind, one.leftOut);
+  // The line at which a whole configuration starts says nothing about its use.
+  countCitations(citations, Array.isArray(content) ? content : { ...content, at: undefined }, 1);
+  const at = lineAt(section, 0);
+  starts.set(section, at);
+  documents.push({ format, path, host, at, content } as ConfigDocument);
 }
 
 /** With `-f`, pcs shows the new resources of a file as stopped, so only the names of the nodes are read. */

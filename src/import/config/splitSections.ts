@@ -1,3 +1,4 @@
+import { memoizeText } from '#core/lazy.ts';
 import { formatOfLine, formatOfPath, isConfirmed, type SectionFormat } from './formats.ts';
 import { BRACED, braceBalance } from './nestLines.ts';
 import { isProse, isSentence } from './isProse.ts';
@@ -65,10 +66,25 @@ function splitByFormat(block: Block, { expected, isWholeFile, depths }: Surround
   let prologue: number | undefined;
   let [isContinued, isInString] = [false, false];
   const quotingAt = (index: number): number => depths[block.firstLine - 1 + index] ?? 0;
+  const isNeverClosed = memoizeText((end) =>
+    end === '}'
+      ? block.lines.reduce((sum, line) => sum + braceBalance(line), 0) > 0
+      : !block.lines.some((line) => line.includes(end)),
+  );
   for (const [index, line] of block.lines.entries()) {
     const text = line.trim();
     if (text === '' || text.startsWith('#')) continue;
     const current = starts.at(-1);
+    // An excerpt that is cut off ends where the message continues.
+    const end = closingTag ?? (depth > 0 ? '}' : undefined);
+    if (
+      end !== undefined &&
+      !isWholeFile &&
+      /^[A-Z]/.test(line) &&
+      isReply(text.replace(/:$/, '')) &&
+      isNeverClosed(end)
+    )
+      [depth, closingTag] = [0, undefined];
     if (closingTag === undefined && depth === 0) {
       const body = text.replace(/^<\?xml[^>]*>\s*/, '');
       const opening = openingOf(block.lines, index, body);

@@ -21,6 +21,8 @@ export interface ElementOrigin extends SourceLine {
   readonly fields?: Readonly<Record<string, SourceLine>>;
   /** The fields that the files do not specify, each with the JSON text of its placeholder. */
   readonly unknown?: Readonly<Record<string, string>>;
+  /** The fields whose edits the imported configuration of the cluster cannot take, each with the JSON text of its value. */
+  readonly pinned?: Readonly<Record<string, string>>;
   /** True if no imported file mentions the element, but it must exist, such as the path to a shared disk. */
   readonly isAssumed?: true;
   /** For a mount without a source: whether the host mounts it by itself, so that generated files leave it alone. */
@@ -72,6 +74,7 @@ export const elementOriginSchema = z.strictObject({
   ...sourceLine,
   fields: z.record(fieldName, z.strictObject(sourceLine)).exactOptional(),
   unknown: z.record(fieldName, z.string()).exactOptional(),
+  pinned: z.record(fieldName, z.string()).exactOptional(),
   isAssumed: z.literal(true).exactOptional(),
   isUnmanaged: z.boolean().exactOptional(),
   inherited: z.array(z.string().max(MAX_SOURCE_TEXT)).exactOptional(),

@@ -31,6 +31,20 @@ export function parameterOf({ parameters }: Primitive, ...names: readonly string
   return settingOf(parameters, ...names)?.value;
 }
 
+/** The absolute paths in the parameters of a resource, also those in lists and command lines. */
+export function pathsOf({ parameters }: Primitive): readonly string[] {
+  return parameters.flatMap(({ value }) =>
+    [...new Set([value, ...value.split(/[\s=,"']/, 50)])].filter((word) => word.startsWith('/')),
+  );
+}
+
+/** The nodes that a fence device lists as its targets. */
+export function fencedNodesOf(primitive: Primitive): readonly (Located & { readonly name: string })[] {
+  const list = settingOf(primitive.parameters, 'pcmk_host_list') ?? settingOf(primitive.parameters, 'pcmk_host_map');
+  if (!list || kindOf(primitive) !== 'fence') return [];
+  return (list.value.replace(/[:=][^;\s]*/g, '').match(/[^\s,;]+/g) ?? []).map((name) => ({ name, at: list.at }));
+}
+
 /** The volume group that a resource activates. */
 export function volumeGroupOf(primitive: Primitive): string | undefined {
   return kindOf(primitive) === 'volume-group' ? parameterOf(primitive, 'vgname', 'volgrpname') : undefined;

@@ -36,7 +36,9 @@ export type FencingLevel = Parsed<CibLevel>;
 export type ParsedOtherStatement = Parsed<OtherStatement>;
 
 export interface Status extends CibStatus, Located {
-  readonly running: (CibStatus['running'][number] & Located)[];
+  /** An orphan still runs, although it was deleted from the configuration. */
+  readonly running: (CibStatus['running'][number] &
+    Located & { readonly isFence?: boolean; readonly isOrphan?: boolean })[];
   readonly attributes: (Setting & { readonly node: string })[];
   /** The nodes that were not online. */
   readonly offline: (Located & { readonly name: string; readonly state: 'offline' | 'unclean' | 'pending' })[];

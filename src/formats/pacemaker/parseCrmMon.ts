@@ -161,11 +161,15 @@ function readPrimitive({ config, report, heading, node, clone }: TextReader, { t
   const host = RUNNING.exec(place)?.[2] ?? FAILED.exec(place)?.[1] ?? node;
   if (place.includes('FAILED') && !place.includes('failure ignored'))
     config.status.faults.failed.push({ id, node: host, isBlocked: place.includes('blocked'), at });
-  addInstance(config.status, { id, node: host, at }, place);
+  addInstance(config.status, { id, node: host, at }, place, agent);
   // Output that is grouped by node does not show the clones.
   const isListed = /^(?:Full list of resources|Active Resources)/i.test(heading);
   if (isListed && !/ORPHANED/.test(place))
     checkAgent({ id: name, agent, at }, clone !== undefined && clone.isPromotable && indent >= clone.indent, report);
+}
+
+function traitsOf(agent: string, isOrphan: boolean): Pick<Status['running'][number], 'isFence' | 'isOrphan'> {
+  return { ...(agent.startsWith('stonith:') && { isFence: true }), ...(isOrphan && { isOrphan }) };
 }
 
 /** Adds a resource whose state starts with a role, such as "Masters" or "Stopped (disabled)". */
@@ -173,10 +177,11 @@ function addInstance(
   { running, faults }: Status,
   { id, node, at }: Located & { readonly id: string; readonly node: string },
   state: string,
+  agent = '',
 ): void {
   const [, role] = RUNNING.exec(state) ?? [];
   if (role !== undefined && node !== '') {
-    running.push({ id, node, isPromoted: isPromotedRole(role), at });
+    running.push({ id, node, isPromoted: isPromotedRole(role), at, ...traitsOf(agent, state.includes('ORPHANED')) });
     if (/^(?:Slave|Unpromoted)$/.test(role) && !INTENDED.test(state)) faults.unpromoted.push({ id, at });
   } else if (state.startsWith('Stopped') && !INTENDED.test(state)) {
     faults.stopped.push({ id, at });
@@ -213,7 +218,8 @@ export function parseCrmMonXml(section: Section, report: Report): PacemakerConfi
     if (role === 'Stopped' && !isIntended) faults.stopped.push({ id, at });
     if (/^(?:Slave|Unpromoted)$/.test(role) && !isIntended) faults.unpromoted.push({ id, at });
     for (const node of childrenOf(element, 'node').map(nameOf)) {
-      if (!is(element, 'failed')) config.status.running.push({ id, node, isPromoted, at });
+      const traits = traitsOf(element.attribute('resource_agent') ?? '', is(element, 'orphaned'));
+      if (!is(element, 'failed')) config.status.running.push({ id, node, isPromoted, at, ...traits });
       else faults.failed.push({ id, node, isBlocked: is(element, 'blocked'), at });
     }
   };

@@ -54,6 +54,8 @@ export interface ConfigDraft {
   /** Sets a field to a placeholder. */
   assume<T extends ElementBase, F extends FieldName<T>>(element: T, field: F, value: FieldsOf<T>[F]): void;
   markUnknown<T extends ElementBase>(element: T, ...fields: readonly FieldName<T>[]): void;
+  /** Records that an edit of these fields would not reach the imported CIB, so that it blocks the bundle. Unknown fields are exempt. */
+  pin<T extends ElementBase>(element: T, ...fields: readonly FieldName<T>[]): void;
   /** Records that no imported file mentions the element. While it has unknown fields, no finding names it. */
   markAssumed(element: ElementBase): void;
   setUnmanaged(mount: ElementBase, isUnmanaged: boolean): void;
@@ -82,6 +84,7 @@ interface Entry {
   readonly unknown: Set<string>;
   readonly mistakes: Map<string, FileMistake>;
   statements?: unknown;
+  pinned?: ReadonlySet<string>;
   isAssumed?: true;
   isUnmanaged?: boolean;
 }
@@ -173,6 +176,9 @@ export function createConfigDraft(newId: NewId): ConfigDraft {
     markUnknown: (element, ...fields) => {
       for (const field of fields) entryOf(element).unknown.add(field);
     },
+    pin: (element, ...fields) => {
+      entryOf(element).pinned = new Set([...(entryOf(element).pinned ?? []), ...fields]);
+    },
     markAssumed: (element) => {
       entryOf(element).isAssumed = true;
     },
@@ -212,15 +218,18 @@ function withOrigin({
   isAssumed,
   isUnmanaged,
   inherited = [],
+  pinned,
 }: Entry): ElementBase {
   const others = [...fields].filter(([, line]) => line.file !== at.file || line.line !== at.line);
-  const placeholders = [...unknown].map((field) => [field, placeholderText(fieldValue(element, field))] as const);
+  const valuesOf = (names: readonly string[]): Record<string, string> =>
+    Object.fromEntries(names.map((field) => [field, placeholderText(fieldValue(element, field))]));
   return {
     ...element,
     imported: {
       ...at,
       ...(others.length > 0 && { fields: Object.fromEntries(others) }),
-      ...(placeholders.length > 0 && { unknown: Object.fromEntries(placeholders) }),
+      ...(unknown.size > 0 && { unknown: valuesOf([...unknown]) }),
+      ...(pinned && { pinned: valuesOf([...pinned].filter((field) => !unknown.has(field))) }),
       ...(isUnmanaged !== undefined && { isUnmanaged }),
       ...(isAssumed && { isAssumed }),
       ...(inherited.length > 0 && { inherited }),

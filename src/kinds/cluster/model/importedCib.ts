@@ -10,6 +10,8 @@ export interface Baseline {
   readonly agent: Agent;
   readonly parameters: readonly Option[];
   readonly meta: readonly Option[];
+  /** The timeout of each operation. Designs from earlier releases lack it. */
+  readonly timeouts?: Readonly<Record<string, string>> | undefined;
   /** The resource's servers and preference (`locations`), and what it depends on (`dependencies`). */
   readonly locations: string;
   readonly dependencies: string;
@@ -93,7 +95,15 @@ const primitive = z.strictObject({
   utilization: options.optional(),
   operations: z.array(z.strictObject({ name: text, settings: attributes, parameters: options.optional() })),
   baseline: z
-    .strictObject({ key: text, agent, parameters: options, meta: options, locations: text, dependencies: text })
+    .strictObject({
+      key: text,
+      agent,
+      parameters: options,
+      meta: options,
+      timeouts: z.record(text, text).optional(),
+      locations: text,
+      dependencies: text,
+    })
     .optional(),
   bootIds: z.array(text).optional(),
   fence: z.strictObject({ deviceId: text, fields: text }).optional(),

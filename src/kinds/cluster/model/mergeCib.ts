@@ -1,6 +1,5 @@
 import type { ElementId } from '#core/model/element.ts';
 import { isSameValue } from '#core/model/isSameValue.ts';
-import type { Option } from '#core/model/optionList.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import { kindOf } from '#formats/pacemaker/agents.ts';
 import {
@@ -20,7 +19,11 @@ import { primitiveOf } from './cibStatements.ts';
 import { followAddresses } from './followAddresses.ts';
 import type { Baseline, ImportedCib, ImportedPrimitive } from './importedCib.ts';
 import { matchBaselines } from './matchBaselines.ts';
+import { mergePrimitive } from './mergePrimitive.ts';
+import { softwareOf } from './softwareOf.ts';
 import type { Unit } from './units.ts';
+
+export { mergeOptions } from './mergePrimitive.ts';
 
 /** A managed resource with what the design generates for it now. */
 export interface Generated {
@@ -67,6 +70,7 @@ export function describeUnits(units: readonly Unit[]): readonly Generated[] {
         agent,
         parameters,
         meta,
+        timeouts: Object.fromEntries(resource.operations.map(({ name, timeout }) => [name, timeout])),
         locations,
         dependencies: dependencies.join(', '),
       },
@@ -107,6 +111,7 @@ export function mergeCib({ imported, generated, units, hostOf, withAbsentUnits, 
   const pairs = new Map<Generated, ImportedPrimitive>();
   const removed = new Set(deleted);
   const detached = new Set<string>();
+  const replaced = new Set<ElementId | undefined>();
   const resources: CibResource[] = imported.resources.flatMap((resource): CibResource[] => {
     if (resource.form !== 'primitive' || !resource.baseline) return removed.has(resource.id) ? [] : [resource];
     const { baseline } = resource;
@@ -117,9 +122,13 @@ export function mergeCib({ imported, generated, units, hostOf, withAbsentUnits, 
     }
     pairs.set(now, resource);
     if (baseline.dependencies !== now.baseline.dependencies) detached.add(resource.id);
-    return [withEdits(resource, baseline, now)];
+    if (printAgent(baseline.agent) === printAgent(now.baseline.agent))
+      return [mergePrimitive(resource, baseline, primitiveOf(now.resource))];
+    if (softwareOf(baseline) !== softwareOf(now.baseline)) replaced.add(now.resource.elementIds[0]);
+    return [{ ...primitiveOf(now.resource), id: resource.id }];
   });
-  const absent = new Set(imported.absentKeys);
+  // An element that now runs other software gets all its resources.
+  const absent = new Set(imported.absentKeys.filter((key) => !replaced.has(key.split(' ', 1)[0])));
   const linkedUnits = new Set([...pairs.keys()].map(({ unit }) => unit));
   const added = new Set(
     described.filter(
@@ -224,34 +233,6 @@ export function mergeCib({ imported, generated, units, hostOf, withAbsentUnits, 
 /** Whether `crm_resource --move` or the fence handler of DRBD has set a constraint. */
 export function isTemporary({ id }: CibLocation): boolean {
   return /^(?:cli-(?:prefer|ban|standby)-|drbd-fence-by-)/.test(id);
-}
-
-/** The imported options, with the design's later additions, changes and removals applied. */
-export function mergeOptions(
-  imported: readonly Option[],
-  before: readonly Option[],
-  now: readonly Option[],
-): readonly Option[] {
-  const changed = new Set(
-    [...before, ...now].flatMap(({ name }) =>
-      lastOptionValue(before, name) === lastOptionValue(now, name) ? [] : name,
-    ),
-  );
-  return [...imported.filter(({ name }) => !changed.has(name)), ...now.filter(({ name }) => changed.has(name))];
-}
-
-function withEdits(
-  primitive: ImportedPrimitive,
-  before: Baseline,
-  { resource, baseline: now }: Generated,
-): CibResource {
-  if (printAgent(before.agent) !== printAgent(now.agent)) return { ...primitiveOf(resource), id: primitive.id };
-  return {
-    ...primitive,
-    parameters: mergeOptions(primitive.parameters, before.parameters, now.parameters),
-    meta: mergeOptions(primitive.meta, before.meta, now.meta),
-    elementIds: resource.elementIds,
-  };
 }
 
 interface Rearrangement {

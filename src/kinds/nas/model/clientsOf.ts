@@ -6,3 +6,8 @@ import type { Export } from './elements.ts';
 export function clientsOf({ clientIds }: Export, index: DesignIndex): readonly Server[] {
   return [...new Set(clientIds)].flatMap((id) => index.find(Server, id) ?? []);
 }
+
+/** The `clientspec` of each imported exportfs resource that names something other than one host, such as a subnet. */
+export function importedClientsOf({ imported }: Export): readonly string[] {
+  return (imported?.statements as readonly string[] | undefined) ?? [];
+}

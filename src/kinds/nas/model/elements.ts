@@ -138,6 +138,7 @@ export const Export = defineElement(
     label: 'Export',
     summary: 'A directory exported over NFS by a filer or a self-hosted NFS server.',
     parents: ['filerId'],
+    statements: z.array(z.string()),
     canFail: true,
     box: { form: 'leaf' },
   },

@@ -1,8 +1,8 @@
 import { identify } from '#core/model/identifiers.ts';
 import type { ManagedOperation, ManagedResource } from '#core/resources/managedResource.ts';
-import { GROUP_RANK, idPart, type Server } from '#kinds/common/index.ts';
+import { GROUP_RANK, idPart } from '#kinds/common/index.ts';
 import { clientAddress } from '../model/clientAddress.ts';
-import { clientsOf } from '../model/clientsOf.ts';
+import { clientsOf, importedClientsOf } from '../model/clientsOf.ts';
 import { Export, type NfsServer } from '../model/elements.ts';
 import { exportOptions } from '../model/exportOptions.ts';
 import { ipOf } from '../model/nfsHosts.ts';
@@ -82,7 +82,7 @@ function manageSharedDaemon({ servers, hostIds }: SharedDaemon, { id, identity }
 /** One client of an export. */
 interface Share {
   readonly served: Export;
-  readonly client: Server;
+  readonly client: { readonly name: string; readonly hostName: string; readonly spec: string; readonly part?: string };
   /** False if the export already has a resource for another client. */
   readonly isFirst: boolean;
 }
@@ -94,12 +94,21 @@ function manageExports(
   unique: (wanted: string) => string,
 ): readonly ManagedResource[] {
   const shares = exports.flatMap((served): Share[] => {
-    const clients = clientsOf(served, index);
+    const imported = importedClientsOf(served).map((spec) => ({ name: spec, hostName: spec, spec }));
+    const clients = [
+      ...imported,
+      ...clientsOf(served, index).map((client) => ({
+        ...client,
+        spec: clientSpec(clientAddress(client, server, index)),
+        // The servers that an imported subnet covers have no resource, so a new client must not be taken for one of them.
+        ...(imported.length > 0 && { part: client.id }),
+      })),
+    ];
     return clients.map((client, at) => ({ served, client, isFirst: at === 0 }));
   });
   return shares.map(({ served, client, isFirst }, at): ManagedResource => {
     const waits = at === 0;
-    const clientspec = clientSpec(clientAddress(client, server, index));
+    const { spec: clientspec, part } = client;
     const derived = unique(`p_export_${idPart(served.path)}_${idPart(client.hostName)}`);
     const stopSeconds = waits ? Math.max(120, (server.leaseSeconds ?? LEASE_SECONDS) + 30) : 120;
     return {
@@ -120,6 +129,7 @@ function manageExports(
       },
       operations: [START, { name: 'stop', interval: '0s', timeout: `${stopSeconds}s` }, MONITOR],
       leaseSeconds: server.leaseSeconds ?? LEASE_SECONDS,
+      ...(part !== undefined && { part }),
       elementIds: [served.id],
       title: `${served.name} for ${client.name}`,
     };

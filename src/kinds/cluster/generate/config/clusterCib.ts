@@ -1,5 +1,6 @@
 import { ConfigProblem } from '#bundle/files/configProblem.ts';
 import type { ElementId } from '#core/model/element.ts';
+import type { Option } from '#core/model/optionList.ts';
 import {
   isPromotedRole,
   lastOptionValue,
@@ -7,6 +8,7 @@ import {
   type CibPrimitive,
   type CibResource,
 } from '#formats/pacemaker/cib.ts';
+import type { ViewContext } from '#kinds/contract/kind.ts';
 import { constraintsCib, operationOf, toOptions } from '../../model/cibStatements.ts';
 import { usesStonithPlugin } from '../../model/fenceTexts.ts';
 import {
@@ -16,10 +18,11 @@ import {
   type ImportedCib,
   type ImportedPrimitive,
 } from '../../model/importedCib.ts';
-import { mergeCib } from '../../model/mergeCib.ts';
+import { mergeCib, mergeOptions } from '../../model/mergeCib.ts';
 import { isDiskless } from '../../model/sbdTimings.ts';
 import type { OwnedConstraint } from '../../model/unitConstraints.ts';
 import { fenceLevels } from './fenceLevels.ts';
+import { findLostEdit } from './findLostEdit.ts';
 import type { ClusterPlan } from './planCluster.ts';
 import type { FencePlan } from './planFence.ts';
 import { propertiesOf, resourceDefaults } from './properties.ts';
@@ -33,7 +36,11 @@ export function clusterCib(plan: ClusterPlan, constraints: readonly OwnedConstra
 }
 
 /** @throws ConfigProblem if the CIB of an imported cluster cannot be written as a whole. */
-export function requireWholeCib(plan: ClusterPlan, constraints: readonly OwnedConstraint[]): void {
+export function requireWholeCib(
+  plan: ClusterPlan,
+  constraints: readonly OwnedConstraint[],
+  context: ViewContext,
+): void {
   const { device } = plan.fences.find((fence) => usesStonithPlugin(fence.device)) ?? {};
   if (device) {
     const message = `${device.name} uses the STONITH plugin ${device.agentName}. A bundle requires an agent whose name starts with fence_.`;
@@ -48,6 +55,8 @@ export function requireWholeCib(plan: ClusterPlan, constraints: readonly OwnedCo
       plan,
     );
   const cib = clusterCib(plan, constraints);
+  const lost = findLostEdit(cib, plan, context);
+  if (lost !== undefined) refuse(lost, plan);
   requireWritable(cib, plan);
   requireCurrent(cib, imported, plan);
 }
@@ -93,6 +102,7 @@ function withImported(plan: ClusterPlan, imported: ImportedCib, generated: Cib):
   const importedIds = new Map<ElementId, string>();
   const deleted = deletedIds(imported, plan.hasElement);
   const oldNames = new Map(imported.nodes.map(({ serverId, name }) => [serverId, name]));
+  const hasNewDelay = plan.cluster.priorityDelay !== undefined && !plan.cluster.imported?.fields?.['priorityDelay'];
   const isEdited = ({ fence: link }: ImportedPrimitive): boolean => {
     const fence = link && fences.get(link.deviceId);
     return (
@@ -106,8 +116,12 @@ function withImported(plan: ClusterPlan, imported: ImportedCib, generated: Cib):
     const fence = fences.get(one.fence.deviceId);
     if (!fence) return [one];
     importedIds.set(fence.device.id, one.id);
-    const { agent, parameters, elementIds } = fencePrimitive(fence);
-    if (isEdited(one)) return [{ ...one, agent, parameters, elementIds }];
+    const { agent, parameters, elementIds, meta: wanted } = fencePrimitive(fence);
+    // Unfencing follows the device, and its priority follows a priority fencing delay that was added after the import.
+    const follows = ({ name }: Option): boolean =>
+      name === 'priority' ? hasNewDelay : name === 'provides' && isEdited(one);
+    const meta = mergeOptions(one.meta, one.meta.filter(follows), wanted.filter(follows));
+    if (isEdited(one)) return [{ ...one, agent, parameters, meta, elementIds }];
     // The import removes passwords. The runbook puts them back, so that the device keeps its parameters and is not restarted.
     const restored = one.parameters.map(({ name, value }) => {
       const part = /^(?:passwd|password|community)$/.test(name)
@@ -117,7 +131,7 @@ function withImported(plan: ClusterPlan, imported: ImportedCib, generated: Cib):
           : name;
       return { name, value: value.replaceAll(/CHANGE_ME(?!_)/g, `${PLACEHOLDER}_${secretName(fence.device, part)}`) };
     });
-    return [{ ...one, elementIds, parameters: restored }];
+    return [{ ...one, elementIds, meta, parameters: restored }];
   });
   const hostOf = (id: ElementId): string | undefined => plan.members.find(({ member }) => member.serverId === id)?.host;
   const { cib } = mergeCib({

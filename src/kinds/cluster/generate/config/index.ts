@@ -79,7 +79,8 @@ export function configs(context: ViewContext): readonly ConfigFragment[] {
 export function requireComplete(context: ViewContext): void {
   if (!context.index.elements.some(({ imported }) => imported)) return;
   for (const { plan } of clusterPlans(context))
-    if (!isReactor(plan.cluster)) requireWholeCib(plan, constraintsOf(plan, context.index, context.simulation));
+    if (!isReactor(plan.cluster))
+      requireWholeCib(plan, constraintsOf(plan, context.index, context.simulation), context);
 }
 
 /** corosync.conf for each node, and the cluster configuration as CIB, pcs commands and crmsh commands. */

@@ -4,11 +4,11 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { isTrue, type Primitive } from '#formats/pacemaker/pacemakerConfig.ts';
 import { settingOf } from '#formats/config/source.ts';
 import { isBelow, presetOf, workloadOf } from '#kinds/common/index.ts';
-import { kindOf, parameterOf } from '#formats/pacemaker/agents.ts';
+import { kindOf, parameterOf, pathsOf } from '#formats/pacemaker/agents.ts';
 import { logicalVolumeAt } from '#kinds/common/import/config/devices.ts';
+import { softwareOf } from '../../model/softwareOf.ts';
 import type { ClusterScope } from './clusterScope.ts';
 import { type ImportedFilesystem } from './importFilesystem.ts';
-import { softwareOf } from './importServices.ts';
 import { linksFrom, type Family } from './resourceGraph.ts';
 
 /** Records a mistake for each constraint that is missing between a filesystem and what it depends on. */
@@ -79,7 +79,7 @@ export function checkPromotionConstraints(
   storageId: string,
 ): void {
   const data = drbdByVolume(scope).get(storageId);
-  if (!data?.family.clone) return;
+  if (!data?.family.clone || scope.isExcerpt) return;
   const what = `the promotion of ${data.resource.name}`;
   requireDependency(scope, user, element, { families: [data.family], action: 'promote', what });
 }
@@ -169,16 +169,13 @@ export function checkServices(scope: ClusterScope, filesystems: readonly Importe
     });
     return found;
   };
-  const unused = filesystems.find(
-    ({ family }) =>
-      !family.clone && !family.primitives.some((one) => /^(?:service|export|nfs-server)$/.test(kindOf(one))),
-  );
+  const unused = filesystems.find(({ family }) => !family.clone && !family.primitives.some(usesFiles));
   for (const service of config.resources) {
     const family = graph.familyOf(service.id);
-    if (service.form !== 'primitive' || kindOf(service) !== 'service' || !family) continue;
+    if (service.form !== 'primitive' || !usesFiles(service) || !family) continue;
     const role = storesData(service) ? softwareOf(service) : undefined;
     const directories = role ? workloadOf({ role }, scope.targetOs).directories : [];
-    const named = [...service.parameters.map(({ value }) => value), ...directories].flatMap(around);
+    const named = [...pathsOf(service), ...directories].flatMap(around);
     const own = role ? (byFamily.get(family) ?? []) : [];
     // A service also depends on a filesystem that is mounted inside one of its directories.
     const inside =
@@ -196,12 +193,16 @@ export function checkServices(scope: ClusterScope, filesystems: readonly Importe
     }
     if (!first || !mount) continue;
     const near = new Set([family, ...linksFrom(family).map(({ clone }) => clone)]);
-    if (!needed.some((one) => near.has(one.family) || one.family.clone)) {
+    // Each path in a parameter needs its own filesystem.
+    const [apart] = [needed, ...pathsOf(service).map(around)].flatMap((list) =>
+      list.some((one) => near.has(one.family) || one.family.clone) ? [] : list,
+    );
+    if (apart?.mounts[0]) {
       draft.mistake(
-        mount,
+        apart.mounts[0],
         'cluster/colocation-missing',
         service.at,
-        `No colocation ties ${service.id} to ${first.primitive.id}, so it can run on a node without ${mount.path}.`,
+        `No colocation ties ${service.id} to ${apart.primitive.id}, so it can run on a node without ${apart.mounts[0].path}.`,
       );
     }
     // Skip filesystems in the service's own group, because a separate rule checks the order within a group.
@@ -217,6 +218,10 @@ export function checkServices(scope: ClusterScope, filesystems: readonly Importe
       );
     }
   }
+}
+
+function usesFiles(primitive: Primitive): boolean {
+  return /^(?:service|export|nfs-server)$/.test(kindOf(primitive));
 }
 
 function storesData(primitive: Primitive): boolean {

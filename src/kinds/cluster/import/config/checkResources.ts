@@ -9,7 +9,7 @@ const QUALIFIER = {
 };
 
 /** Records a mistake for each id or constraint that would make Pacemaker reject the configuration. */
-export function checkReferences({ draft, cluster, config, graph }: ClusterScope): void {
+export function checkReferences({ draft, cluster, config, graph, isExcerpt }: ClusterScope): void {
   const invalid = ({ at }: Located, message: string): void =>
     draft.mistake(cluster, 'cluster/configuration-invalid', at, message);
   const others = new Set(
@@ -19,7 +19,7 @@ export function checkReferences({ draft, cluster, config, graph }: ClusterScope)
     ]),
   );
   const requireResource = (id: string, owner: Located): void => {
-    if (!graph.resource(id) && !others.has(id))
+    if (!isExcerpt && !graph.resource(id) && !others.has(id))
       invalid(owner, `The configuration refers to the resource ${quoted(id)}, which is not defined.`);
   };
   for (const resource of config.resources) {

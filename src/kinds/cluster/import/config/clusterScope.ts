@@ -9,6 +9,8 @@ export interface ClusterScope extends ImportContext {
   readonly cluster: Cluster;
   readonly servers: readonly Server[];
   readonly config: PacemakerConfig;
+  /** True if a status shows resources, other than fence devices, that `config` lacks. Its other gaps are then no mistakes. */
+  readonly isExcerpt?: boolean;
   readonly graph: ResourceGraph;
   /** The DRBD resources that each family of resources runs. */
   readonly drbd: Map<Family, ReplicatedResource[]>;

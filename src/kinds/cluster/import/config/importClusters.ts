@@ -10,7 +10,7 @@ import {
 import { BLANK_CLUSTER } from '../../model/blankCluster.ts';
 import { Cluster, Member } from '../../index.ts';
 import type { Server } from '#kinds/common/index.ts';
-import { kindOf, parameterOf, readSeconds } from '#formats/pacemaker/agents.ts';
+import { fencedNodesOf, kindOf, parameterOf, readSeconds } from '#formats/pacemaker/agents.ts';
 import { readScore } from '#formats/pacemaker/cib.ts';
 import type { ConfigDraft } from '#import/config/configDraft.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
@@ -19,6 +19,7 @@ import { groupClusterFiles, nodeNameOf, type ClusterFiles } from './clusterFiles
 import { corosyncSettingsToCompare, importCorosync, importNodeIds, type ImportedNode } from './importCorosync.ts';
 import { importFencing, isSbdProperty } from './importFencing.ts';
 import { importResources } from './importResources.ts';
+import { importUndefined } from './importUndefined.ts';
 import { keepConfiguration } from './keepConfiguration.ts';
 import { mergePacemaker, STATUS_PROPERTY } from './mergePacemaker.ts';
 import { buildGraph } from './resourceGraph.ts';
@@ -91,7 +92,7 @@ function importCluster(context: ImportContext, files: ClusterFiles): void {
   if (!config) return;
   importNodeIds(context, members, config.nodes);
   reportConflicts(draft, cluster, copies);
-  const scope = { ...context, cluster, servers, config, graph: buildGraph(config), drbd: new Map() };
+  const scope = importUndefined({ ...context, cluster, servers, config, graph: buildGraph(config), drbd: new Map() });
   importFencing(scope);
   applyProperties(draft, cluster, config);
   importResources(scope);
@@ -134,17 +135,10 @@ function nodesOf(
   if (isComplete || !config) return new Map(listed.map((node) => [hosts.named(node.value, node.at), node]));
   const primitives = config.resources.filter((resource) => resource.form === 'primitive');
   const names = new Set(primitives.map((one) => kindOf(one) === 'drbd' && parameterOf(one, 'drbd_resource')));
-  const fenced = primitives.flatMap((one) =>
-    kindOf(one) === 'fence'
-      ? (settingOf(one.parameters, 'pcmk_host_list') ?? settingOf(one.parameters, 'pcmk_host_map') ?? [])
-      : [],
-  );
   const servers = [
     ...listed.map(({ value, at }) => hosts.named(value, at)),
     ...pacemaker.flatMap(({ mentionedNodes = [] }) => mentionedNodes.map(({ name, at }) => hosts.named(name, at))),
-    ...fenced.flatMap(({ value, at }) =>
-      (value.replace(/[:=][^;\s]*/g, '').match(/[^\s,;]+/g) ?? []).map((node) => hosts.named(node, at)),
-    ),
+    ...primitives.flatMap(fencedNodesOf).map(({ name, at }) => hosts.named(name, at)),
     ...(storage.replication()?.resources ?? []).flatMap(({ resource, replicas }) =>
       names.has(resource.resourceName) ? replicas.map(({ server }) => server) : [],
     ),

@@ -1,3 +1,4 @@
+import type { ElementBase } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { Primitive } from '#formats/pacemaker/pacemakerConfig.ts';
 import { isSecretName } from '#import/config/secretNames.ts';
@@ -296,6 +297,8 @@ function importDisks(
     .filter(Boolean)
     .map((path) => paths && server && devices.findShared(server, path, paths.at)?.storage);
   for (const disk of new Set(found)) if (disk && paths) storage.connect(disk, servers, paths.at);
+  // The device keeps the paths under which it was imported.
+  for (const disk of found) if (disk) draft.pin<ElementBase & { wwid?: string; alias?: string }>(disk, 'wwid', 'alias');
   if (paths && found.every(Boolean))
     draft.set(device, 'diskIds', [...new Set(found.map((storage) => storage?.id))], paths.at);
   else if (hasDisks) {

@@ -4,6 +4,7 @@ import { settingOf } from '#formats/config/source.ts';
 import { Address, FloatingAddress, type Mount, type Server, type Service } from '#kinds/common/index.ts';
 import { kindOf, parameterOf, virtualAddressOf, volumeGroupOf, type AgentKind } from '#formats/pacemaker/agents.ts';
 import type { ReplicatedResource } from '#kinds/common/import/config/storageProviders.ts';
+import { softwareOf } from '../../model/softwareOf.ts';
 import { checkFilesystems, checkServices } from './checkConstraints.ts';
 import { checkManaged, checkReferences } from './checkResources.ts';
 import type { ClusterScope } from './clusterScope.ts';
@@ -11,7 +12,7 @@ import { importDrbdAgents } from './importDrbdAgents.ts';
 import { importFilesystem, type ImportedFilesystem } from './importFilesystem.ts';
 import { completeIscsiTarget, findIscsiTargets, type IscsiTarget } from './importIscsiTargets.ts';
 import { importRawVolumes } from './importRawVolumes.ts';
-import { importService, metaOf, softwareOf } from './importServices.ts';
+import { importService, metaOf } from './importServices.ts';
 import { createPlacer, type Placement } from './placeFamily.ts';
 import { relateServices } from './relateServices.ts';
 import { drbdUnder, resolveVolumeGroup } from './resolveDevices.ts';
@@ -43,7 +44,7 @@ export function importResources(scope: ClusterScope): void {
   const filesystems = [...placements].flatMap(([family, placement]) =>
     ofKind(family, 'filesystem').flatMap((primitive) => importFilesystem(scope, primitive, family, placement) ?? []),
   );
-  if (cluster.manager !== 'drbd-reactor') {
+  if (cluster.manager !== 'drbd-reactor' && !scope.isExcerpt) {
     checkFilesystems(scope, filesystems);
     checkServices(scope, filesystems);
   }

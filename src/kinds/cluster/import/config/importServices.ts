@@ -5,9 +5,10 @@ import type { TargetOs } from '#core/model/design.ts';
 import { isTrue, type PacemakerConfig, type Primitive } from '#formats/pacemaker/pacemakerConfig.ts';
 import { REMOVED } from '#import/config/removeSecrets.ts';
 import { quoted, settingOf, type Setting } from '#formats/config/source.ts';
-import { isBelow, presetOf, Service, SERVICE_ROLES, workloadOf, type Mount } from '#kinds/common/index.ts';
-import { kindOf, parameterOf } from '#formats/pacemaker/agents.ts';
+import { isBelow, presetOf, Service, workloadOf, type Mount } from '#kinds/common/index.ts';
+import { kindOf, parameterOf, pathsOf } from '#formats/pacemaker/agents.ts';
 import { printAgent } from '#formats/pacemaker/cib.ts';
+import { softwareOf } from '../../model/softwareOf.ts';
 import type { ClusterScope } from './clusterScope.ts';
 import type { Placement } from './placeFamily.ts';
 
@@ -73,9 +74,11 @@ export function importService(
     'metaOptions',
     meta.filter((one) => one !== migration),
   );
-  const stated = statedDataPath(parameters, mounts) ?? boundDataPath(scope, service, mounts);
+  const parameter = statedDataPath(parameters, mounts);
+  if (parameter) draft.pin(service, 'dataPath');
+  const stated = parameter ?? boundDataPath(scope, service, mounts);
   if (stated) draft.set(service, 'dataPath', stated.value.replace(/(?<=.)\/$/, ''), stated.at);
-  else if (role !== 'iscsi') draft.assume(service, 'dataPath', likelyDataPath(service, mounts, targetOs));
+  else if (role !== 'iscsi') draft.assume(service, 'dataPath', likelyDataPath(service, primitive, mounts, targetOs));
   return service;
 }
 
@@ -92,11 +95,6 @@ function presetFor({ config }: ClusterScope, primitive: Primitive): Service['rol
   presetUses.set(config, uses);
   const role = softwareOf(primitive);
   return uses.get(role)?.length === 1 ? role : undefined;
-}
-
-/** The preset whose software an agent or a unit runs. */
-export function softwareOf({ agent }: Primitive): Service['role'] | undefined {
-  return SERVICE_ROLES.find((role) => presetOf({ role }).pattern?.test(agent.type));
 }
 
 function statedDataPath<T extends Option>(parameters: readonly T[], mounts: readonly Mount[]): T | undefined {
@@ -131,11 +129,13 @@ function boundDataPath(
   return new Set(sources.map(({ value }) => value)).size === 1 ? sources[0] : undefined;
 }
 
-/** The path of the mount that covers a directory of the software, or else of the first mount. */
-function likelyDataPath(service: Service, mounts: readonly Mount[], targetOs: TargetOs): string {
+/** The path of the mount that covers a directory of the software or a path in its parameters, or else of the first mount. */
+function likelyDataPath(service: Service, primitive: Primitive, mounts: readonly Mount[], targetOs: TargetOs): string {
   const { directories } = workloadOf(service, targetOs);
   const over = mounts.find(({ path }) =>
     directories.some((directory) => isBelow(directory, path) || isBelow(path, directory)),
   );
-  return (over ?? mounts[0])?.path ?? '';
+  const paths = pathsOf(primitive);
+  const named = mounts.findLast(({ path }) => paths.some((one) => isBelow(one, path)));
+  return (over ?? named ?? mounts[0])?.path ?? '';
 }

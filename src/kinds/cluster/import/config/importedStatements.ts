@@ -34,7 +34,10 @@ export function importedStatements(cluster: Cluster, { index, managed }: Side): 
   const { cib, primitiveIds } = mergedCib(imported, units, memberIds, { withAbsentUnits: false, deleted });
   const generated = new Map(
     units.flatMap(({ resources }) =>
-      resources.map(({ id, parameters }) => [primitiveIds.get(id), parameters] as const),
+      resources
+        // No field holds the clients of an export to a subnet, so its parameters are compared here.
+        .filter(({ elementIds }) => !index.get(elementIds[0])?.imported?.statements)
+        .map(({ id, parameters }) => [primitiveIds.get(id), parameters] as const),
     ),
   );
   // A fence device that is added to an imported design has no statements.

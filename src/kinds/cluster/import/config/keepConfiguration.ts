@@ -135,6 +135,10 @@ function identityOf(primitive: Pick<CibPrimitive, 'agent' | 'parameters'>): stri
   return [kind === 'service' ? primitive.agent.type : kind, ...values].join(' ');
 }
 
+function withClients(primitive: Pick<CibPrimitive, 'agent' | 'parameters'>): string {
+  return `${identityOf(primitive)} ${lastOptionValue(primitive.parameters, 'clientspec')}`;
+}
+
 /** Matches imported primitives to managed resources: a service by its name, other resources by their agent and parameters. */
 function matchPrimitives(
   imported: ImportedCib,
@@ -147,6 +151,7 @@ function matchPrimitives(
   const nameOf = ({ resource }: Generated): string | undefined =>
     resource.isAuxiliary ? undefined : index.find(Service, resource.elementIds[0])?.name;
   const passes: readonly (readonly [(primitive: CibPrimitive) => string, (generated: Generated) => string])[] = [
+    [(one) => (kindOf(one) === 'export' ? withClients(one) : ''), ({ baseline }) => withClients(baseline)],
     [({ id, agent }) => `${id} ${agent.type}`, (one) => `${nameOf(one)} ${one.resource.agent.type}`],
     [(one) => `${identityOf(one)} ${one.at?.line}`, (one) => `${identityOf(one.baseline)} ${lineOf(one)}`],
     [({ id }) => id, (one) => nameOf(one) ?? ''],

@@ -121,6 +121,11 @@ export function createNetworks(draft: ConfigDraft, documents: Documents, hosts: 
           `No file gives the subnet. Because of similar addresses, this was assumed to be the network ${network.name}.`,
         );
       }
+      const similar = key === undefined && ips.length > 0 && keys.map((one) => networks.get(one)).find(Boolean);
+      if (similar) {
+        const message = `${network.name} was assumed to be a separate network, although ${similar.name} has similar addresses. If they share a subnet, one link may carry both. Add the output of ip address.`;
+        draft.report(use.at, message, 'note');
+      }
       if (use.purpose === 'client') draft.set(network, 'purpose', 'client', use.at);
       for (const one of keys) if (!networks.has(one)) networks.set(one, network);
       join(network, endpoints);

@@ -1,7 +1,7 @@
 import type { SourceLine } from '#core/model/imported.ts';
 import { canonicalIp } from '#core/network/subnet.ts';
 import type { DrbdAddress, DrbdHost, DrbdVolume } from '#formats/drbd/parseDrbd.ts';
-import { ConfigError, leaveOut, quoted, settingOf } from '#formats/config/source.ts';
+import { leaveOut, quoted, settingOf } from '#formats/config/source.ts';
 import type { Network, Server } from '#kinds/common/index.ts';
 import { Replica, Resource, Volume } from '../../index.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
@@ -10,6 +10,7 @@ import { applyOptions, DRBD_DEFAULTS } from './applyOptions.ts';
 import { checkConnectionFencing, isDiskless } from './checkConnectionFencing.ts';
 import { checkDefinition } from './checkDefinition.ts';
 import { settingsToCompare, definitionsOf, type Definition } from './definitions.ts';
+import { findUnmatched } from './findUnmatched.ts';
 import { generationOf } from './generationOf.ts';
 import { setPrimaries, shareVolume, type ImportedResource } from './importedResource.ts';
 
@@ -25,14 +26,16 @@ export function importDrbd(context: ImportContext): ImportedResource[] {
   const isStacked = ([{ hosts }]: readonly [Definition, ...Definition[]]): boolean =>
     hosts.some(({ lowerResource }) => lowerResource !== undefined);
   const all = definitionsOf(context).toSorted((a, b) => Number(isStacked(a)) - Number(isStacked(b)));
+  const unmatched = findUnmatched(
+    context,
+    all.map(([first]) => first),
+  );
   return all.flatMap((copies) => {
     const [definition] = copies;
-    if (definition.hosts.length === 0) {
-      leaveOut(
-        context.draft.report,
-        { at: definition.at, own: definition.options.slice(definition.common.length) },
-        `The resource ${quoted(definition.name)} has no host and was not imported.`,
-      );
+    const reason = describeGap(definition, imported) ?? unmatched.get(definition);
+    if (reason !== undefined) {
+      for (const { at, hosts, connections, options, common } of copies)
+        leaveOut(context.draft.report, { at, hosts, connections, own: options.slice(common.length) }, reason);
       return [];
     }
     const result = importResource(context, definition, imported);
@@ -42,6 +45,14 @@ export function importDrbd(context: ImportContext): ImportedResource[] {
     reportConflicts(context.draft, result.resource, copies.map(settingsToCompare));
     return [result];
   });
+}
+
+function describeGap({ name, hosts }: Definition, earlier: ReadonlyMap<string, ImportedResource>): string | undefined {
+  if (hosts.length === 0) return `The resource ${quoted(name)} has no host and was not imported.`;
+  const lower = hosts.flatMap(({ lowerResource }) => lowerResource ?? []).find((one) => !earlier.has(one));
+  return lower === undefined
+    ? undefined
+    : `The resource ${quoted(lower)} is not defined in the given files, so ${quoted(name)} on top of it was not imported.`;
 }
 
 function importResource(
@@ -106,9 +117,8 @@ function serverOf(
   earlier: ReadonlyMap<string, ImportedResource>,
 ): Server {
   const { name, lowerResource, address, at } = host;
-  if (lowerResource !== undefined) {
-    const lower = earlier.get(lowerResource)?.replicas[0]?.server;
-    if (!lower) throw new ConfigError(at, `The resource ${quoted(lowerResource)} is not defined in the given files.`);
+  const lower = lowerResource === undefined ? undefined : earlier.get(lowerResource)?.replicas[0]?.server;
+  if (lower) {
     draft.report(at, `A design has no stacked resources. This replica was placed on ${lower.name} only.`);
     return lower;
   }

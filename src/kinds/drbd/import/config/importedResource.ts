@@ -1,3 +1,4 @@
+import { memoize } from '#core/lazy.ts';
 import type { SourceLine } from '#core/model/imported.ts';
 import type { Server } from '#kinds/common/index.ts';
 import { Replica, Resource, Volume } from '../../index.ts';
@@ -31,10 +32,11 @@ export function shareVolume(
 /** Makes the servers primary. `at` is undefined if no file specifies the roles. An empty list selects the first servers with a disk. */
 export function setPrimaries(
   draft: ConfigDraft,
-  { resource, replicas, isDefined }: ImportedResource,
+  imported: ImportedResource,
   servers: readonly Server[],
   at: SourceLine | undefined,
 ): void {
+  const { resource, replicas, isDefined } = imported;
   const diskful = replicas.filter(({ replica }) => replica.role !== 'tie-breaker');
   const chosen = diskful.filter(({ server }) => servers.includes(server));
   const primaries = chosen.length > 0 ? chosen : diskful.slice(0, resource.mode === 'dual-primary' ? 2 : 1);
@@ -44,7 +46,38 @@ export function setPrimaries(
     if (at && chosen.length > 0 && (isDefined || role === 'primary')) draft.set(one.replica, 'role', role, at);
     else draft.assume(one.replica, 'role', role);
   }
+  if (at && servers[0] && chosen.length === 0) assumeForClient(draft, imported, servers[0], at);
 }
+
+/**
+ * A design has no diskless primary, which DRBD calls a client. If `primary` is one, this reports it and makes the roles
+ * unknown, so that no finding depends on them.
+ */
+export function assumeForClient(
+  draft: ConfigDraft,
+  { resource, replicas }: ImportedResource,
+  primary: Server,
+  at: SourceLine,
+): boolean {
+  if (!replicas.some(({ server, replica }) => server === primary && replica.role === 'tie-breaker')) return false;
+  draft.report(
+    at,
+    `${primary.name} is a diskless primary of ${resource.name}, which a design cannot express. A server with a disk is simulated as the primary.`,
+  );
+  for (const { replica, server } of replicas)
+    if (server === primary || replica.role !== 'tie-breaker') draft.markUnknown(replica, 'role');
+  return true;
+}
+
+/** The resources that the files define with a host, including those that were left out. */
+export const definedNames = memoize(
+  ({ documents }: ImportContext): ReadonlySet<string | undefined> =>
+    new Set(
+      documents('drbd').flatMap(({ content }) =>
+        content.resources.flatMap(({ name, hosts }) => (hosts[0] ? name : [])),
+      ),
+    ),
+);
 
 /** Adds a resource that a cluster manager runs but no input file defines. */
 export function addUndefinedResource(
@@ -54,7 +87,8 @@ export function addUndefinedResource(
   at: SourceLine,
 ): ImportedResource {
   const { draft, networks } = context;
-  draft.report(at, `No given file defines the DRBD resource ${name}. Add its .res file.`);
+  if (!definedNames(context).has(name) || draft.all(Resource).some(({ resourceName }) => resourceName === name))
+    draft.report(at, `No given file defines the DRBD resource ${name}. Add its .res file.`);
   const network = networks.link(
     { name: 'replication', purpose: 'replication', at },
     servers.map((server) => ({ server, at })),

@@ -6,7 +6,7 @@ import { PACEMAKER_CONFIGURATION } from '#import/config/formats.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import type { Server } from '#kinds/common/index.ts';
 import { checkStatus, type MatchedSighting } from './checkStatus.ts';
-import type { ImportedResource } from './importedResource.ts';
+import { assumeForClient, definedNames, type ImportedResource } from './importedResource.ts';
 
 type Roles = ReadonlyMap<Server, DrbdNodeState>;
 
@@ -74,7 +74,10 @@ export function createShownRoles(context: ImportContext): ShownRoles {
       const isConfigured = documents('drbd', 'reactor', ...PACEMAKER_CONFIGURATION).length > 0;
       for (const { state } of sightings.filter((one) => isConfigured && !matched.has(one))) {
         const name = quoted(state.name ?? `/dev/drbd${state.minor}`);
-        draft.report(state.own.at, `No given file defines ${name} on this host. Add the output of drbdadm dump.`);
+        const message = definedNames(context).has(state.name)
+          ? `The host of this status could not be matched with a host of ${name}.`
+          : `No given file defines ${name} on this host. Add the output of drbdadm dump.`;
+        draft.report(state.own.at, message);
       }
       checkStatus(
         context,
@@ -114,7 +117,10 @@ function writersIn({ documents, hosts, devices }: ImportContext): readonly Write
   });
 }
 
-function applyRoles({ draft }: ImportContext, { resource, replicas }: ImportedResource, roles: Roles): void {
+function applyRoles({ draft }: ImportContext, imported: ImportedResource, roles: Roles): void {
+  if ([...roles].some(([server, { role, at }]) => role === 'primary' && assumeForClient(draft, imported, server, at)))
+    return;
+  const { resource, replicas } = imported;
   const diskful = replicas.filter(({ replica }) => replica.role !== 'tie-breaker');
   const primaries = [...roles.values()].filter(({ role }) => role === 'primary');
   const others = diskful.filter(({ server }) => !roles.has(server)).map(({ replica }) => replica);

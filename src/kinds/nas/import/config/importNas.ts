@@ -3,15 +3,16 @@ import { isIpAddress } from '#core/network/isIpAddress.ts';
 import type { ExportEntry } from '#formats/exports/parseExports.ts';
 import { leaveOut, quoted } from '#formats/config/source.ts';
 import {
+  Address,
   candidateServersOf,
   isBelow,
   Network,
   type FloatingAddress,
   type Mount,
-  type Server,
+  Server,
 } from '#kinds/common/index.ts';
 import { Export, Filer, type NfsServer } from '../../index.ts';
-import { isA } from '#core/model/element.ts';
+import { isA, type ElementBase } from '#core/model/element.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import { shortName, type HostDocument } from '#import/config/documents.ts';
 import { optionValue, type RemoteMount } from '#kinds/common/import/config/remoteMount.ts';
@@ -56,6 +57,8 @@ export function createNasImport(context: ImportContext): NasImport {
   const scope: Scope = { ...context, owners: new Map(), open: new Set(), clients: new Map(), roots: new Map() };
   const clustered: { readonly owner: Owner; readonly mount: Mount }[] = [];
   const filers = new Set<string>();
+  /** For each export that has exportfs resources, their clients other than single hosts. */
+  const specs = new Map<Export, string[]>();
   return {
     addServer: (element, { mount, address }) => {
       const network = draft.get(address?.networkId);
@@ -65,7 +68,15 @@ export function createNasImport(context: ImportContext): NasImport {
     },
     addExport: ({ id }, entry) => {
       const owner = scope.owners.get(id);
-      if (owner) importEntry(scope, owner, entry);
+      if (!owner) return;
+      const share = importEntry(scope, owner, entry);
+      const names = entry.clients.map(({ name }) => name);
+      const own = specs.get(share) ?? [];
+      specs.set(share, own);
+      if (names.length === 1 && names.every((name) => hostIn(name) !== undefined)) return;
+      own.push(names.join(' '));
+      draft.keep(share, own);
+      pinClients(scope, share, entry);
     },
     importFiles: () => {
       for (const document of documents('exports')) {
@@ -85,13 +96,36 @@ export function createNasImport(context: ImportContext): NasImport {
             continue;
           }
           if (!own) filers.add(document.machine);
-          importEntry(scope, own?.owner ?? filerOf(scope, document.host, document.machine, document.at), entry);
+          const owner = own?.owner ?? filerOf(scope, document.host, document.machine, document.at);
+          const share = importEntry(scope, owner, entry);
+          // A bundle does not write the exports file of a cluster node.
+          if (isA(Filer, owner.element) || owner.element.implementation !== 'kernel' || specs.has(share)) continue;
+          draft.pin(share, 'path', 'commit', 'rootSquash', 'fsid', 'security', 'subtreeCheck');
+          pinClients(scope, share, entry);
         }
       }
     },
     mount: (request, clients) => mountExport(scope, request, clients),
     isFiler: (document) => filers.has(document.machine) && !hosts.findOf(document),
   };
+}
+
+/** The host that a client of an export names. Undefined for a subnet, a pattern or a netgroup. */
+function hostIn(client: string): string | undefined {
+  const host = client.replace(/\/(?:32|128)$|^\[|\]$/g, '');
+  return /[*?@/[]/.test(host) ? undefined : host;
+}
+
+/** Pins the clients of an entry that is kept as written, with the names and addresses by which it lists them. */
+function pinClients({ draft, hosts }: Scope, share: Export, { clients }: ExportEntry): void {
+  const names = new Set(clients.flatMap(({ name }) => hostIn(name) ?? []));
+  if (names.size === 0) return;
+  draft.pin(share, 'clientIds');
+  for (const address of draft.all(Address)) if (names.has(address.ip)) draft.pin(address, 'ip');
+  for (const name of names) {
+    const server = isIpAddress(name) ? undefined : hosts.find(name);
+    if (server) draft.pin(server, 'hostName');
+  }
 }
 
 function filerOf(
@@ -159,7 +193,7 @@ function allow(
 /** The exports(5) options that map to a design field or are the same in every bundle. */
 const MODELED = /^(?:rw|a?sync|(?:no_)?root_squash|(?:no_)?subtree_check|sec=.*|fsid=.*)$/;
 
-function importEntry(scope: Scope, owner: Owner, { path, clients, at }: ExportEntry): void {
+function importEntry(scope: Scope, owner: Owner, { path, clients, at }: ExportEntry): Export {
   const { draft, hosts, open } = scope;
   const share = exportAt(scope, owner, path, at);
   const isFirst = draft.isUnknown(share, 'commit');
@@ -186,8 +220,8 @@ function importEntry(scope: Scope, owner: Owner, { path, clients, at }: ExportEn
   if (isFirst) draft.set(share, 'clientIds', [], at);
   if (isFirst) scope.clients.delete(share);
   for (const { name, options: own } of clients) {
-    const host = name.replace(/\/(?:32|128)$|^\[|\]$/g, '');
-    if (!/[*?@/[]/.test(host))
+    const host = hostIn(name);
+    if (host !== undefined)
       allow(scope, owner, share, { server: hosts.named(host, at), ip: hosts.addressOf(host), at });
     else {
       open.add(share);
@@ -201,6 +235,23 @@ function importEntry(scope: Scope, owner: Owner, { path, clients, at }: ExportEn
       draft.mistake(share, 'nas/export-open-to-all', at, `Any host can mount ${share.path} and write to it.`);
     }
   }
+  return share;
+}
+
+/** A listed client that may be this server, because one of the two has no name and the address of the server is unknown. */
+function possibleAlias(
+  { draft, clients }: Scope,
+  { network }: Owner,
+  share: Export,
+  server: Server,
+): ElementBase | undefined {
+  if (clients.get(share)?.has(server.id)) return undefined;
+  const alias = share.clientIds
+    .map((id) => draft.get(id))
+    .find((one) => isA(Server, one) && (one.hostName === '' || server.hostName === ''));
+  const isOwn = ({ serverId, networkId, ip }: Address): boolean =>
+    serverId === server.id && networkId === network?.id && ip !== '';
+  return alias && !draft.all(Address).some(isOwn) ? alias : undefined;
 }
 
 function mountExport(scope: Scope, { host, path, options, at }: RemoteMount, clients: readonly Server[]): Export {
@@ -209,7 +260,15 @@ function mountExport(scope: Scope, { host, path, options, at }: RemoteMount, cli
     owners.get(keyOf(host)) ?? unnamedOwnerOf(scope, host, path, at) ?? filerOf(scope, host, keyOf(host), at);
   const share = belowRoot(scope, owner, { host, path, options, at }) ?? exportAt(scope, owner, path, at);
   for (const server of clients) {
-    if (open.has(share) || draft.isUnknown(share, 'commit')) allow(scope, owner, share, { server, at });
+    const alias = open.has(share) ? undefined : possibleAlias(scope, owner, share, server);
+    if (alias) {
+      draft.markUnknown(share, 'clientIds');
+      draft.report(
+        at,
+        `${server.name} could not be matched with the clients of ${share.path}, such as ${alias.name}, and was assumed to be one. Add /etc/hosts.`,
+      );
+    }
+    if (alias || open.has(share) || draft.isUnknown(share, 'commit')) allow(scope, owner, share, { server, at });
     else if (owner.network) networks.join(owner.network, [{ server, at }]);
   }
   if (!draft.isUnknown(share, 'recovery')) return share;

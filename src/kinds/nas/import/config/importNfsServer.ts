@@ -34,6 +34,7 @@ export function importNfsServer(
       `In a design, the state directory is on the exported mount. That on ${stateMount.path} was not imported.`,
     );
   } else draft.take(server, 'stateDir', state);
+  if (implementation === 'kernel' && daemon?.agent.standard !== 'ocf') draft.pin(server, 'stateDir');
   nas.addServer(server, { mount, address, at });
   for (const primitive of exports) {
     const [path, name, fsid] = ['directory', 'clientspec', 'fsid'].map((one) => parameterOf(primitive, one));

@@ -11,7 +11,8 @@ import { kindOf } from '#formats/pacemaker/agents.ts';
 import { parseCib } from '#formats/pacemaker/parseCib.ts';
 import { generators } from '#kinds/generators.ts';
 
-function asDrawn({ imported: _, ...design }: Design): Design {
+function asDrawn(given: Design): Design {
+  const { imported: _, ...design } = given;
   const elements = Object.values(design.elements).map(({ imported, ...element }) => [
     element.id,
     // An export to a subnet cannot be drawn, so it keeps its clients.

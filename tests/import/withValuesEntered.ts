@@ -1,6 +1,6 @@
 import { patchElement } from '#core/edits/edit.ts';
 import { waiverKey, type Design } from '#core/model/design.ts';
-import { UNKNOWN_VALUE_RULE } from '#core/model/unknownFields.ts';
+import { hasPlaceholder, UNKNOWN_VALUE_RULE } from '#core/model/unknownFields.ts';
 import { engine } from '#engine/engine.ts';
 import { elementsOf } from './findingsOf.ts';
 
@@ -28,9 +28,16 @@ export function withValuesEntered(imported: Design): Design {
   enter('san-initiator', 'wwn', ({ order }) => `iqn.2024-05.org.example:host${order}`);
   enter('san-controller', 'port', ({ order }) => `10.98.0.${order}`);
   enter('lun', 'wwid', ({ order }) => `36001405${String(order).padStart(25, '0')}`);
-  const waivers = Object.keys(design.elements).map((elementId) => [
-    waiverKey(UNKNOWN_VALUE_RULE, elementId),
-    { ruleId: UNKNOWN_VALUE_RULE, elementId, reason: 'Accepted.' },
-  ]);
+  const waive = (ruleId: string, elementId: string) => [
+    waiverKey(ruleId, elementId),
+    { ruleId, elementId, reason: 'Accepted.' },
+  ];
+  const waivers = [
+    ...Object.keys(design.elements).map((id) => waive(UNKNOWN_VALUE_RULE, id)),
+    // The placeholder for a volume that is only mounted has one brick.
+    ...elementsOf(design, 'gluster-volume')
+      .filter((one) => hasPlaceholder(one, 'form'))
+      .map(({ id }) => waive('gluster/no-copies', id)),
+  ];
   return { ...design, waivers: Object.fromEntries(waivers) };
 }

@@ -20,14 +20,26 @@ const COLLECTIONS = [
 
 /** The differences from a drawn design that lose no edit, as "collection, edit: change". */
 const INTENDED = [
-  // The imported cluster does not ban a fence device from its target, so there is no ban to rename.
-  /, server-\d+: hostName = .*: lacks .* location \S+ -1000000$/,
+  // A cluster that was made by hand lacks some generated locations, so they cannot be renamed.
+  /^(?!collected (?!cluster)).*, server-\d+: hostName = .*: lacks .* location /,
   // A unit has no server scope. The hostname reaches the hosts files.
   /^[^:]*NFS (?:unit|daemon), nfs-server-1: hostName = .*: lacks .* nfs_server_scope=/,
   // The subnet covers the client, which has no resource of its own.
   /^exports to subnets, (?:address|export|server)-.*: lacks .* export clientspec=/,
   // The constraints belong to the group, which remains.
-  /: rawVolumes = \[\]: keeps .* (?:colocation|order) /,
+  /: rawVolumes = (?:\[\]|undefined): keeps .* (?:colocation|order) /,
+  // The file lists the client by name.
+  /^an exports file, address-.*: lacks .* export clientspec=/,
+  // No edit shortens a timeout.
+  /(?:keeps .* promote timeout=180s|lacks .* promote timeout=90s)$/,
+  // Location rules are kept, and simulated. This one forbids a promotion on a node that no longer has a replica.
+  /drbd-replica-\d+ removed: keeps .* location rule /,
+  // The volume group was unknown. Entering it does not move the SBD header.
+  /^a LUN with SBD, lun-1: volumeGroup = .* fence devices=/,
+  // Pacemaker maintains this property.
+  /keeps .* have-watchdog=true$/,
+  // The SBD disks are unknown, which a drawn design takes for diskless SBD.
+  /^collected san-fabrics, .*: lacks .* stonith-watchdog-timeout=/,
 ];
 
 test.each(sample(COLLECTIONS, (_, at) => at < 10 && at % 3 === 1))(

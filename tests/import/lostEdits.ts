@@ -26,14 +26,24 @@ function settingsIn(lines: readonly string[]): readonly string[] {
   const cib = parseCib({ file: 'cib', path: 'cib', host: undefined, firstLine: 1, lines }, () => undefined);
   const of = (owner: string, options: readonly Option[]): string[] =>
     options.flatMap(({ name, value }) =>
-      value.split(/[, ]/).map((word) => `${owner} ${name}=${word.replace(/CHANGE_ME\w*/, '')}`),
+      value
+        .split(/[, ]/)
+        .map((word) => `${owner} ${name.replace('volgrpname', 'vgname')}=${word.replace(/CHANGE_ME\w*/, '')}`),
     );
   return [
     ...of('cluster', [...cib.properties, ...cib.resourceDefaults]),
     ...cib.nodes.map(({ id, name }) => `node ${id} ${name}`),
     ...cib.levels.map(({ target, index }) => `level ${index} ${target}`),
     ...cib.locations.map(({ node = 'rule', score }) => `location ${node} ${score}`),
-    ...cib.constraints.map(({ type, score }) => `${type} ${score}`),
+    ...cib.constraints.map(({ type, score, sets }) =>
+      [
+        type,
+        score,
+        ...sets.flatMap(({ members }) =>
+          members.flatMap(({ qualifier = '' }) => (/^(?:promote|master)/i.test(qualifier) ? 'promoted' : [])),
+        ),
+      ].join(' '),
+    ),
     ...cib.resources.flatMap((one) =>
       one.form === 'primitive'
         ? [

@@ -10,8 +10,12 @@ export interface Baseline {
   readonly agent: Agent;
   readonly parameters: readonly Option[];
   readonly meta: readonly Option[];
-  /** The timeout of each operation. Designs from earlier releases lack it. */
+  /** The timeout of each operation. Designs from earlier releases lack this and the next two. */
   readonly timeouts?: Readonly<Record<string, string>> | undefined;
+  /** The `on-fail` of its monitor, or an empty text. */
+  readonly onFail?: string | undefined;
+  /** The same number for the resources that the design ran as one group. */
+  readonly unit?: number | undefined;
   /** The resource's servers and preference (`locations`), and what it depends on (`dependencies`). */
   readonly locations: string;
   readonly dependencies: string;
@@ -71,6 +75,11 @@ export function fenceFields(device: object): string {
   );
 }
 
+/** The target of a fence device with these serialized fields, if it has exactly one. */
+export function onlyTargetIn(fields: string): string | undefined {
+  return /"targetIds",\["([^"]*)"\]/.exec(fields)?.[1];
+}
+
 const text = z.string();
 const xmlName = z.string().regex(/^[A-Za-z_][\w.:-]*$/);
 const options = z.array(z.strictObject({ name: text, value: text }));
@@ -101,6 +110,8 @@ const primitive = z.strictObject({
       parameters: options,
       meta: options,
       timeouts: z.record(text, text).optional(),
+      onFail: text.optional(),
+      unit: z.int().optional(),
       locations: text,
       dependencies: text,
     })

@@ -35,7 +35,7 @@ export interface Generated {
 /** Keys each managed resource by its element and kind, so that it is still recognized after a rename. */
 export function describeUnits(units: readonly Unit[]): readonly Generated[] {
   const counts = new Map<string, number>();
-  const all = units.flatMap((unit) => unit.resources.map((resource) => ({ unit, resource })));
+  const all = units.flatMap((unit, position) => unit.resources.map((resource) => ({ unit, position, resource })));
   const keys = new Map(
     all.map(({ resource }) => {
       const kind = resource.part ?? (resource.isAuxiliary ? 'auxiliary' : kindOf(resource));
@@ -44,7 +44,7 @@ export function describeUnits(units: readonly Unit[]): readonly Generated[] {
       return [resource.id, `${base} ${counts.get(base)}`];
     }),
   );
-  return all.map(({ unit, resource }) => {
+  return all.map(({ unit, position, resource }) => {
     const { agent, parameters, meta } = primitiveOf(resource);
     const { needs, relations = [], serverIds, preference, requiredAttribute, form } = resource;
     const mount =
@@ -71,6 +71,8 @@ export function describeUnits(units: readonly Unit[]): readonly Generated[] {
         parameters,
         meta,
         timeouts: Object.fromEntries(resource.operations.map(({ name, timeout }) => [name, timeout])),
+        onFail: resource.operations.find(({ name }) => name === 'monitor')?.onFail ?? '',
+        unit: position,
         locations,
         dependencies: dependencies.join(', '),
       },
@@ -158,9 +160,14 @@ export function mergeCib({ imported, generated, units, hostOf, withAbsentUnits, 
     added.has(one) &&
     imported.resources.some(({ id }) => id === topOf(primitiveIds.get(one.resource.id) ?? '')) &&
     !one.resource.requiredAttribute;
+  // Resources that have left their group together no longer have its locations.
+  const grouped = new Set(imported.resources.flatMap((one) => (one.form === 'group' ? one.memberIds : [])));
+  const anchored = new Set(
+    [...pairs].flatMap(([{ unit }, { id }]) => (detached.has(id) && grouped.has(id) ? [] : unit)),
+  );
   const relocated = new Set(
     described
-      .filter((one) => hasChanged(one, 'locations') && !isPlaced(one))
+      .filter((one) => (hasChanged(one, 'locations') || (pairs.has(one) && !anchored.has(one.unit))) && !isPlaced(one))
       .map(({ resource }) => topOf(primitiveIds.get(resource.id) ?? '')),
   );
   const gone = new Set(imported.resources.map(({ id }) => id));

@@ -9,7 +9,7 @@ export function mergePrimitive(imported: CibPrimitive, before: Baseline, now: Ci
     ...imported,
     parameters: mergeParameters(imported, before.parameters, now.parameters),
     meta: mergeOptions(imported.meta, before.meta, now.meta),
-    operations: withLongerTimeouts(imported.operations, before, now.operations),
+    operations: withOnFail(withLongerTimeouts(imported.operations, before, now.operations), before, now.operations),
     elementIds: now.elementIds,
   };
 }
@@ -75,4 +75,19 @@ function withLongerTimeouts(
     }),
     ...raised.filter(({ name }) => !imported.some((own) => own.name === name)),
   ];
+}
+
+function withOnFail(
+  imported: readonly CibOperation[],
+  { onFail }: Baseline,
+  now: readonly CibOperation[],
+): readonly CibOperation[] {
+  const isMonitor = ({ name }: CibOperation): boolean => name === 'monitor';
+  const wanted = now.find(isMonitor)?.settings.filter(({ name }) => name === 'on-fail') ?? [];
+  if (onFail === undefined || onFail === (wanted[0]?.value ?? '')) return imported;
+  if (!imported.some(isMonitor)) return [...imported, ...now.filter(isMonitor)];
+  const before = [{ name: 'on-fail', value: onFail }];
+  return imported.map((own) =>
+    isMonitor(own) ? { ...own, settings: mergeOptions(own.settings, before, wanted) } : own,
+  );
 }

@@ -15,6 +15,7 @@ import {
   deletedIds,
   fenceFields,
   importedCibOf,
+  onlyTargetIn,
   type ImportedCib,
   type ImportedPrimitive,
 } from '../../model/importedCib.ts';
@@ -111,6 +112,9 @@ function withImported(plan: ClusterPlan, imported: ImportedCib, generated: Cib):
         fence.targets.some(({ serverId, host }) => oldNames.get(serverId) !== host))
     );
   };
+  /** For each device that must avoid another node than before, the node that was its only target. */
+  const retargeted = new Map<string, string | undefined>();
+  const hostOf = (id: ElementId): string | undefined => plan.members.find(({ member }) => member.serverId === id)?.host;
   const resources = imported.resources.flatMap((one): CibResource[] => {
     if (one.form !== 'primitive' || !one.fence) return [one];
     const fence = fences.get(one.fence.deviceId);
@@ -121,6 +125,8 @@ function withImported(plan: ClusterPlan, imported: ImportedCib, generated: Cib):
     const follows = ({ name }: Option): boolean =>
       name === 'priority' ? hasNewDelay : name === 'provides' && isEdited(one);
     const meta = mergeOptions(one.meta, one.meta.filter(follows), wanted.filter(follows));
+    const target = hostOf(onlyTargetIn(one.fence.fields) ?? '');
+    if (isEdited(one) && target !== fence.avoids) retargeted.set(one.id, target);
     if (isEdited(one)) return [{ ...one, agent, parameters, meta, elementIds }];
     // The import removes passwords. The runbook puts them back, so that the device keeps its parameters and is not restarted.
     const restored = one.parameters.map(({ name, value }) => {
@@ -133,7 +139,6 @@ function withImported(plan: ClusterPlan, imported: ImportedCib, generated: Cib):
     });
     return [{ ...one, elementIds, meta, parameters: restored }];
   });
-  const hostOf = (id: ElementId): string | undefined => plan.members.find(({ member }) => member.serverId === id)?.host;
   const { cib } = mergeCib({
     imported: { ...imported, resources },
     generated,
@@ -156,7 +161,16 @@ function withImported(plan: ClusterPlan, imported: ImportedCib, generated: Cib):
     resourceDefaults: [...generated.resourceDefaults.filter(({ value }) => value !== '0'), ...cib.resourceDefaults],
     resources: [...added.map(fencePrimitive), ...cib.resources].map(withCurrentRoles).map(withNamedSecrets),
     locations: [
-      ...cib.locations,
+      ...cib.locations.filter(
+        ({ resourceId, node, score }) => !node || score >= 0 || retargeted.get(resourceId) !== node,
+      ),
+      ...generated.locations
+        .map((one) => ({ ...one, resourceId: idOf(one.resourceId) }))
+        .filter(
+          ({ resourceId, node }) =>
+            retargeted.has(resourceId) &&
+            !cib.locations.some((old) => old.resourceId === resourceId && old.node === node && old.score < 0),
+        ),
       ...generated.locations.filter(({ resourceId }) => added.some(({ id }) => id === resourceId)),
     ],
     levels: isFencingEdited

@@ -1,4 +1,3 @@
-import type { ElementBase } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { Primitive } from '#formats/pacemaker/pacemakerConfig.ts';
 import { isSecretName } from '#import/config/secretNames.ts';
@@ -7,6 +6,7 @@ import { PACEMAKER_CONFIGURATION } from '#import/config/formats.ts';
 import { FenceDevice, Member } from '../../index.ts';
 import { isDiskless, DEFAULT_STONITH_TIMEOUT } from '../../model/sbdTimings.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
+import type { SharedStorage } from '#kinds/common/import/config/devices.ts';
 import type { Server } from '#kinds/common/index.ts';
 import { kindOf, readSeconds } from '#formats/pacemaker/agents.ts';
 import type { ClusterScope } from './clusterScope.ts';
@@ -298,7 +298,8 @@ function importDisks(
     .map((path) => paths && server && devices.findShared(server, path, paths.at)?.storage);
   for (const disk of new Set(found)) if (disk && paths) storage.connect(disk, servers, paths.at);
   // The device keeps the paths under which it was imported.
-  for (const disk of found) if (disk) draft.pin<ElementBase & { wwid?: string; alias?: string }>(disk, 'wwid', 'alias');
+  for (const disk of found)
+    if (disk) draft.pin<SharedStorage & { wwid?: string; alias?: string }>(disk, 'wwid', 'alias');
   if (paths && found.every(Boolean))
     draft.set(device, 'diskIds', [...new Set(found.map((storage) => storage?.id))], paths.at);
   else if (hasDisks) {

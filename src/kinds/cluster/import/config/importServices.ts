@@ -56,6 +56,7 @@ export function importService(
   const unit = agent.type.replace(/\.service$/, '');
   if (isOcf && printAgent(agent) !== defaults.agent) draft.set(service, 'agent', printAgent(agent), at);
   if (!isOcf && unit !== defaults.daemon) draft.set(service, 'unit', unit, at);
+  if (role !== 'custom' && (service.agent ?? service.unit) !== undefined) draft.pin(service, 'role');
   if (!isOcf && agent.standard !== 'systemd')
     draft.report(at, `${quoted(printAgent(agent))} was imported as a systemd unit.`);
   draft.setOptions(

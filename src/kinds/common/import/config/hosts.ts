@@ -34,7 +34,9 @@ export function createHosts(draft: ConfigDraft, documents: Documents): Hosts {
     documents('addresses').flatMap((document) => document.content.map(({ ip }) => [canonicalIp(ip), document])),
   );
   const machines = new Map(
-    documents('hosts').flatMap(({ host }) => (host === undefined ? [] : [[host.toLowerCase(), host]])),
+    documents('hosts', 'fstab', 'mount').flatMap(({ host }) =>
+      host === undefined ? [] : [[host.toLowerCase(), host]],
+    ),
   );
   const servers = new Map<string, Server>();
   const nodes = new Set<Server>();

@@ -207,7 +207,7 @@ export function mergeCib({ imported, generated, units, hostOf, withAbsentUnits, 
   const hasLeft = (id: string): boolean => gone.has(id) || detached.has(id);
   const constraints = [
     ...imported.constraints.flatMap((one) => withoutResources(one, hasLeft)),
-    ...generatedConstraints(generated, new Set(relinked.map(({ resource }) => resource.id)), translation),
+    ...generatedConstraints(generated, imported, new Set(relinked.map(({ resource }) => resource.id)), translation),
   ];
   const bridges = bridgeConstraints(imported, { resources: arranged, constraints }, hasLeft).map((one) => ({
     ...one,
@@ -358,6 +358,7 @@ function generatedLocations(
 /** The generated colocations and orders that involve the given resources. A group becomes a chain of constraints. */
 function generatedConstraints(
   { constraints }: Cib,
+  imported: Cib,
   relinked: ReadonlySet<string>,
   translation: Translation,
 ): readonly CibConstraint[] {
@@ -388,11 +389,23 @@ function generatedConstraints(
       return singleSet((isDependent ? (own?.id ?? members[0]) : members.at(-1)) ?? '', side?.qualifier);
     }),
   }));
+  // The promoted role of replicated storage inherits the relations of the services on it.
+  const heirs = new Set(
+    units.flatMap(({ resources, needs }) =>
+      resources.some(({ id, relations }) => relations?.length && relinked.has(id))
+        ? needs.flatMap(({ unitId }) => membersOf(unitId, translation))
+        : [],
+    ),
+  );
   return [...chains, ...between].flatMap(({ type, score, sets }) => {
     const sides = sets.flatMap(({ members }) => members);
-    if (!sides.some(({ id }) => relinked.has(id)) || !sides.every(({ id }) => primitiveIds.has(id))) return [];
+    if (!sides.every(({ id }) => primitiveIds.has(id))) return [];
     const tops = sides.map(({ id }) => topOf(primitiveIds.get(id) ?? ''));
-    if (tops[0] === tops[1]) return [];
+    const isKept = (old: CibConstraint): boolean =>
+      old.type === type && old.score === score && old.sets.every(({ members }, at) => members[0]?.id === tops[at]);
+    const isInherited =
+      sides[0]?.qualifier === 'Promoted' && heirs.has(sides[0].id) && !imported.constraints.some(isKept);
+    if (tops[0] === tops[1] || !(isInherited || sides.some(({ id }) => relinked.has(id)))) return [];
     return [
       {
         id: unique(`${type}-${tops.join('-')}`),

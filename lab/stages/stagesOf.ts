@@ -11,6 +11,7 @@ import { faultEvents, serverEvents, updateEvent } from './faults.ts';
 import { deployWithPlaybook } from './playbook.ts';
 import { playEvents, type NextEvent } from './playEvents.ts';
 import { lostCheck } from './recordWriter.ts';
+import { checkOutdated, replaceBundle } from './replaceBundle.ts';
 import { checkDryRun, rerunRunbook } from './rerun.ts';
 import { phasesOf, runPhase } from './runbook.ts';
 import { storeData } from './serviceData.ts';
@@ -35,6 +36,21 @@ export function stagesOf(options: Options, { switchover, analysis }: LabPlan): r
     name: 'Configuration of the added services',
     run: (lab) => configureAddedService({ ...lab, plan: changed }),
   };
+  const later: readonly Stage[] = [
+    ...(switchover
+      ? [{ name: 'Switchover', run: (lab, report) => switchOver(lab, switchover, update, report) } satisfies Stage]
+      : eventStages(options, changed, recheck)),
+    { name: `${PHASES.verify.file} after the faults`, run: (lab) => runPhase(lab, 'verify') },
+  ];
+  // A resumed run starts with the old bundle again, at any of these stages.
+  let replaced: Promise<void> | undefined;
+  const withNewBundle = (stage: Stage): Stage => ({
+    name: stage.name,
+    run: async (lab, report) => {
+      await (replaced ??= replaceBundle({ ...lab, plan: changed }));
+      await stage.run(lab, report);
+    },
+  });
   return [
     ...(convert ? [{ name: 'Preparation of the conversion', run: prepareConversion }] : []),
     ...(ansible ? [{ name: 'Ansible playbook', run: deployWithPlaybook }] : scripts),
@@ -44,13 +60,10 @@ export function stagesOf(options: Options, { switchover, analysis }: LabPlan): r
       run: (lab, report) => applyChange(lab, { name, earlier: changes.slice(0, at), written }, report),
     })),
     ...(changes.some((name) => /^(?:service|node|mount)$/.test(name)) ? [configure] : []),
-    ...(switchover
-      ? [{ name: 'Switchover', run: (lab, report) => switchOver(lab, switchover, update, report) } satisfies Stage]
-      : eventStages(options, changed, recheck)),
-    // The bundle's verification is that of the design before the changes.
-    ...(changes.length > 0
-      ? []
-      : [{ name: `${PHASES.verify.file} after the faults`, run: (lab: Lab) => runPhase(lab, 'verify') }]),
+    ...(changes.some((name) => name !== 'node')
+      ? [{ name: 'Verification with the old bundle', run: checkOutdated }]
+      : []),
+    ...(changes.length > 0 ? later.map(withNewBundle) : later),
   ];
 }
 
@@ -64,7 +77,7 @@ export const UPDATE_STAGE = 'Update of ';
 
 /** One stage for each updated host and for each fault, so that a run can resume between them. */
 function eventStages(
-  { update, faults, changes }: Options,
+  { update, faults }: Options,
   plan: LabPlan,
   recheck: () => Promise<readonly Check[]>,
 ): readonly Stage[] {
@@ -83,8 +96,7 @@ function eventStages(
       (before) => updateEvent(lab, own, before),
     ]),
   );
-  // The drill script verifies the design of its bundle, which a change has outdated.
-  const injected = [...new Set(faults)].filter((name) => !name.endsWith('drill') || changes.length === 0);
+  const injected = [...new Set(faults)];
   const stagesFor = (name: FaultName): readonly Stage[] =>
     name === 'stop' || name === 'kill'
       ? plan.analysis.index

@@ -152,8 +152,8 @@ export function plan(
     throw invalidOption('replace', 'expected an array of HOST or HOST:DEVICE.');
   const result = planChange(readSide(current), toEngineDesign(target), { replaced: replace });
   if (!result.ok) throw new QuorateError(result.error.reason, result.error.problems);
-  const { steps, caveats, files } = result.value;
-  return { steps: [...steps], caveats: [...caveats], files: [...files] };
+  const { warning, steps, caveats, files } = result.value;
+  return { ...(warning !== undefined && { warning }), steps: [...steps], caveats: [...caveats], files: [...files] };
 }
 
 function readSide(input: Design | readonly ConfigFile[]): DiffInput {

@@ -250,6 +250,9 @@ export interface PlanStep {
   readonly commands: readonly string[];
   /** A shell test. If it succeeds on a host, the commands are skipped there. */
   readonly skipIf?: string;
+  /** For a manual step: the commands that the script does not run, and the changes to files as a unified diff. */
+  readonly manualCommands?: readonly string[];
+  readonly diff?: string;
   /** A shell test that the step worked. */
   readonly check?: string;
   /** The commands that revert the step. If there are none, `undoNote` says why. */
@@ -269,6 +272,8 @@ export interface PlanOptions {
 }
 
 export interface Plan {
+  /** Set if the plan does not cover a change: what is left to the administrator, and the worst impact. */
+  readonly warning?: string;
   readonly steps: PlanStep[];
   /** What the plan assumes or leaves alone. */
   readonly caveats: string[];

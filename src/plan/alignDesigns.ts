@@ -14,6 +14,7 @@ import { applyChanges } from './applyChanges.ts';
 import { carryIdentifiers, withSharedIdentifiers } from './carryIdentifiers.ts';
 import { followMounts } from './followMounts.ts';
 import { keepGroups } from './keepGroups.ts';
+import { keepUnbound } from './keepUnbound.ts';
 import { translateIds } from './translateIds.ts';
 
 /** Two designs in which the same thing has the same element id. */
@@ -58,9 +59,10 @@ export function alignDesigns(current: Design, given: Design): AlignedDesigns {
         ...settings,
       }
     : { ...target, targetOs: entered.targetOs, ...settings };
-  const { design: after, renumbered } = carryIdentifiers(entered, changed);
-  const before = withSharedIdentifiers(entered, after);
-  const next = carryIdentifiers(after, given, { idOf: alignedIdOf, isPlanned: true }).design;
+  const unbound = keepUnbound(entered, changed);
+  const { design: after, renumbered } = carryIdentifiers(entered, unbound(changed));
+  const before = withSharedIdentifiers(unbound(entered), after);
+  const next = carryIdentifiers(after, unbound(given, alignedIdOf), { idOf: alignedIdOf, isPlanned: true }).design;
   const nextDesign = next === given ? undefined : next;
   return { before, after, changes: changesBetween(before, after), alignedIds, isPartial, nextDesign, renumbered };
 }

@@ -11,6 +11,7 @@ import type { ChangeContext, ChangePart } from '#kinds/contract/kindPlanner.ts';
 import { generators } from '#kinds/generators.ts';
 import { copySecrets } from './copySecrets.ts';
 import { fileSteps } from './fileSteps.ts';
+import { manualFiles, withManualFiles } from './manualFiles.ts';
 import { addressFiles, prerequisiteSteps } from './prerequisiteSteps.ts';
 import { openRunbookSteps, runbookSteps, subjectsOf } from './runbookSteps.ts';
 import type { UsedText } from './secretSteps.ts';
@@ -23,6 +24,7 @@ export interface CollectedSteps {
   readonly steps: readonly ChangeStep[];
   /** The generated files that the steps use. */
   readonly files: readonly ConfigFile[];
+  readonly manualFiles: readonly ConfigFile[];
 }
 
 /** The steps of all planners, and a step for every change, file and runbook step that they leave. */
@@ -31,18 +33,16 @@ export function collectSteps(given: ChangeContext): CollectedSteps {
   const draft = planAll(given);
   const uncovered = findUncovered(given, draft);
   const manualIds = new Set(uncovered.onHosts.flat().map(({ id }) => id));
-  const stoppedIds = stoppedIdsIn(draft.flatMap(({ steps }) => steps));
+  const second = manualIds.size > 0 ? planAll({ ...given, manualIds }) : draft;
+  const stoppedIds = stoppedIdsIn(second.flatMap(({ steps }) => steps));
   const context = { ...given, manualIds, stoppedIds };
-  const parts = manualIds.size + stoppedIds.size > 0 ? planAll(context) : draft;
+  const parts = stoppedIds.size > 0 ? planAll(context) : second;
+  const { steps: installs, edits } = fileSteps(context, parts);
   const byOwner = groupBy(openRunbookSteps(context, parts), (step) =>
     subjectsOf(step, context).some((id) => manualIds.has(id)),
   );
-  const own = [
-    ...parts.flatMap(({ steps }) => steps),
-    ...runbookSteps(byOwner.get(false) ?? [], context),
-    ...fileSteps(context, parts),
-  ];
-  const manual = uncoveredSteps(uncovered, byOwner.get(true) ?? [], context);
+  const own = [...parts.flatMap(({ steps }) => steps), ...runbookSteps(byOwner.get(false) ?? [], context), ...installs];
+  const manual = uncoveredSteps(uncovered, byOwner.get(true) ?? [], parts, context);
   const uses = usesOf(own, parts, context);
   const hosts = own.flatMap(({ hostIds }) => hostIds.flatMap((id) => context.after.hostNames.get(id) ?? []));
   requireKnownValues([...hosts, ...uses.map(({ text }) => text)], context.after.index);
@@ -56,7 +56,8 @@ export function collectSteps(given: ChangeContext): CollectedSteps {
     .map((step) => withProvidedElements(step, context));
   return {
     parts,
-    steps: mergeHosts(steps),
+    steps: withManualFiles(mergeHosts(steps), edits, context),
+    manualFiles: manualFiles(edits, context),
     files: [...new Set(uses.flatMap(({ files }) => files)), ...addressFiles(context, prerequisites)],
   };
 }
@@ -91,7 +92,7 @@ function usesOf(
 function withProvidedElements(step: ChangeStep, { before }: ChangeContext): ChangeStep {
   if (step.impact === 'manual' || byStepOrder(step, { phase: 'cluster', stage: 'authkeys' }) >= 0) return step;
   const added = step.elementIds.filter((id) => !before.index.get(id));
-  return { ...step, provides: [...(step.provides ?? []), ...added.map(facts.element)] };
+  return { ...step, provides: [...(step.provides ?? []), ...added.map(facts.element), ...added.map(facts.prepared)] };
 }
 
 /** Package names depend on the operating system, so that of a blank host, and an assumed one, is verified first. */

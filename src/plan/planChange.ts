@@ -13,9 +13,10 @@ import { alignDesigns, type AlignedDesigns } from './alignDesigns.ts';
 import { changeContext } from './changeContext.ts';
 import { collectSteps } from './collectSteps.ts';
 import { findReplaced } from './findReplaced.ts';
+import { handOver } from './handOver.ts';
 import { orderSteps } from './orderSteps.ts';
 import { simulateSteps } from './simulateSteps.ts';
-import { createStandInNamer, knownHostNames } from './unknownValues.ts';
+import { createStandInNamer, knownHostNames, withNamedStandIns } from './unknownValues.ts';
 import { verifyPlan } from './verify/verifyPlan.ts';
 
 const PARTIAL =
@@ -70,7 +71,7 @@ function planAligned(
   if (aligned.changes.length + replacedIds.length === 0 && aligned.before.targetOs === aligned.after.targetOs)
     return empty;
   const context = changeContext(current.design, aligned, replacedIds);
-  const { parts, steps: collected, files } = collectSteps(context);
+  const { parts, steps: collected, files, manualFiles } = collectSteps(context);
   if (collected.length === 0) return empty;
   const ordered = orderSteps(collected);
   if (!ordered.ok) {
@@ -79,15 +80,23 @@ function planAligned(
   }
   const simulated = simulateSteps(ordered.value, aligned);
   if (!simulated.ok) return fail({ reason: 'unsafe-change', problems: [simulated.error] });
-  const steps = simulated.value.map(createStandInNamer([context.before.index, context.after.index]));
-  const faults = verifyPlan(steps, files, context);
+  const named = createStandInNamer([context.before.index, context.after.index]);
+  const planned = simulated.value.map((step) => withNamedStandIns(step, named));
+  const faults = verifyPlan(planned, files, context);
   if (faults.length > 0) return fail({ reason: 'unsafe-change', problems: faults });
+  const { steps, warning } = handOver(planned, context);
   const hostNames = knownHostNames([context.after, context.before]);
   // A manual step can concern a server whose hostname is unknown. The script does not log in to it.
   const nameOf = (id: ElementId): string | undefined =>
     hostNames.get(id) ?? (context.before.index.get(id) ?? context.after.index.get(id))?.name;
   const shown = {
-    steps: steps.map((step) => toPlanStep({ ...step, elementIds: inTarget(step.elementIds) }, nameOf)),
+    ...(warning !== undefined && { warning }),
+    steps: steps.map((step) =>
+      toPlanStep(
+        { ...step, ...(step.diff && { diff: named(step.diff) }), elementIds: inTarget(step.elementIds) },
+        nameOf,
+      ),
+    ),
     caveats: [...caveats, ...parts.flatMap((part) => part.caveats ?? [])],
   };
   // Clusters that no step concerns are not verified.
@@ -108,7 +117,15 @@ function planAligned(
     hostNames,
     leavingIds: context.leavingIds,
     blankIds: context.blankIds,
-    files,
+    files: [
+      ...files,
+      ...manualFiles.flatMap((file) =>
+        named(file.path) === file.path
+          ? { ...file, lines: file.lines.map((line) => ({ ...line, text: named(line.text) })) }
+          : [],
+      ),
+    ],
+    targetText: printDesign(aligned.nextDesign ?? target),
   };
   return succeed({ ...shown, changes, files: [...printPlanFiles(source), ...next] });
 }
@@ -134,6 +151,8 @@ function toPlanStep(step: ChangeStep, nameOf: (hostId: ElementId) => string | un
     hosts: hostIds.flatMap((id) => nameOf(id) ?? []),
     ...(step.done !== undefined && { skipIf: step.done }),
     commands,
+    ...(step.manualCommands && { manualCommands: step.manualCommands }),
+    ...(step.diff !== undefined && { diff: step.diff }),
     ...(check !== undefined && { check }),
     ...(typeof undo === 'string' ? { undo: [], undoNote: undo } : { undo }),
     restarts,

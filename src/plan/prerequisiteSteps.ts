@@ -93,6 +93,7 @@ function unknownSourceSteps(
     title: `Open the ports ${describePorts(items)} for ${names} by hand`,
     explanation: `The imported files do not have the addresses of ${names}. If no firewall is active, there is nothing to do. Otherwise add the rules, or enter the addresses in the target and plan again.`,
     hostIds,
+    outcome: 'tested',
     provides: [facts.ports],
     elementIds: [],
   });

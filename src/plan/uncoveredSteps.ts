@@ -10,17 +10,24 @@ import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import { metadataOf } from '#core/model/field.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { groupBy } from '#core/model/groupBy.ts';
+import { shellCommand } from '#formats/shell.ts';
 import { Service, Tier, workloadOf } from '#kinds/common/index.ts';
-import type { ChangeContext, ChangePart, ChangeSide, ElementChange } from '#kinds/contract/kindPlanner.ts';
+import type { ChangeContext, ChangePart, ChangeSide, ElementChange, Procedure } from '#kinds/contract/kindPlanner.ts';
 import { applyChanges, isImportedPart } from './applyChanges.ts';
 import { changedPaths, generateSide, newSteps } from './changeContext.ts';
-import { subjectsOf } from './runbookSteps.ts';
+import { knownHostNames } from './unknownValues.ts';
 
 /** Each change that is tested for an effect on the hosts generates all files again. */
 const MAX_TESTED = 40;
 
-const PLAN_AGAIN =
-  'The plan does not cover this change, so make it by hand. If it affects stored data, back that up first: a plan never formats, shrinks or deletes storage. It is safest to collect the configuration afterward and plan again.';
+const BEFORE = 'The plan does not cover this change. Before it, the hosts must be healthy and the data backed up.';
+
+const IN_GENERAL =
+  'Unless the software can apply the change while it runs, stop what depends on it first, and start that again afterward. If a device comes to name other storage, copy the data in between.';
+
+const AFTER = 'Afterward, the change must be in effect on all these hosts, and each replica must be up to date.';
+
+const MAX_NAMED = 3;
 
 const UPGRADE =
   'The plan does not upgrade the hosts, and a rolling upgrade between two systems was never tested. Back up the data and plan for downtime: stop the services and the cluster on all hosts, upgrade each host as its distribution describes, and start the cluster again. A newer database or mail store may convert its data, so that a host with the older system can no longer take over.';
@@ -62,41 +69,79 @@ export function findUncovered(context: ChangeContext, parts: readonly ChangePart
   return { onHosts, outside: others.filter((change) => !isDescriptive(change) && change.fields.join() !== 'callsIds') };
 }
 
-/** A manual step for every change that no kind handles, so that none is left out. Each lists its part of `runbookSteps`. */
+/**
+ * Manual steps for the changes that no kind handles, so that none is left out. Additions and edits are one step, because they can
+ * share files. It comes before their first use, and each removal comes at the end.
+ */
 export function uncoveredSteps(
   { onHosts, outside }: Uncovered,
   runbookSteps: readonly RunbookStep[],
+  parts: readonly ChangePart[],
   context: ChangeContext,
 ): readonly ChangeStep[] {
-  const step = (when: 'first' | 'last', title: string, changes: readonly ElementChange[], advice: string): ChangeStep =>
-    manualStep(when, {
+  const proceduresOf = (change: ElementChange): readonly Procedure[] =>
+    parts.flatMap((part) => part.procedureFor?.(change) ?? []);
+  const step = (title: string, changes: readonly ElementChange[], advice: readonly string[]): ChangeStep =>
+    manualStep('last', {
       title,
-      explanation: [...changes.flatMap((change) => describeChange(change, context)), advice].join(' '),
+      explanation: [...changes.flatMap((change) => describeChange(change, context)), ...new Set(advice)].join(' '),
       hostIds: [...new Set(changes.flatMap((change) => hostsOf(change, context)))],
       elementIds: changes.map(({ id }) => id),
     });
-  const advice =
+  const formerOf = (changes: readonly ElementChange[]): readonly HostFact[] =>
+    changes.flatMap(({ id, before }) => (before ? facts.former(id) : []));
+  const families = onHosts.filter(([{ after }]) => after);
+  const changes = families.flat();
+  const checks = changes.flatMap(proceduresOf).flatMap(({ check }) => check ?? []);
+  const checkedIds = [...new Set(checks.flatMap(({ hostIds }) => hostIds))];
+  const advice = [
+    BEFORE,
+    ...changes.flatMap(proceduresOf).map(({ text }) => text),
+    ...(changes.some((one) => one.before && proceduresOf(one).length === 0) ? [IN_GENERAL] : []),
+    ...runbookHint(runbookSteps, context),
+    AFTER,
+  ];
+  const common = step(titleOf(families, context), changes, advice);
+  const main: ChangeStep = {
+    ...common,
+    phase: 'preflight',
+    outcome: 'unknown',
+    hostIds: [...new Set([...common.hostIds, ...checkedIds])],
+    ...(checks.length > 0 && {
+      checkedIds,
+      check: [...new Set(checks.map((one) => onItsHosts(one, context)))].join(' && '),
+    }),
+    needs: [
+      ...factsOn(context.after.deployment.hostIds, facts.packages, facts.ports),
+      // A node keeps its storage until it has left its cluster.
+      ...factsOn(context.before.deployment.hostIds, facts.idle),
+      ...families.flatMap((family) => needsOf(family, context)),
+    ],
+    provides: [facts.byHand, ...changes.map(({ id }) => facts.element(id))],
+    removes: formerOf(changes),
+  };
+  const described =
     'The configuration of the hosts does not depend on this. If it only describes what exists, there is nothing to do.';
   return [
     ...upgradeSteps(context),
-    ...onHosts.map((family): ChangeStep => {
-      const title = titleOf(family[0], context);
-      const removes = family.flatMap(({ id, before }) => (before ? facts.former(id) : []));
-      if (!family[0].after) return { ...step('last', title, family, KEPT), removes };
-      const own = runbookSteps.filter((one) =>
-        subjectsOf(one, context).some((id) => family.some((it) => it.id === id)),
-      );
-      const titles = [...new Set(own.toSorted(byStepOrder).map((one) => `“${one.title}”`))].join(', ');
-      const hint = titles && ` On new hosts, the runbook of the target would do this: ${titles}.`;
-      const dependencies = {
-        needs: needsOf(family, context),
-        provides: family.map(({ id }) => facts.element(id)),
-        removes,
-      };
-      return { ...step('first', title, family, PLAN_AGAIN + hint), ...dependencies };
-    }),
-    ...(outside.length > 0 ? [step('last', 'Make the changes to hardware and other systems', outside, advice)] : []),
+    ...(changes.length > 0 ? [main] : []),
+    ...onHosts.flatMap((family) =>
+      family[0].after ? [] : { ...step(titleOf([family], context), family, [KEPT]), removes: formerOf(family) },
+    ),
+    ...(outside.length > 0 ? [step('Make the changes to hardware and other systems', outside, [described])] : []),
   ];
+}
+
+function onItsHosts({ test, hostIds }: NonNullable<Procedure['check']>, { after }: ChangeContext): string {
+  const names = knownHostNames([after]);
+  return `{ ! ${shellCommand('on', ...hostIds.flatMap((id) => names.get(id) ?? []))} || { ${test}; }; }`;
+}
+
+/** The steps that would erase an existing element are not named. */
+function runbookHint(steps: readonly RunbookStep[], { before }: ChangeContext): readonly string[] {
+  const safe = steps.filter(({ destroys, elementIds }) => !destroys || !before.index.get(elementIds[0]));
+  const titles = [...new Set(safe.toSorted(byStepOrder).map(({ title }) => `“${title}”`))].join(', ');
+  return titles === '' ? [] : [`On new hosts, the runbook of the target would do this: ${titles}.`];
 }
 
 /** The prepared hosts, and the new elements that a family refers to, with the memberships of its servers. */
@@ -108,8 +153,8 @@ function needsOf(family: Family, { before, after }: ChangeContext): readonly Hos
     .flatMap((id) => after.index.referrers(id))
     .flatMap(({ element }) => (catalog.get(element.type)?.namedAfter === undefined ? [] : element.id));
   return [
-    ...factsOn(after.deployment.hostIds, facts.packages, facts.ports, facts.names),
-    ...[...used, ...memberships].filter((id) => !before.index.get(id)).map(facts.element),
+    ...factsOn(after.deployment.hostIds, facts.names),
+    ...[...used, ...memberships].filter((id) => !before.index.get(id)).map(facts.prepared),
   ];
 }
 
@@ -149,8 +194,14 @@ function nameOf({ before, after }: ElementChange, { after: { index } }: ChangeCo
   return `${index.catalog.get(element?.type ?? '')?.label} “${element?.name}”`;
 }
 
-function titleOf(change: ElementChange, context: ChangeContext): string {
-  return `${!change.before ? 'Add' : change.after ? 'Change' : 'Remove'} by hand: ${nameOf(change, context)}`;
+function titleOf(families: readonly Family[], context: ChangeContext): string {
+  const verb = families.every(([one]) => !one.before)
+    ? 'Add'
+    : families.some(([one]) => one.after)
+      ? 'Change'
+      : 'Remove';
+  const names = families.slice(0, MAX_NAMED).map(([one]) => nameOf(one, context));
+  return `${verb} by hand: ${names.join(', ')}${families.length > MAX_NAMED ? ` and ${families.length - MAX_NAMED} more` : ''}`;
 }
 
 function describeChange(change: ElementChange, context: ChangeContext): readonly string[] {

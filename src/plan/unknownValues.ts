@@ -118,18 +118,28 @@ export function knownHostNames(sides: readonly ChangeSide[]): ReadonlyMap<Elemen
   );
 }
 
-/** Returns a function that names the unknown fields in the title and explanation of a step, in place of their stand-ins. */
-export function createStandInNamer(indexes: readonly DesignIndex[]): (step: ChangeStep) => ChangeStep {
+/** Returns a function that names the unknown fields in a text, in place of their stand-ins. */
+export function createStandInNamer(indexes: readonly DesignIndex[]): (text: string) => string {
   const names = new Map(indexes.flatMap((index) => index.elements.flatMap((element) => standInsOf(element, index))));
-  if (names.size === 0) return (step) => step;
+  if (names.size === 0) return (text) => text;
   const values = [...names.keys()].toSorted((a, b) => b.length - a.length);
   const pattern = new RegExp(`(?<![\\w.])(?:${values.map((one) => one.replace(/\W/g, '\\$&')).join('|')})(?!\\w)`, 'g');
-  const named = (text: string): string => text.replace(pattern, (value) => `<${names.get(value) ?? ''}>`);
-  return (step) => {
-    const [title, explanation] = [named(step.title), named(step.explanation ?? '')];
-    if (title === step.title && explanation === (step.explanation ?? '')) return step;
-    const note = 'The imported files do not specify the values in angle brackets.';
-    return { ...step, title, explanation: `${explanation} ${note}`.trim() };
+  return (text) => text.replace(pattern, (value) => `<${names.get(value) ?? ''}>`);
+}
+
+/** A step without stand-ins. The check of a manual step is dropped if it has one. */
+export function withNamedStandIns(step: ChangeStep, named: (text: string) => string): ChangeStep {
+  const { check = '', ...unchecked } = step;
+  const { title, explanation = '', diff = '' } = step;
+  const tested =
+    step.impact === 'manual' && named(check) !== check ? { ...unchecked, outcome: 'unknown' as const } : step;
+  if ([title, explanation, diff].every((text) => named(text) === text)) return tested;
+  const note = 'The imported files do not specify the values in angle brackets.';
+  return {
+    ...tested,
+    title: named(title),
+    explanation: `${named(explanation)} ${note}`.trim(),
+    ...(diff && { diff: named(diff) }),
   };
 }
 

@@ -66,7 +66,8 @@ describe('an imported cluster with the transport udpu', () => {
 
   test('is stopped on all nodes to change to knet', () => {
     const plan = planOf(current, patchFirst(current, 'cluster', { ringNetworkIds, extraCorosyncOptions: [] }));
-    inOrder(plan, ['on all nodes to change its transport', 'Edit /etc/corosync/corosync.conf by hand']);
+    const [stop] = inOrder(plan, ['on all nodes to change its transport']);
+    expect(stop.diff).toMatch(/^-\s*transport: udpu/m);
     expect(plan.steps.flatMap(({ commands }) => commands).join()).not.toContain('corosync_edit');
   });
 });

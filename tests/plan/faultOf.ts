@@ -18,17 +18,37 @@ const hostFilesOf = memoize((design) =>
     .join(''),
 );
 
+/** Commands that stop, replace or reconfigure something that runs. */
+const INTRUSIVE =
+  /cib.push|umount |drbd_adjust|drbdadm (?:down|detach)|corosync-cfgtool -R|gluster_change_bricks|exportfs -r/;
+
+/** Manual steps that only give access to something new. A step that needs them fails, and harms nothing. */
+const ONLY_ADMITS = /^(?:Open the ports|Change the exports)/;
+
+/** The step that the script would run for an administrator who confirms every manual step without doing it. */
+function blindStepOf({ steps, warning }) {
+  const isIntrusive = ({ impact, commands }) => /interrupts|degraded/.test(impact) || INTRUSIVE.test(commands.join());
+  const untested = steps.findIndex(
+    ({ impact, check, title }) => impact === 'manual' && !check && !ONLY_ADMITS.test(title),
+  );
+  const concerned = new Set(steps.flatMap(({ impact, hosts }) => (impact === 'manual' ? hosts : [])));
+  if (warning) return steps.find((step) => isIntrusive(step) && step.hosts.some((host) => concerned.has(host)));
+  return untested < 0 ? undefined : steps.slice(untested).find(isIntrusive);
+}
+
 /** What is wrong with the outcome of an edit. Undefined if nothing is. */
 export function faultOf(design, target, { outcome, message, plan }) {
   if (outcome === 'unverified') return message;
+  const blind = plan && blindStepOf(plan);
+  if (blind) return `relies on a manual step: ${blind.title}`;
   // The hosts keep the identifiers that the plan records in this file.
   const next = plan?.files.find(({ path }) => path === 'design.quorate.json');
   const reached = next ? engine.load(next.content).value : target;
   if (outcome === 'unchanged' && !design.imported && hostFilesOf(design) !== hostFilesOf(reached)) return 'no step';
-  const texts = (plan?.steps ?? []).map(({ title, explanation, commands }) => [
+  const texts = (plan?.steps ?? []).map(({ title, explanation = '', commands, manualCommands = [] }) => [
     title,
     explanation,
-    commands.join('\n'),
+    [...commands, ...manualCommands].join('\n'),
   ]);
   const isOnNewStorage =
     Object.keys(target.elements).some((id) => !design.elements[id]) ||

@@ -92,14 +92,17 @@ describe('options', () => {
     expect(commandsOf(plan)).toContain('auth.allow 10.77.0.21,10.77.0.22');
   });
 
-  test.each([{ sharding: 'on' }, { encryption: 'tls' }, { volumeName: 'other' }])(
-    '%o is left to the administrator',
-    (fields) => {
-      const plan = planOf(replica3, patchElement(replica3, 'gv0', fields));
-      expect(plan.steps[0].impact).toBe('manual');
-      expect(commandsOf(plan)).not.toContain('gluster_');
-    },
-  );
+  test('another name is refused', () => {
+    expect(() => planOf(replica3, patchElement(replica3, 'gv0', { volumeName: 'other' }))).toThrow(
+      'cannot rename a volume',
+    );
+  });
+
+  test.each([{ sharding: 'on' }, { encryption: 'tls' }])('%o is left to the administrator', (fields) => {
+    const plan = planOf(replica3, patchElement(replica3, 'gv0', fields));
+    expect(plan.steps[0].impact).toBe('manual');
+    expect(commandsOf(plan)).not.toContain('gluster_');
+  });
 });
 
 describe('replacing a brick', () => {

@@ -193,8 +193,9 @@ describe('a volume whose hosts were not collected', () => {
 
   test('a manual edit names the unknown device instead of its stand-in', () => {
     const { steps } = planOf(current, patched(current, { [brickOn(current, 'ash').id]: { accessTimes: 'relatime' } }));
-    const { explanation } = steps.find(({ title }) => title === 'Edit /etc/fstab by hand');
-    expect(explanation).toMatch(/Add “<Device of [^>]+> \S+ xfs relatime.*do not specify the values in angle brackets/);
+    const { explanation, diff } = steps.find((step) => step.diff?.includes('/etc/fstab'));
+    expect(diff).toMatch(/^\+<Device of [^>]+> \S+ xfs relatime/m);
+    expect(explanation).toContain('do not specify the values in angle brackets');
   });
 
   test('a manual step lists a server without a known hostname by its address, and the script does not log in to it', () => {

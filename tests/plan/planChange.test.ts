@@ -27,6 +27,8 @@ function planOf(current, target) {
 const refusalOf = (current, target) => planChange({ design: current, isConfig: false }, target).error;
 const outline = ({ steps }) => steps.map(({ impact, title }) => `${impact}: ${title}`);
 const commandsOf = ({ steps }) => steps.flatMap(({ commands }) => commands).join('\n');
+const manualCommandsOf = ({ steps }) => steps.flatMap(({ manualCommands = [] }) => manualCommands).join('\n');
+const firstWithImpact = ({ steps }) => steps.find(({ impact }) => impact !== 'none');
 const patched = (design, changes) =>
   Object.entries(changes).reduce((one, [id, fields]) => patchElement(one, id, fields), design);
 const without = (design, ...ids) => removeElements(engine.analyze(design).index.catalog, design, ids);
@@ -261,12 +263,20 @@ describe('safety', () => {
       { 'disk-alice-kolab': { device: '/dev/vg1/kolab' }, 'disk-bob-kolab': { device: '/dev/vg1/kolab' } },
     ],
     ['another resource name', { 'drbd-kolab': { resourceName: 'mail', name: 'mail' } }],
+  ])('%s is refused', (_, changes) => {
+    expect(refusalOf(pair, patched(pair, changes))).toMatchObject({
+      reason: 'cannot-generate',
+      problems: [{ message: expect.stringMatching(/on new storage|collect the configuration again/) }],
+    });
+  });
+
+  test.each([
     ['another port', { 'drbd-kolab': { port: 7790 } }],
     ['another cluster name', { 'cluster-kolab': { clusterName: 'mail' } }],
   ])('%s starts with a manual step, and destroys nothing', (_, changes) => {
     const plan = planOf(pair, patched(pair, changes));
-    // The packages that the manual step needs may be installed before it.
-    expect(plan.steps.find(({ title }) => !title.startsWith('Install '))).toMatchObject({
+    // The packages and ports that the manual step needs come before it.
+    expect(plan.steps.find(({ title }) => !/^(?:Install|Open the ports) /.test(title))).toMatchObject({
       impact: 'manual',
       commands: [],
       explanation: expect.stringContaining('does not cover'),
@@ -293,9 +303,9 @@ describe('safety', () => {
     const { name, dataPath } = pair.elements['service-database'];
     const titles = outline(planOf(withSecondResource(pair, dataPath), pair));
     expect(titles.filter((title) => /Stop res|Move the data|Change the Pacemaker/.test(title))).toEqual([
-      'interrupts: Stop resources of kolab for the next steps',
+      'manual: By hand: Stop resources of kolab for the next steps',
       `manual: Move the data of ${name} by hand`,
-      'interrupts: Change the Pacemaker configuration of kolab',
+      'manual: By hand: Change the Pacemaker configuration of kolab',
     ]);
   });
 
@@ -311,11 +321,14 @@ describe('safety', () => {
     const { id, name, ringNetworkIds } = first(two, 'cluster');
     const one = patched(two, { [id]: { ringNetworkIds: ringNetworkIds.slice(0, 1) } });
     for (const plan of [planOf(one, two), planOf(two, one)]) {
-      expect(outline(plan)[0]).toBe(`manual: Stop the cluster ${name} on all nodes to change its links`);
-      expect(outline(plan)).toContain('manual: Edit /etc/corosync/corosync.conf by hand');
+      expect(firstWithImpact(plan)).toMatchObject({
+        impact: 'manual',
+        title: `Stop the cluster ${name} on all nodes to change its links`,
+        diff: expect.stringContaining('ring1_addr'),
+      });
       expect(commandsOf(plan)).not.toContain('corosync-cfgtool -R');
     }
-    expect(planOf(one, two).steps[0].explanation).toContain('module sctp');
+    expect(firstWithImpact(planOf(one, two)).explanation).toContain('module sctp');
   });
 
   test('the links that stay are checked before a Corosync link is removed, and a new one afterward', () => {
@@ -334,7 +347,7 @@ describe('safety', () => {
       pair,
       without(pair, ...services, 'floating-address-192-0-2-10', 'mount-alice-srv-kolab', 'drbd-kolab'),
     );
-    expect(plan.steps[0].impact).toBe('interrupts');
+    expect(firstWithImpact(plan).impact).toBe('interrupts');
     expect(outline(plan)).toContain('manual: Remove by hand: DRBD resource “kolab”');
     expect(commandsOf(plan)).not.toMatch(DESTRUCTIVE);
   });
@@ -379,22 +392,22 @@ describe('services on NFS', () => {
 
   test('another NFS version asks for a new mount on the clients', () => {
     const plan = planOf(nas, patched(nas, { 'export-kolab': { version: '4.1' } }));
-    expect(explanationOf(plan, /fstab/)).toContain('mounted again');
+    expect(manualCommandsOf(plan)).toMatch(/umount \/srv\/kolab[^]*vers=4\.1[^]* mount \/srv\/kolab/);
   });
 
   test('another lease replaces the lock check as a whole', () => {
     const plan = planOf(nas, patched(nas, { 'filer-nas1': { leaseSeconds: 30 } }));
-    expect(commandsOf(plan)).toContain('put_file /etc/systemd/system/mariadb.service.d/quorate-locks.sh');
+    expect(manualCommandsOf(plan)).toContain('put_file /etc/systemd/system/mariadb.service.d/quorate-locks.sh');
   });
 
   test('a script that is no longer needed is deleted as a whole', () => {
     const plan = planOf({ ...nas, targetOs: 'debian-12' }, { ...nas, targetOs: 'debian-13' });
-    expect(commandsOf(plan)).toContain('rm -f /etc/systemd/system/postfix@-.service.d/quorate-locks.sh');
+    expect(manualCommandsOf(plan)).toContain('rm -f /etc/systemd/system/postfix@-.service.d/quorate-locks.sh');
   });
 
   test('a longer lease raises the start timeout of systemd too', () => {
     const plan = planOf(nas, patched(nas, { 'filer-nas1': { leaseSeconds: 120 } }));
-    expect(commandsOf(plan)).toContain('put_file /etc/systemd/system/mariadb.service.d/quorate-timeout.conf');
+    expect(manualCommandsOf(plan)).toContain('put_file /etc/systemd/system/mariadb.service.d/quorate-timeout.conf');
     expect(plan.files.find(({ path }) => path.endsWith('mariadb.service.d/quorate-timeout.conf')).content).toContain(
       '=540\n',
     );

@@ -8,6 +8,7 @@ import { importedCluster } from '../import/runningCluster.ts';
 import { deployedFiles, importDeployed } from '../integration/plan/deployedFiles.ts';
 import { designOf } from '../support/designOf.ts';
 import { glusterDesign } from '../support/glusterDesign.ts';
+import { AIMED } from './aimedChanges.ts';
 import { brickOn, collected, emptyDisk, replacing } from './glusterHosts.ts';
 import { adding, patched, refusalOf, without } from './planning.ts';
 import { postgresqlInstance } from './postgresqlInstance.ts';
@@ -60,6 +61,18 @@ function underUdpu() {
 }
 
 const FAULTS = [
+  {
+    title: 'an export that gets an empty volume',
+    change: AIMED.nfsVolume,
+    step: (step) => (step.copies ? [] : step),
+    message: /would use other storage before its data is copied/,
+  },
+  {
+    title: 'a copy while the service writes',
+    change: AIMED.otherVolume,
+    step: (step) => (step.copies ? { ...step, needs: [], rank: -9 } : step),
+    message: /would be in use during the copy of its data/,
+  },
   {
     title: 'a LUN number that follows the position of its row',
     change: () => [withLuns([0, 1]), withLuns([1])],

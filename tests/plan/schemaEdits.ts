@@ -123,6 +123,17 @@ export function sampledEdits(design, count, pattern = /./) {
   return matching.length === 0 ? [] : fc.sample(fc.noBias(fc.constantFrom(...matching)), count);
 }
 
+/** A seeded sample of two edits in a row. */
+export function sampledPairs(design, count) {
+  const pick = (edits, number) => edits[number % edits.length];
+  const edits = editsOf(design);
+  return fc.sample(fc.noBias(fc.tuple(fc.nat(), fc.nat())), count).map(([a, b]) => {
+    const first = pick(edits, a);
+    const second = pick(editsOf(first.make()), b);
+    return { what: `${first.what}, then ${second.what}`, make: second.make };
+  });
+}
+
 /** What becomes of an edit: `invalid`, `unverified`, `refused`, `unchanged`, `manual` or `automated`. */
 export function outcomeOf(design, target) {
   const { value: plan, error } = planChange({ design, isConfig: design.imported !== undefined }, target);

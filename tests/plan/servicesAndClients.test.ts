@@ -221,11 +221,13 @@ test('the logical volume of a new guest is asked for before the guest starts', (
 
 test('after a new hostname, the manual edits are only the lines that change', () => {
   const { steps } = planOf(pair, patched(pair, { 'server-bob': { hostName: 'carol' } }));
-  expect(
-    steps
-      .filter(({ title }) => title.startsWith('Edit '))
-      .map(({ explanation }) => explanation.split(' The bundle')[0]),
-  ).toEqual(['Remove “name: bob”. Add “name: carol”.', 'Remove “on bob {”. Add “on carol {”.']);
+  const { diff } = steps.find(({ title }) => title.startsWith('Change by hand'));
+  expect(diff.match(/^[-+]\s.*/gm).map((line) => line.replace(/\s+/, ''))).toEqual([
+    '-name: bob',
+    '+name: carol',
+    '-on bob {',
+    '+on carol {',
+  ]);
 });
 
 test('a runbook step that is written for new hosts becomes a manual step on a running one', () => {

@@ -28,6 +28,21 @@ export interface ChangeStep extends StepPosition, Dependencies {
   readonly commands: readonly string[];
   /** A shell test that must succeed afterward. A manual step without one is confirmed by the administrator. */
   readonly check?: string;
+  /** The hosts on which the check of a manual step runs. Default: `hostIds`. */
+  readonly checkedIds?: readonly ElementId[];
+  /**
+   * What the script can know of the outcome of a manual step:
+   * - `tested`: the check shows it, or the steps that need it fail without harm. This is the default if there is a check.
+   * - `partial`: the check shows that nothing is harmed, and the administrator confirms the rest.
+   * - `unknown`: as `partial`, but the script changes nothing that runs. This is the default without a check.
+   */
+  readonly outcome?: 'tested' | 'partial' | 'unknown';
+  /** The changes to files that a manual step makes, as a unified diff. */
+  readonly diff?: string;
+  /** The commands of a step that the script would run in another plan. */
+  readonly manualCommands?: readonly string[];
+  /** The step copies the data from storage of the current design to storage of the target: all of it, or that of one service. */
+  readonly copies?: { readonly fromId: ElementId; readonly toId: ElementId; readonly userId?: ElementId };
   /** The commands that revert the step on each of its hosts, or a sentence that says why there are none. */
   readonly undo: readonly string[] | string;
   /** The cluster resources that the step stops, restarts, moves or demotes. */
@@ -44,8 +59,8 @@ export interface ChangeStep extends StepPosition, Dependencies {
   readonly copied?: { readonly fromId: ElementId; readonly paths: readonly string[] };
   /** The title of the runbook step that this one stands for on its hosts. */
   readonly runbookTitle?: string;
-  /** The configuration that a cluster has after the step. */
-  readonly push?: { readonly clusterId: ElementId; readonly cib: Cib };
+  /** The configuration that a cluster has before and after the step. */
+  readonly push?: { readonly clusterId: ElementId; readonly from: Cib; readonly cib: Cib };
   /** The elements whose changes are in effect after this step, unless a later step lists them too. */
   readonly elementIds: readonly ElementId[];
 }
@@ -59,11 +74,15 @@ export interface Outage {
 /** A step for the administrator. The script stops at one that comes `first`, and lists those that come `last` at its end. */
 export function manualStep(
   when: 'first' | 'last',
-  step: Pick<ChangeStep, 'title' | 'hostIds' | 'elementIds' | 'check' | 'events'> &
+  step: Pick<ChangeStep, 'title' | 'hostIds' | 'elementIds' | 'check' | 'checkedIds' | 'outcome' | 'events'> &
     Dependencies & { readonly explanation: string },
 ): ChangeStep {
   const phase = when === 'first' ? 'preflight' : 'verify';
   return { phase, stage: 'built-in', impact: 'manual', commands: [], undo: 'Revert it by hand.', ...step };
+}
+
+export function outcomeOf({ outcome, check }: ChangeStep): NonNullable<ChangeStep['outcome']> {
+  return outcome ?? (check === undefined ? 'unknown' : 'tested');
 }
 
 /**

@@ -12,6 +12,9 @@ export interface PlanStep {
   readonly skipIf?: string;
   /** Bash commands, run as root on each host in turn. They use the functions of the plan's `lib.sh`. */
   readonly commands: readonly string[];
+  /** For a manual step: the commands that the script does not run, and the changes to files as a unified diff. */
+  readonly manualCommands?: readonly string[];
+  readonly diff?: string;
   /** A shell test that the step worked. */
   readonly check?: string;
   /** The commands that revert the step. If there are none, `undoNote` says why. */
@@ -26,6 +29,8 @@ export interface PlanStep {
 
 /** The steps from a running cluster to a target design. */
 export interface Plan {
+  /** Set if the plan does not cover a change: what is left to the administrator, and the worst impact. */
+  readonly warning?: string;
   readonly steps: readonly PlanStep[];
   /** What the plan assumes or leaves alone, as sentences. */
   readonly caveats: readonly string[];

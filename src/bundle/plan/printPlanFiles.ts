@@ -7,16 +7,17 @@ import type { BundleEntry } from '../files/bundleEntry.ts';
 import { textOf, type ConfigFile } from '../files/configFragment.ts';
 import { RUNBOOK_LIBRARY } from '../runbook/library/index.ts';
 import { singleLine } from '../runbook/singleLine.ts';
-import type { ChangeStep, ExpectedConfig, HealthCheck } from './changeStep.ts';
+import { outcomeOf, type ChangeStep, type ExpectedConfig, type HealthCheck } from './changeStep.ts';
 import { expectedName } from './expectedName.ts';
 import applyScript from './library/apply.sh?raw';
 import planFunctions from './library/plan.sh?raw';
-import type { Plan } from './plan.ts';
-import { describeOutage, printPlanJson, printPlanReadme } from './printPlanText.ts';
+import { describeOutage, NEW_BUNDLE, printPlanJson, printPlanReadme, type PrintedPlan } from './printPlanText.ts';
 
 export interface PlanSource {
   readonly title: string;
-  readonly shown: Pick<Plan, 'steps' | 'caveats'>;
+  readonly shown: PrintedPlan;
+  /** The design file of the target, by which its bundle is recognized. */
+  readonly targetText: string;
   /** In the order in which they run. */
   readonly steps: readonly ChangeStep[];
   readonly expected: readonly ExpectedConfig[];
@@ -50,13 +51,13 @@ export function printPlanFiles(source: PlanSource): readonly BundleEntry[] {
 
 /** The hosts that the script logs in to. A manual step without a check needs none. */
 function hostsOf({ steps, expected, health, hostNames }: PlanSource): readonly string[] {
-  const ids = [...steps.filter(runsOnHosts), ...expected, ...health].flatMap(({ hostIds }) => hostIds);
+  const ids = [...steps.flatMap(visitedIds), ...[...expected, ...health].flatMap(({ hostIds }) => hostIds)];
   const sources = steps.flatMap(({ copied }) => copied?.fromId ?? []);
   return [...new Set([...ids, ...sources].flatMap((id) => hostNames.get(id) ?? []))].sort();
 }
 
-function runsOnHosts({ impact, check }: ChangeStep): boolean {
-  return impact !== 'manual' || check !== undefined;
+function visitedIds({ impact, check, hostIds, checkedIds = hostIds }: ChangeStep): readonly ElementId[] {
+  return impact !== 'manual' || check !== undefined ? checkedIds : [];
 }
 
 function expectedFiles(config: ExpectedConfig): readonly (readonly [path: string, content: string])[] {
@@ -73,25 +74,32 @@ function expectedFiles(config: ExpectedConfig): readonly (readonly [path: string
 }
 
 /** The script that the administrator runs: the steps as tables, followed by the code that walks through them. */
-function printApplyScript({ steps, hostNames, leavingIds }: PlanSource, hosts: readonly string[]): string {
+function printApplyScript({ shown, steps, hostNames, leavingIds }: PlanSource, hosts: readonly string[]): string {
   const positionOf = (id: ElementId): number => hosts.indexOf(hostNames.get(id) ?? '');
   const table = (name: string, valueOf: (step: ChangeStep) => string): string =>
     `${name}=(\n${steps.map((step, at) => `  [${at + 1}]=${quoteShell(singleLine(valueOf(step)))}\n`).join('')})`;
-  const flagsOf = ({ preview, check, same, phase }: ChangeStep): string =>
-    Object.entries({ preview, check, same, last: phase === 'verify' })
+  const positionsOf = (ids: Iterable<ElementId>): string =>
+    [...ids]
+      .map(positionOf)
+      .filter((at) => at >= 0)
+      .join(' ');
+  const flagsOf = (step: ChangeStep): string => {
+    const { preview, check, same, phase, impact } = step;
+    const ask = impact === 'manual' && (outcomeOf(step) !== 'tested' || positionsOf(visitedIds(step)) === '');
+    return Object.entries({ preview, check, same, ask, last: phase === 'verify' })
       .flatMap(([flag, isSet]) => (isSet ? flag : []))
       .join(' ');
+  };
   return [
     '#!/bin/bash\n# Applies this plan to the running hosts. Read README.md first. You can safely run this script again.',
     '# shellcheck disable=SC2016 # Names from the design are single-quoted on purpose and must not expand.\nset -euo pipefail\n',
     `HOSTS=(${hosts.map(quoteShell).join(' ')})`,
-    `LEAVING='${[...leavingIds]
-      .map(positionOf)
-      .filter((at) => at >= 0)
-      .join(' ')}'`,
+    `LEAVING='${positionsOf(leavingIds)}'`,
+    `WARNING=${quoteShell(singleLine(shown.warning ?? ''))}`,
+    `AFTERWARD=${quoteShell(NEW_BUNDLE)}`,
     table('TITLES', ({ title }) => title),
     table('IMPACTS', ({ impact }) => impact),
-    table('STEP_HOSTS', (step) => (runsOnHosts(step) ? step.hostIds.map(positionOf).join(' ') : '')),
+    table('STEP_HOSTS', (step) => positionsOf(visitedIds(step))),
     table('NOTES', ({ outage, explanation }) =>
       [outage && describeOutage(outage), explanation].filter(Boolean).join(' '),
     ),
@@ -135,7 +143,15 @@ function printHostScript(source: PlanSource, references: readonly BundleEntry[])
       );
     }),
   ].join('\n\n');
-  const id = sha256(strToU8(JSON.stringify([body, references]))).slice(0, 16);
+  const id = sha256(
+    strToU8(
+      JSON.stringify([
+        body,
+        references,
+        steps.filter(({ impact }) => impact === 'manual').map(({ explanation, diff }) => [explanation, diff]),
+      ]),
+    ),
+  ).slice(0, 16);
   return `#!/bin/bash
 # The steps of the plan. apply.sh copies this folder to each host and calls this script there.
 # shellcheck disable=SC2016,SC2034,SC2317,SC2329 # lib.sh calls the functions and reads the variables.
@@ -143,6 +159,7 @@ set -euo pipefail
 # shellcheck source=/dev/null
 . "$(dirname "$0")/lib.sh"
 PLAN=${id}
+TARGET_SUM=${sha256(strToU8(source.targetText))}
 DESIGN=${quoteShell(slugOf(title))}
 
 ${body}

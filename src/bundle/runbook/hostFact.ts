@@ -30,6 +30,10 @@ export const facts = {
   /** The replicas of a host have their data. */
   replicas: { name: 'replicas' },
   repositories: { name: 'repositories' },
+  /** The changes that no planner covers have been made. */
+  byHand: { name: 'by hand', on: 'any' },
+  /** A new element exists on the hosts, whether or not a cluster runs it. */
+  prepared: (id: ElementId): HostFact => ({ name: `prepared ${id}`, on: 'any' }),
   file: (path: string): HostFact => ({ name: `file ${path}` }),
   mount: (path: string): HostFact => ({ name: `mount ${path}` }),
   unmounted: (path: string): HostFact => ({ name: `unmounted ${path}` }),

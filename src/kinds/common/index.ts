@@ -221,3 +221,5 @@ export { refuseOtherCluster } from './edits/refuseOtherCluster.ts';
 export * from './model/causes.ts';
 export { addressGestures } from './edits/addressGestures.ts';
 export { SAME_SETTINGS } from './generate/runbook/runningDataSteps.ts';
+export { volumeOf } from './model/volumeOf.ts';
+export { boundDirectories, namesItsData } from './model/dataBinds.ts';

@@ -32,7 +32,7 @@ export interface ChangeContext {
   readonly blankIds: ReadonlySet<ElementId>;
   /** The servers that the target no longer sets up. They may be dead, so the script skips one that it cannot reach. */
   readonly leavingIds: ReadonlySet<ElementId>;
-  /** The elements whose change no kind handles. The planners run a second time if this set or the next one is not empty. */
+  /** The elements whose change no kind handles. The planners run again if this set or the next one is not empty. */
   readonly manualIds: ReadonlySet<ElementId>;
   /** The elements that a step needs to be stopped. */
   readonly stoppedIds: ReadonlySet<ElementId>;
@@ -60,6 +60,15 @@ export interface ChangePart {
   handlesFile(path: string): boolean;
   /** The same for one of `newSteps` on a host, if no step of the kind has its title as `runbookTitle`. */
   handlesStep?(step: RunbookStep, hostId: ElementId): boolean;
+  /** How to make a change that no kind handles. */
+  procedureFor?(change: ElementChange): Procedure | undefined;
+}
+
+export interface Procedure {
+  /** What to do, in order, and what that interrupts. */
+  readonly text: string;
+  /** A shell test of the outcome. */
+  readonly check?: { readonly test: string; readonly hostIds: readonly ElementId[] };
 }
 
 /**

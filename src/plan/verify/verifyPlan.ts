@@ -12,6 +12,7 @@ import { hostProblems, rejectedFiles } from './hostProblems.ts';
 import { runCommands, type Shell } from './runCommands.ts';
 import { deployedState, POOL, type SystemState } from './systemState.ts';
 import { replayClusters } from './replayClusters.ts';
+import { replayData } from './replayData.ts';
 
 /** The start of each message of the verifier. */
 export const NOT_VERIFIED = 'The plan has failed its verification.';
@@ -20,7 +21,7 @@ const MAX_PROBLEMS = 10;
 
 /**
  * Replays a plan on a model of the current hosts, and returns the problems of the first step that has any, or those of the end.
- * It reads the commands of the steps and the configurations that they push. Only of a manual step does it believe what it declares.
+ * It reads the commands of the steps and the configurations that they push. A manual step counts as done, and `handOver` keeps the script from relying on that.
  */
 export function verifyPlan(
   steps: readonly ChangeStep[],
@@ -43,6 +44,7 @@ export function verifyPlan(
     ...rejectedFiles(ends[0], nameOf),
   ]);
   const files = new Map(planFiles.map((file) => [file.path, file]));
+  const data = replayData(context, { hosts: ends[0], clusters: clusters.start });
   for (const step of steps) {
     const messages = [...clusters.push(step)];
     const shellOn = (id: ElementId): Shell => {
@@ -60,13 +62,14 @@ export function verifyPlan(
     for (const { name } of step.push?.cib.nodes ?? [])
       for (const [id, host] of names)
         if (host === name && after.hostNames.has(id)) shellOn(id).notify('use', 'Pacemaker');
-    if (step.impact === 'manual') doByHand(step, hosts, ends[1]);
+    if (step.impact === 'manual' && !step.copies) doByHand(step, hosts, ends[1]);
     for (const problem of [...lacksIn(hosts, clusters.now), ...rejectedFiles(hosts, nameOf)])
       if (step.impact === 'manual') accepted.add(problem);
       else if (!accepted.has(problem)) messages.push(problem);
+    messages.push(...data.after(step, { hosts, clusters: clusters.now }));
     if (messages.length > 0) return problemsAt(step.title, messages);
   }
-  const last = [...endProblems(hosts, ends, context, nameOf), ...clusters.finish()];
+  const last = [...endProblems(hosts, ends, context, nameOf), ...clusters.finish(), ...data.finish()];
   return problemsAt('After the last step', last);
 }
 

@@ -52,6 +52,22 @@ describe.concurrent.skipIf(!hasTools(...PLAN_LAB_TOOLS))('apply.sh', () => {
       expect(hosts.files()).toEqual(before);
     }));
 
+  test('tests a manual step that is said to be done, and pushes nothing after it', () =>
+    withPlan({ 'drbd-kolab': { port: 7790 }, ...STICKINESS }, async (hosts, { steps }) => {
+      const before = hosts.files();
+      const done = steps.flatMap((_, at) => ['--done', String(at + 1)]);
+      expect(await hosts.apply(done)).toMatchObject({
+        code: 1,
+        output: expect.stringMatching(/^The plan does not cover[^]*kolab.res on alice still has line/),
+      });
+      for (const host of ['alice', 'bob']) await hosts.run(host, `sed -i s/:7788/:7790/ ${RESOURCE}`);
+      expect(await hosts.apply(done)).toMatchObject({
+        code: 1,
+        output: expect.stringContaining('but the plan expects "500"'),
+      });
+      expect(hosts.files()[CIB]).toBe(before[CIB]);
+    }));
+
   test('refuses a cluster with a node that is offline', () =>
     withPlan(STICKINESS, async (hosts) => {
       await hosts.run('alice', 'crm_simulate -x "$CIB_file" --node-down bob --simulate --save-output "$CIB_file"');

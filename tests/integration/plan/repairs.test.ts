@@ -71,6 +71,20 @@ describe.concurrent.skipIf(!hasTools(...PLAN_LAB_TOOLS))('apply.sh', () => {
     return withHosts(pair, use, files);
   });
 
+  test('sees that a node which it replaces has become the active one', () =>
+    withHosts(pair, async (hosts) => {
+      const plan = planOf(pair, withCarolFor(pair, 'bob'));
+      hosts.load({ ...plan, steps: [] });
+      const number = plan.steps.findIndex(({ title }) => title === 'Stop the cluster on bob') + 1;
+      const preview = () => hosts.run('bob', `bash /shared/plan/steps/run.sh preview ${number}; echo "status $?"`);
+      expect(await preview()).toContain('status 0');
+      await hosts.run(
+        'alice',
+        'for value in on off; do crm_attribute --node alice --name standby --update $value && crm_resource --wait; done',
+      );
+      expect(await preview()).toMatch(/p_fs_kolab[^]*status 3/);
+    }));
+
   if (isFull)
     test('skips a dead server that it replaces', () => {
       const target = withCarolFor(pair, 'bob');

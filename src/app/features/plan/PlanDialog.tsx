@@ -80,6 +80,9 @@ export function PlanDialog({
         {current?.ok === false && <ProblemList problems={current.error} />}
         {answer?.ok === false && <ProblemList problems={answer.error.problems} />}
         {answer?.ok && !plan && <Caveats caveats={answer.value.caveats} />}
+        {plan?.warning !== undefined && (
+          <ProblemList label="Not covered" problems={[{ message: plan.warning, place: '' }]} mild />
+        )}
         {plan && (
           <PlanReview plan={plan} design={target}>
             <Caveats caveats={plan.caveats} />

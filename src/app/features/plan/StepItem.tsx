@@ -40,10 +40,13 @@ export function StepItem({
         <Fact term="Stops or moves" text={restarts.join(', ')} />
       </dl>
       <details>
-        <summary className="cursor-pointer py-1 text-muted">Commands, check and undo</summary>
+        <summary className="cursor-pointer py-1 text-muted">
+          {step.diff === undefined ? 'Commands' : 'Changes'}, check and undo
+        </summary>
         <dl className="flex flex-col gap-1">
           {skipIf !== undefined && <Shell term="Skipped if" lines={[skipIf]} otherwise="" />}
-          <Shell term="Commands" lines={commands} otherwise="None. You carry out this step." />
+          <Shell term="Commands" lines={step.manualCommands ?? commands} otherwise="None. You carry out this step." />
+          {step.diff !== undefined && <Shell term="Changes" lines={[step.diff]} otherwise="" />}
           <Shell term="Check" lines={check === undefined ? [] : [check]} otherwise="None." />
           <Shell term="Undo" lines={undo} otherwise={undoNote ?? 'None.'} />
         </dl>

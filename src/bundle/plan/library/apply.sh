@@ -125,14 +125,15 @@ passes() {
   for host in ${STEP_HOSTS[$1]}; do at "$host" check "$1" || return 1; done
 }
 
+# manual_step STEP: the result is recorded, because a later step can undo what the check tests.
 manual_step() {
-  if [[ ${FLAGS[$1]} == *last* ]]; then
-    say '  This step is left to you.'
-  elif [[ ${FLAGS[$1]} == *check* ]]; then
-    passes "$1" || fail "do step $1 by hand, then run this script again"
-  elif [[ $DONE != *" $1 "* ]]; then
-    ask "Have you done step $1?" || fail "do step $1 by hand, then run this script again with --done $1"
-  fi
+  local again="do step $1 by hand as README.md describes, then run this script again"
+  [[ ${FLAGS[$1]} != *last* ]] || { say '  This step is left to you.'; return 0; }
+  if [ "${#COPIES[@]}" -gt 0 ] && on_all passed "$1"; then say '  already done'; return 0; fi
+  if [[ ${FLAGS[$1]} == *ask* && $DONE != *" $1 "* ]]; then ask "Have you done step $1?" || fail "$again with --done $1"; fi
+  passes "$1" || [[ -n $ALLOW_DRIFT && $DONE == *" $1 "* ]] ||
+    fail "the check has failed: $again. If you have done it in another way, add --done $1 --allow-drift"
+  [[ ${FLAGS[$1]} != *ask* ]] || on_all pass "$1"
 }
 
 require_same() {
@@ -181,6 +182,7 @@ apply() {
   done
   on_all compare after || fail 'the steps have run, but the configuration is not yet that of the target'
   on_all complete
+  say "$AFTERWARD"
   say 'The plan has been applied.'
 }
 
@@ -214,5 +216,6 @@ while [ $# -gt 0 ]; do
 done
 [[ ${CONFIRM:-} != *\'* ]] || fail 'CONFIRM must not contain a quote'
 [[ ${QUORATE_WAIT:-30} =~ ^[1-9][0-9]*$ ]] || fail 'QUORATE_WAIT must be a number of seconds'
+[ -z "$WARNING" ] || say "$WARNING"
 connect
 if [ "$MODE" = undo ]; then undo; else apply; fi

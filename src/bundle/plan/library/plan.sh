@@ -309,6 +309,57 @@ close_new_ports() {
   restore_files
 }
 
+# outdate_bundles FILE: records the design of the target and the bundles that have run here, for is_outdated.
+outdate_bundles() {
+  [ ! -e "$1" ] || return 0
+  { say "$TARGET_SUM  design.quorate.json"; cat "$STATE/$DESIGN"/[0-9][0-9]-*.sh 2>/dev/null || true; } | uniq >"$1"
+}
+
+# has_edits FILE...: succeeds if each file has the lines that its diff in the folder manual adds, and none that it takes away.
+# Spaces, quotes, comments and lines with a placeholder are not compared.
+has_edits() {
+  local file status=0
+  for file in "$@"; do
+    [ -e "$BUNDLE/manual/$HOST$file.diff" ] || continue
+    { cat "$file" 2>/dev/null || true; } | PLACE="$file on $HOST" awk '
+      function plain(text) { sub(/(^|[ \t])#.*/, "", text); gsub(/[ \t\r"{};]+/, " ", text); gsub(/^ | $/, "", text); return text }
+      part != "diff" { if (plain($0) != "") all[part] = all[part] " " plain($0); next }
+      FNR <= 2 || !/^[-+]/ || /CHANGE_ME|REMOVED|<.*>/ || (line = plain(substr($0, 2))) == "" { next }
+      !index(all["live"] " ", " " line " ") != !index(all["target"] " ", " " line " ") {
+        print "  " ENVIRON["PLACE"] (/^[+]/ ? " lacks" : " still has") " line " FNR " of its diff"
+        failed = 1
+      }
+      END { exit failed }' part=live - part=target "$BUNDLE/manual/$HOST$file" part=diff "$BUNDLE/manual/$HOST$file.diff" || status=1
+  done
+  return "$status"
+}
+
+# has_copy MOUNT FROM TO: where MOUNT is mounted, TO must hold every file that FROM still has, with its size, owner and mode.
+has_copy() {
+  mountpoint -q "$1" || return 0
+  [ -d "$3" ] && [ -n "$(ls -A "$3")" ] || { [ -d "$2" ] && [ -d "$3" ]; } || { say "  $3 is missing or empty on $HOST"; return 1; }
+  [ -z "$(comm -23 <(file_list "$2" "$3") <(file_list "$3" "$2"))" ] || { say "  $3 lacks files of $2 on $HOST"; return 1; }
+}
+
+# file_list DIRECTORY EXCEPT
+file_list() { [ ! -d "$1" ] || find "$1/" -xdev -path "$2" -prune -o -type f -printf '%P %s %U %G %m\n' | sort; }
+
+# is_unreferenced PATH: names the files in /etc that still have the path, other than the tables that the plan edits.
+is_unreferenced() {
+  ! { grep -rIlE --exclude='fstab*' --exclude='exports*' --exclude-dir=selinux -- "^([^#]*[^#[:alnum:]_./-])?$1([^[:alnum:]_.-]|$)" /etc || true; } |
+    sed "s/.*/  & on $HOST still has the old path/" | grep .
+}
+
+# need_no_other_mounts POINT KNOWN...: exits if the filesystem has a mount, or holds one, that neither the plan nor Pacemaker knows.
+need_no_other_mounts() {
+  local other
+  while IFS= read -r other; do
+    [[ " $* " == *" $other "* ]] || cibadmin --query --xpath "//nvpair[@name='directory'][@value='$other']" >/dev/null 2>&1 ||
+      fail "$other on $HOST uses the filesystem of $1, and the design does not have that mount. Stop what uses it, unmount it, and mount it again after the plan"
+  done < <(POINT=$1 awk 'NR == FNR { if ($5 == ENVIRON["POINT"]) device = $3; next }
+    device != "" && ($3 == device || index($5, ENVIRON["POINT"] "/") == 1) { print $5 }' /proc/self/mountinfo /proc/self/mountinfo)
+}
+
 # holds STATEMENT TEST: reports a health check that fails.
 holds() {
   local output
@@ -325,7 +376,7 @@ run_action() {
   # The runbook's steps keep their records with those of the bundle that set up this host, if there was one.
   for folder in "$STATE"/*/15-files.sh; do [ ! -e "$folder" ] || DESIGN=$(basename "$(dirname "$folder")"); done
   WORK=$record/${2:-}
-  case $1 in run | receive) (umask 077 && mkdir -p "$STATE/.plans" "$WORK") ;; esac
+  case $1 in run | receive | pass) (umask 077 && mkdir -p "$STATE/.plans" "$WORK") ;; esac
   # A step goes on when apply.sh is killed, so the next run waits for it. The programs that a step starts do not inherit the lock.
   if [ -d "$record" ] && [ -z "${QUORATE_LOCKED:-}" ]; then
     flock -n "$record" true || say "  waiting for a step of an earlier run to end on $HOST" >&2
@@ -338,7 +389,9 @@ run_action() {
     compare) compare_all "$2" ;;
     health) check_health ;;
     progress) if [ -e "$record/complete" ]; then say complete; elif [ -e "$record" ]; then say begun; fi ;;
-    complete) mkdir -p "$record" && : >"$record/complete" ;;
+    complete) mkdir -p "$record" && outdate_bundles "$record/complete" ;;
+    pass) : >"$WORK/passed" ;;
+    passed) [ -e "$WORK/passed" ] ;;
     reset) rm -rf "$record" ;;
     preview)
       WORK=$(mktemp -d)

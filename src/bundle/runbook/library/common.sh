@@ -38,6 +38,22 @@ start_phase() {
   fi
   [ "$(id -u)" -eq 0 ] || fail 'run this script as root'
   [ -r "$BUNDLE/MANIFEST.sha256" ] || fail "$BUNDLE/MANIFEST.sha256 cannot be read: copy the whole bundle to this host"
+  ! is_outdated ||
+    fail "this bundle is outdated, because a plan has changed $HOST since it ran. Use the bundle of the plan's target instead"
+}
+
+# last_plan: prints the record of the change plan that was completed last. It names the design of its target.
+last_plan() {
+  local record last=''
+  for record in "$STATE"/.plans/*/complete; do [ ! "$record" -nt "$last" ] || last=$record; done
+  [ -n "$last" ] && cat "$last"
+}
+
+# is_outdated: succeeds if a plan has led from this bundle to another design.
+is_outdated() {
+  local record
+  record=$(last_plan) && ! grep -qxF -e "${record%%$'\n'*}" "$BUNDLE/MANIFEST.sha256" &&
+    grep -qxF -e "$(cd "$BUNDLE" && sha256sum MANIFEST.sha256)" "$STATE"/.plans/*/complete
 }
 
 # ended FILE: succeeds if that script has completed on this host with the current bundle.
@@ -48,6 +64,8 @@ after() {
   local before=$1
   shift
   if ! on "$@" || ended "$before"; then return 0; fi
+  # A plan takes the place of the earlier scripts.
+  if [ "$PHASE" = 80-verify.sh ] && last_plan >/dev/null; then return 0; fi
   if is_dry_run; then
     say "$before must run first with this bundle, and can change which of these steps are needed."
     return 0

@@ -24,6 +24,11 @@ export function isDataMoved(service: Service, mount: Mount): boolean {
   return mount.path !== '/' && isPlainPath(mount.path) && isPlainPath(service.dataPath);
 }
 
+/** True if a parameter of its agent leads the service to its data directory. */
+export function namesItsData({ dataPath, parameters = [] }: Service): boolean {
+  return dataPath !== '' && parameters.some(({ value }) => value === dataPath);
+}
+
 /** The directories of a service that get a bind mount: those that do not overlap its data mount. */
 export function boundDirectories(service: Service, mount: Mount, targetOs: TargetOs): readonly string[] {
   const directories = isDataMoved(service, mount) ? packagedDirectories(service, targetOs) : [];

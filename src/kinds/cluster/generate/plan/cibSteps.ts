@@ -17,7 +17,7 @@ import { toOptions } from '../../model/cibStatements.ts';
 import { importedCibOf } from '../../model/importedCib.ts';
 import { requireCurrent } from '../config/clusterCib.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
-import { interimCib, onlyIn, withStopped } from './interimCib.ts';
+import { interimCib, withStopped } from './interimCib.ts';
 import { monitorStep, newMonitors } from './monitorStep.ts';
 import { placeResources } from './predictActions.ts';
 import { pushStep, type Pushed } from './pushStep.ts';
@@ -52,7 +52,11 @@ const DERIVED = '|^property stonith-(watchdog-)?timeout |^resource defaults meta
 export function cibSteps(
   change: ClusterChange,
   context: ChangeContext,
-): { readonly steps: readonly ChangeStep[]; readonly expected: readonly ExpectedConfig[] } {
+): {
+  readonly steps: readonly ChangeStep[];
+  readonly expected: readonly ExpectedConfig[];
+  readonly caveats: readonly string[];
+} {
   const { hostIds, current } = change;
   // A stand-in for a fence address is not an edit of the device.
   const live = cibOf(
@@ -114,8 +118,12 @@ export function cibSteps(
       elementIds: [],
     }),
     ...withDetails(main, {
-      needs: [isPaused],
-      provides: [isChanged, ...ownerIds.map(facts.element), ...heldIn({ ...target, resources: onlyIn(target, live) })],
+      needs: [isPaused, facts.byHand],
+      provides: [
+        isChanged,
+        ...ownerIds.map(facts.element),
+        ...heldIn(target).filter((fact) => !heldIn(live).some((one) => one.name === fact.name)),
+      ],
       removes: [
         ...ownerIds.map(facts.former),
         ...ownerIds.filter((id) => !context.after.index.get(id)).map(facts.element),
@@ -137,7 +145,25 @@ export function cibSteps(
     const message = `The plan changes the Pacemaker configuration of ${current.cluster.name}, which the imported design does not have. Import the files again, together with the output of cibadmin -Q.`;
     throw new ConfigProblem(message, current.cluster.id, 'manager');
   }
-  return { steps, expected: isKnown ? [expected] : [] };
+  return { steps, expected: isKnown ? [expected] : [], caveats: stayingCaveats(change.after, push.final, context) };
+}
+
+/** Stickiness can keep a resource from moving to the node that the target prefers. */
+function stayingCaveats(
+  { units, ids, members }: ClusterPlan,
+  final: Placement,
+  { before }: ChangeContext,
+): readonly string[] {
+  return units.flatMap(({ resources }) => {
+    const moved = resources.find(({ elementIds, serverIds, form }) => {
+      const old = before.managed.find((one) => one.elementIds[0] === elementIds[0]);
+      return !/^(?:clone|promotable)$/.test(form.type) && old && serverIds.indexOf(old.serverIds[0] ?? '') > 0;
+    });
+    const at = members.findIndex(({ member }) => member.serverId === moved?.serverIds[0]);
+    const [id, host] = [moved && ids.primitiveOf(moved.id), members[at]?.host];
+    if (!id || !host || final.get(id)?.started.includes(at)) return [];
+    return `The target prefers ${host} for ${id}, but the plan does not move it there. To move it, which interrupts it, run crm_resource --move --resource ${id} --node ${host}, then crm_resource --wait and crm_resource --clear --resource ${id}.`;
+  });
 }
 
 const PAUSE = { phase: 'cluster', stage: 'data-check', rank: -2 } as const;

@@ -180,6 +180,20 @@ cib_settles() {
   done
 }
 
+# cib_has_stopped RESOURCE...: succeeds if none of the resources runs.
+cib_has_stopped() {
+  crm_mon -1 --inactive --output-as=xml | awk -v wanted=" $* " "$READ_STATUS"'
+    /<resource / && attribute("active") == "true" && index(wanted, " " attribute("id") " ") { print attribute("id") " is still running"; failed = 1 }
+    END { exit failed }'
+}
+
+# cib_predict_leaving RESOURCE...: like cib_predict, for the departure of this node. Without a running cluster, it has nothing to stop.
+cib_predict_leaving() {
+  cibadmin --query >"$WORK/after.xml" 2>/dev/null || return 0
+  CIB_file=$WORK/after.xml crm_attribute --node "$HOST" --name standby --update on
+  cib_predict "$@"
+}
+
 # cib_facts: reads the XML of a configuration. Facts are named by resource, not by XML id, and different spellings give the same fact.
 cib_facts() {
   awk 'BEGIN { RS = "<" }

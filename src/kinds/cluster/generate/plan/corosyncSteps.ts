@@ -235,8 +235,10 @@ function dlmRestartStep({ before, after, hostIds }: ClusterChange): ChangeStep {
     : '';
   return manualStep('first', {
     title: `Stop the cluster ${before.cluster.name} on all nodes to change its links`,
-    explanation: `This interrupts all of its services. A running DLM keeps the old links, so a node that restarts alone may not rejoin. Stop Pacemaker and Corosync on all nodes, edit corosync.conf and the files of DLM as the following steps say, and then start all nodes again.${sctp}`,
+    explanation: `This interrupts all of its services. A running DLM keeps the old links, so a node that restarts alone may not rejoin. Stop Pacemaker and Corosync on all nodes, edit corosync.conf and the files of DLM, and then start all nodes again.${sctp}`,
     hostIds,
+    needs: [facts.packages, facts.ports],
+    provides: [FILE, '/etc/dlm/dlm.conf'].map(facts.file),
     elementIds: [before.cluster.id],
   });
 }
@@ -245,8 +247,10 @@ function transportStep({ before, hostIds }: ClusterChange): ChangeStep {
   return manualStep('first', {
     title: `Stop the cluster ${before.cluster.name} on all nodes to change its transport`,
     explanation:
-      'This interrupts all of its services. Nodes with different Corosync transports cannot communicate, and would fence each other. Stop Pacemaker and Corosync on all nodes, edit corosync.conf as the following steps say, and then start all nodes again.',
+      'This interrupts all of its services. Nodes with different Corosync transports cannot communicate, and would fence each other. Stop Pacemaker and Corosync on all nodes, edit corosync.conf, and then start all nodes again.',
     hostIds,
+    needs: [facts.ports],
+    provides: [facts.file(FILE)],
     elementIds: [before.cluster.id],
   });
 }

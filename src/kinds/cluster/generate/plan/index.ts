@@ -1,5 +1,5 @@
 import { ConfigProblem } from '#bundle/files/configProblem.ts';
-import { manualStep, type ChangeStep, type ExpectedConfig, type HealthCheck } from '#bundle/plan/changeStep.ts';
+import { type ChangeStep, type ExpectedConfig, type HealthCheck } from '#bundle/plan/changeStep.ts';
 import { placeOfFile } from '#bundle/plan/installFiles.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { quoteShell } from '#formats/shell.ts';
@@ -16,6 +16,7 @@ import { clusterFacts } from './clusterFacts.ts';
 import { corosyncSteps, type CorosyncChange } from './corosyncSteps.ts';
 import { cleanupSteps, expectedFaults, type ExpectedFaults } from './expectedFaults.ts';
 import { findNodeChange, otherNodes, type NodeChange } from './findNodeChange.ts';
+import { manualNodeSteps, procedureFor } from './manualSteps.ts';
 import { nodeSteps } from './nodeSteps.ts';
 import { reactorSteps } from './reactorSteps.ts';
 
@@ -49,7 +50,7 @@ export function plan(context: ChangeContext): ChangePart {
     if (type === 'fence-device')
       return cluster !== undefined && field !== 'domainIds' && !changesSbd(change, field, context);
     if (type === 'member')
-      return cluster !== undefined && (!change.after || cluster.node?.joining.member.id === change.id);
+      return cluster !== undefined && (field === undefined || cluster.node?.joining.member.id === change.id);
     if (type === 'quorum-device') return cluster?.corosync.isCovered === true;
     return type === 'cluster' && cluster !== undefined && field !== undefined && field !== 'manager';
   };
@@ -57,13 +58,13 @@ export function plan(context: ChangeContext): ChangePart {
     corosync.isCovered ? [...before.members, ...(node ? [node.joining] : [])].map(({ host }) => host) : [],
   );
   const steps = clusters.flatMap((one) => [
-    ...(one.node ? nodeSteps(one, one.node, context) : leavingSteps(one)),
+    ...(one.node ? nodeSteps(one, one.node, context) : manualNodeSteps(one)),
     ...one.cib.steps,
     ...one.corosync.steps,
     ...cleanupSteps(one, one.faults, one.node !== undefined),
   ]);
   const changing = clusters.flatMap(({ faults }) => faults.hosts);
-  const joining = clusters.flatMap(({ node }) => node?.joining ?? []);
+  const joining = clusters.flatMap(({ after, hostIds }) => otherNodes(after, hostIds));
   return {
     steps: [...steps, ...reactorSteps(context)],
     expected: clusters.flatMap(({ cib, corosync }) => [...cib.expected, ...corosync.expected]),
@@ -71,11 +72,15 @@ export function plan(context: ChangeContext): ChangePart {
     ...(clusters.length > 0 && {
       functions: changing.length > 0 ? `CHANGING_NODES=${quoteShell(changing.join(' '))}\n\n${functions}` : functions,
     }),
-    caveats:
-      joining.length > 0 || context.changes.some((change) => (change.after ?? change.before)?.type === 'fence-device')
+    caveats: [
+      ...clusters.flatMap(({ cib }) => cib.caveats),
+      ...(joining.length > 0 ||
+      context.changes.some((change) => (change.after ?? change.before)?.type === 'fence-device')
         ? ['The plan does not fence a node. Test the changed fencing afterward, with stonith_admin --reboot.']
-        : [],
+        : []),
+    ],
     handles,
+    procedureFor,
     handlesStep: ({ stage }, hostId) =>
       STARTING.test(stage) && joining.some(({ member }) => member.serverId === hostId),
     handlesFile: (file) => {
@@ -97,13 +102,14 @@ function planClusterChange(change: ClusterChange, context: ChangeContext): Plann
   const corosync = node === found ? joined : corosyncSteps(change, undefined, context);
   if (!node) requireNothingBlank(change.before, context);
   const faults = expectedFaults(change, context);
-  const { steps, expected } = cibSteps(change, context);
+  const { steps, expected, caveats } = cibSteps(change, context);
   const withFact = (step: ChangeStep): ChangeStep =>
     step.stage === 'load-cib'
       ? { ...step, provides: [...(step.provides ?? []), clusterFacts(change.after).cib] }
       : step;
   const isRepair = faults.hosts.length + faults.repaired.length > 0;
   const cib = {
+    caveats,
     steps: steps.map(withFact),
     expected: isRepair ? expected.map((one) => withoutRepaired(one, node)) : expected,
   };
@@ -141,20 +147,6 @@ function clusterChanges(context: ChangeContext): readonly ClusterChange[] {
     if (hostIds.length === 0) requireNothingBlank(given, context);
     return from && to && hostIds.length > 0 ? { current: given, before: from, after: to, hostIds } : [];
   });
-}
-
-/** A node must leave before its fence devices and constraints are deleted. */
-function leavingSteps({ before, hostIds }: ClusterChange): readonly ChangeStep[] {
-  return otherNodes(before, hostIds).map(({ member, host }) =>
-    manualStep('first', {
-      title: `Remove ${host} from the cluster ${before.cluster.name} by hand`,
-      explanation:
-        'The plan does not cover this change. Put the node in standby, remove it with pcs cluster node remove or crm cluster remove, then collect the configuration and plan again.',
-      hostIds: [member.serverId],
-      events: [{ type: 'fail', elementId: member.serverId }],
-      elementIds: [member.id],
-    }),
-  );
 }
 
 /** SBD and SCSI reservations need changes to disks and a restart of the cluster, unlike their delays and levels. */

@@ -1,6 +1,7 @@
 import type { ChangeStep } from '#bundle/plan/changeStep.ts';
 import { facts } from '#bundle/runbook/hostFact.ts';
 import { placementOf } from '#core/model/simulationState.ts';
+import { primitivesOf } from '#formats/pacemaker/relations.ts';
 import { quoteShell } from '#formats/shell.ts';
 import { Mount } from '#kinds/common/index.ts';
 import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
@@ -10,6 +11,8 @@ import { awaitMembersCommand } from '../runbook/clusterHosts.ts';
 import type { ClusterChange } from './cibSteps.ts';
 import { clusterFacts } from './clusterFacts.ts';
 import type { Node, NodeChange } from './findNodeChange.ts';
+import { servesClients } from './interimCib.ts';
+import { cibOf } from './runningState.ts';
 
 const FILES = [
   '/etc/corosync/corosync.conf',
@@ -107,7 +110,23 @@ function stopStep({ before: plan }: ClusterChange, { member, host }: Node, { bef
       const { startedOn, promotedOn } = placementOf(before.simulation, id);
       return (form.type === 'promotable' ? promotedOn : form.type === 'clone' ? [] : startedOn).includes(serverId);
     });
-  const effect = moved.length > 0 ? ' Otherwise its services are interrupted while they move to another node.' : '';
+  // Clients notice neither a fence device that moves, nor the stop of one instance of a clone.
+  const cib = cibOf(plan, before);
+  const membersOf = (form: string, ids?: readonly string[]): readonly string[] =>
+    cib.resources.flatMap((one) =>
+      one.form !== 'primitive' && one.form === form && (ids?.includes(one.id) ?? true) ? one.memberIds : [],
+    );
+  const restarts = moved.flatMap(({ id }) => plan.ids.primitiveOf(id) ?? []);
+  const expected = [
+    ...restarts,
+    ...membersOf('clone'),
+    ...membersOf('group', membersOf('clone')),
+    ...primitivesOf(cib).flatMap((one) => (servesClients(one) ? [] : one.id)),
+  ];
+  const effect =
+    moved.length > 0
+      ? ' Otherwise its services are interrupted while they move to another node.'
+      : ' The script tests what runs there, and asks before it interrupts a service.';
   return {
     phase: 'storage',
     stage: 'drbd-unit',
@@ -119,7 +138,8 @@ function stopStep({ before: plan }: ClusterChange, { member, host }: Node, { bef
     commands: [`systemctl disable --now pacemaker${plan.device ? ' corosync-qdevice' : ''} corosync`],
     check: '! systemctl is-active --quiet corosync',
     undo: 'A node that was replaced is not started again.',
-    restarts: moved.flatMap(({ id }) => plan.ids.primitiveOf(id) ?? []),
+    preview: ['cib_predict_leaving', ...new Set(expected)].join(' '),
+    restarts,
     provides: [facts.idle],
     elementIds: [],
   };

@@ -50,6 +50,9 @@ export function pushStep(push: Push, from: Cib, to: Cib, running: Placement): Pu
     push,
   );
   const started = primitivesOf(to).filter(({ id }) => isActive(id, placement) && !isActive(id, running));
+  const stopped = primitivesOf(to).filter(
+    ({ id, meta }) => lastOptionValue(meta, 'target-role') === 'Stopped' && isActive(id, running),
+  );
   const prepare = [
     shell === 'pcs' ? 'pcs cluster cib "$WORK/before.xml"' : 'cibadmin --query >"$WORK/before.xml"',
     'cp "$WORK/before.xml" "$WORK/after.xml"',
@@ -82,7 +85,13 @@ export function pushStep(push: Push, from: Cib, to: Cib, running: Placement): Pu
         : 'cib_push before after',
       ': >"$WORK/pushed"',
     ],
-    check: [reached ?? [], ['cib_settles', ...started.map(({ id }) => id)].join(' ')].flat().join(' && '),
+    check: [
+      reached ?? [],
+      ['cib_settles', ...started.map(({ id }) => id)].join(' '),
+      stopped.length > 0 ? ['cib_has_stopped', ...stopped.map(({ id }) => id)].join(' ') : [],
+    ]
+      .flat()
+      .join(' && '),
     undo: [
       '[ -e "$WORK/pushed" ] || return 0',
       ...(added.length > 1 ? [['cib_stop', ...added.map(({ id }) => id)].join(' ')] : []),
@@ -90,7 +99,7 @@ export function pushStep(push: Push, from: Cib, to: Cib, running: Placement): Pu
       'crm_resource --wait --timeout=900s',
     ],
     restarts: interrupted,
-    push: { clusterId: plan.cluster.id, cib: to },
+    push: { clusterId: plan.cluster.id, from, cib: to },
     ...(outage && { outage }),
     elementIds: [plan.cluster.id, ...ownersOf(from, to)].filter((id) => changedIds.has(id)),
   };

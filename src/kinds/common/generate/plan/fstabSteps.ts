@@ -8,8 +8,10 @@ import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
 import { isBelow } from '../../model/dataMount.ts';
 import { Mount } from '../../model/elements/mount.ts';
 import { Service } from '../../model/elements/service.ts';
+import { isOtherVolume, successorOf } from './findMoves.ts';
 import { usesBinds } from './relocationSteps.ts';
 import { editCommand, fieldOf, fstabOf, isNfs, pointOf, serverAddressOf } from './fstabFields.ts';
+import { otherMountChecks } from './hostChecks.ts';
 import { remountSteps } from './remountSteps.ts';
 
 /** The steps that edit a host's /etc/fstab, and whether they cover all changes to it. */
@@ -81,21 +83,34 @@ export function fstabEdit(hostId: ElementId, context: ChangeContext): FstabEdit 
   };
   return {
     path,
-    steps: [...(early.length > 0 ? [write] : []), ...remountSteps(hostId, detached, late, context)],
+    steps: [
+      ...otherMountChecks(
+        [hostId],
+        detached.filter(({ elementIds }) => before.index.find(Mount, elementIds[0])).map(pointOf),
+        old.map(pointOf),
+      ),
+      ...(early.length > 0 ? [write] : []),
+      ...remountSteps(hostId, detached, late, context),
+    ],
     expected: edited.length > 0 ? [expected] : [],
     isCovered: !changes.some((change) => isLeft(change) && change.before),
   };
 }
 
-/** True if the line is removed, or if it is a bind mount or an NFS mount whose source or server address changes. */
+/** True if the line is removed or gets other storage, or if it is a bind mount or an NFS mount whose source or server address changes. */
 function mustUnmount(
   line: ConfigLine,
   changes: readonly LineChange[],
   hostId: ElementId,
-  { before, after }: ChangeContext,
+  context: ChangeContext,
 ): boolean {
+  const { before, after, manualIds } = context;
   const { after: next } = changes.find((change) => change.before === line) ?? { after: line };
   if (!next) return true;
+  const mount = before.index.find(Mount, line.elementIds[0]);
+  if (mount && isOtherVolume(mount.sourceId, (successorOf(mount, context) ?? mount).sourceId, context)) return true;
+  // Another fsid makes the handles of a client stale, and the version is negotiated only when it mounts.
+  if (mount && isNfs(line) && manualIds.has(mount.sourceId)) return true;
   if (!isNfs(line) && !before.index.find(Service, line.elementIds[0])) return false;
   const [from, to] = [serverAddressOf(line, hostId, before), serverAddressOf(next, hostId, after)];
   return fieldOf(line, 0) !== fieldOf(next, 0) || (from !== undefined && to !== undefined && from !== to);

@@ -73,6 +73,7 @@ export function hostsSteps(hostId: ElementId, context: ChangeContext): readonly 
       phase: 'files',
       stage: 'built-in',
       provides: [facts.names],
+      removes: replaced.map(({ text }) => ({ name: `name ${text}` })),
     })),
     ...step('Remove the names that are no longer used from /etc/hosts', [], removed).map((one): ChangeStep => ({
       ...one,

@@ -1,36 +1,38 @@
 import type { ConfigFile } from '#bundle/files/configFragment.ts';
-import { ConfigProblem } from '#bundle/files/configProblem.ts';
 import { type ChangeStep } from '#bundle/plan/changeStep.ts';
 import { fromRunbook } from '#bundle/plan/fromRunbook.ts';
-import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
+import { isA, type ElementBase } from '#core/model/element.ts';
 import { isSameValue } from '#core/model/isSameValue.ts';
-import { unknownFields } from '#core/model/unknownFields.ts';
-import { describeUnknown } from '#core/rules/describeUnknown.ts';
 import { quoteShell } from '#formats/shell.ts';
-import type { ChangeContext, ChangePart, ChangeSide, ElementChange } from '#kinds/contract/kindPlanner.ts';
-import { candidateServersOf, isBelow, isFloating } from '../../model/dataMount.ts';
+import type { ChangeContext, ChangePart, ElementChange } from '#kinds/contract/kindPlanner.ts';
+import { candidateServersOf, isBelow } from '../../model/dataMount.ts';
 import { Disk } from '../../model/elements/disk.ts';
 import { Filesystem } from '../../model/elements/filesystem.ts';
 import { Mount } from '../../model/elements/mount.ts';
-import { Address } from '../../model/elements/network.ts';
 import { Service } from '../../model/elements/service.ts';
-import { FloatingAddress } from '../../model/floatingAddresses.ts';
 import { isIscsiTarget } from '../../model/iscsiTarget.ts';
 import { isUnusedDisk } from '../../model/isUnusedDisk.ts';
-import { servicesIn } from '../../model/servicesOn.ts';
 import { workloadOf } from '../../model/workload.ts';
 import { isMountedAtBoot } from '../config/fstabLines.ts';
 import { dataPlaces } from '../runbook/dataPlaces.ts';
+import { copySteps } from './copySteps.ts';
+import { findMoves, isOtherVolume } from './findMoves.ts';
 import { fstabEdit } from './fstabSteps.ts';
+import { hostChecks, mountPointCheck, otherMountChecks } from './hostChecks.ts';
 import { hostsSteps, knownHostsFile, knownNames } from './hostsSteps.ts';
 import { initiatorSteps, logicalVolumeSteps } from './outsideSteps.ts';
 import { relocationsOf, relocationSteps, usesBinds } from './relocationSteps.ts';
+import { procedureFor } from './procedureFor.ts';
+import { requirePossible } from './requirePossible.ts';
 import { addServiceSteps, joiningHostsOf } from './serviceSteps.ts';
 import { isInPacemaker, unitSteps } from './unitSteps.ts';
 
 /** The fields of a service or mount that only its resource in Pacemaker depends on, apart from the preparation of hosts. */
 const IN_CIB =
   /^(?:serverId|standbyIds|parameters|options|metaOptions|preference|runsWithIds|apartFromIds|startAfterIds|liveMigration|allowedInitiators|blocksPort|ports|packages)$/;
+
+/** The fields that give a mount, filesystem, export or service its storage. */
+const STORAGE_FIELDS = /^(?:sourceId|backingId|filerId|rawVolumes)$/;
 
 /** The stages of the runbook that put the data of a service on its mount. */
 const DATA_STAGES = /^(?:service-data|data-mount-points|create-data|copy-data|record)$/;
@@ -39,11 +41,8 @@ const DATA_STAGES = /^(?:service-data|data-mount-points|create-data|copy-data|re
 export function plan(context: ChangeContext): ChangePart {
   const { before, after, leavingIds } = context;
   const isNew = ({ id }: ElementBase): boolean => !before.index.get(id);
-  after.index
-    .all(FloatingAddress)
-    .filter(isNew)
-    .forEach((address) => requireSubnet(address, after));
-  for (const mount of after.index.all(Mount)) requireSameManager(mount, context);
+  requirePossible(context);
+  const moves = findMoves(context);
   const hostIds = [...after.deployment.hostIds, ...leavingIds];
   const tables = hostIds.map((id) => fstabEdit(id, context));
   const filesystems = after.index
@@ -64,6 +63,8 @@ export function plan(context: ChangeContext): ChangePart {
     ...after.index.all(Mount).flatMap((mount) => mountPointCheck(mount, context)),
     ...services.flatMap((service) => addServiceSteps(service, context)),
     ...relocations.flatMap((one) => relocationSteps(one, context)),
+    ...moves.flatMap((move) => copySteps(move, context)),
+    ...before.index.all(Mount).flatMap((mount) => clusterMountChecks(mount, context)),
     ...unitSteps(context),
   ];
   return {
@@ -74,7 +75,10 @@ export function plan(context: ChangeContext): ChangePart {
     handles: (change, field) =>
       field === undefined
         ? handlesWhole(change) || filesystems.some(({ elementIds }) => elementIds.includes(change.id))
-        : handlesField(change, field, context),
+        : handlesField(change, field, context) ||
+          (STORAGE_FIELDS.test(field) &&
+            moves.some(({ holders, fromId }) => fromId === change.id || holders.some(({ id }) => id === change.id))),
+    procedureFor: (change) => procedureFor(change, context),
     handlesFile: (path) =>
       after.deployment.hostIds.some((id) => path === `hosts/${after.hostNames.get(id)}/etc/hosts`) ||
       tables.some((table) => table.path === path && table.isCovered) ||
@@ -100,6 +104,15 @@ export function plan(context: ChangeContext): ChangePart {
       );
     },
   };
+}
+
+/** If Pacemaker cannot unmount a filesystem, it fences the node. */
+function clusterMountChecks(mount: Mount, context: ChangeContext): readonly ChangeStep[] {
+  const next = context.after.index.find(Mount, mount.id);
+  const stays = next?.path === mount.path && !isOtherVolume(mount.sourceId, next.sourceId, context);
+  return stays || !isInPacemaker(mount.id, context.before)
+    ? []
+    : otherMountChecks(candidateServersOf(mount), [mount.path], []);
 }
 
 function isDropInOf({ id }: Service, file: ConfigFile | undefined): boolean {
@@ -138,59 +151,6 @@ function onlyAddsRows({ rawVolumes: old = [] }: Service, { rawVolumes: now = [] 
   return old.every((row) => now.some((one) => isSameValue(row, one, ['lun']) && (row.lun ?? one.lun) === one.lun));
 }
 
-/** The services on a mount would be without their data while one way of mounting it replaces another. */
-function requireSameManager(mount: Mount, { before, after }: ChangeContext): void {
-  const [service] = servicesIn(mount, after.index).filter(({ id }) => before.index.get(id));
-  const [from, to] = [before, after].map((side) => {
-    const own = side.index.find(Mount, mount.id);
-    if (!own || !isInPacemaker(own.id, side)) return own && 'mounted outside Pacemaker';
-    return isFloating(own) ? 'a failover resource' : 'a cloned resource';
-  });
-  if (!service || from === undefined || from === to) return;
-  const message = `This mount is ${from}, and would become ${to} while ${service.name} uses it. The plan does not cover that. Stop the service, make the change by hand, and collect the configuration again.`;
-  throw new ConfigProblem(message, mount.id, 'standbyIds');
-}
-
-/** The subnet gives a virtual IP address its prefix length, which a guess would get wrong. */
-function requireSubnet({ networkId }: FloatingAddress, { index }: ChangeSide): void {
-  const network = index.get(networkId);
-  if (!network || !unknownFields(network, index.design).includes('cidr')) return;
-  const message = `The new virtual IP address requires a value that the imported files do not specify: ${describeUnknown(network, ['cidr'], index)}. Enter it in the target.`;
-  throw new ConfigProblem(message, network.id, 'cidr');
-}
-
-/** Checks that the administrator has provided the new addresses, and the disks that are new or were spare. */
-function hostChecks({ before, after, blankIds }: ChangeContext): readonly ChangeStep[] {
-  const isNew = (id: ElementId): boolean => !before.index.get(id) || blankIds.has(id);
-  const undo = 'It changes nothing.';
-  const addresses = after.deployment.hostIds.flatMap((hostId): ChangeStep[] => {
-    const added = after.index
-      .by(Address, 'serverId', hostId)
-      .filter(
-        (address) => isNew(address.id) || (isNew(hostId) && !unknownFields(address, after.index.design).includes('ip')),
-      );
-    const ips = added.map(({ ip }) => ip);
-    const check = `need_addresses ${ips.map(quoteShell).join(' ')}`;
-    const title = `Check that ${after.hostNames.get(hostId)} has ${ips.join(', ')}`;
-    const explanation = `${isNew(hostId) ? 'Install this host and configure' : 'Configure'} its addresses first. The plan does not change network interfaces.`;
-    const elementIds = added.map(({ id }) => id);
-    const step = { title, explanation, hostIds: [hostId], commands: [check], check, undo, elementIds };
-    return added.length > 0 ? [{ ...step, phase: 'preflight', stage: 'addresses', impact: 'none' }] : [];
-  });
-  const isTakenIntoUse = (id: ElementId): boolean =>
-    !before.index.get(id) || (before.index.referrers(id).length === 0 && after.index.referrers(id).length > 0);
-  // The runbook has one step for the disks of all hosts that have the same device and size.
-  const disks = after.deployment.steps.flatMap((step): ChangeStep[] => {
-    const elementIds = step.stage === 'disks' ? step.elementIds.filter(isTakenIntoUse) : [];
-    const hostIds = step.hostIds.filter((hostId) =>
-      elementIds.some((id) => (after.index.find(Disk, id)?.serverId ?? hostId) === hostId),
-    );
-    const explanation = step.requires === undefined ? {} : { explanation: step.requires };
-    return hostIds.length > 0 ? [{ ...fromRunbook({ ...step, hostIds, elementIds }, undo), ...explanation }] : [];
-  });
-  return [...addresses, ...disks];
-}
-
 /** Creates a filesystem directly on a local disk that nothing has used. */
 function formatSteps({ id, backingId }: Filesystem, { before, after, newSteps }: ChangeContext): readonly ChangeStep[] {
   const disk = after.index.find(Disk, backingId);
@@ -200,24 +160,4 @@ function formatSteps({ id, backingId }: Filesystem, { before, after, newSteps }:
     .map((step) =>
       fromRunbook({ ...step, run: `need_empty ${quoteShell(disk.device)}\n${step.run}` }, 'The filesystem is kept.'),
     );
-}
-
-function mountPointCheck(mount: Mount, { before }: ChangeContext): readonly ChangeStep[] {
-  const { id, path } = mount;
-  const old = before.index.find(Mount, id);
-  const word = quoteShell(path);
-  const effect = quoteShell(`The new mount hides the files that are now in ${path}`);
-  const step: ChangeStep = {
-    phase: 'preflight',
-    stage: 'disks',
-    title: `Check that the mount point ${path} holds no files`,
-    impact: 'none',
-    hostIds: candidateServersOf(mount).filter(
-      (hostId) => old?.path !== path || !candidateServersOf(old).includes(hostId),
-    ),
-    commands: [`mountpoint -q ${word} || [ -z "$(ls -A ${word} 2>/dev/null)" ] || confirm ${word} ${effect}`],
-    undo: 'It changes nothing.',
-    elementIds: [],
-  };
-  return [step];
 }

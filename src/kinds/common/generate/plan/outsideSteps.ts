@@ -1,12 +1,14 @@
 import { manualStep, type ChangeStep } from '#bundle/plan/changeStep.ts';
 import { facts } from '#bundle/runbook/hostFact.ts';
 import { printSize } from '#core/model/size.ts';
+import { quoteShell } from '#formats/shell.ts';
 import type { ChangeContext, ChangeSide } from '#kinds/contract/kindPlanner.ts';
 import { candidateServersOf } from '../../model/dataMount.ts';
 import { Service } from '../../model/elements/service.ts';
 import { FloatingAddress } from '../../model/floatingAddresses.ts';
 import { isIscsiTarget, portalAddressesOf } from '../../model/iscsiTarget.ts';
 import { logicalVolumesOn } from '../../model/logicalVolumes.ts';
+import { rawStorageOf } from '../../model/rawVolumes.ts';
 import { volumeGroupOn } from '../../model/volumeGroups.ts';
 
 /** Initiators are not in the design. They keep trying a portal that has gone, until their timeout fails all I/O. */
@@ -15,26 +17,36 @@ export function initiatorSteps({ before, after }: ChangeContext): readonly Chang
   return targets.flatMap((old) => {
     const service = after.index.find(Service, old.id);
     const now = service ? portalAddressesOf(service, after.index) : [];
-    const gone = portalAddressesOf(old, before.index).filter((ip) => !now.includes(ip));
+    const losesLun = rawStorageOf(old).some((id) => !rawStorageOf(service ?? old).includes(id));
+    const gone = portalAddressesOf(old, before.index).filter(
+      (ip) => losesLun || old.iqn !== service?.iqn || !now.includes(ip),
+    );
     if (gone.length === 0) return [];
     const idsOf = ({ index }: ChangeSide, ips: readonly string[]): readonly string[] =>
       index.all(FloatingAddress).flatMap(({ id, ip }) => (ips.includes(ip) ? id : []));
     const logOut = manualStep('first', {
       title: `Log the initiators of ${old.name} out of ${gone.join(', ')}`,
       explanation:
-        'They do not follow an address by themselves. On each initiator that has no other portal, stop whatever uses the LUNs first. Then log out, and delete the record of the portal (iscsiadm -m node -p ADDRESS --logout, then -o delete).',
+        'They do not follow a change of the address, the name or the LUNs by themselves. On each initiator that has no other portal, stop whatever uses the LUNs first. Then log out, and delete the record of the portal (iscsiadm -m node -p ADDRESS --logout, then -o delete).',
       hostIds: [],
-      needs: idsOf(before, gone).map(facts.former),
+      outcome: 'partial',
+      checkedIds: candidateServersOf(old),
+      check: gone.map((ip) => `! ss -Htn state established src ${quoteShell(`${ip}:3260`)} | grep .`).join(' && '),
+      needs: [old.id, ...idsOf(before, gone)].map(facts.former),
       elementIds: [],
     });
     const logIn = manualStep('last', {
       title: `Log the initiators of ${old.name} in at ${now.join(', ')}`,
-      explanation: 'Discover the target at that address (iscsiadm -m discovery -t sendtargets -p ADDRESS), and log in.',
+      explanation:
+        'Discover the target at that address (iscsiadm -m discovery -t sendtargets -p ADDRESS), and log in. A LUN on new storage has another serial number, and can have another LUN number.',
       hostIds: [],
       needs: idsOf(after, now).map(facts.element),
       elementIds: [],
     });
-    return [{ ...logOut, phase: 'cluster', stage: 'data-check' } as const, ...(now.length > 0 ? [logIn] : [])];
+    return [
+      { ...logOut, phase: 'cluster', stage: 'data-check', rank: -3 } as const,
+      ...(now.length > 0 ? [logIn] : []),
+    ];
   });
 }
 
@@ -53,7 +65,12 @@ export function logicalVolumeSteps({ before, after }: ChangeContext): readonly C
         title: `Create the logical volume ${group}/${name} by hand`,
         explanation: `The plan does not change a volume group that is in use. On a host that has ${group} active, run lvcreate --name ${name} with ${size === undefined ? 'the size that it needs' : `a size of ${printSize(size)}`}${service ? `, and put the data of ${service.name} on it` : ''}.`,
         hostIds: service ? candidateServersOf(service).slice(0, 1) : [],
-        provides: [facts.element(ownerId)],
+        ...(service && {
+          outcome: 'partial',
+          checkedIds: candidateServersOf(service),
+          check: `! vgs ${quoteShell(group)} &>/dev/null || lvs ${quoteShell(`${group}/${name}`)} >/dev/null`,
+        }),
+        provides: [facts.element(ownerId), facts.prepared(ownerId)],
         elementIds: [],
       });
     });

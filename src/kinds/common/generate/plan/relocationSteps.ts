@@ -4,14 +4,17 @@ import { RELOAD_UNITS } from '#bundle/plan/installFiles.ts';
 import { facts } from '#bundle/runbook/hostFact.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { placeholderFields } from '#core/model/unknownFields.ts';
-import { quoteShell } from '#formats/shell.ts';
+import { quoteShell, shellCommand } from '#formats/shell.ts';
 import type { ChangeContext, ChangeSide } from '#kinds/contract/kindPlanner.ts';
-import { dataBinds } from '../../model/dataBinds.ts';
-import { candidateServersOf, dataMountOf } from '../../model/dataMount.ts';
-import type { Mount } from '../../model/elements/mount.ts';
+import { boundDirectories, dataBinds, namesItsData } from '../../model/dataBinds.ts';
+import { candidateServersOf, dataMountOf, isBelow } from '../../model/dataMount.ts';
+import { Mount } from '../../model/elements/mount.ts';
 import { Service } from '../../model/elements/service.ts';
 import { pathInside } from '../../model/pathInside.ts';
 import { isStateless } from '../../model/workload.ts';
+import { volumeOf } from '../../model/volumeOf.ts';
+import { mounting, TEMPORARY } from './copySteps.ts';
+import { successorOf } from './findMoves.ts';
 
 /** A service that stays, and whose data gets another path or another filesystem. */
 export interface Relocation {
@@ -23,7 +26,8 @@ export interface Relocation {
   readonly hostIds: readonly ElementId[];
 }
 
-export function relocationsOf({ before, after, blankIds }: ChangeContext): readonly Relocation[] {
+export function relocationsOf(context: ChangeContext): readonly Relocation[] {
+  const { before, after, blankIds } = context;
   return after.index.all(Service).flatMap((service) => {
     const old = before.index.find(Service, service.id);
     if (!old || isStateless(old) || isStateless(service)) return [];
@@ -33,17 +37,35 @@ export function relocationsOf({ before, after, blankIds }: ChangeContext): reado
     const from = dataMountOf(old, hostIds[0] ?? old.serverId, before.index);
     const to = dataMountOf(service, hostIds[0] ?? service.serverId, after.index);
     const relocation = { old, service, from, to, hostIds };
-    const isSame =
-      old.dataPath === service.dataPath && from?.path === to?.path && !movesData(relocation, before, after);
+    const isSame = old.dataPath === service.dataPath && from?.path === to?.path && !movesData(relocation, context);
     return isSame ? [] : relocation;
   });
 }
 
-/** False if only the mount point changes. An export keeps its files when its own path or server changes. */
-function movesData({ old, service, from, to }: Relocation, before: ChangeSide, after: ChangeSide): boolean {
-  const placeOf = ({ dataPath }: Service, mount: Mount | undefined, { index }: ChangeSide): string =>
-    mount ? `${index.get(mount.sourceId)?.id} ${pathInside(dataPath, mount.path)}` : dataPath;
-  return placeOf(old, from, before) !== placeOf(service, to, after);
+/** False if only the mount point changes, or if the mount is copied as a whole. */
+function movesData(relocation: Relocation, context: ChangeContext): boolean {
+  const { from, to } = relocation;
+  const isSameMount = from?.sourceId === to?.sourceId || (from && to && successorOf(from, context) === to);
+  return (
+    !isSameMount ||
+    directoriesOf(relocation, context).some(
+      ([a, b]) => pathInside(a, from?.path ?? '/') !== pathInside(b, to?.path ?? '/'),
+    )
+  );
+}
+
+/** Where the files are, and where they will be. Only a directory with a bind mount is stored below the data directory. */
+function directoriesOf(
+  { old, service, from, to }: Relocation,
+  context: ChangeContext,
+): readonly (readonly [string, string])[] {
+  const { targetOs } = context.after.index.design;
+  const [was = [], is = []] = [from, to].map((mount) => mount && boundDirectories(service, mount, targetOs));
+  if (!usesBinds(service, context) || was.join() === is.join()) return [[old.dataPath, service.dataPath]];
+  return [...new Set([...was, ...is])].map((path) => [
+    was.includes(path) ? old.dataPath + path : path,
+    is.includes(path) ? service.dataPath + path : path,
+  ]);
 }
 
 /** True if a bundle's bind mounts take the service to its data. Otherwise its own configuration names the data directory. */
@@ -87,44 +109,79 @@ export function relocationSteps(relocation: Relocation, context: ChangeContext):
     title: `Point ${service.name} to its new data directory by hand`,
     explanation: `Its data was in ${old.dataPath}, and will be in ${service.dataPath}. Change every path in its own configuration, and in any bind mount or systemd drop-in for it, on each host that can run it.${from && !to ? ' Also delete the drop-in quorate-mounts.conf of its unit, and put its own directories back from *.before-quorate.' : ''}`,
     hostIds,
+    ...(from &&
+      !after.index.all(Mount).some(({ path }) => isBelow(path, from.path)) && {
+        check: shellCommand('is_unreferenced', from.path),
+        outcome: 'partial',
+      }),
     needs,
     provides: [facts.element(service.id)],
     elementIds: [service.id],
   });
   const isFollowed =
-    binds.length > 0 || (old.dataPath === service.dataPath && usesBinds(service, context) && to !== undefined);
+    binds.length > 0 ||
+    namesItsData(service) ||
+    (old.dataPath === service.dataPath && usesBinds(service, context) && to !== undefined);
   return [
     ...(binds.length > 0 && old.dataPath !== service.dataPath ? [rebind] : []),
     ...dropIns,
-    ...(movesData(relocation, before, after) ? [moveStep(relocation, context)] : []),
-    ...(isFollowed ? [] : [{ ...reconfigure, ...position }]),
+    ...(movesData(relocation, context) ? [moveStep(relocation, context)] : []),
+    ...(isFollowed ? [] : [{ ...reconfigure, ...position, rank: 1 }]),
   ];
 }
 
-function moveStep({ old, service, from, to, hostIds }: Relocation, { before, after }: ChangeContext): ChangeStep {
+function moveStep(relocation: Relocation, context: ChangeContext): ChangeStep {
+  const { before, after } = context;
+  const { service, from, to, hostIds } = relocation;
   const isSameIn = (mount: Mount | undefined, { index }: ChangeSide): boolean => {
     const other = index.get(mount?.id) as Mount | undefined;
     return !mount || (other?.path === mount.path && other.sourceId === mount.sourceId);
   };
-  const isOldKept = isSameIn(from, after);
-  const isHidden = !isOldKept && !isSameIn(to, before);
-  const placeOf = (mount: Mount | undefined): string => (mount ? `the mount ${mount.path}` : 'the root filesystem');
+  // A new mount on top of the data hides it, so the copy must come first.
+  const isCovering =
+    to && !isSameIn(to, before) && directoriesOf(relocation, context).some(([path]) => isBelow(path, to.path));
+  const isOldKept = isSameIn(from, after) && !isCovering;
+  const directories = directoriesOf(relocation, context);
+  const isHidden = !from || !isOldKept;
+  const places = (below = to?.path): string =>
+    directories
+      .map(
+        ([a, b]) =>
+          `${a} to ${to ? [below, pathInside(b, to.path)].filter(Boolean).join('/') : `${b} on the root filesystem`}`,
+      )
+      .join(', and from ');
+  const copy = (below?: string): string =>
+    `Copy the data from ${places(below)}, with its owners and modes, as cp -a does.`;
   const how =
-    isHidden || !from
-      ? ' Its new filesystem is not mounted yet, so mount it on another directory for the copy, and unmount it afterward.'
-      : '';
+    !to || !isHidden
+      ? copy()
+      : from?.sourceId === to.sourceId
+        ? `Move the files from ${places(from.path)}.`
+        : mounting(to.sourceId, after).join(` ${copy(TEMPORARY)} `);
   const step = manualStep('first', {
     title: `Move the data of ${service.name} by hand`,
-    explanation: `The data is in ${old.dataPath} on ${placeOf(from)}, and will be in ${service.dataPath} on ${placeOf(to)}. The plan never moves data. It has stopped the service, and starts it again after this step. Copy the data with its owners and modes, as cp -a does.${to && !isSameIn(to, before) ? how : ''}`,
-    hostIds: hostIds.slice(0, 1),
+    explanation: `The plan never moves data. The service stays stopped during this step. Work on the host that ran it. ${how}`,
+    hostIds,
+    ...(to &&
+      !isHidden && {
+        outcome: 'partial',
+        check: directories.map((pair) => shellCommand('has_copy', to.path, ...pair)).join(' && '),
+      }),
     // The copy runs while both are mounted, if there is such a time.
     needs: [
+      facts.byHand,
       facts.stopped(service.id),
+      ...volumeOf(to?.sourceId, after.paths).map(facts.prepared),
       ...(from && isOldKept && to ? [facts.element(to.id), facts.mount(to.path)] : []),
       ...(from && !isOldKept ? [facts.former(from.id), facts.mount(from.path)] : []),
       ...(!from && to ? [facts.former(service.id)] : []),
     ],
     elementIds: [service.id],
   });
-  return { ...step, phase: 'cluster', stage: 'data-check' };
+  return {
+    ...step,
+    phase: 'cluster',
+    stage: 'data-check',
+    ...(from && to && { copies: { fromId: from.sourceId, toId: to.sourceId, userId: service.id } }),
+  };
 }

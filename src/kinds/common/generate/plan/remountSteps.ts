@@ -95,6 +95,8 @@ export function remountSteps(
     title: `Check by hand whether a service uses ${gone.join(', ')}`,
     explanation: `The imported files do not show where ${suspects.map(({ name }) => name).join(', ')} store their data. Correct every path under this mount point in their configuration, their bind mounts and their systemd drop-ins.`,
     hostIds: [hostId],
+    outcome: 'partial',
+    check: gone.map((point) => `is_unreferenced ${quoteShell(point)}`).join(' && '),
     needs: [...stopped, ...gone.map(facts.mount)],
     elementIds: [],
   });

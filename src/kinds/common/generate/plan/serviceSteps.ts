@@ -11,6 +11,7 @@ import { candidateServersOf } from '../../model/dataMount.ts';
 import { Service } from '../../model/elements/service.ts';
 import { dataOwner } from '../../model/serviceData.ts';
 import { presetOf } from '../../model/servicePresets.ts';
+import { resourceAgentOf, workloadOf } from '../../model/workload.ts';
 import { dataPlaces } from '../runbook/dataPlaces.ts';
 import { usesBinds } from './relocationSteps.ts';
 
@@ -68,10 +69,16 @@ export function addServiceSteps(service: Service, context: ChangeContext): reado
     undo: 'It changes nothing.',
     elementIds: [service.id],
   };
+  const { standard, provider, type } = resourceAgentOf(workloadOf(service, after.index.design.targetOs));
   const configure = manualStep('first', {
     title: `Set up ${service.name} on its new hosts by hand`,
     explanation: `The imported files do not show how it finds its data. Install it in the same version as on its other hosts, and copy its configuration from there.`,
     hostIds: joiningIds,
+    outcome: 'partial',
+    check:
+      standard === 'ocf'
+        ? `[ -x ${quoteShell(`/usr/lib/ocf/resource.d/${provider}/${type}`)} ]`
+        : `systemctl cat ${quoteShell(type)} >/dev/null`,
     needs: [facts.packages],
     elementIds: [service.id],
   });

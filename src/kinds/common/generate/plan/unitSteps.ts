@@ -85,6 +85,8 @@ function pauseSteps(service: Service, { before, after, blankIds, manualIds }: Ch
     return [
       {
         ...step(`Stop ${name} by hand`, 'Its storage changes. Make sure that nothing starts it on any host.'),
+        outcome: 'unknown',
+        check: `! systemctl is-active --quiet ${quoteShell(daemonUnit(service, before.index.design.targetOs))}`,
         ...stop,
       },
       {

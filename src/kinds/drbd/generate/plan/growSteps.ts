@@ -7,6 +7,7 @@ import { drbdDevice } from '../../model/drbdDevice.ts';
 import type { Volume } from '../../model/elements.ts';
 import type { ResourcePlan } from '../config/planResource.ts';
 import { serversOf, withDisk } from '../runbook/resourceHosts.ts';
+import type { Repair } from './findRepair.ts';
 
 const NO_UNDO = 'Storage is never shrunk.';
 
@@ -80,6 +81,19 @@ export function growSteps(volume: Volume, plan: ResourcePlan, { before, after }:
     };
   });
   return [...backing, resize, ...(volumeGroupOn(volume) === '' ? filesystems : [group])];
+}
+
+/** The growth of a volume after a replacement, if a disk that keeps its data grows too. */
+export function laterGrowth(volume: Volume, { plan, diskIds }: Repair, context: ChangeContext): readonly ChangeStep[] {
+  const steps = growSteps(volume, plan, context).filter(({ elementIds: [id = ''] }) => !diskIds.includes(id));
+  if (!steps.some(({ rank }) => rank === 1) || steps[0]?.rank === 1) return [];
+  const step = manualStep('last', {
+    title: `Grow ${drbdDevice(volume)} of ${plan.name} by hand`,
+    explanation: `The script does not grow a volume in the same plan as a replacement. ${steps.map(({ title }) => `${title}.`).join(' ')} Resize DRBD and the layers above it on the primary.`,
+    hostIds: serversOf(withDisk(plan)),
+    elementIds: steps.flatMap(({ elementIds }) => elementIds).filter((id) => context.after.index.find(Disk, id)),
+  });
+  return [{ ...step, manualCommands: steps.flatMap(({ commands }) => commands) }];
 }
 
 /** Growth cannot be undone, so a size that may only describe the disk does not cause it. */

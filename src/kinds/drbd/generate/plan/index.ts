@@ -16,7 +16,8 @@ import { planResource, type ResourcePlan } from '../config/planResource.ts';
 import { serversOf } from '../runbook/resourceHosts.ts';
 import functions from './drbd.sh?raw';
 import { findRepair, replicaIdsOf, requireNothingBlank, type Repair } from './findRepair.ts';
-import { growSteps } from './growSteps.ts';
+import { growSteps, laterGrowth } from './growSteps.ts';
+import { procedureFor, requirePossible } from './manualChanges.ts';
 import { newResourceSteps } from './newResourceSteps.ts';
 import { expectedResource, HANDLER_MISTAKES, optionSteps, standaloneFile } from './optionSteps.ts';
 import { expectedDisks, repairSteps } from './repairSteps.ts';
@@ -93,6 +94,7 @@ export function plan(context: ChangeContext): ChangePart {
       ...filterCaveats(one, context),
     ]),
     handles,
+    procedureFor: (change) => procedureFor(change, context),
     handlesFile: (file) => {
       const { host, path = '' } = placeOfFile(file) ?? {};
       // The files that all resources share stay on a host that had DRBD, and come with a covered resource to a new one.
@@ -120,6 +122,7 @@ function planResourceChange(
     const steps = newResourceSteps(after, context);
     return steps && { before, after, repair: undefined, steps };
   }
+  requirePossible(before, after);
   const repair = findRepair(before, after, context);
   const options = optionSteps(
     repair ? { ...before, replicas: after.replicas, unpromotedIds: after.unpromotedIds } : before,
@@ -129,12 +132,14 @@ function planResourceChange(
   if (!repair || !options) requireNothingBlank(before, context);
   if (!options) return undefined;
   // A new disk is not grown, and the volume can grow only after it has the data.
-  const rest = repair ? repairSteps(repair, context) : after.volumes.flatMap((one) => growSteps(one, after, context));
+  const rest = repair
+    ? [...repairSteps(repair, context), ...after.volumes.flatMap((one) => laterGrowth(one, repair, context))]
+    : after.volumes.flatMap((one) => growSteps(one, after, context));
   return { before, after, repair, steps: [...options, ...rest] };
 }
 
 function caveatsOf(
-  { before, after: { name, resource, replicas }, repair }: Covered,
+  { before, after: { name, resource, replicas }, repair, steps }: Covered,
   existing: readonly ResourcePlan[],
   { after }: ChangeContext,
 ): readonly string[] {
@@ -146,6 +151,7 @@ function caveatsOf(
     inherited.length > 0 &&
       `The common section of the hosts sets ${inherited.join(', ')}. ${name} inherits those that its design does not set.`,
     repair?.isLarger &&
+      !steps.some(({ manualCommands }) => manualCommands) &&
       `${name} keeps its size, although a new disk is larger. To grow it, make another plan afterward.`,
   ].filter((text) => typeof text === 'string');
 }

@@ -319,3 +319,9 @@ gluster_need_unused() {
     ! gluster_has_brick all "$brick" || fail "$brick is in use, so this step and the earlier ones must stay in place"
   done
 }
+
+# gluster_brick_ports: prints the range from which the bricks of this host take their ports.
+gluster_brick_ports() {
+  { cat /etc/glusterfs/glusterd.vol 2>/dev/null || true; } | awk 'BEGIN { value["base-port"] = 49152; value["max-port"] = 60999 }
+    $1 == "option" { value[$2] = $3 } END { print value["base-port"] "-" value["max-port"] }'
+}

@@ -11,6 +11,7 @@ import { newBricksOf } from './layoutChange.ts';
 import { detachStep, idsLeavingWith, leavingPeers } from './leavingPeers.ts';
 import { optionSteps } from './optionSteps.ts';
 import { GLUSTERD_FILE, newPeers, peerSteps } from './peerSteps.ts';
+import { portSteps } from './portSteps.ts';
 import { removeBrickSteps, removedBricks } from './removeBrickSteps.ts';
 import { volumeChanges, type VolumeChange } from './volumeChange.ts';
 
@@ -54,6 +55,7 @@ export function plan(context: ChangeContext): ChangePart {
   return {
     steps: [
       ...peers.flatMap((peer) => peerSteps(peer, context)),
+      ...(volumes.length > 0 ? portSteps(context) : []),
       ...disks.steps,
       ...volumes.flatMap((volume) => [
         ...optionSteps(volume),

@@ -18,7 +18,7 @@ export interface VolumeChange {
 }
 
 /**
- * The volumes that keep their name and pool. One that an import knows only from a mount is left out.
+ * The volumes that keep their pool. One that an import knows only from a mount is left out.
  * @throws ConfigProblem for a change that GlusterFS cannot make.
  */
 export function volumeChanges(context: ChangeContext): readonly VolumeChange[] {
@@ -27,8 +27,10 @@ export function volumeChanges(context: ChangeContext): readonly VolumeChange[] {
   requireSameBrickHosts(context);
   return after.index.all(GlusterVolume).flatMap((volume) => {
     const old = before.index.find(GlusterVolume, volume.id);
-    if (old?.volumeName !== volume.volumeName || old.poolId !== volume.poolId) return [];
+    if (!old) return [];
     if (unknownFields(current.index.get(old.id) ?? old, current.index.design).includes('form')) return [];
+    requirePossible(old, volume);
+    if (old.poolId !== volume.poolId) return [];
     const [from, to] = [volumeState(old, before), volumeState(volume, after)];
     const serversOf = ({ sets }: VolumeState): readonly ElementId[] => sets.flat().map(({ brick }) => brick.serverId);
     requireBrickOrder(from, to);
@@ -41,6 +43,21 @@ export function volumeChanges(context: ChangeContext): readonly VolumeChange[] {
       '';
     return { from, to, layout: layoutChange(from, to, context), hostId };
   });
+}
+
+function requirePossible(old: GlusterVolume, volume: GlusterVolume): void {
+  const isDispersed = [old.form, volume.form].includes('disperse');
+  const impossible = [
+    isDispersed && old.form !== volume.form && 'convert a volume to or from the dispersed type',
+    isDispersed &&
+      (old.setSize !== volume.setSize || old.redundancy !== volume.redundancy) &&
+      'change the bricks per set or the redundancy of a dispersed volume',
+    old.sharding === 'on' && volume.sharding !== 'on' && 'read sharded files after sharding is turned off',
+    old.volumeName !== volume.volumeName && 'rename a volume',
+  ].find((text) => text !== false);
+  if (impossible === undefined) return;
+  const message = `GlusterFS cannot ${impossible}. Create a new volume on other bricks and make it the source of the mounts. That plan has the steps for the copy.`;
+  throw new ConfigProblem(message, volume.id, 'form');
 }
 
 /** A reinstalled server has another UUID, so the pool rejects it under its old name. */

@@ -4,7 +4,7 @@ import { reachedTest } from '#bundle/plan/expectedName.ts';
 import { tableChanges } from '#bundle/plan/tableChanges.ts';
 import { facts, factsOn } from '#bundle/runbook/hostFact.ts';
 import { isA } from '#core/model/element.ts';
-import { quoteShell } from '#formats/shell.ts';
+import { quoteShell, shellCommand } from '#formats/shell.ts';
 import { candidateServersOf, Mount, pathInside } from '#kinds/common/index.ts';
 import type { ChangeContext, ChangePart, ElementChange } from '#kinds/contract/kindPlanner.ts';
 import { Export, Filer, NfsServer } from '../../model/elements.ts';
@@ -96,10 +96,17 @@ function moveSteps(
 ): readonly ChangeStep[] {
   const [from, to] = [before, after].map(({ index }) => index.find(Mount, index.find(NfsServer, filerId)?.mountId));
   if (pathInside(old.path, from?.path ?? '/') === pathInside(path, to?.path ?? '/')) return [];
+  // The copy to another server gives the files their new path.
+  if (old.filerId !== filerId) return [];
   const step = manualStep('first', {
     title: `Move the files of ${name} by hand`,
     explanation: `Rename ${old.path} to ${from && to ? `${from.path}/${pathInside(path, to.path)}, on the host that has ${from.path} mounted` : path}. The plan never moves data, and would otherwise export an empty directory. Unmount it first on every client that is not in the design.`,
-    hostIds: [from?.serverId ?? filerId],
+    hostIds: from ? candidateServersOf(from) : [filerId],
+    ...(from &&
+      to && {
+        outcome: 'partial',
+        check: shellCommand('has_copy', from.path, old.path, `${from.path}/${pathInside(path, to.path)}`),
+      }),
     needs: [
       from ? facts.stopped(id) : facts.former(id),
       ...before.index
@@ -127,8 +134,8 @@ function filerEdit({ id, hostName, name }: Filer, { before, after }: ChangeConte
   const step = {
     title: `Change the exports of ${name}`,
     hostIds: [id],
-    provides: exportIds.map(facts.element),
-    removes: exportIds.map(facts.former),
+    provides: changes.flatMap((change) => change.after?.elementIds.slice(0, 1) ?? []).map(facts.element),
+    removes: changes.flatMap((change) => change.before?.elementIds.slice(0, 1) ?? []).map(facts.former),
     elementIds: exportIds,
   };
   const isRemoval = removed.length === changes.length;
@@ -137,7 +144,12 @@ function filerEdit({ id, hostName, name }: Filer, { before, after }: ChangeConte
       line ? `Export “${line.text}”.` : `Stop exporting ${key}, and keep its data.`,
     );
     const explanation = `${sentences.join(' ')} The notation is that of /etc/exports. The script does not log in to a filer.`;
-    return { folder, steps: [manualStep(isRemoval ? 'last' : 'first', { ...step, explanation })], expected: [] };
+    // A new client tests its export by mounting it.
+    return {
+      folder,
+      steps: [manualStep(isRemoval ? 'last' : 'first', { ...step, explanation, outcome: 'tested' })],
+      expected: [],
+    };
   }
   const expected: ExpectedConfig = {
     title: `/etc/exports of ${hostName}`,

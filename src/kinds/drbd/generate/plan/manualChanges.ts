@@ -1,0 +1,55 @@
+import { ConfigProblem } from '#bundle/files/configProblem.ts';
+import { isA } from '#core/model/element.ts';
+import { Address } from '#kinds/common/index.ts';
+import type { ChangeContext, ElementChange, Procedure } from '#kinds/contract/kindPlanner.ts';
+import { Replica, Resource } from '../../model/elements.ts';
+import type { ResourcePlan } from '../config/planResource.ts';
+import { withDisk } from '../runbook/resourceHosts.ts';
+
+/** @throws ConfigProblem for a change that a running resource cannot take. */
+export function requirePossible(before: ResourcePlan, after: ResourcePlan): void {
+  const refuse = (message: string): never => {
+    throw new ConfigProblem(message, after.resource.id, 'resourceName');
+  };
+  if (before.name !== after.name)
+    refuse(
+      `A plan cannot rename ${before.name} while it runs, because drbdadm rejects two resources with one minor and address. Stop what uses it and take it down on all hosts. Rename it in its file and in the configuration of the cluster, start it, and collect the configuration again.`,
+    );
+  const disksOf = (plan: ResourcePlan, volumeId: string): readonly string[] =>
+    withDisk(plan).flatMap(({ replica, disks }) =>
+      disks.flatMap(({ volume, path }) => (volume.id === volumeId ? `${replica.serverId} ${path}` : [])),
+    );
+  for (const { id } of after.volumes) {
+    const old = disksOf(before, id);
+    if (old.length > 0 && !disksOf(after, id).some((disk) => old.includes(disk)))
+      refuse(
+        `No replica of ${after.name} would keep its data. Replace one disk or server per plan, so that it synchronizes before the next. If only the names of the devices change, correct the file on the hosts and collect the configuration again.`,
+      );
+  }
+}
+
+export function procedureFor(
+  { before, after: element, fields }: ElementChange,
+  { after: { index, hostNames }, before: old }: ChangeContext,
+): Procedure | undefined {
+  if (isA(Replica, element) && !before) {
+    const name = old.index.find(Resource, element.resourceId)?.resourceName;
+    if (name === undefined) return undefined;
+    const peers = `--max-peers ${index.by(Replica, 'resourceId', element.resourceId).length - 1}`;
+    const metadata = `Each replica of ${name} needs a bitmap slot for every peer with a disk. If the metadata of a host has too few, recreate it there with drbdadm create-md ${peers} while the resource is down, and let it synchronize before the next host. Internal metadata then takes more space, so grow the disk first. On ${hostNames.get(element.serverId)}, install the files and run drbdadm create-md ${peers} ${name}. `;
+    return {
+      text: `${element.role === 'tie-breaker' ? '' : metadata}Edit the file on all hosts, run drbdadm adjust ${name} on each, and wait for the synchronization.`,
+      check: { test: `drbdadm cstate ${name} | grep -x Connected >/dev/null`, hostIds: [element.serverId] },
+    };
+  }
+  const isReconnected = isA(Address, element)
+    ? fields.includes('ip') &&
+      index
+        .by(Replica, 'serverId', element.serverId)
+        .some(({ resourceId }) => index.find(Resource, resourceId)?.networkIds.includes(element.networkId))
+    : isA(Resource, element) && fields.some((field) => /^(?:port|networkIds)$/.test(field));
+  if (!isReconnected) return undefined;
+  return {
+    text: 'DRBD loses its connection, so a primary could run its fence handler. Put the other nodes in standby first, or take the resource down there. Then edit the files on all hosts, run drbdadm adjust on the primary, and bring the others back. There is no second copy until they have synchronized.',
+  };
+}

@@ -69,7 +69,8 @@ function onlyPrepares(step: ChangeStep, isAhead: boolean, { before, blankIds }: 
   return isNew && (phase === 'files' || (isAhead && byStepOrder(step, { phase: 'cluster', stage: 'authkeys' }) < 0));
 }
 
-function byHand({ preview: _, done: __, same: ___, copied, ...step }: ChangeStep): ChangeStep {
+function byHand(automated: ChangeStep): ChangeStep {
+  const { preview: _, done: __, same: ___, copied, ...step } = automated;
   const { title, explanation, commands, push } = step;
   const text = (cib: Cib): string => textOf(xmlLines(printCib(cib)));
   const advice = [

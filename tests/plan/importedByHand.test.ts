@@ -130,10 +130,10 @@ group g_db fs nfsd share vip db`;
   const current = importedCluster({ 'crm.txt': [['group g_db fs vip db', resources]] });
   const { id } = first(current, 'export');
 
-  test('is changed and removed by hand', () => {
-    expect(titlesOf(planOf(current, without(current, id)))).toEqual(['Remove the export /srv/db/share by hand (oak)']);
+  test('is changed and removed in the CIB', () => {
+    expect(planOf(current, without(current, id)).steps.at(-1).explanation).toContain('removes share');
     expect(planOf(current, patched(current, { [id]: { rootSquash: 'root_squash' } })).steps).toMatchObject([
-      { impact: 'manual', explanation: expect.stringContaining(',root_squash') },
+      { impact: 'interrupts', commands: expect.arrayContaining([expect.stringContaining('rw,sync,root_squash')]) },
     ]);
   });
 

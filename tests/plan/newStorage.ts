@@ -37,9 +37,11 @@ export function withNewStorage(design, id, field) {
     JSON.parse(JSON.stringify(value), (key, one) =>
       key !== 'type' && parts.has(design.elements[one]) ? `${one}-new` : one,
     );
-  const copies = [...parts].map(({ imported: _, identifiers: __, ...one }) =>
+  const copies = [...parts].map((one) =>
     renamed({
       ...one,
+      imported: undefined,
+      identifiers: undefined,
       name: `New ${one.name}`,
       order: one.order + 1000,
       ...OWN_VALUES[one.type](one),

@@ -2,7 +2,7 @@ import type { ChangeStep } from '#bundle/plan/changeStep.ts';
 import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import { lastOptionValue } from '#formats/pacemaker/cib.ts';
 import { primitivesOf } from '#formats/pacemaker/relations.ts';
-import { dataMountOf, Mount, Service, volumeOf } from '#kinds/common/index.ts';
+import { candidateServersOf, dataMountOf, Mount, Service, volumeOf } from '#kinds/common/index.ts';
 import type { ChangeContext, ChangeSide } from '#kinds/contract/kindPlanner.ts';
 import type { RunningCluster } from '#kinds/contract/runningState.ts';
 import { activeIn } from './clusterServices.ts';
@@ -65,10 +65,10 @@ function volumesOf(id: ElementId, { index, paths }: ChangeSide): readonly Elemen
   ];
 }
 
-function isRunning({ id, type }: ElementBase, { hosts, clusters }: Running): boolean {
-  const items = [...hosts.values()].flatMap((host) => [
-    ...itemsOf(host, type === Mount.type ? 'mount' : 'unit').values(),
-  ]);
+function isRunning(user: ElementBase, { hosts, clusters }: Running): boolean {
+  const { id, type } = user;
+  const own = isA(Mount, user) || isA(Service, user) ? candidateServersOf(user).map((one) => hosts.get(one)) : [];
+  const items = own.flatMap((host) => [...itemsOf(host, type === Mount.type ? 'mount' : 'unit').values()]);
   return (
     items.some(({ ownerIds }) => ownerIds.includes(id)) ||
     [...clusters.values()].flatMap(activeIn).some(({ elementIds }) => elementIds?.[0] === id)

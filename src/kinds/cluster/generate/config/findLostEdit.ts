@@ -26,7 +26,7 @@ function findIdleFence(plan: ClusterPlan, { index }: ViewContext): string | unde
 }
 
 /** Finds members of a group that the design ran together at the import, and now places separately. */
-function findSplitGroup({ resources }: Cib, { cluster, units, ids }: ClusterPlan): string | undefined {
+export function findSplitGroup({ resources }: Cib, { cluster, units, ids }: ClusterPlan): string | undefined {
   const before = new Map(
     importedCibOf(cluster)?.resources.map((one) => [one.id, one.form === 'primitive' ? one.baseline?.unit : undefined]),
   );

@@ -16,10 +16,11 @@ import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
 import { toOptions } from '../../model/cibStatements.ts';
 import { importedCibOf } from '../../model/importedCib.ts';
 import { requireCurrent } from '../config/clusterCib.ts';
+import { findSplitGroup } from '../config/findLostEdit.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
 import { interimCib, withStopped } from './interimCib.ts';
 import { monitorStep, newMonitors } from './monitorStep.ts';
-import { placeResources } from './predictActions.ts';
+import { placeResources, type Placement } from './predictActions.ts';
 import { pushStep, type Pushed } from './pushStep.ts';
 import { requireMovedPaths, requireNoLoop } from './requireSoundCib.ts';
 import { isSameStatement, rebaseCib } from './rebaseCib.ts';
@@ -72,6 +73,9 @@ export function cibSteps(
   if (imported) requireCurrent(target, imported, change.after);
   requireMovedPaths(live, target);
   requireNoLoop(live, target);
+  const split = findSplitGroup(target, change.after);
+  if (split !== undefined && !findSplitGroup(live, change.before))
+    throw new ConfigProblem(split, current.cluster.id, 'manager');
   const isHeld = ({ elementIds = [] }: CibPrimitive): boolean => context.stoppedIds.has(elementIds[0] ?? '');
   const running = placeResources(live, simulatedPlacement(current, context.current));
   const paused = withStopped(live, isHeld);

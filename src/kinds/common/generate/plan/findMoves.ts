@@ -23,7 +23,7 @@ export function findMoves(context: ChangeContext): readonly Move[] {
   const ofMounts = before.index.all(Mount).flatMap((holder) => {
     const [fromId, toId] = [holder.sourceId, successorOf(holder, context)?.sourceId];
     const isClient = fromId === toId && exports.some(({ id }) => id === fromId);
-    return toId !== undefined && !isClient && isOtherVolume(fromId, toId, context) ? { holder, fromId, toId } : [];
+    return fromId && toId && !isClient && isOtherVolume(fromId, toId, context) ? { holder, fromId, toId } : [];
   });
   const ofExports = exports.flatMap((holder) => {
     const { id } = holder;
@@ -60,6 +60,10 @@ export function successorOf(mount: Mount, { after }: ChangeContext): Mount | und
   );
 }
 
-export function isOtherVolume(fromId: ElementId, toId: ElementId, { before, after }: ChangeContext): boolean {
+export function isOtherVolume(
+  fromId: ElementId | undefined,
+  toId: ElementId | undefined,
+  { before, after }: ChangeContext,
+): boolean {
   return volumeOf(fromId, before.paths).join() !== volumeOf(toId, after.paths).join();
 }

@@ -110,7 +110,7 @@ function mustUnmount(
   const mount = before.index.find(Mount, line.elementIds[0]);
   if (mount && isOtherVolume(mount.sourceId, (successorOf(mount, context) ?? mount).sourceId, context)) return true;
   // Another fsid makes the handles of a client stale, and the version is negotiated only when it mounts.
-  if (mount && isNfs(line) && manualIds.has(mount.sourceId)) return true;
+  if (mount && isNfs(line) && manualIds.has(mount.sourceId ?? '')) return true;
   if (!isNfs(line) && !before.index.find(Service, line.elementIds[0])) return false;
   const [from, to] = [serverAddressOf(line, hostId, before), serverAddressOf(next, hostId, after)];
   return fieldOf(line, 0) !== fieldOf(next, 0) || (from !== undefined && to !== undefined && from !== to);

@@ -156,8 +156,8 @@ function moveStep(relocation: Relocation, context: ChangeContext): ChangeStep {
     !to || !isHidden
       ? copy()
       : from?.sourceId === to.sourceId
-        ? `Move the files from ${places(from.path)}.`
-        : mounting(to.sourceId, after).join(` ${copy(TEMPORARY)} `);
+        ? `Move the files from ${places(from?.path)}.`
+        : mounting(to.sourceId ?? '', after).join(` ${copy(TEMPORARY)} `);
   const step = manualStep('first', {
     title: `Move the data of ${service.name} by hand`,
     explanation: `The plan never moves data. The service stays stopped during this step. Work on the host that ran it. ${how}`,
@@ -182,6 +182,6 @@ function moveStep(relocation: Relocation, context: ChangeContext): ChangeStep {
     ...step,
     phase: 'cluster',
     stage: 'data-check',
-    ...(from && to && { copies: { fromId: from.sourceId, toId: to.sourceId, userId: service.id } }),
+    ...(from?.sourceId && to?.sourceId && { copies: { fromId: from.sourceId, toId: to.sourceId, userId: service.id } }),
   };
 }

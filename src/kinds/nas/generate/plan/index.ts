@@ -33,7 +33,7 @@ export function plan(context: ChangeContext): ChangePart {
     handles: ({ id }, field) => {
       const hostId = (after.index.find(Export, id) ?? before.index.find(Export, id))?.filerId;
       const isServed = [before, after].every(({ index }) => index.find(Filer, hostId) ?? index.find(NfsServer, hostId));
-      return isServed && (field === undefined || EXPORTED.test(field));
+      return isServed && (field === undefined || field === 'statements' || EXPORTED.test(field));
     },
     handlesStep: ({ stage, elementIds: [serverId] }) =>
       stage === 'nfs-directories' && before.index.get(serverId) !== undefined,
@@ -43,14 +43,16 @@ export function plan(context: ChangeContext): ChangePart {
   };
 }
 
-/** An imported export whose clients the design does not list has resources that no edit of the design reaches. */
+/** If version 0.3.0 has imported an export to a subnet, no edit of the design reaches its resources. */
 function unlistedSteps(
   { id, after, fields }: ElementChange,
-  { before, current }: ChangeContext,
+  { before, current, after: target }: ChangeContext,
 ): readonly ChangeStep[] {
   const old = before.index.find(Export, id);
   const mount = before.index.find(Mount, before.index.find(NfsServer, old?.filerId)?.mountId);
-  const isListed = current.managed.some(({ elementIds }) => elementIds[0] === id);
+  const isListed = (after && (after.imported?.statements ?? old?.imported?.statements) ? target : current).managed.some(
+    ({ elementIds }) => elementIds[0] === id,
+  );
   if (!old?.imported || !mount || isListed || (after && !fields.some((field) => EXPORTED.test(field)))) return [];
   const { file, line } = old.imported;
   const action = isA(Export, after)

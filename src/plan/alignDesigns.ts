@@ -84,10 +84,14 @@ function withEnteredValues(current: Design, target: Design): Design {
   // A server that the import does not have is added by the change, also if an entered list names it.
   const isNewServer = (id: unknown): boolean =>
     typeof id === 'string' && !current.elements[id] && target.elements[id]?.type === 'server';
-  const withoutNewServers = (element: ElementBase, fields: readonly string[]): ElementBase =>
+  const asOfToday = (element: ElementBase, fields: readonly string[]): ElementBase =>
     fields.reduce((one, field) => {
       const value = fieldValue(one, field);
-      return Array.isArray(value) ? withFields(one, { [field]: value.filter((id) => !isNewServer(id)) }) : one;
+      if (!Array.isArray(value)) return one;
+      // What the change removes is still in the list today.
+      const assumed = [fieldValue(current.elements[one.id] ?? one, field)].flat();
+      const removed = assumed.filter((id) => typeof id === 'string' && current.elements[id] && !target.elements[id]);
+      return withFields(one, { [field]: [...value.filter((id) => !isNewServer(id)), ...removed] });
     }, element);
   const entered = Object.values(current.elements).flatMap((before): ElementChange[] => {
     const after = target.elements[before.id];
@@ -95,7 +99,7 @@ function withEnteredValues(current: Design, target: Design): Design {
     // The disks of a drawn fence device are LUNs, whose paths to the hosts the import does not have.
     const usable = fields.filter((field) => field !== 'diskIds' || target.imported);
     return after && usable.length > 0
-      ? [{ id: before.id, before, after: withoutNewServers(after, usable), fields: usable }]
+      ? [{ id: before.id, before, after: asOfToday(after, usable), fields: usable }]
       : [];
   });
   const filled = applyChanges(current, entered, target);

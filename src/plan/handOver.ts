@@ -11,8 +11,6 @@ import { Service } from '#kinds/common/index.ts';
 import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
 import { unifiedDiff } from './unifiedDiff.ts';
 
-const IN_ONE_EDIT = 'Make the changes in one edit, with pcs cluster edit or crm configure edit xml.';
-
 const MAX_NAMED = 8;
 
 export interface HandedOver {
@@ -70,12 +68,12 @@ function onlyPrepares(step: ChangeStep, isAhead: boolean, { before, blankIds }: 
 }
 
 function byHand(automated: ChangeStep): ChangeStep {
-  const { preview: _, done: __, same: ___, copied, ...step } = automated;
+  const { preview: _, same: __, copied, ...step } = automated;
   const { title, explanation, commands, push } = step;
   const text = (cib: Cib): string => textOf(xmlLines(printCib(cib)));
   const advice = [
     explanation,
-    push && IN_ONE_EDIT,
+
     copied && `The files to copy are ${copied.paths.join(', ')}.`,
   ].filter(Boolean);
   return {
@@ -85,7 +83,8 @@ function byHand(automated: ChangeStep): ChangeStep {
     outcome: 'partial',
     ...(advice.length > 0 && { explanation: advice.join(' ') }),
     commands: [],
-    ...(push ? { diff: unifiedDiff('cib.xml', text(push.from), text(push.cib)) } : { manualCommands: commands }),
+    ...(!copied && { manualCommands: commands }),
+    ...(push && { diff: unifiedDiff('cib.xml', text(push.from), text(push.cib)) }),
     undo: 'Revert it by hand.',
   };
 }

@@ -95,18 +95,21 @@ export function requireKnownValues(texts: readonly string[], index: DesignIndex)
   );
   // The placeholder for a data directory is the path of its mount, which steps may use.
   for (const mount of index.all(Mount)) if (!placeholderFields(mount).includes('path')) words.delete(mount.path);
-  for (const element of index.elements) {
-    const field = placeholderFields(element).find((name) => {
+  const missing = index.elements.flatMap((element) => {
+    const fields = placeholderFields(element).filter((name) => {
       const value = fieldValue(element, name);
       // Accepting a placeholder does not accept a stand-in, which the user has never seen.
       if (!standInFields(element).includes(name) && !unknownFields(element, index.design).includes(name)) return false;
       return typeof value === 'string' && /[/:]|\..*\.|^\w{33}$/.test(value) && words.has(value);
     });
-    if (field !== undefined) {
-      const message = `The plan requires a value that the imported files do not specify: ${describeUnknown(element, [field], index)}. Enter it in the target.`;
-      throw new ConfigProblem(message, element.id, field);
-    }
-  }
+    return fields.length > 0 ? { element, fields } : [];
+  });
+  const [first] = missing;
+  if (!first) return;
+  const list = missing.map(({ element, fields }) => describeUnknown(element, fields, index)).join('; ');
+  const [values, them] = missing.length > 1 ? ['values', 'them'] : ['a value', 'it'];
+  const message = `The plan requires ${values} that the imported files do not specify: ${list}. Enter ${them} in the target.`;
+  throw new ConfigProblem(message, first.element.id, first.fields[0] ?? '');
 }
 
 /** The hostnames that are not stand-ins. A later side takes precedence. */

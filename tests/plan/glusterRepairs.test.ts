@@ -216,3 +216,18 @@ describe('a volume whose hosts were not collected', () => {
     );
   });
 });
+
+describe('a replaced server of a pool whose addresses are unknown', () => {
+  const imported = importFiles({ 'info.txt': volumeInfo(BRICK) }).design;
+  const current = patched(imported, { [elementsOf(imported, 'network')[0].id]: { cidr: '10.5.0.0/24' } });
+  const target = replacing(current, 'ash', 'elm', '10.5.0.9');
+
+  test('asks for all missing addresses at once', () => {
+    expect(refusalOf(current, target)).toMatch(/birch.*cedar/);
+  });
+
+  test('does not need the address of the server that leaves', () => {
+    const ips = elementsOf(target, 'address').map(({ id }, at) => [id, { ip: `10.5.0.${at + 1}` }]);
+    expect(refusalOf(current, patched(target, Object.fromEntries(ips)))).toBeUndefined();
+  });
+});

@@ -6,7 +6,7 @@ import { describeShared } from '../support/describeShared.ts';
 import { sharedPath } from '../support/shared.ts';
 import { AIMED } from './aimedChanges.ts';
 import { collected, replacing } from './glusterHosts.ts';
-import { commandsOf, refusalOf } from './planning.ts';
+import { commandsOf, patched, refusalOf } from './planning.ts';
 import { inOrder, planOf } from './repairs.ts';
 
 const fileOf = ({ files }, name) => files.find(({ path }) => path === name).content;
@@ -42,7 +42,7 @@ describe('data that gets other storage', () => {
 
   test('17: the copy names the device and the commands, and is tested', () => {
     const [copy, release] = handedOver(AIMED.otherFilesystem(), [COPY, 'Unmount the copy']);
-    expect(copy.explanation).toMatch(/drbdadm primary pgdata9.*Mount \/dev\/drbd20.*rsync/);
+    expect(copy.explanation).toMatch(/drbdadm primary pgdata9.*mount -t xfs \/dev\/drbd20.*rsync/);
     expect(copy.check).toContain('has_copy');
     expect(release.explanation).toContain('drbdadm secondary pgdata9');
   });
@@ -112,6 +112,17 @@ test('15: imported GlusterFS peers open their own range of brick ports', () => {
     'Add elm to the trusted pool',
   ]);
   expect(open.commands).toContain(`open_port tcp "$(gluster_brick_ports)" 10.5.0.9 'Change plan'`);
+});
+
+test('an imported NFS client keeps the options of its mount', () => {
+  expect(commandsOf(planOf(...AIMED.nfsAddress())).match(/^set_.*\/srv\/files.*/gm)).toEqual([
+    'set_source /srv/files nfs1:/srv/nfs/files',
+  ]);
+});
+
+test('a copy under root_squash asks for root access', () => {
+  const sides = AIMED.otherFiler().map((one) => patched(one, { 'export-kolab': { rootSquash: 'root_squash' } }));
+  expect(handedOver(sides, [COPY])[0].explanation).toContain('no_root_squash');
 });
 
 test('16: another preferred node says how to move there', () => {

@@ -49,7 +49,8 @@ A host that the plan removes is skipped if it does not answer within 30 seconds,
 
 ${NEW_BUNDLE}
 
-The commands below use the functions in \`steps/lib.sh\`. \`$WORK\` is the folder in which a step keeps its backups.`;
+The commands below use the functions in \`steps/lib.sh\`. \`$WORK\` is the folder in which a step keeps its backups.
+To run the commands of a manual step, copy this folder to the host, start \`bash steps/run.sh paste STEP\` as root, paste them, and press Ctrl+D.`;
   return `${[usage, ...stepBlocks(plan, '## ', escapeMarkdown)].join('\n\n')}\n`;
 }
 

@@ -1,6 +1,7 @@
 import type { ElementId } from '#core/model/element.ts';
 import { Address, isBelow } from '#kinds/common/index.ts';
 import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
+import { isStandIn } from '../unknownValues.ts';
 import type { ClusterServices } from './clusterServices.ts';
 import { fieldsOf, itemsOf, type HostItems } from './hostItems.ts';
 import { runningStateOf } from './runningStateOf.ts';
@@ -120,6 +121,8 @@ function peerProblems({ hosts, ends, context, nameOf }: Moment): readonly string
   return active.flatMap((one) =>
     active.flatMap((other) => {
       if (one.serverId === other.serverId || one.poolId !== other.poolId) return [];
+      // No step can enter an address that the import lacks, so the plan asks for that.
+      if (other.ips.every((ip) => isStandIn(ip, context))) return [];
       const lacks = (kind: 'hosts' | 'port', words: readonly string[]): boolean =>
         ends.some((end) => [...end.values()].some((items) => isListed(kind, words, items))) &&
         !isListed(kind, [...words, 'all'], hosts.get(one.serverId));

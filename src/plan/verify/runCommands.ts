@@ -96,6 +96,10 @@ const COMMANDS: Readonly<Record<string, Command>> = {
     for (const path of args) if (path.startsWith('/etc/')) putFile(items, path, []);
   },
   set_line: setLine,
+  set_source: ([point = '', source = ''], shell) => {
+    const line = shell.items.get(`fstab ${fieldsOf(point).join(' ')}`)?.value;
+    if (line) setLine(['/etc/fstab', '2', point, line.replace(/^\S+/, () => source)], shell);
+  },
   corosync_edit: ([blocks = '', name, statement], { items }) => {
     const isBlock = statement?.endsWith('}') === true;
     setStatement(items, `corosync ${blocks} ${name}`, '/etc/corosync/corosync.conf', isBlock ? undefined : statement);

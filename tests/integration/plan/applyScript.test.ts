@@ -66,6 +66,11 @@ describe.concurrent.skipIf(!hasTools(...PLAN_LAB_TOOLS))('apply.sh', () => {
         output: expect.stringContaining('but the plan expects "500"'),
       });
       expect(hosts.files()[CIB]).toBe(before[CIB]);
+      await hosts.run(
+        'alice',
+        `bash /shared/plan/steps/run.sh paste ${steps.length} <<'END'\n${steps.at(-1).manualCommands.join('\n')}\nEND`,
+      );
+      expect(await hosts.apply(done)).toMatchObject({ code: 0 });
     }));
 
   test('refuses a cluster with a node that is offline', () =>

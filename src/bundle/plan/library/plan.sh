@@ -156,6 +156,12 @@ set_line() {
     END { put() }'
 }
 
+# set_source POINT SOURCE: changes only the source of a line in /etc/fstab.
+set_source() {
+  # shellcheck disable=SC2016
+  POINT=$1 SOURCE=$2 rewrite_file /etc/fstab awk '$1 !~ /^#/ && $2 == ENVIRON["POINT"] { $1 = ENVIRON["SOURCE"] } { print }'
+}
+
 # line_facts FIELD COMPARED VALUE...: facts for the lines of a table in which field number FIELD is one of the values. The fact
 # is field number COMPARED, where 0 is the whole line.
 line_facts() {
@@ -336,9 +342,11 @@ has_edits() {
 
 # has_copy MOUNT FROM TO: where MOUNT is mounted, TO must hold every file that FROM still has, with its size, owner and mode.
 has_copy() {
+  local old
   mountpoint -q "$1" || return 0
   [ -d "$3" ] && [ -n "$(ls -A "$3")" ] || { [ -d "$2" ] && [ -d "$3" ]; } || { say "  $3 is missing or empty on $HOST"; return 1; }
-  [ -z "$(comm -23 <(file_list "$2" "$3") <(file_list "$3" "$2"))" ] || { say "  $3 lacks files of $2 on $HOST"; return 1; }
+  old=$(file_list "$2" "$3") || { say "  $2 cannot be read completely on $HOST"; return 1; }
+  [ -z "$(comm -23 <(say "$old") <(file_list "$3" "$2"))" ] || { say "  $3 lacks files of $2 on $HOST"; return 1; }
 }
 
 # file_list DIRECTORY EXCEPT
@@ -376,7 +384,7 @@ run_action() {
   # The runbook's steps keep their records with those of the bundle that set up this host, if there was one.
   for folder in "$STATE"/*/15-files.sh; do [ ! -e "$folder" ] || DESIGN=$(basename "$(dirname "$folder")"); done
   WORK=$record/${2:-}
-  case $1 in run | receive | pass) (umask 077 && mkdir -p "$STATE/.plans" "$WORK") ;; esac
+  case $1 in run | receive | pass | paste) (umask 077 && mkdir -p "$STATE/.plans" "$WORK") ;; esac
   # A step goes on when apply.sh is killed, so the next run waits for it. The programs that a step starts do not inherit the lock.
   if [ -d "$record" ] && [ -z "${QUORATE_LOCKED:-}" ]; then
     flock -n "$record" true || say "  waiting for a step of an earlier run to end on $HOST" >&2
@@ -390,6 +398,11 @@ run_action() {
     health) check_health ;;
     progress) if [ -e "$record/complete" ]; then say complete; elif [ -e "$record" ]; then say begun; fi ;;
     complete) mkdir -p "$record" && outdate_bundles "$record/complete" ;;
+    paste)
+      mkdir -p "$STATE/$DESIGN"
+      eval "$(cat)"
+      install_staged
+      ;;
     pass) : >"$WORK/passed" ;;
     passed) [ -e "$WORK/passed" ] ;;
     reset) rm -rf "$record" ;;

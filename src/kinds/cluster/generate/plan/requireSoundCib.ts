@@ -16,16 +16,16 @@ export function requireMovedPaths(live: Cib, target: Cib): void {
   const left = [...directoriesOf(live)].flatMap(([id, path]) =>
     now.has(id) && ![...now.values()].includes(path) ? path : [],
   );
-  for (const { id, parameters, elementIds = [] } of primitivesOf(target)) {
-    const stale = parameters.find(
-      ({ value }) =>
-        left.some((path) => isBelow(value, path)) &&
-        ![...now.values()].some((path) => isBelow(value, path) && left.some((old) => isBelow(path, old))),
-    );
-    if (!stale) continue;
-    const message = `The parameter ${stale.name} of ${id} is ${stale.value}, but that mount point changes. Change the path in the target too.`;
-    throw new ConfigProblem(message, elementIds[0], 'parameters');
-  }
+  const isStale = (value: string): boolean =>
+    left.some((path) => isBelow(value, path)) &&
+    ![...now.values()].some((path) => isBelow(value, path) && left.some((old) => isBelow(path, old)));
+  const owners = primitivesOf(target).filter(({ parameters }) => parameters.some(({ value }) => isStale(value)));
+  const stale = owners.flatMap(({ id, parameters }) =>
+    parameters.flatMap(({ name, value }) => (isStale(value) ? `${name} of ${id} is ${value}` : [])),
+  );
+  if (stale.length === 0) return;
+  const message = `The parameter ${stale.join(', ')}, but that mount point changes. Change ${stale.length > 1 ? 'these paths' : 'the path'} in the target too.`;
+  throw new ConfigProblem(message, owners[0]?.elementIds?.[0], 'parameters');
 }
 
 /** @throws ConfigProblem if the new constraints contradict the groups and orders that an imported cluster keeps. */

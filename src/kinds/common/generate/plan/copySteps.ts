@@ -34,7 +34,7 @@ export function copySteps(move: Move, context: ChangeContext): readonly ChangeSt
   const isOnHosts = isA(Mount, holder) || isA(Service, holder);
   const step = manualStep('first', {
     title: `Copy the data of ${isA(Mount, holder) ? holder.path : holder.name} to its new storage by hand`,
-    explanation: `The plan never moves data. Nothing may write to it from now until the switch, including clients that are not in the design. ${howToCopy(move, context)} Keep the old storage until you have tested the new one.`,
+    explanation: `The plan never moves data. Nothing may write to it from now until the switch, including clients that are not in the design. ${howToCopy(move, context)}${copyAdvice(fromId, toId, context)}`,
     hostIds: isOnHosts ? candidateServersOf(holder) : [],
     needs: [
       facts.byHand,
@@ -88,6 +88,27 @@ function howToCopy({ holders: [holder], fromId, toId }: Move, { before, after }:
   return `Work on the host that ran ${holder.name}. ${activation(toId, after).join(copy)}`;
 }
 
+/** What applies to every copy, as further sentences. */
+export function copyAdvice(
+  fromId: ElementId | undefined,
+  toId: ElementId | undefined,
+  { before, after }: ChangeContext,
+): string {
+  const isSquashed = [pathOf(fromId ?? '', before), pathOf(toId ?? '', after)].some(
+    (path) => path?.share?.squashesRoot,
+  );
+  return [
+    isSquashed &&
+      ' Under root_squash, a client can neither read private files nor set owners. Export with no_root_squash to the host that copies, until the copy has been tested.',
+    ' Keep the old data until you have tested the new place.',
+    before.index.design.imported &&
+      before.paths.needs(fromId).length > 0 &&
+      ' Imported constraints on the old storage stay until a plan removes that storage, so do not stop it before.',
+  ]
+    .filter((text) => typeof text === 'string')
+    .join('');
+}
+
 /** The directory on which new storage is mounted for a copy. */
 export const TEMPORARY = '/mnt/quorate-copy';
 
@@ -98,7 +119,10 @@ export function mounting(storageId: ElementId, side: ChangeSide): Around {
   const { device = 'the new storage', fstype, share } = pathOf(storageId, side) ?? {};
   const format = share ? '' : `If ${device} is still empty, create its ${fstype ?? 'new'} filesystem. `;
   const [start, stop] = activation(storageId, side);
-  return [`${start}${format}Mount ${device} on ${TEMPORARY}.`, `Unmount ${TEMPORARY}.${stop}`];
+  return [
+    `${start}${format}Run mount${fstype ? ` -t ${fstype}` : ''} ${device} ${TEMPORARY}, after creating that directory.`,
+    `Unmount ${TEMPORARY}.${stop}`,
+  ];
 }
 
 function activation(storageId: ElementId, { index, paths, managed }: ChangeSide): Around {

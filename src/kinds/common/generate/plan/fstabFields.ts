@@ -16,7 +16,11 @@ export const fieldOf = (line: ConfigLine | undefined, at: number): string =>
 export const pointOf = (line: ConfigLine | undefined): string => fieldOf(line, 1);
 export const isNfs = (line: ConfigLine | undefined): boolean => /^nfs4?$/.test(fieldOf(line, 2));
 
-export function editCommand({ key, after }: LineChange): string {
+/** A line keeps the options that it has on the host, unless they change. */
+export function editCommand({ key, before, after }: LineChange): string {
+  const [source = '', ...rest] = after?.text.split(' ') ?? [];
+  if (isNfs(after) && before?.text.endsWith(` ${rest.join(' ')}`))
+    return ['set_source', key, source].map(quoteShell).join(' ');
   return ['set_line', '/etc/fstab', '2', key, ...(after ? [after.text] : [])].map(quoteShell).join(' ');
 }
 

@@ -13,7 +13,7 @@ import { Service } from '../../model/elements/service.ts';
 import { pathInside } from '../../model/pathInside.ts';
 import { isStateless } from '../../model/workload.ts';
 import { volumeOf } from '../../model/volumeOf.ts';
-import { mounting, TEMPORARY } from './copySteps.ts';
+import { copyAdvice, mounting, TEMPORARY } from './copySteps.ts';
 import { successorOf } from './findMoves.ts';
 
 /** A service that stays, and whose data gets another path or another filesystem. */
@@ -160,7 +160,7 @@ function moveStep(relocation: Relocation, context: ChangeContext): ChangeStep {
         : mounting(to.sourceId ?? '', after).join(` ${copy(TEMPORARY)} `);
   const step = manualStep('first', {
     title: `Move the data of ${service.name} by hand`,
-    explanation: `The plan never moves data. The service stays stopped during this step. Work on the host that ran it. ${how}`,
+    explanation: `The plan never moves data. The service stays stopped during this step. Work on the host that ran it. ${how}${copyAdvice(from?.sourceId, to?.sourceId, context)}`,
     hostIds,
     ...(to &&
       !isHidden && {

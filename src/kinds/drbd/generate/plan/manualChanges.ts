@@ -50,6 +50,6 @@ export function procedureFor(
     : isA(Resource, element) && fields.some((field) => /^(?:port|networkIds)$/.test(field));
   if (!isReconnected) return undefined;
   return {
-    text: 'DRBD loses its connection, so a primary could run its fence handler. Put the other nodes in standby first, or take the resource down there. Then edit the files on all hosts, run drbdadm adjust on the primary, and bring the others back. There is no second copy until they have synchronized.',
+    text: 'DRBD loses its connection, so a primary could run its fence handler. Unless the cluster is stopped anyway, put the other nodes in standby first, or take the resource down there. Then edit the files on all hosts, run drbdadm adjust on the primary, and bring the others back. There is no second copy until they have synchronized.',
   };
 }

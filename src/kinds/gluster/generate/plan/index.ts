@@ -71,7 +71,7 @@ export function plan(context: ChangeContext): ChangePart {
     ...(volumes.length > 0 && { functions }),
     caveats: peers.map(
       ({ peer }) =>
-        `GlusterFS clients that are not in the design must be able to resolve and reach ${after.hostNames.get(peer.serverId)} before it gets a brick.`,
+        `GlusterFS clients that are not in the design must be able to resolve and reach ${after.hostNames.get(peer.serverId)} before it gets a brick. It must also resolve and accept each peer whose address is unknown.`,
     ),
     handles: (change, field) =>
       (field === undefined && (leavingIds.has(change.id) || peers.some(({ peer }) => peer.id === change.id))) ||

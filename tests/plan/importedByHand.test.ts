@@ -46,14 +46,14 @@ group g_db fs nfsd share vip db notify`;
 
   test('has its new address written to their fstab and to the resources that name it', () => {
     const commands = commandsOf(planOf(current, moved));
-    expect(commands).toContain(`set_line /etc/fstab 2 /mnt/share '${otherIp}:/srv/db/share `);
+    expect(commands).toContain(`set_source /mnt/share ${otherIp}:/srv/db/share\n`);
     expect(commands).toMatch(new RegExp(`notify .*source_host.*${otherIp}`));
   });
 
   test('is mounted by the name that the user enters, which the client learns first', () => {
     const named = patched(moved, { [first(current, 'nfs-server').id]: { hostName: 'files' } });
     expect(commandsOf(planOf(current, named))).toMatch(
-      new RegExp(`'${otherIp} files'[^]*/etc/fstab 2 /mnt/share 'files:`),
+      new RegExp(`'${otherIp} files'[^]*set_source /mnt/share files:`),
     );
   });
 

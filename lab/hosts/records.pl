@@ -19,7 +19,8 @@ while (1) {
     last if (stat $mount)[0] == (stat '/')[0];
     # The file is closed after each request, so that the cluster can unmount the filesystem.
     if (defined $record) {
-      sysopen my $file, "$mount/$name", O_WRONLY | O_APPEND | O_CREAT or last;
+      # With root_squash the file belongs to nobody, and fs.protected_regular refuses O_CREAT for it in a sticky directory.
+      sysopen my $file, "$mount/$name", O_WRONLY | O_APPEND | (-e "$mount/$name" ? 0 : O_CREAT) or last;
       my $text = "\n$record\n";
       last unless (syswrite($file, $text) // 0) == length $text and $file->sync and close $file;
       print $client "ok\n";

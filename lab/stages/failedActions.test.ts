@@ -28,3 +28,15 @@ test('a failure from the loss of the storage stays explained after the recovery,
   expect(actions.check(status('monitor', 'kolab1'), cut, [healthy]).observed).toBe('none');
   expect(actions.check(status('monitor', 'kolab1', 2), cut, [healthy]).observed).toContain('monitor');
 });
+
+test.each([
+  ['monitor', 7, true, /^none$/],
+  ['monitor', 7, false, /^monitor/],
+  ['monitor', 1, true, /^monitor/],
+  ['stop', 7, true, /^stop/],
+])('a %s with the exit code %i, on a node that is joining: %s', (task, code, pending, observed) => {
+  const xml = status(task, 'kolab1')
+    .replace('<failures>', `<nodes><node name="kolab1" pending="${pending}"/></nodes>$&`)
+    .replace(' call=', ` exitcode="${code}"$&`);
+  expect(new FailedActions(plan).check(xml, without('server-kolab1'), [healthy]).observed).toMatch(observed);
+});

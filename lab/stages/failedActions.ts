@@ -33,6 +33,7 @@ export class FailedActions {
       const identity = `${key} ${node} ${call} ${failure['last-rc-change']}`;
       if (this.#seen.includes(identity)) continue;
       this.#seen.push(identity);
+      if (isFromShutdown(failure, xml ?? '')) continue;
       const action = { resourceId: key.slice(0, key.lastIndexOf(`_${task}_`)), task, node };
       if (!outcomes.some((after) => isCaused(action, this.#plan, before, after)))
         this.#unexpected.push(`${task} of ${action.resourceId} on ${node} (${exitstatus})`);
@@ -40,6 +41,17 @@ export class FailedActions {
     return { subject: 'Unexpected failed actions', expected: 'none', observed: list(this.#unexpected) };
   }
 }
+
+/**
+ * During a shutdown, systemd stops the units that an OCF agent has started, such as the NFS server, without waiting for Pacemaker. A monitor
+ * can notice that. Pacemaker lists it only while the node rejoins, and then discards it.
+ */
+function isFromShutdown({ task, node, exitcode }: Readonly<Record<string, string>>, xml: string): boolean {
+  const isJoining = attributesOf(xml, 'node').some(({ name, pending }) => name === node && pending === 'true');
+  return isJoining && task === 'monitor' && exitcode === NOT_RUNNING;
+}
+
+const NOT_RUNNING = '7';
 
 /** True if the fault takes the node, the resource or all storage away, or leaves locks that the resource cannot wait for. */
 function isCaused({ resourceId, task, node }: FailedAction, plan: LabPlan, before: Analysis, after: Analysis): boolean {

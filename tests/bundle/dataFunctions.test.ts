@@ -115,3 +115,11 @@ test.each([
   const mocks = `is_root_squashed() { :; }; stat() { echo root; }; find() { echo ${found}; }; cp() { echo "$*"; command cp "$@"; }`;
   expect(shell(`${BIND}; ${mocks}; ${COPY}`)).toMatchObject({ status, stdout: expect.stringContaining(text) });
 });
+
+test('the test for root squashing leaves nothing behind where a new file cannot be opened', () => {
+  const mocks = 'mktemp() { command mktemp "$@" && [ "$1" = -d ]; }; stat() { echo 65534; }';
+  expect(shell(`${mocks}; mkdir vol; is_root_squashed "$vol/data"; ls -A vol`)).toMatchObject({
+    status: 0,
+    stdout: '',
+  });
+});

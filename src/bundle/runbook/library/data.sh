@@ -98,13 +98,14 @@ set_aside() {
   say "  renamed $1 to $2"
 }
 
-# is_root_squashed PATH: succeeds unless root can create a file of its own in the nearest existing parent of the path.
+# is_root_squashed PATH: succeeds unless root can create a directory of its own in the nearest existing parent of the path.
 is_root_squashed() {
   local parent=$1 probe owner
   until parent=$(dirname "$parent") && [ -d "$parent" ]; do :; done
-  probe=$(mktemp -p "$parent" 2>/dev/null) || return 0
+  # In a sticky directory, fs.protected_regular would refuse to open a new file of the anonymous user, and leave it behind.
+  probe=$(mktemp -d -p "$parent" 2>/dev/null) || return 0
   owner=$(stat -c %u "$probe")
-  rm "$probe"
+  rmdir "$probe"
   [ "$owner" != "$EUID" ]
 }
 

@@ -50,13 +50,15 @@ describe.skipIf(!hasTools(...PLAN_LAB_TOOLS))(
     test.concurrent.for(cases)(
       '$kind, imported: $imports, OS: $os, seed $seed',
       async ({ kind, seed, ...setup }, { expect }) => {
-        const { variant, edited, design, files, target, plan } = drawChange(kind, setup, seed);
+        const { variant, edited, design, files, target, plan, splitsImportedGroup } = drawChange(kind, setup, seed);
         const steps = plan.value?.steps ?? [];
         const outline = [
           variant,
           ...edited.map((one) => JSON.stringify({ ...one, imported: undefined })),
           ...steps.map((one, at) => `${at + 1}. ${one.title}. ${one.explanation ?? ''}`),
         ].join('\n');
+        // No planner rearranges the groups of an import.
+        if (splitsImportedGroup) return expect(plan.error?.problems[0].message, outline).toContain('imported group');
         expect(plan.error, outline).toBeUndefined();
         expect(
           steps.some(({ commands }) => commands.length > 0),

@@ -8,6 +8,7 @@ import { elementsOf } from '../../import/findingsOf.ts';
 import { variants } from '../../variants/index.ts';
 import { deployedFiles, importDeployed } from './deployedFiles.ts';
 import { applyFix, DESIGN_MISTAKES, EDITS, FILE_MISTAKES } from './edits.ts';
+import { groupOf } from '../../../src/kinds/common/index.ts';
 
 export const KINDS = [...Object.keys(EDITS), 'fix of a design', 'fix of a file', 'several edits'];
 
@@ -63,6 +64,15 @@ function editOf(kind, pick, sound) {
   return (design) => applyFix(design, pick, ({ ruleId }) => /^(?:cluster|drbd)\//.test(ruleId) && !known.has(ruleId));
 }
 
+/** True if two services of one group are in different groups in the target. */
+function splitsGroup(design, target) {
+  const [before, after] = [design, target].map((one) => engine.analyze(one).index);
+  return elementsOf(design, 'service').some(({ id }) => {
+    const members = groupOf(id, before)?.services ?? [];
+    return new Set(members.flatMap((one) => groupOf(one.id, after) ?? [])).size > 1;
+  });
+}
+
 function attempt(kind, { imports, os }, pick) {
   const { id, design: sound } = drawDesign(os, pick);
   const edit = editOf(kind, pick, sound);
@@ -86,7 +96,8 @@ function attempt(kind, { imports, os }, pick) {
   assume(differences.length > 0 && (isEditedImport || JSON.stringify(deployedFiles(target)) !== JSON.stringify(files)));
   const plan = planChange({ design: current, isConfig: isImported }, target);
   const edited = Object.values(target.elements).filter((one) => one !== start.elements[one.id]);
-  return { edited, variant: id, design, files, target, plan };
+  const splitsImportedGroup = isImported && splitsGroup(start, target);
+  return { splitsImportedGroup, edited, variant: id, design, files, target, plan };
 }
 
 /** The first change of this kind that the seed gives. Its target differs from the running system, and has no new error. */

@@ -36,7 +36,7 @@ export function findSplitGroup({ resources }: Cib, { cluster, units, ids }: Clus
     for (const [first, ...rest] of groupBy(linked, (id) => before.get(id)).values()) {
       const other = rest.find((id) => now.get(id) !== now.get(first));
       if (other !== undefined)
-        return `The design now places ${first} and ${other} separately, but both are in the imported group ${group.id}. Undo that change.`;
+        return `The design now places ${first} and ${other} separately, but both are in the imported group ${group.id}. Undo that change, or split the group on the hosts and import the files again.`;
     }
   }
   return undefined;

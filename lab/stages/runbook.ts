@@ -56,7 +56,7 @@ export async function runPhase(lab: Lab, phase: Phase, confirm = confirmations(l
     await Promise.all(hosts.map((guest) => runScript(guest, PHASES[phase].file, confirm)));
     return;
   }
-  for (const guest of hosts) {
+  for (const guest of phase === 'secrets' ? sourcesFirst(lab, hosts) : hosts) {
     await guest.waitForSsh();
     if (phase === 'secrets') await fetchSecrets(lab, guest);
     await runScript(guest, PHASES[phase].file, confirm);
@@ -88,6 +88,13 @@ export async function runScript(guest: Guest, file: string, confirm: string): Pr
     },
   });
   return outputOf(result, `${file} on ${guest.name}`);
+}
+
+/** A quorum device generates certificates for the nodes, and the first node generates keys for the others. */
+function sourcesFirst({ plan }: Lab, hosts: readonly Guest[]): readonly Guest[] {
+  const copiesFor = (guest: Guest): number =>
+    plan.deployment.secrets.filter(({ hostIds, otherSide }) => !otherSide && hostIds.indexOf(guest.plan.id) > 0).length;
+  return hosts.toSorted((a, b) => copiesFor(a) - copiesFor(b));
 }
 
 /** Copies the secrets that other hosts have generated, as secrets/README.md describes. */

@@ -30,6 +30,8 @@ export function splitBrainEvents(lab: Lab): readonly NextEvent[] {
     await survivor.run(`${leave} && crm_resource --wait`);
     // Fencing and the outdated disk prevent a split brain, so both have to be overridden.
     await victim.run(`set -e
+drbdadm new-resource ${name}
+drbdadm new-minor ${name}
 drbdadm attach ${name}
 drbdadm disk-options --fencing=dont-care ${name}
 drbdadm primary --force ${name}

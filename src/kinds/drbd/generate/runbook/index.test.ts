@@ -138,7 +138,7 @@ describe('recovery from split brain', () => {
       expect(page).toContain(`On \`${host}\`, discard the changes`);
     }
     expect(page).toMatch(
-      /drbdadm disconnect kolab\n +drbdadm secondary kolab\n +drbdadm connect --discard-my-data kolab/,
+      /drbdadm disconnect kolab \|\| true\n +drbdadm secondary kolab\n +drbdadm connect --discard-my-data kolab/,
     );
   });
 

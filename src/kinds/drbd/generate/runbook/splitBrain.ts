@@ -76,11 +76,11 @@ function steps(plan: ResourcePlan, survivor: ReplicaPlan, victim: ReplicaPlan, c
   const back = withDisk(plan).length > 2 ? `${name}:${victim.host}` : name;
   const [stop, start] = around(plan, victim, manager);
   return `1. ${stop}
-1. On \`${victim.host}\`, discard the changes:
+1. On \`${victim.host}\`, discard the changes. The first two commands can fail if the resource is already up or disconnected:
 
    \`\`\`sh
    drbdadm up ${name} || true
-   drbdadm disconnect ${peer}
+   drbdadm disconnect ${peer} || true
    drbdadm secondary ${name}
    drbdadm connect --discard-my-data ${peer}
    \`\`\`

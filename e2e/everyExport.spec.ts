@@ -23,6 +23,7 @@ const FILES: Readonly<Record<string, readonly [name: string, start: string]>> = 
   PNG: ['nas.png', '\x89PNG'],
   'HTML page': ['nas.html', '<!doctype html>'],
   'draw.io file': ['nas.drawio', '<?xml'],
+  'placed DOT': ['nas.placed.dot', 'digraph'],
   DOT: ['nas.dot', 'digraph'],
   'reST block': ['nas.rst', '.. graphviz::'],
   'design file': ['nas.quorate.json', '{'],

@@ -102,7 +102,7 @@ test('an author configures and exports the diagram by keyboard alone @full', asy
   await pick(settings.getByLabel('Direction'), 'Top');
   await expect(arrow).not.toHaveAttribute('d', curved ?? '');
   await page.getByRole('button', { name: 'Legend' }).press('Enter');
-  await expect(page.getByRole('list', { name: 'Legend' })).toContainText('no access or stopped');
+  await expect(page.getByRole('list', { name: 'Legend' })).toContainText('no access (healthy secondary)');
   const fitted = await restOf(server);
   await page.getByRole('button', { name: 'Zoom in', exact: true }).last().press('Enter');
   expect(await restOf(server)).not.toEqual(fitted);

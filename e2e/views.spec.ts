@@ -60,7 +60,7 @@ test('three views follow a rename, and --check fails until they are exported aga
   const check = () => folder.sh('quorate render design.json --all-views --page md,rst -o . --check');
   const first = await exportAll(workbench, folder);
   expect(Object.keys(first).join(' ')).toBe(
-    'failover.dot failover.svg figures.md figures.rst main.dot main.svg network.dot network.svg',
+    'failover.dot failover.placed.dot failover.svg figures.md figures.rst main.dot main.placed.dot main.svg network.dot network.placed.dot network.svg',
   );
   store(first);
   expect(check()).toEqual({ status: 0, out: '', err: '' });

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { checkPngSize } from '#diagram/image/pngSize.ts';
 import type { SvgImage } from '#diagram/image/printImage.ts';
+import { measureText } from '#diagram/model/measureText.ts';
 import { QuorateError } from './errors.ts';
 import { loadResvg } from './loadResvg.ts';
 import { invalidOption } from './options.ts';
@@ -11,6 +12,9 @@ const require = createRequire(import.meta.url);
 
 /** Arimo has the metrics of Helvetica, with which the diagram was laid out. */
 const FONT = 'Arimo';
+
+/** The arrows, mathematical signs, lines, shapes and check marks that are taken from DejaVu Sans. */
+const SYMBOLS = /([\u2190-\u22ff\u2500-\u269c\u26a0\u26a1\u2713-\u2718\u2794\u27a1])/g;
 
 /** One of the files that the font is split into, by script. */
 interface Subset {
@@ -27,17 +31,27 @@ export async function rasterize(
   const tooLarge = checkPngSize(svgImage, scale);
   if (tooLarge !== undefined) throw new QuorateError('cannot-generate', [{ place: '', message: tooLarge }]);
   const subsets = fontSubsets();
-  const characters = new Set([...svgImage.text.matchAll(/>([^<]*)<\/text>/g)].flatMap(([, text = '']) => [...text]));
+  const characters = new Set(
+    [...svgImage.text.matchAll(/>([^<]*)<\/text>/g)].flatMap(([, text = '']) => [...text.replace(SYMBOLS, '')]),
+  );
   const missing = [...characters].filter((character) => !subsets.some(({ covers }) => covers.test(character)));
   if (missing.length > 0 && fonts.length === 0) {
     onWarning?.(
       `The built-in font lacks these characters: ${missing.slice(0, 20).join(' ')}. Supply a font, or use SVG.`,
     );
   }
-  const files = subsets.flatMap(({ name }) => [400, 700].map((weight) => `arimo-${name}-${weight}-normal.woff2`));
-  const builtIn = await Promise.all(files.map((file) => readFile(require.resolve(`@fontsource/arimo/files/${file}`))));
+  const svg = svgImage.text.replace(/<text ([^>]*)>([^<]*)<\/text>/g, withSymbolsApart);
+  const files = [
+    ...subsets.flatMap(({ name }) =>
+      [400, 700].map((weight) => require.resolve(`@fontsource/arimo/files/arimo-${name}-${weight}-normal.woff2`)),
+    ),
+    ...(svg === svgImage.text
+      ? []
+      : [require.resolve('@fontsource/dejavu-sans/files/dejavu-sans-latin-400-normal.woff2')]),
+  ];
+  const builtIn = await Promise.all(files.map((file) => readFile(file)));
   const resvg = await loadResvg();
-  const renderer = new resvg.Resvg(svgImage.text, {
+  const renderer = new resvg.Resvg(svg, {
     fitTo: { mode: 'zoom', value: scale },
     font: { fontBuffers: [...builtIn, ...fonts], defaultFontFamily: FONT, sansSerifFamily: FONT },
   });
@@ -48,6 +62,23 @@ export async function rasterize(
     image.free();
     renderer.free();
   }
+}
+
+/** resvg sets a whole line in the fallback font, which is wider. So each symbol and each run between them gets a position of its own. */
+function withSymbolsApart(element: string, attributes: string, text: string): string {
+  const runs = text.split(SYMBOLS);
+  if (runs.length === 1) return element;
+  const valueOf = (name: string): string => new RegExp(`\\b${name}="([^"]*)"`).exec(attributes)?.[1] ?? '';
+  const weight = valueOf('font-weight') === 'bold' ? 'bold' : 'normal';
+  const widthOf = (part: string): number =>
+    measureText(part.replace(/&[#\w]+;/g, '<'), Number(valueOf('font-size')), weight);
+  let x = Number(valueOf('x')) - widthOf(text) * ({ middle: 0.5, end: 1 }[valueOf('text-anchor')] ?? 0);
+  const spans = runs.map((run, at) => {
+    const span = `<tspan x="${x}" text-anchor="start"${at % 2 === 1 ? ' font-family="DejaVu Sans"' : ''}>${run}</tspan>`;
+    x += widthOf(run);
+    return span;
+  });
+  return `<text xml:space="preserve" ${attributes}>${spans.join('')}</text>`;
 }
 
 /** Latin comes first: the first file is the main font, and the others are fallbacks. */

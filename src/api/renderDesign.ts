@@ -4,7 +4,7 @@ import { viewName, viewsOf, viewStem } from '#core/model/views.ts';
 import { succeed, type Result } from '#core/result.ts';
 import { printDiagramDot } from '#diagram/dot/printDiagramDot.ts';
 import { embedDesignInPng } from '#diagram/image/extractDesignFromPng.ts';
-import { printDrawio, printImage, type ImageExtras, type SvgImage } from '#diagram/image/printImage.ts';
+import { printDrawio, printImage, printPlacedDot, type ImageExtras, type SvgImage } from '#diagram/image/printImage.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
 import { layersHiddenIn, PRESET_NAMES } from '#diagram/model/layerPresets.ts';
 import { withHiddenLayers } from '#diagram/model/setLayers.ts';
@@ -33,7 +33,7 @@ type Format = (typeof FORMATS)[number];
 
 /** Draws a design as DOT, SVG, PNG or draw.io. A partial image or a named view does not embed the design, so it reveals only what it shows. */
 export async function renderDesign(source: Design, options: UncheckedRenderOptions): Promise<string | Uint8Array> {
-  const format = oneOf('format', options.format, FORMATS);
+  const format = formatOf(options);
   const named = findView(source, options.view);
   const design = named ? source : withPreset(source, options.view);
   const view = named ?? design.view;
@@ -58,7 +58,7 @@ export async function renderViews(design: Design, options: UncheckedViewsOptions
   const metadata = isEnabled('embed', options.embed, false) ? printDesign(design) : undefined;
   const warned = new Set<string>();
   const files = await printFigures(engine, design, {
-    formats: [oneOf('format', options.format, FORMATS)],
+    formats: [formatOf(options)],
     pages: pages.map((page) => oneOf('pages', page, PAGE_FORMATS)),
     style: styleOf(options),
     hasBadges: isEnabled('badges', options.badges, true),
@@ -77,7 +77,7 @@ export async function renderViews(design: Design, options: UncheckedViewsOptions
 /** `metadata` is the design to embed in an SVG or PNG. */
 async function printFigure(
   figure: Figure,
-  format: Format,
+  format: Format | 'placed.dot',
   options: UncheckedViewsOptions,
   metadata: string | undefined,
 ): Promise<Result<string | Uint8Array, string>> {
@@ -88,7 +88,7 @@ async function printFigure(
     hasLegend: options.legend === true,
   };
   const warn = ({ warnings }: Figure): void => warnings.forEach((warning) => options.onWarning?.(warning));
-  if (format === 'dot') {
+  if (format === 'dot' && options.placed !== true) {
     warn(figure);
     return succeed(printDiagramDot(figure.diagram, look));
   }
@@ -96,6 +96,7 @@ async function printFigure(
   if (!laidOut.ok) return laidOut;
   warn(laidOut.value);
   const { layout, diagram } = laidOut.value;
+  if (format === 'dot' || format === 'placed.dot') return succeed(printPlacedDot(layout, diagram, look));
   if (format === 'drawio') return succeed(printDrawio(layout, diagram, look));
   if (format === 'svg') {
     return succeed(printImage(layout, diagram, look, { ...extras, ...(metadata !== undefined && { metadata }) }).text);
@@ -123,6 +124,13 @@ export function valueOf<T>(drawn: Result<T, string>): T {
 function isEnabled(option: string, value: unknown, byDefault: boolean): boolean {
   if (value !== undefined && typeof value !== 'boolean') throw invalidOption(option, 'expected true or false.');
   return value ?? byDefault;
+}
+
+function formatOf(options: UncheckedViewsOptions): Format {
+  const isPlaced = isEnabled('placed', options.placed, false);
+  const format = oneOf('format', options.format ?? (isPlaced ? 'dot' : undefined), FORMATS);
+  if (isPlaced && format !== 'dot') throw invalidOption('placed', 'applies only to DOT.');
+  return format;
 }
 
 function styleOf({ style }: UncheckedViewsOptions): DrawingStyle | undefined {

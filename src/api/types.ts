@@ -105,6 +105,8 @@ export interface RenderOptions extends SimulateOptions {
   readonly view?: string | undefined;
   /** Names or ids of the only elements to draw. They replace the selection of the view. */
   readonly only?: readonly string[] | undefined;
+  /** Write DOT with the positions and routes of the SVG, instead of leaving them to Graphviz. It cannot be imported. */
+  readonly placed?: boolean | undefined;
   /** SVG and PNG. Default: `theme`. */
   readonly background?: 'theme' | 'transparent' | undefined;
   /** SVG and PNG: put the title above the diagram. */
@@ -125,7 +127,7 @@ export interface RenderOptions extends SimulateOptions {
 
 /** `style` replaces the style of every view. `embed` is false by default. */
 export interface RenderViewsOptions extends Omit<RenderOptions, 'view' | 'only' | 'fail' | 'isolate'> {
-  /** Adds `figures.md` with the SVG files that it includes, `figures.rst` with the DOT files, or `figures-svg.rst` with the SVG files. */
+  /** Adds `figures.md` with the SVG files that it includes, `figures.rst` with the placed DOT files, or `figures-svg.rst` with the SVG files. */
   readonly pages?: readonly ('md' | 'rst' | 'rst-svg')[] | undefined;
 }
 

@@ -5,6 +5,7 @@ import type { ElementBase } from '#core/model/element.ts';
 import { MAX_DESIGN_LENGTH } from '#core/model/loadDesign.ts';
 import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
+import { PLACED_CLASS } from '#formats/dot/dotAst.ts';
 import type { DotGraph } from '#formats/dot/dotGraph.ts';
 import { cleanText } from '#formats/dot/dotText.ts';
 import type { Draft } from '#import/draft.ts';
@@ -26,6 +27,8 @@ import { engine } from './editorEngine.ts';
  * draft reuses their networks and avoids their names and addresses.
  */
 export function importDot(graph: DotGraph, newId: NewId, earlier: readonly ElementBase[] = []): Result<Draft, string> {
+  if (graph.attributes['class'] === PLACED_CLASS)
+    return fail('This is placed DOT, which holds only a picture. Import the DOT for editing, or open the design file.');
   const sketch = readSketch(graph);
   const builder = createDraftBuilder(newId, earlier);
   const next = ({ elements }: Draft): DraftBuilder => ({

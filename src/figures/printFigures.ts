@@ -21,13 +21,14 @@ export interface FigureSet<Format extends string> extends Pick<FigureOptions, 's
   readonly formats: readonly Format[];
   /** The pages that include the figures. Each adds the format that it needs. */
   readonly pages: readonly PageFormat[];
-  print(figure: Figure, format: Format | 'svg' | 'dot'): Promise<Result<string | Uint8Array, string>>;
+  print(figure: Figure, format: Format | 'svg' | 'dot' | 'placed.dot'): Promise<Result<string | Uint8Array, string>>;
 }
 
 const PAGES = {
-  md: { path: 'figures.md', format: 'svg', print: printMarkdownPage },
-  rst: { path: 'figures.rst', format: 'dot', print: printGraphvizPage },
-  'rst-svg': { path: 'figures-svg.rst', format: 'svg', print: printRestPage },
+  md: { path: 'figures.md', formats: ['svg'], print: printMarkdownPage },
+  // The user's own pages can include the DOT for editing.
+  rst: { path: 'figures.rst', formats: ['dot', 'placed.dot'], print: printGraphvizPage },
+  'rst-svg': { path: 'figures-svg.rst', formats: ['svg'], print: printRestPage },
 } as const;
 
 /** The files of all views of a design. The same design gives the same names and bytes. */
@@ -37,7 +38,7 @@ export async function printFigures<Format extends string>(
   set: FigureSet<Format>,
 ): Promise<Result<FigureFile[], string>> {
   const pages = [...new Set(set.pages)];
-  const formats = new Set([...set.formats, ...pages.map((page) => PAGES[page].format)]);
+  const formats = new Set([...set.formats, ...pages.flatMap((page) => PAGES[page].formats)]);
   const figures = viewsOf(design).map((view) => figureOf(engine, design, view, set));
   const files: FigureFile[] = [];
   for (const figure of figures) {

@@ -32,9 +32,9 @@ function withEntities(markdown: string): string {
   );
 }
 
-/** A page for Sphinx that includes the DOT file of each figure. It needs the extension `sphinx.ext.graphviz`. */
+/** A page for Sphinx that includes the placed DOT of each figure. It needs the extension `sphinx.ext.graphviz`. */
 export function printGraphvizPage(title: string, figures: readonly Figure[]): string {
-  return printSections(title, figures, 'dot', printGraphvizDirective);
+  return printSections(title, figures, 'placed.dot', printGraphvizDirective);
 }
 
 /** A reST page that includes the SVG file of each figure. */

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { importDot, QuorateError } from '../../src/api/index.ts';
+import { importDot, QuorateError, render } from '../../src/api/index.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Arrow, Box, Frame } from '../../src/kinds/common/index.ts';
 import { importedDot } from './importedDot.ts';
+import { defects, readPicture } from './svgGeometry.ts';
 
 async function imported(dot: string) {
   const { design, problems } = await importedDot(dot);
@@ -138,4 +139,64 @@ test('the API imports a graph, and refuses other text', async () => {
   expect(remarks).toHaveLength(1);
   await expect(importDot('digraph { a -> }')).rejects.toThrow(QuorateError);
   await expect(importDot(JSON.stringify(design))).rejects.toThrow('no DOT graph');
+});
+
+test.each([
+  ['a record', 'shape=record, label="<top> sw|{<p> ge-1|<q> ge-2}"'],
+  [
+    'a table',
+    'label=<<table><tr><td port="top">sw</td><TD PORT="P"><b>ge-1</b></TD><td port="q">ge-2</td></tr></table>>',
+  ],
+])('an arrow names the fields of %s at which it ends', async (_what, attributes) => {
+  const { arrows, problems } = await imported(
+    `digraph { a [${attributes}]; a:p:e -> b [label=uplink]; b -> a:q; a:p -> a:q; a:top -> b }`,
+  );
+  expect(arrows.map(({ name }) => name).sort()).toEqual(['', 'sw: ge-1\nsw: ge-2', 'sw: ge-2', 'uplink\nsw: ge-1']);
+  expect(JSON.stringify(problems)).not.toMatch(/tailport|headport/);
+});
+
+test('a port without text is listed as not kept', async () => {
+  const { arrows, problems } = await imported('digraph { a:e -> b }');
+  expect([arrows[0].name, JSON.stringify(problems)]).toEqual(['', expect.stringContaining('tailport')]);
+});
+
+test.each([
+  ['image="icons/network/firewall.png"', 'firewall'],
+  ['image="icons/aws/database/aurora.png"', 'database'],
+  ['image="C:\\icons\\Edge_Router.svg"', 'router'],
+  ['label=<<table><tr><td><img src="storage/ceph.png"/></td><td>x</td></tr></table>>', 'storage'],
+  ['image="/Users/logo.png"', 'none'],
+  ['image="/storage/icons/nginx.png"', 'none'],
+])('a node with %s has the icon %s', async (attributes, icon) => {
+  expect((await imported(`digraph { a [${attributes}] }`)).boxes[0].icon).toBe(icon);
+});
+
+test('long titles and labels keep all their lines, and a PNG has their symbols', async () => {
+  const [title, label] = ['Zone '.repeat(30), 'step '.repeat(36)];
+  const { design } = await imported(
+    `digraph { subgraph cluster_a { label="${title}\\nsecond line"; a; b } c -> a [label="${label}80 → 8080 ✓"] }`,
+  );
+  const picture = readPicture(await render(design, { style: 'workbench' }));
+  const texts = picture.texts.map(({ text }) => text);
+  expect(defects(picture)).toEqual([]);
+  expect(texts).toContain('second line');
+  expect(texts.join(' ')).toContain(title);
+  expect(texts.join(' ')).toContain(`${label}80 → 8080 ✓`);
+
+  const warnings = [];
+  const pngOf = async (sign) =>
+    render((await imported(`digraph { "a ${sign} b" }`)).design, {
+      format: 'png',
+      embed: false,
+      onWarning: (text) => warnings.push(text),
+    });
+  // Missing glyphs would be the same empty box.
+  expect(await pngOf('→')).not.toEqual(await pngOf('←'));
+  expect(warnings).toEqual([]);
+});
+
+test('placed DOT is refused, because its nodes are not elements', async () => {
+  const { design } = await imported('digraph { a -> b }');
+  await expect(importDot(await render(design, { placed: true }))).rejects.toThrow('holds only a picture');
+  await expect(render(design, { placed: true, format: 'svg' })).rejects.toThrow('only to DOT');
 });

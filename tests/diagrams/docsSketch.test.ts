@@ -203,6 +203,9 @@ describe.each(STYLES)('labels in the %s style', (style) => {
       );
       const shown = {
         dot: svgText((await loadGraphviz()).layout(await render('dot'), 'svg', 'dot')),
+        placed: svgText(
+          (await loadGraphviz()).layout(await renderDesign(design, { placed: true, style }), 'svg', 'dot'),
+        ),
         svg: svgText(await render('svg')),
         drawio: squeeze([markup[0]!.text]),
       };

@@ -13,11 +13,12 @@ import { GlusterVolume, Peer } from '../../src/kinds/gluster/index.ts';
 import { Export } from '../../src/kinds/nas/index.ts';
 import { describeShared } from '../support/describeShared.ts';
 import { sharedPath } from '../support/shared.ts';
-import { TEMPLATES } from './drawingOf.ts';
+import { templateNamed, TEMPLATES } from './drawingOf.ts';
 import { DRAWN } from './drawnDesigns.ts';
 import { generatedDesigns } from './generatedDesigns.ts';
 import { crossings, defects, docsDefects, readPicture, type Picture } from './svgGeometry.ts';
 import { everyNth, sample } from '../support/full.ts';
+import { putElements } from '../../src/core/edits/edit.ts';
 
 async function pictureOf(
   design: Design,
@@ -93,6 +94,18 @@ describe('stacked members', () => {
       }
     },
   );
+});
+
+test.each(['row', 'column'])('long titles of nested frames wrap around members in a %s', async (layout) => {
+  const base = templateNamed('drbd-two-sites');
+  const frames = Object.values(base.elements).filter(({ type }) => type === 'site' || type === 'cluster');
+  const design = putElements(
+    base,
+    frames.map((one) => ({ ...one, name: `${one.name} ${'and more '.repeat(18)}end` })),
+  );
+  const memberLayouts = Object.fromEntries(frames.map(({ id }) => [id, layout]));
+  const found = defects(await pictureOf(patchView(design, { memberLayouts }), 'storage'));
+  expect(found.filter((defect) => !/ long, not /.test(defect))).toEqual([]);
 });
 
 describe('generated designs', () => {

@@ -28,12 +28,13 @@ const OTHER_IMAGES = /^(?:avif|bmp|emf|eps|gif|jpe?g|pdf|ps|svgz|tiff?|webp)$/;
 export const render: Command = {
   name: 'render',
   usage:
-    'render FILE [--format dot|svg|png|drawio] [--style docs|workbench] [--theme light|dark] [--only NAME[,NAME]] [--view NAME|everything|overview|storage|replication|services|network|power] [--fail NAME[,NAME]] [--isolate NAME[,NAME]] [--all-views] [--page md|rst|rst-svg] [--check] [--background theme|transparent] [--title] [--legend] [--no-badges] [--embed] [--no-embed] [--scale N] [--font FILE] [-o FILE|FOLDER]',
+    'render FILE [--format dot|svg|png|drawio] [--placed] [--style docs|workbench] [--theme light|dark] [--only NAME[,NAME]] [--view NAME|everything|overview|storage|replication|services|network|power] [--fail NAME[,NAME]] [--isolate NAME[,NAME]] [--all-views] [--page md|rst|rst-svg] [--check] [--background theme|transparent] [--title] [--legend] [--no-badges] [--embed] [--no-embed] [--scale N] [--font FILE] [-o FILE|FOLDER]',
   summary:
-    'Render a diagram of a design, of one of its views or of selected elements. The format is DOT unless the output file ends in .svg, .png or .drawio. The style is that of the view, or else docs, or workbench for draw.io. --fail and --isolate draw a failure, as in simulate. --all-views writes one file for each view into a folder, as SVG by default; --page adds a Markdown or reST page that includes them, and --check writes nothing and exits with 1 if a file is stale or missing. --background, --title, --legend, --no-badges (omit finding badges), --embed and --no-embed (the design, which includes fence addresses, hidden layers and notes; named views omit it by default) apply to SVG and PNG. --scale (default 2) and --font (an additional font file) apply to PNG.',
+    'Render a diagram of a design, of one of its views or of selected elements. The format is DOT unless the output file ends in .svg, .png or .drawio. --placed writes DOT with the positions and routes of the SVG. The style is that of the view, or else docs, or workbench for draw.io. --fail and --isolate draw a failure, as in simulate. --all-views writes one file for each view into a folder, as SVG by default; --page adds a Markdown or reST page that includes them, and --check writes nothing and exits with 1 if a file is stale or missing. --background, --title, --legend, --no-badges (omit finding badges), --embed and --no-embed (the design, which includes fence addresses, hidden layers and notes; named views omit it by default) apply to SVG and PNG. --scale (default 2) and --font (an additional font file) apply to PNG.',
   run: async (args) => {
     const read = readArguments(args, {
       format: { type: 'string' },
+      placed: { type: 'boolean' },
       style: { type: 'string' },
       theme: { type: 'string' },
       only: { type: 'string' },
@@ -93,7 +94,7 @@ async function renderAll(read: Arguments): Promise<number> {
     throw new UsageError(`--${forOne} cannot be used with --all-views. Save it in a view instead.`);
   const folder = textOption(read, 'output');
   if (folder === undefined || isStandardOutput(folder)) throw new UsageError('--all-views needs a folder: -o FOLDER.');
-  const format = formatOf(read, 'view.svg');
+  const format = formatOf(read, read.options['placed'] === true ? 'view.dot' : 'view.svg');
   const pages = repeatedOption(read, 'page').flatMap((list) =>
     list.split(',').map((page) => oneOf('page', page, PAGE_FORMATS)),
   );
@@ -128,6 +129,7 @@ async function commonOptions(read: Arguments): Promise<UncheckedViewsOptions> {
   const [embeds, omits] = [read.options['embed'] === true, read.options['no-embed'] === true];
   if (embeds && omits) throw new UsageError('--embed and --no-embed cannot be used together.');
   return {
+    placed: read.options['placed'] === true,
     style: textOption(read, 'style'),
     theme: textOption(read, 'theme'),
     background: textOption(read, 'background'),

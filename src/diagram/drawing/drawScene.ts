@@ -1,22 +1,19 @@
 import { createKeyedCache } from '#core/keyedCache.ts';
 import { once } from '#core/lazy.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { singleLine } from '#formats/dot/dotText.ts';
 import type { Outline } from '../cards/arrangement.ts';
 import { footnoteOf } from '../cards/footnotes.ts';
-import { spanTitle } from '../cards/frameSpans.ts';
 import { FRAME } from '../layout/layoutBlock.ts';
 import type { Anchor, PlacedCard, PlacedSpan, Scene } from '../layout/scene.ts';
-import { FONTS } from '../layout/typesetCard.ts';
 import type { BadgeSeverity } from '../model/badges.ts';
 import type { Card, CardDiagram, LinkEnd, Row } from '../model/cardDiagram.ts';
 import { frameTone } from '../model/looks.ts';
-import { fitText } from '../model/measureText.ts';
 import type { Palette } from '../model/theme.ts';
 import { describeFinding, drawBadge } from './drawBadge.ts';
 import { drawCardBody, drawCardHeader, drawRect, drawRow, drawText } from './drawCard.ts';
 import type { DrawingItem, Shape } from './drawing.ts';
 import { drawBus, drawLink, drawSwitch, placeSwitches } from './drawLink.ts';
+import { TITLE_LINE_HEIGHT, typesetTitle } from '../layout/typesetTitle.ts';
 
 export interface SceneLook {
   readonly palette: Palette;
@@ -241,12 +238,12 @@ function drawFrameTitle(
   palette: Palette,
   worst: BadgeSeverity | undefined,
 ): Shape[] {
-  const { size, weight } = FONTS.title;
-  const title = fitText(singleLine(spanTitle(span)), FRAME.maxTitleWidth, size, weight);
   const ink =
     frameTone(span.frame, palette) === palette.bad || span.frame?.cutOff !== undefined ? palette.bad.ink : palette.ink;
   return [
-    ...(title === '' ? [] : [drawText(title, [rect.x + FRAME.padding, rect.y + titleShift + 20], 'title', ink)]),
+    ...typesetTitle(span).lines.map((line, at) =>
+      drawText(line, [rect.x + FRAME.padding, rect.y + titleShift + 20 + at * TITLE_LINE_HEIGHT], 'title', ink),
+    ),
     ...(worst === undefined ? [] : drawBadge(worst, [rect.x + rect.width - 4, rect.y + 2], palette)),
   ];
 }

@@ -4,7 +4,7 @@ import type { LayoutArrow, LayoutBox, Point, TextPlace } from '../layout/layout.
 import { DOCS_ICON_SIZE, typesetDocsBox } from '../layout/typesetDocsBox.ts';
 import { flatten } from '../layout/untangle/obstacles.ts';
 import type { DiagramStatus, DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
-import { docsLineOf, docsTint, isJunction } from '../model/docsLook.ts';
+import { docsLineOf, docsTint, FAILURE_TONE, isJunction, showsFailure } from '../model/docsLook.ts';
 import { isSketchArrow } from '../model/isSketchArrow.ts';
 import { fitText, measureText } from '../model/measureText.ts';
 import type { Palette, Tone } from '../model/theme.ts';
@@ -53,7 +53,7 @@ export function drawPlainBox(box: DrawnBox, place: LayoutBox, context: RenderCon
   const { palette, status } = context;
   // In an overview, a stopped service is where a broken path ends.
   const isStopped = box.home !== undefined && box.home === box.parentId && status.access === 'none';
-  const tone = isStopped || status.isUnavailable === true ? palette.bad : plainTone(status, palette);
+  const tone = isStopped || showsFailure(status) ? FAILURE_TONE : plainTone(status, palette);
   const [rx, ry] = [place.width / 2, place.height / 2];
   return [
     {
@@ -73,7 +73,7 @@ export function drawPlainBox(box: DrawnBox, place: LayoutBox, context: RenderCon
 function drawAuthorsBox(box: DrawnBox, place: LayoutBox, { palette, status }: RenderContext): Shape[] {
   const { x, y } = place;
   const own = box.tint === undefined ? { ...palette.card, fill: palette.paper } : docsTint(box.tint, palette);
-  const tone = status.failed === true || status.isUnavailable === true ? palette.bad : own;
+  const tone = showsFailure(status) ? FAILURE_TONE : own;
   const { icon, lines } = typesetDocsBox(box);
   return [
     drawRect(place, { rx: RADIUS, fill: isJunction(box) ? tone.line : tone.fill, ...outline(status, palette, tone) }),
@@ -99,7 +99,7 @@ function drawStateTag(place: LayoutBox, { status, palette }: RenderContext): Sha
   const { failed, fenced, cutOff, movedTo } = status;
   if (movedTo !== undefined) return drawTag(`now on ${movedTo}`, place, palette.good);
   const word = fenced === true ? 'fenced' : failed === true ? 'failed' : cutOff;
-  return word === undefined ? [] : drawTag(word, place, palette.bad);
+  return word === undefined ? [] : drawTag(word, place, { ...FAILURE_TONE, line: FAILURE_TONE.ink });
 }
 
 /** An edge as Graphviz draws it. A broken dependency has a cross. */
@@ -109,16 +109,19 @@ export function drawPlainArrow(arrow: DrawnArrow, place: LayoutArrow, { palette 
   return [
     { tag: 'path', d: curvePath(place.curve), fill: 'none', ...paint },
     ...place.heads.map((head): Shape => ({ tag: 'polygon', points: polygonPoints(head), fill: headFill, stroke })),
-    ...(isSketchArrow(arrow) && arrow.isCut === true ? [drawCross(flatten(place.curve), stroke)] : []),
+    ...(isSketchArrow(arrow) && arrow.isCut === true ? drawCross(flatten(place.curve), stroke) : []),
     ...drawLines(arrow.label ?? '', place.lines, palette.ink),
   ];
 }
 
-function drawCross(path: readonly Point[], stroke: string): Shape {
+function drawCross(path: readonly Point[], stroke: string): Shape[] {
   const middle = (path.length - 1) / 2;
   const [before = [0, 0], after = before]: readonly Point[] = path.slice(Math.floor(middle), Math.ceil(middle) + 1);
-  const [x, y] = interpolatePoint(before, after, 0.5).map(roundCoordinate);
-  return { tag: 'path', d: `M${x},${y}m-5,-5l10,10m0,-10l-10,10`, fill: 'none', stroke, strokeWidth: 2.5 };
+  const [x, y] = interpolatePoint(before, after, 0.5);
+  return [1, -1].map((slope) => {
+    const curve = [-5, -5, 5, 5].map((by): Point => [x + by, y + slope * by]);
+    return { tag: 'path', d: curvePath(curve), fill: 'none', stroke, strokeWidth: 2.5 };
+  });
 }
 
 /** A failed part has a thick dotted outline, and an unavailable one a dashed outline. Both are visible on any background and without color. */

@@ -6,6 +6,7 @@ import type { Diagram } from '../model/diagram.ts';
 import type { DiagramAppearance } from '../model/theme.ts';
 import { withoutFindings } from '../model/withoutFindings.ts';
 import { writeDrawio } from './writeDrawio.ts';
+import { writePlacedDot } from './writePlacedDot.ts';
 import { writeSvg, type SvgExtras } from './writeSvg.ts';
 
 /** What an image file contains besides the diagram. */
@@ -26,6 +27,11 @@ export interface SvgImage {
 /** A diagram that was laid out, as a draw.io file. */
 export function printDrawio(layout: SceneLayout, diagram: Diagram, look: DiagramAppearance): string {
   return writeDrawio(makeDrawing(layout, withoutFindings(diagram), look));
+}
+
+/** A diagram that was laid out, as DOT with its positions and routes. */
+export function printPlacedDot(layout: SceneLayout, diagram: Diagram, look: DiagramAppearance): string {
+  return writePlacedDot(makeDrawing(layout, withoutFindings(diagram), look));
 }
 
 /** A diagram that was laid out, as an SVG file. */

@@ -1,16 +1,16 @@
 import type { ElementId } from '#core/model/element.ts';
 import type { Block, FrameSpan } from '../cards/arrangement.ts';
 import { assignSlots, type Slot } from '../cards/assignSlots.ts';
-import { spanTitle } from '../cards/frameSpans.ts';
 import type { Link, Row } from '../model/cardDiagram.ts';
 import { drawLanes, LANE_HEIGHT, planLanes, PORT_PITCH } from './lanes.ts';
 import type { Point } from './layout.ts';
 import { labelWidth, withWrappedLabel } from './lineLabels.ts';
 import type { PlacedCard, PlacedLink, PlacedSpan, Scene } from './scene.ts';
 import { cardWidth, typesetHeader, typesetRow, widthOf } from './typesetCard.ts';
+import { typesetTitle } from './typesetTitle.ts';
 
 /** The dimensions of a frame, in points. */
-export const FRAME = { padding: 12, titleHeight: 30, maxTitleWidth: 520 } as const;
+export const FRAME = { padding: 12, titleHeight: 30 } as const;
 
 /** How many edges to other blocks end at the top and at the bottom of each card. */
 export type Exits = Readonly<Record<'top' | 'bottom', ReadonlyMap<ElementId, number>>>;
@@ -60,8 +60,12 @@ export function layoutBlock(block: Block, exits: Exits): BlockLayout {
   const leftOf = (column: number): number => lefts[column] ?? 0;
 
   const depth = Math.max(0, ...spans.map((span) => span.level + 1));
-  const topOf = (level: number): number =>
-    (spans[0]?.title === '' && level > 0 ? FRAME.padding - FRAME.titleHeight : 0) + level * FRAME.titleHeight;
+  const titleRoom = (level: number): number =>
+    level === 0 && spans[0]?.title === ''
+      ? FRAME.padding
+      : FRAME.titleHeight +
+        Math.max(...spans.map((span) => (span.level === level ? typesetTitle(span).extraHeight : 0)));
+  const topOf = (level: number): number => (level === 0 ? 0 : topOf(level - 1) + titleRoom(level - 1));
   const placed = placeCards(block, slots, { width, top: topOf(depth), leftOf });
   const cardsBottom = topOf(depth) + (placed[0]?.rect.height ?? 0);
   // Lanes run inside the frames that surround all cards, and below frames that surround only some.
@@ -104,7 +108,7 @@ export function innermostSpan(spans: readonly FrameSpan[], column: number, below
 
 /** The card width at which a title fits into its frame, left of the first edge that enters it. */
 function widthForTitle(span: FrameSpan, topPorts: (column: number) => number): number {
-  const title = Math.ceil(Math.min(FRAME.maxTitleWidth, widthOf(spanTitle(span), 'title')) / 12) * 12;
+  const title = Math.ceil(typesetTitle(span).width / 12) * 12;
   let last = span.first;
   while (last < span.last && topPorts(last) === 0) last += 1;
   const ports = topPorts(last) === 0 ? 0 : (topPorts(last) + 1) * PORT_PITCH;

@@ -3,7 +3,6 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { singleLine } from '#formats/dot/dotText.ts';
 import type { Block, FrameSpan } from '../cards/arrangement.ts';
 import { assignSlots } from '../cards/assignSlots.ts';
-import { spanTitle } from '../cards/frameSpans.ts';
 import type { Link, LinkEnd } from '../model/cardDiagram.ts';
 import { PORT_PITCH } from './lanes.ts';
 import type { Point } from './layout.ts';
@@ -11,7 +10,8 @@ import { FRAME, innermostSpan, placeCards, type BlockLayout, type Exits } from '
 import { busLabelWidth, busNameWidth, labelWidth } from './lineLabels.ts';
 import { spreadPositions } from './routing.ts';
 import type { PlacedBus, PlacedCard, PlacedLink, PlacedSpan } from './scene.ts';
-import { cardWidth, widthOf } from './typesetCard.ts';
+import { cardWidth } from './typesetCard.ts';
+import { typesetTitle } from './typesetTitle.ts';
 
 const CARD_GAP = 16;
 
@@ -49,9 +49,7 @@ export function layoutColumn(block: Block, exits: Exits): BlockLayout {
 
   const depth = Math.max(0, ...spans.map((span) => span.level + 1));
   const whole = spans.filter((span) => span.first === 0 && span.last === cards.length - 1);
-  const titles = spans.map((span) =>
-    Math.min(FRAME.maxTitleWidth, Math.ceil(widthOf(spanTitle(span), 'title') / 12) * 12),
-  );
+  const titles = spans.map((span) => Math.ceil(typesetTitle(span).width / 12) * 12);
   const width = Math.max(...cards.map(cardWidth), ...titles);
   const [left, right] = [depth * FRAME.padding, depth * FRAME.padding + width];
   const labelX = right + (depth - whole.length + 1) * FRAME.padding;
@@ -72,7 +70,7 @@ export function layoutColumn(block: Block, exits: Exits): BlockLayout {
     if (at > 0) y += CARD_GAP;
     for (const span of spans.filter(({ first }) => first === at)) {
       tops.set(span, y);
-      y += span.title === '' ? FRAME.padding : FRAME.titleHeight;
+      y += span.title === '' ? FRAME.padding : FRAME.titleHeight + typesetTitle(span).extraHeight;
     }
     const slots = assignSlots({ cards: [card], links: [] });
     const [one] = placeCards({ cards: [card], spans: [] }, slots, { width, top: y, leftOf: () => left });

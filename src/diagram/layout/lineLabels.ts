@@ -7,7 +7,10 @@ const MAX_WIDTH = 260;
 
 /** Returns the link with its label wrapped into its final lines. */
 export function withWrappedLabel(link: Link): Link {
-  return { ...link, label: link.label.flatMap((line) => wrapText(singleLine(line), MAX_WIDTH, FONTS.detail, 3)) };
+  return {
+    ...link,
+    label: link.label.flatMap((line) => wrapText(singleLine(line), MAX_WIDTH, FONTS.detail, Infinity)),
+  };
 }
 
 /** The width reserved for a label, rounded up to a multiple of 8 points. */

@@ -1,7 +1,7 @@
 import { drawBadge } from '../drawing/drawBadge.ts';
 import type { Shape } from '../drawing/drawing.ts';
 import { polygonPoints } from '../layout/geometry.ts';
-import { docsLineOf } from '../model/docsLook.ts';
+import { docsLineOf, FAILURE_TONE } from '../model/docsLook.ts';
 import { DASHES, lineLook } from '../model/looks.ts';
 import type { DrawingStyle, Palette, Tone } from '../model/theme.ts';
 import type { LegendEntry } from './legendOf.ts';
@@ -59,7 +59,7 @@ export function drawSample({ sample }: LegendEntry, { x, y }: Place, { style, pa
     case 'none':
       return patch(palette.bad);
     case 'failed':
-      return style === 'docs' ? patch({ ...palette.card, line: palette.ink }, '2 3') : patch(palette.bad, '5 3');
+      return style === 'docs' ? patch({ ...FAILURE_TONE, line: palette.ink }, '2 3') : patch(palette.bad, '5 3');
     case 'replication':
       return line(palette.replication, 2.2);
     case 'use':

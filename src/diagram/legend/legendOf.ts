@@ -4,6 +4,7 @@ import type { Diagram, DiagramStatus } from '../model/diagram.ts';
 import type { DrawingStyle } from '../model/theme.ts';
 import { arrangeCards } from '../cards/arrangeCards.ts';
 import { elementsIn, isRelation } from '../model/cardDiagram.ts';
+import { showsFailure } from '../model/docsLook.ts';
 
 /** What a color or a line of a diagram means. */
 export interface LegendEntry {
@@ -51,8 +52,8 @@ const STATES: readonly (readonly [LegendEntry['sample'], string, (status: Diagra
   ['active', 'active server', ({ role, failed }) => role === 'active' && failed !== true],
   ['read-write', 'read-write or running', ({ access, failed }) => access === 'read-write' && failed !== true],
   ['read-only', 'read-only', ({ access, failed }) => access === 'read-only' && failed !== true],
-  ['none', 'no access or stopped', ({ access, failed }) => access === 'none' && failed !== true],
-  ['failed', 'failed', ({ failed }) => failed === true],
+  ['none', 'no access (healthy secondary)', (status) => status.access === 'none' && !showsFailure(status)],
+  ['failed', 'failed or unavailable', showsFailure],
 ];
 
 /** The legend of the docs style, which has no badges. */

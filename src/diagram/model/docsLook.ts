@@ -1,3 +1,4 @@
+import type { DiagramStatus } from './diagram.ts';
 import type { DiagramArrow, DiagramBox } from './docsParts.ts';
 import { paletteOf, type Palette, type Tone } from './theme.ts';
 import { tintTone } from './tintTone.ts';
@@ -13,6 +14,16 @@ export interface DocsLine {
 
 /** Dependencies have the same colors in both styles. */
 const COLORS = paletteOf('workbench', 'light');
+/** What has failed or is unavailable. It is far darker than Kolab's red, which a healthy secondary has too. */
+export const FAILURE_TONE: Tone = { line: '#5c0a0a', fill: '#5c0a0a', ink: '#ffffff' };
+
+/** True if a box has failed or is unavailable, or is a disk without access that is no healthy secondary. */
+export function showsFailure({ failed, isUnavailable, fillInDocs, access, isSecondary }: DiagramStatus): boolean {
+  return (
+    failed === true || isUnavailable === true || (fillInDocs === true && access === 'none' && isSecondary !== true)
+  );
+}
+
 const PATTERNS = {
   solid: {},
   dashed: { strokeDasharray: '6 4' },

@@ -49,3 +49,6 @@ export interface DotAst {
 
 /** The attribute in which the parser keeps the markup of an HTML-like label. `label` itself is then empty. `xlabel` and the like have the same suffix. */
 export const HTML_LABEL = 'label:html';
+
+/** The `class` of an exported graph with fixed positions. Its nodes are shapes and lines of text, not elements. */
+export const PLACED_CLASS = 'quorate-placed';

@@ -1,5 +1,6 @@
+import { HTML_LABEL } from '#formats/dot/dotAst.ts';
 import { assign, isCluster, type DotEdge, type DotGraph, type DotSubgraph } from '#formats/dot/dotGraph.ts';
-import { labelLines } from '#formats/dot/labelLines.ts';
+import { labelLines, portTexts } from '#formats/dot/labelLines.ts';
 import { isInvisible } from '../dotFacts.ts';
 import { classesOf } from '../ownClasses.ts';
 import { readLook, stylesOf } from './readLook.ts';
@@ -29,7 +30,8 @@ export function readSketch(graph: DotGraph): Sketch {
     .filter(({ attributes }) => !isInvisible(attributes))
     .map((edge) => {
       const { tail, head, attributes } = edge;
-      return readEdge(edge, [endOf(tail, head, attributes['ltail']), endOf(head, tail, attributes['lhead'])], graph);
+      const ends = [endOf(tail, head, attributes['ltail']), endOf(head, tail, attributes['lhead'])];
+      return withFields(readEdge(edge, ends, graph), nodes);
     });
   const rankdir = (graph.attributes['rankdir'] ?? '').toUpperCase();
   return {
@@ -84,10 +86,14 @@ function readFrames(graph: DotGraph): Frames {
 function readNode(name: string, attributes: Attributes, parent: SketchFrame | undefined, graph: DotGraph): SketchNode {
   const shape = (attributes['shape'] ?? '').toLowerCase();
   const owner = { name, graph: graph.name };
-  const label = labelLines({ label: '\\N', ...attributes }, 'label', { ...owner, isRecord: shape.endsWith('record') });
+  const labeled = { ...owner, isRecord: shape.endsWith('record') };
+  const label = labelLines({ label: '\\N', ...attributes }, 'label', labeled);
   // A point shows no label.
   const lines = [...(shape === 'point' ? [] : label), ...labelLines(attributes, 'xlabel', owner)];
-  return { place: nodePlace(name), lines, parent, shape, ...readLook('node', attributes, graph) };
+  const image =
+    attributes['image'] || /<img\b[^<>]*\ssrc\s*=\s*["']([^"']*)/i.exec(attributes[HTML_LABEL] ?? '')?.[1] || '';
+  const textAt = portTexts(attributes, labeled);
+  return { place: nodePlace(name), lines, parent, shape, image, textAt, ...readLook('node', attributes, graph) };
 }
 
 function readEdge(source: DotEdge, [start, end]: readonly (SketchFrame | undefined)[], graph: DotGraph): SketchEdge {
@@ -108,5 +114,21 @@ function readEdge(source: DotEdge, [start, end]: readonly (SketchFrame | undefin
     heads: atHead && atTail ? 'both' : atHead || atTail ? 'forward' : 'none',
     line: line ?? (Number(attributes['penwidth']) >= 2 ? 'bold' : 'solid'),
     ...readLook('edge', attributes, graph),
+  };
+}
+
+/** An arrow ends at a whole box, so its label names the fields at which the edge ends. The first field is the name of the box. */
+function withFields(edge: SketchEdge, nodes: ReadonlyMap<string, SketchNode>): SketchEdge {
+  const { source, lines, unkept } = edge;
+  const fields = (['tail', 'head'] as const).flatMap((end) => {
+    const [node, attribute] = [nodes.get(source[end]), `${end}port`];
+    const [port = ''] = (source.attributes[attribute] ?? '').split(':');
+    const [name, text] = [node?.lines.find(Boolean), node?.textAt(port)];
+    return text ? [{ attribute, line: text === name ? '' : `${name}: ${text}` }] : [];
+  });
+  return {
+    ...edge,
+    lines: [...lines, ...fields.map(({ line }) => line)],
+    unkept: unkept.filter((name) => !fields.some(({ attribute }) => attribute === name)),
   };
 }

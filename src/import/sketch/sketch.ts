@@ -20,6 +20,10 @@ export interface SketchFrame extends SketchItem {
 
 export interface SketchNode extends SketchFrame {
   readonly shape: string;
+  /** The path of its image, which is never opened. Empty if it has none. */
+  readonly image: string;
+  /** The text of the field at a port. Empty if there is none. */
+  textAt(port: string): string;
 }
 
 export interface SketchEdge extends SketchItem {

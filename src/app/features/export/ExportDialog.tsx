@@ -40,7 +40,7 @@ export function ExportDialog({ at, onClose }: { readonly at: 'link' | undefined;
       )}
       <ImageRows scope={scope} choice={choice} />
       <PageRow scope={scope} style={choice.style} />
-      <Row label="DOT" hint="For Graphviz">
+      <Row label="DOT" hint="For editing by hand; Graphviz arranges it">
         <CopyButton name="DOT" text={dot} />
         <DownloadButton name="DOT" onClick={() => downloadFile(`${name}.dot`, dot, 'text/vnd.graphviz')} />
       </Row>

@@ -1,7 +1,7 @@
 import { Copy, Download } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { Result } from '#core/result.ts';
-import { printDrawio, type SvgImage } from '#diagram/image/printImage.ts';
+import { printDrawio, printPlacedDot, type SvgImage } from '#diagram/image/printImage.ts';
 import type { DiagramAppearance } from '#diagram/model/theme.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { downloadFile } from '#platform/files.ts';
@@ -94,11 +94,11 @@ export function ImageRows({
     if (!png.ok) return notify(png.error, 'bad');
     downloadFile(`${name}.png`, png.value, 'image/png');
   };
-  const saveDrawio = async (): Promise<void> => {
+  const saveAs = async (extension: string, type: string, print: typeof printDrawio): Promise<void> => {
     const laidOut = await layOut(figureIn(analysis, { style: choice.style, view, only }));
     if (!laidOut.ok) return notify(laidOut.error, 'bad');
     const { layout, diagram } = laidOut.value;
-    downloadFile(`${name}.drawio`, printDrawio(layout, diagram, choice), 'application/vnd.jgraph.mxfile');
+    downloadFile(`${name}.${extension}`, print(layout, diagram, choice), type);
   };
   return (
     <>
@@ -160,7 +160,16 @@ export function ImageRows({
         <DownloadButton name="PNG" disabled={isOld} onClick={() => void savePng()} />
       </Row>
       <Row label="draw.io" hint="Editable shapes and connectors; the design is not embedded">
-        <DownloadButton name="draw.io file" onClick={() => void saveDrawio()} />
+        <DownloadButton
+          name="draw.io file"
+          onClick={() => void saveAs('drawio', 'application/vnd.jgraph.mxfile', printDrawio)}
+        />
+      </Row>
+      <Row label="Placed DOT" hint="Graphviz draws it as in the preview, without icons">
+        <DownloadButton
+          name="placed DOT"
+          onClick={() => void saveAs('placed.dot', 'text/vnd.graphviz', printPlacedDot)}
+        />
       </Row>
       <Row
         label="All figures"

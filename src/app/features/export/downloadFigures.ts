@@ -3,7 +3,7 @@ import { slugOf } from '#core/model/slug.ts';
 import { viewName } from '#core/model/views.ts';
 import { succeed } from '#core/result.ts';
 import { printDiagramDot } from '#diagram/dot/printDiagramDot.ts';
-import { printImage, type ImageExtras } from '#diagram/image/printImage.ts';
+import { printImage, printPlacedDot, type ImageExtras } from '#diagram/image/printImage.ts';
 import { engine } from '#engine/engine.ts';
 import { printFigures } from '#figures/printFigures.ts';
 import { downloadFile } from '#platform/files.ts';
@@ -31,7 +31,10 @@ export async function downloadFigures(
       const laidOut = await layOut(figure);
       if (!laidOut.ok) return laidOut;
       for (const warning of laidOut.value.warnings) warnings.add(`${viewName(figure.view)}: ${warning}`);
-      return succeed(printImage(laidOut.value.layout, laidOut.value.diagram, look, extras).text);
+      const { layout, diagram } = laidOut.value;
+      return succeed(
+        format === 'svg' ? printImage(layout, diagram, look, extras).text : printPlacedDot(layout, diagram, look),
+      );
     },
   });
   if (!files.ok) return notify(files.error, 'bad');

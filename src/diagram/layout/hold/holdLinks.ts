@@ -8,6 +8,7 @@ import { LABEL_LINE_HEIGHT } from '../tierGraph.ts';
 import { widthOf } from '../typesetCard.ts';
 import { borderOf, boundsAround, contains, grow, overlaps, pathHits } from '../untangle/obstacles.ts';
 import { findGridRoute, type Surroundings } from './findGridRoute.ts';
+import { typesetTitle } from '../typesetTitle.ts';
 
 type Boxes = Omit<Scene, 'links'>;
 
@@ -86,8 +87,9 @@ function pointsBetween([from, to]: readonly [Rect, Rect], { points }: PlacedLink
 }
 
 function titleOf({ span, rect, titleShift = 0 }: PlacedSpan): Rect {
-  const width = Math.min(rect.width - 2 * FRAME.padding, widthOf(spanTitle(span), 'title'));
-  return { x: rect.x + FRAME.padding, y: rect.y + titleShift + 8, width, height: 16 };
+  const title = typesetTitle(span);
+  const width = Math.min(rect.width - 2 * FRAME.padding, title.width);
+  return { x: rect.x + FRAME.padding, y: rect.y + titleShift + 8, width, height: 16 + title.extraHeight };
 }
 
 function surroundingsOf({ spans, cards, buses }: Boxes, links: readonly PlacedLink[]): Surroundings {

@@ -1,15 +1,13 @@
 import { memoize } from '#core/lazy.ts';
 import type { Arrangement, EdgeEnd } from '../../cards/arrangement.ts';
-import { spanTitle } from '../../cards/frameSpans.ts';
 import { PORT_PITCH } from '../lanes.ts';
-import { FRAME } from '../layoutBlock.ts';
 import { labelWidth, withWrappedLabel } from '../lineLabels.ts';
 import { blockNodes, LABEL_LINE_HEIGHT, waypointSize, type Chain, type TierNode } from '../tierGraph.ts';
-import { widthOf } from '../typesetCard.ts';
 import { findBundles } from './findBundles.ts';
 import { orderRanks, type OrderedNode } from './orderRanks.ts';
 import { planRanks, type Path, type PlannedEdge, type PlannedRegion, type RankPlan } from './planRanks.ts';
 import { findSideLinks, type SideLink } from './sideLinks.ts';
+import { typesetTitle } from '../typesetTitle.ts';
 
 /** The graph of a sketch. The order within its ranks is fixed, because each region must be one rectangle. */
 export interface SketchGraph {
@@ -95,8 +93,9 @@ function addRegion(
   { outline: region, path, titleRank, first, last }: PlannedRegion,
   { ranks, add }: Draft,
 ): TierNode[][] {
-  const width = 12 * Math.ceil(Math.min(FRAME.maxTitleWidth, widthOf(spanTitle(region), 'title') + 1) / 12);
-  const height = spanTitle(region) === '' ? 8 : TITLE_HEIGHT;
+  const title = typesetTitle(region);
+  const width = 12 * Math.ceil((title.width + 1) / 12);
+  const height = title.lines.length === 0 ? 8 : TITLE_HEIGHT + title.extraHeight;
   add({ kind: 'title', id: `${region.id}~~title`, rank: titleRank, width, height, region }, path);
   const own = ranks.filter((rank) => first <= rank && rank <= last);
   return (['left', 'right'] as const).map((kind) =>

@@ -13,16 +13,32 @@ const NAMED: readonly (readonly [RegExp, BoxIcon])[] = [
   [/\b(storage|nas)$/, 'storage'],
 ];
 
-/** The icon that a node's class, name or shape clearly calls for. */
-export function iconOf({ classes, shape }: SketchNode, name: string): BoxIcon {
+const MAX_PATH = 255;
+
+/** The icon that a node's class, image, name or shape clearly calls for. */
+export function iconOf({ classes, shape, image }: SketchNode, name: string): BoxIcon {
   const stated = (Object.keys(BOX_ICONS) as BoxIcon[]).find((icon) => classes.includes(`icon-${icon}`));
   if (stated) return stated;
+  const named = [...imageWords(image), name].map(iconNamed).find(Boolean);
+  if (named) return named;
+  if (shape !== 'cylinder') return 'none';
+  return /sql|db\b|database|ldap|redis|mongo/i.test(name) ? 'database' : 'storage';
+}
+
+/** Icon sets name a file after the product, and its folder after the category: database/postgresql.png. Other folders say nothing about it. */
+function imageWords(path: string): string[] {
+  const [file = '', folder = ''] = path
+    .slice(-MAX_PATH)
+    .split(/[\\/]+/)
+    .reverse();
+  const category = /^(?:databases?|storage)$/i.test(folder) ? [folder] : [];
+  return [file.replace(/\.\w+$/, '').replace(/[-_]+/g, ' '), ...category];
+}
+
+function iconNamed(name: string): BoxIcon | undefined {
   const words = name
     .toLowerCase()
     .replace(/ ?#?\d+$/, '')
     .replace(/ (servers?|cluster)$/, '');
-  const named = /^[a-z0-9]+( [a-z0-9]+){0,2}$/.test(words) ? NAMED.find(([pattern]) => pattern.test(words)) : undefined;
-  if (named) return named[1];
-  if (shape !== 'cylinder') return 'none';
-  return /sql|db\b|database|ldap|redis|mongo/i.test(name) ? 'database' : 'storage';
+  return /^[a-z0-9]+( [a-z0-9]+){0,2}$/.test(words) ? NAMED.find(([pattern]) => pattern.test(words))?.[1] : undefined;
 }

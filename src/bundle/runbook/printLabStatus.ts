@@ -15,6 +15,7 @@ export const BOOTED_STORAGE: Readonly<Partial<Record<TargetOs, readonly string[]
     'DRBD 9 single-primary',
     'GlusterFS replicate volume',
     'NFS 4 filer',
+    'NFS 4 server',
     'iSCSI SAN',
   ],
 };

@@ -22,13 +22,13 @@ test('an author exports one server, with or without the failure, with a title an
   await dialog.getByLabel('Title', { exact: true }).check();
   await dialog.getByLabel('Legend').check();
   await expect(dialog.getByRole('button', { name: 'Download SVG' })).toBeEnabled();
-  expect(await text('SVG')).toMatch(/>DRBD, single-primary<\/text>[^]*>failed<\/text>/);
+  expect(await text('SVG')).toMatch(/>DRBD, single-primary<\/text>[^]*>failed or unavailable<\/text>/);
 
   await dialog.getByLabel('Simulation state').selectOption('Normal operation');
   await expect(dialog.getByText('The diagram shows the current failure scenario')).toHaveCount(0);
   const healthy = await text('SVG');
   expect(healthy).toContain('>active server</text>');
-  expect(healthy).not.toContain('>failed</text>');
+  expect(healthy).not.toContain('>failed');
   expect(healthy).toContain('<metadata>');
 
   await dialog.getByLabel('Export scope').selectOption('Selected element');

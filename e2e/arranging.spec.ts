@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { dragTo, restOf, titleOf } from './gestures.ts';
 import { expect, test } from './workbench.ts';
@@ -139,4 +140,46 @@ test('the inspector stacks the members of a cluster', async ({ workbench, page }
   await workbench.box(CLUSTER).click({ position: { x: 120, y: 8 } });
   await page.getByLabel('Member layout').selectOption('Stacked');
   expect((await restOf(bob)).x).toBe((await restOf(alice)).x);
+});
+
+test('frames and boxes land beside their siblings against their arrows, in both styles, and the rest stays', async ({
+  workbench,
+  page,
+}) => {
+  const path = new URL('../tests/fixtures/released/60c77e96/drawn-tiers.quorate.json', import.meta.url);
+  await workbench.openDesign(JSON.parse(readFileSync(path, 'utf8')));
+  const [pool, galera, users, balancer] = [/^GlusterFS, /, /^Galera, /, /^Users, /, /^NodeBalancer, /].map((name) =>
+    workbench.box(name),
+  );
+  const placeBeside = async (box, other) => relation(await areaOf(box), await areaOf(other));
+  const drop = async (box, where, other) => {
+    await page.getByRole('button', { name: 'Fit diagram' }).click();
+    await page.getByRole('button', { name: 'Zoom out' }).click();
+    const [{ x, y, width, height }, start] = [await areaOf(other), await restOf(box)];
+    await dragTo(
+      page,
+      { x: start.x, y: start.top + 6 },
+      { x: where === 'left' ? x - 20 : x + width + 20, y: y + height / 2 },
+    );
+    await expect.poll(() => placeBeside(box, other)).toBe(where);
+  };
+  await drop(pool, 'right', galera);
+  await drop(users, 'left', balancer);
+  expect(await placeBeside(pool, galera)).toBe('right');
+
+  const address = await areaOf(workbench.box(/^Floating IP/));
+  await dragTo(page, { x: address.x + 10, y: address.y + 6 }, { x: address.x - 50, y: address.y + 6 });
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Move Users');
+
+  await page.getByRole('button', { name: 'Export', exact: true }).click();
+  await page.getByRole('dialog').getByLabel('Page width').selectOption('A4 or Letter (170 mm)');
+  await expect(page.getByText(/^Smallest text: 4\.\d pt, too small/)).toBeVisible();
+  await page.getByRole('button', { name: 'Use compact servers' }).click();
+  await expect(workbench.box(/^OS Disk/)).toHaveCount(0);
+  await page.keyboard.press('Escape');
+
+  await page.getByRole('radiogroup', { name: 'Diagram style' }).getByText('Docs').click();
+  await workbench.diagramDrawn();
+  await drop(galera, 'right', pool);
+  expect(await placeBeside(users, balancer)).toBe('left');
 });

@@ -1,4 +1,5 @@
-import type { Design, View } from '#core/model/design.ts';
+import { patchViews, withPatch, type ViewPatch } from '#core/edits/patchView.ts';
+import { PAGE_WIDTHS, type Design, type View } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { viewName, viewsOf, viewStem } from '#core/model/views.ts';
 import { succeed, type Result } from '#core/result.ts';
@@ -7,6 +8,7 @@ import { embedDesignInPng } from '#diagram/image/extractDesignFromPng.ts';
 import { printDrawio, printImage, printPlacedDot, type ImageExtras, type SvgImage } from '#diagram/image/printImage.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
 import { layersHiddenIn, PRESET_NAMES } from '#diagram/model/layerPresets.ts';
+import { READABLE_SIZE } from '#diagram/model/page.ts';
 import { withHiddenLayers } from '#diagram/model/setLayers.ts';
 import type { DiagramAppearance, DrawingStyle } from '#diagram/model/theme.ts';
 import { engine } from '#engine/engine.ts';
@@ -36,7 +38,7 @@ export async function renderDesign(source: Design, options: UncheckedRenderOptio
   const format = formatOf(options);
   const named = findView(source, options.view);
   const design = named ? source : withPreset(source, options.view);
-  const view = named ?? design.view;
+  const view = withPatch(named ?? design.view, pageOf(options));
   const only = options.only && elementsNamed(design, 'only', options.only).flatMap((all) => all.map(({ id }) => id));
   const figure = figureOf(engine, design, view, {
     style: styleOf(options) ?? view.style ?? (named || format === 'drawio' ? 'workbench' : 'docs'),
@@ -57,20 +59,24 @@ export async function renderViews(design: Design, options: UncheckedViewsOptions
   if (!Array.isArray(pages)) throw invalidOption('pages', 'expected an array of page formats.');
   const metadata = isEnabled('embed', options.embed, false) ? printDesign(design) : undefined;
   const warned = new Set<string>();
-  const files = await printFigures(engine, design, {
-    formats: [formatOf(options)],
-    pages: pages.map((page) => oneOf('pages', page, PAGE_FORMATS)),
-    style: styleOf(options),
-    hasBadges: isEnabled('badges', options.badges, true),
-    print: (figure, format) => {
-      const onWarning = (message: string): void => {
-        const text = `view “${viewName(figure.view)}”: ${message}`;
-        if (!warned.has(text)) options.onWarning?.(text);
-        warned.add(text);
-      };
-      return printFigure(figure, format, { ...options, onWarning }, metadata);
+  const files = await printFigures(
+    engine,
+    patchViews(design, () => pageOf(options)),
+    {
+      formats: [formatOf(options)],
+      pages: pages.map((page) => oneOf('pages', page, PAGE_FORMATS)),
+      style: styleOf(options),
+      hasBadges: isEnabled('badges', options.badges, true),
+      print: (figure, format) => {
+        const onWarning = (message: string): void => {
+          const text = `view “${viewName(figure.view)}”: ${message}`;
+          if (!warned.has(text)) options.onWarning?.(text);
+          warned.add(text);
+        };
+        return printFigure(figure, format, { ...options, onWarning }, metadata);
+      },
     },
-  });
+  );
   return valueOf(files);
 }
 
@@ -98,10 +104,17 @@ async function printFigure(
   const { layout, diagram } = laidOut.value;
   if (format === 'dot' || format === 'placed.dot') return succeed(printPlacedDot(layout, diagram, look));
   if (format === 'drawio') return succeed(printDrawio(layout, diagram, look));
-  if (format === 'svg') {
-    return succeed(printImage(layout, diagram, look, { ...extras, ...(metadata !== undefined && { metadata }) }).text);
+  const image = printImage(layout, diagram, look, {
+    ...extras,
+    ...(format === 'svg' && metadata !== undefined && { metadata }),
+  });
+  if (image.textSize < READABLE_SIZE - 0.05 && diagram.placement.pageWidth !== undefined) {
+    options.onWarning?.(
+      `At a width of ${diagram.placement.pageWidth} mm, the smallest text has only ${image.textSize.toFixed(1)} pt.`,
+    );
   }
-  const png = await rasterize(printImage(layout, diagram, look, extras), options);
+  if (format === 'svg') return succeed(image.text);
+  const png = await rasterize(image, options);
   return succeed(metadata === undefined ? png : embedDesignInPng(png, metadata));
 }
 
@@ -131,6 +144,13 @@ function formatOf(options: UncheckedViewsOptions): Format {
   const format = oneOf('format', options.format ?? (isPlaced ? 'dot' : undefined), FORMATS);
   if (isPlaced && format !== 'dot') throw invalidOption('placed', 'applies only to DOT.');
   return format;
+}
+
+function pageOf({ width }: UncheckedViewsOptions): ViewPatch {
+  const { least, most } = PAGE_WIDTHS;
+  if (width === undefined) return {};
+  if (typeof width === 'number' && width >= least && width <= most) return { pageWidth: width };
+  throw invalidOption('width', `expected a number of millimeters from ${least} to ${most}.`);
 }
 
 function styleOf({ style }: UncheckedViewsOptions): DrawingStyle | undefined {

@@ -107,6 +107,8 @@ export interface RenderOptions extends SimulateOptions {
   readonly only?: readonly string[] | undefined;
   /** Write DOT with the positions and routes of the SVG, instead of leaving them to Graphviz. It cannot be imported. */
   readonly placed?: boolean | undefined;
+  /** The page width in millimeters, which replaces that of the view. */
+  readonly width?: number | undefined;
   /** SVG and PNG. Default: `theme`. */
   readonly background?: 'theme' | 'transparent' | undefined;
   /** SVG and PNG: put the title above the diagram. */

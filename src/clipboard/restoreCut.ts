@@ -3,6 +3,7 @@ import { patchViews } from '#core/edits/patchView.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementBase, ElementCatalog, ElementId } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
+import { completeGrid, EMPTY_GRID, filterGrid, idsIn, type Grid } from '#core/model/grid.ts';
 import { viewName, viewsOf } from '#core/model/views.ts';
 import { assignUniqueValues } from './assignUniqueValues.ts';
 
@@ -34,6 +35,7 @@ export function restoreCut(catalog: ElementCatalog, design: Design, { before, af
     ...patchViews(putElements(design, [...back, ...restored]), (view) => {
       const was = viewsOf(before).find((one) => viewName(one) === viewName(view));
       return {
+        grid: restoredGrid(view.grid, was?.grid, after),
         positions: { ...view.positions, ...ofTaken(was?.positions) },
         memberLayouts: { ...view.memberLayouts, ...ofTaken(was?.memberLayouts) },
         deleted: Object.fromEntries(Object.entries(view.deleted ?? {}).filter(([id]) => !before.elements[id])),
@@ -48,4 +50,19 @@ function withFieldsRestored(now: ElementBase, was: ElementBase, left: ElementBas
   const isUntouched = (field: string): boolean =>
     JSON.stringify(fieldValue(now, field)) === JSON.stringify(fieldValue(left, field));
   return { ...now, ...Object.fromEntries(Object.entries(was).filter(([field]) => isUntouched(field))) };
+}
+
+/** Gives the cut elements their places again. An arrangement that has been reset since stays so. */
+function restoredGrid(now: Grid | undefined, was: Grid | undefined, { elements }: Design): Grid | undefined {
+  if (was === undefined) return now;
+  const left = filterGrid(was, (id) => Object.hasOwn(elements, id));
+  if (JSON.stringify(left) === JSON.stringify(now ?? EMPTY_GRID)) return was;
+  const placed = new Set(idsIn(now));
+  return (
+    now &&
+    completeGrid(
+      now,
+      filterGrid(was, (id) => placed.has(id) || !Object.hasOwn(elements, id)),
+    )
+  );
 }

@@ -1,4 +1,5 @@
 import { lazyObject } from '#core/lazy.ts';
+import { ancestorsOf } from '#core/model/ancestorsOf.ts';
 import type { Design, ViewSettings } from '#core/model/design.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import { markFootnotes } from '#diagram/cards/footnotes.ts';
@@ -49,6 +50,11 @@ export function toDiagram(
     titles: () => settings.titles,
     lines: () => settings.lines,
     frames: () => settings.frames,
+    placement: () => ({
+      ...settings,
+      containersOf: (id) =>
+        ancestorsOf(index, id).flatMap((one) => [one.id, ...(one.frameId === undefined ? [] : [one.frameId])]),
+    }),
     groups: () => content.docs.groups,
     boxes: () => content.docs.boxes,
     arrows: () => content.docs.arrows,
@@ -60,7 +66,10 @@ export function toDiagram(
         : withWorstFindings(content.status, placeFindings(findings, index, content.docs.drawn)),
     cards: () => {
       const placed = findings.length === 0 ? new Map() : placeFindings(findings, index, elementsIn(content.cards));
-      return markFootnotes({ ...content.cards, findings: placed, clients: settings.clients ?? 'automatic' }, notes);
+      return markFootnotes(
+        { ...content.cards, findings: placed, grid: settings.grid, clients: settings.clients ?? 'automatic' },
+        notes,
+      );
     },
     notes: () => notes,
   });

@@ -37,7 +37,7 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
 
   const drawGroups = perView((analysis, view): DrawnGroups => {
     const { design, groups } = analysis;
-    const { positions, ...settings } = settingsOf(view);
+    const { positions, grid: _grid, ...settings } = settingsOf(view);
     const docsView = docsViewOf(kinds, view, indexesOf(analysis));
     const settingsKey = JSON.stringify([settings, docsView]);
     const colors = seriesColors(
@@ -65,11 +65,11 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
 
   const draw: Drawer['draw'] = (analysis, findings, view) => {
     const { design } = analysis;
-    const { shared, colors, docsView, notes, cards } = drawGroups(analysis, view);
+    const { colors, docsView, notes, cards } = drawGroups(analysis, view);
     // The docs style is drawn without the group cache: its single Graphviz layout takes far longer than drawing the whole design.
     const whole = once(() => drawContent(kinds, drawContext(analysis.view, view, colors), docsView));
     const content = lazyObject<DiagramSources>({
-      context: () => ({ index: analysis.index, settings: shared.context.settings }),
+      context: () => ({ index: analysis.index, settings: view }),
       name: () => whole().name,
       direction: () => docsView.direction,
       status: () => whole().status,
@@ -86,7 +86,7 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
     }
     const { shared, own, notes } = drawGroups(analysis, view);
     // A row can put boxes of different groups side by side.
-    const hasRows = Object.values(view.positions ?? {}).some(({ row }) => row !== undefined);
+    const hasRows = view.grid !== undefined || Object.values(view.positions ?? {}).some(({ row }) => row !== undefined);
     if (shared.hasVisibleParts || hasRows) return asOneSection(draw(analysis, [], view), analysis.index);
     const marked = groupBy(notes, ({ cardAnchorId: id }) => (id === undefined ? undefined : analysis.groupOf(id)));
     const byGroup = new Map(

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { onTestFinished } from 'vitest';
 import { commands } from '#app/shell/commands/commands.ts';
 import { useShortcuts } from '#app/shell/commands/useShortcuts.ts';
-import { withAppTargetOs } from '#app/state/appDefaults.ts';
+import { withAppDefaults } from '#app/state/appDefaults.ts';
 import { startChecking, withFindings } from '#app/state/findings/checkedAnalysis.ts';
 import { reportFirstDiagram } from '#app/state/firstDiagram.ts';
 import { currentDesign, openDesign, select } from '#app/state/store.ts';
@@ -24,7 +24,7 @@ function Shortcuts() {
 
 /** Renders parts of the editor for a design or a template, with the shortcuts and the checks running. */
 export async function renderEditor(design: Design | string, parts: ReactNode) {
-  openDesign(typeof design === 'string' ? withAppTargetOs(templateNamed(design)) : design, 'design');
+  openDesign(typeof design === 'string' ? withAppDefaults(templateNamed(design)) : design, 'design');
   reportFirstDiagram();
   const stopChecking = startChecking();
   onTestFinished(() => {

@@ -3,11 +3,11 @@ import { renderDesign } from '../../src/api/renderDesign.ts';
 import { once } from '../../src/core/lazy.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
+import { everyNth, sample } from '../support/full.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
 import { generatedDesigns, withGlusterClients } from './generatedDesigns.ts';
 import { withRandomSketch } from './generatedSketches.ts';
 import { defects, readPicture, type Picture, type Rect } from './svgGeometry.ts';
-import { everyNth, sample } from '../support/full.ts';
 
 async function render(design: Design, options: object) {
   const warnings: string[] = [];
@@ -114,17 +114,17 @@ test('a dependency ends at the server that has taken the service over', async ()
 });
 
 test('in the docs style, a box that stays names its new server, and servers say what happened to them', async () => {
-  const failed = await render(templateNamed('groupware'), { fail: ['alice'] });
-  expect(failed.svg).toMatch(/>\/srv\/mail<\/text>\n<rect[^>]*>\n<text[^>]*>now on bob</);
-  expect(failed.svg).toMatch(/>alice<\/text>\n<rect[^>]*>\n<text[^>]*>(failed|fenced)</);
+  const failed = await render(templateNamed('kolab-tiers'), { fail: ['mail1'] });
+  expect(failed.svg).toMatch(/>\/srv\/mail<\/text>\n<rect[^>]*>\n<text[^>]*>now on mail2</);
+  expect(failed.svg).toMatch(/>mail1<\/text>\n<rect[^>]*>\n<text[^>]*>(failed|fenced)</);
   const isolated = await render(templateNamed('drbd-two-sites'), { isolate: ['North'] });
   expect(isolated.svg).toMatch(/>North<\/text>\n<rect[^>]*>\n<text[^>]*>cut off</);
 });
 
-test('in the docs style, a frame that fails over names its new server, and interrupted replication is dotted', async () => {
+test('in the docs style, a frame that fails over moves into the room on its new server, and interrupted replication is dotted', async () => {
   const design = templateNamed('ha-nfs');
   const { svg } = await render(design, { fail: ['alice'] });
-  expect(svg).toMatch(/>NFS<\/text>\n<rect[^>]*>\n<text[^>]*>now on bob</);
+  expect(svg).toContain('<title>NFS, in bob');
   const dotted = /One-Way Replication[^<]*<\/title>\n<path[^>]*stroke-dasharray/;
   expect(svg).toMatch(dotted);
   expect((await render(design, {})).svg).not.toMatch(dotted);

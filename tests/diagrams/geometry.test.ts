@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { renderDesign } from '../../src/api/renderDesign.ts';
+import { putElements } from '../../src/core/edits/edit.ts';
 import { patchView } from '../../src/core/edits/patchView.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { groupBy } from '../../src/core/model/groupBy.ts';
@@ -12,13 +13,13 @@ import { Mount, Server } from '../../src/kinds/common/index.ts';
 import { GlusterVolume, Peer } from '../../src/kinds/gluster/index.ts';
 import { Export } from '../../src/kinds/nas/index.ts';
 import { describeShared } from '../support/describeShared.ts';
+import { everyNth, sample } from '../support/full.ts';
 import { sharedPath } from '../support/shared.ts';
+import { defectsOf } from './defectsOf.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
 import { DRAWN } from './drawnDesigns.ts';
 import { generatedDesigns } from './generatedDesigns.ts';
 import { crossings, defects, docsDefects, readPicture, type Picture } from './svgGeometry.ts';
-import { everyNth, sample } from '../support/full.ts';
-import { putElements } from '../../src/core/edits/edit.ts';
 
 async function pictureOf(
   design: Design,
@@ -73,7 +74,7 @@ function peersOf(design: Design): string[][] {
 
 describe('stacked members', () => {
   // Lines between stacked cards go around their side, so the limit on detours does not apply.
-  const defectsOf = (picture: Picture): string[] => defects(picture).filter((defect) => !/ long, not /.test(defect));
+  const collisions = (picture: Picture): string[] => defects(picture).filter((defect) => !/ long, not /.test(defect));
   const designs = [...TEMPLATES, ...generatedDesigns(20, 27).map((design, at) => [`design ${at}`, design] as const)];
 
   test.each(sample(designs, everyNth(6)))(
@@ -84,9 +85,9 @@ describe('stacked members', () => {
         .cards.frames.filter(({ memberIds }) => memberIds.length > 1);
       const memberLayouts = Object.fromEntries(frames.map(({ elementId }) => [elementId, 'column'] as const));
       const stacked = { ...design, view: { ...design.view, memberLayouts } };
-      expect(defectsOf(await pictureOf(stacked, 'storage'))).toEqual([]);
+      expect(collisions(await pictureOf(stacked, 'storage'))).toEqual([]);
       const picture = await pictureOf(stacked);
-      expect(defectsOf(picture)).toEqual([]);
+      expect(collisions(picture)).toEqual([]);
       for (const { memberIds } of frames) {
         const cards = memberIds.map((id) => picture.boxes.get(`group-${id}`)!);
         expect(new Set(cards.map(({ x, width }) => `${x} ${width}`)).size).toBe(1);
@@ -131,24 +132,20 @@ describe('generated designs', () => {
       const separate = await pictureOf({ ...design, view: { ...design.view, clients: 'separate' } });
       expect(defects(separate)).toEqual([]);
       for (const peers of peersOf(design)) {
-        const cards = peers.map((id) => separate.boxes.get(`group-${id}`)!);
-        expect(new Set(cards.map(({ y, width, height }) => `${y} ${width} ${height}`)).size).toBe(1);
-        expect(cards.map(({ x }) => x)).toEqual(cards.map(({ x }) => x).sort((a, b) => a - b));
+        const cards = peers.map((id) => ({ ...separate.boxes.get(`group-${id}`)!, ...design.elements[id] }));
+        expect(new Set(cards.map(({ width, height }) => `${width} ${height}`)).size).toBe(1);
+        // Only the replica sets of a pool get rows of their own, and a rack keeps its servers together.
+        const { index } = engine.analyze(design);
+        const isPool = peers.length > 3 && index.by(Peer, 'serverId', peers[0]).length > 0;
+        expect(new Set(cards.map(({ y }) => y)).size).toBeLessThanOrEqual(isPool ? Math.ceil(peers.length / 2) : 1);
+        for (const row of groupBy(cards, ({ y, siteId }) => `${y} ${siteId}`).values())
+          expect(row.map(({ x }) => x)).toEqual(row.map(({ x }) => x).sort((a, b) => a - b));
       }
     },
   );
 });
 
-async function defectsInDocs(design: Design): Promise<string[]> {
-  const { arrows, groups } = engine.draw(engine.analyze(design), []);
-  const svgId = (id: string) => `${groups.some(({ elementId }) => elementId === id) ? 'group' : 'box'}-${id}`;
-  const ends = new Map(
-    arrows.map(({ id, from, to, toBorderOf }) => [`arrow-${id}`, [from, toBorderOf ?? to].map(svgId)]),
-  );
-  const picture = readPicture((await renderDesign(design, { format: 'svg', style: 'docs' })) as string);
-  expect(picture.lines).toHaveLength(arrows.length);
-  return docsDefects(picture, ends);
-}
+const defectsInDocs = (design) => defectsOf(design, 'docs');
 
 describe('the docs style', () => {
   const layers = engine.kinds.flatMap((kind) => kind.layers);

@@ -1,17 +1,17 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { addRules } from '#engine/addRules.ts';
 import { patchElement, putElements } from '../../src/core/edits/edit.ts';
 import type { Design, ViewSettings } from '../../src/core/model/design.ts';
 import type { ScenarioEvent } from '../../src/core/model/simulationState.ts';
 import { makeDrawing } from '../../src/diagram/drawing/makeDrawing.ts';
-import { layoutJobs } from '../../src/diagram/layout/layoutJobs.ts';
+import { partsOf } from '../../src/diagram/drawing/parts.ts';
 import { legendOf } from '../../src/diagram/legend/legendOf.ts';
 import type { CardDiagram } from '../../src/diagram/model/cardDiagram.ts';
 import { asOneSection } from '../../src/diagram/model/sections.ts';
 import type { DrawingStyle } from '../../src/diagram/model/theme.ts';
 import type { TiledDrawing } from '../../src/diagram/tiles/tiledDrawing.ts';
 import { tilesOf } from '../../src/diagram/tiles/tilesOf.ts';
-import { addRules } from '#engine/addRules.ts';
 import { createEngine } from '../../src/engine/createEngine.ts';
 import { drawDiagram } from '../../src/engine/drawDiagram.ts';
 import { engine } from '../../src/engine/engine.ts';
@@ -57,6 +57,13 @@ const EDITS: Readonly<Record<string, (design: Design, id: string, at: number) =>
   place: (design, _id, at) => {
     const { id } = pick(engine.analyze(design).index.children(), at);
     return withView(design, { positions: { ...design.view.positions, [id]: { x: at % 500, y: at % 300 } } });
+  },
+  arrange: (design, _id, at) => {
+    const items = engine
+      .nesting(design)
+      .roots.map(({ id }) => id)
+      .reverse();
+    return withView(design, { grid: { direction: pick(['row', 'column'], at), items }, pageWidth: 170 });
   },
   toggleLayer: (design, _id, at) => {
     const [layer, hidden] = [pick(LAYERS, at), design.view.hiddenLayers];
@@ -147,8 +154,8 @@ test('after any edits and failures, the incremental diagram equals that of the w
           const unsplit = drawDiagram(fresh.kinds, copy.view, copy.design, []);
           expect(unordered(whole.cards)).toEqual(unordered(unsplit.cards));
           // Exports and printing find the page's layouts in the cache.
-          expect(tilesOf(incremental, style).map(({ job }) => job)).toEqual(
-            layoutJobs(whole, style).filter(({ needs }) => needs.boxes.length + needs.groups.length > 0),
+          expect(tilesOf(incremental, style).map(({ graph }) => graph)).toEqual(
+            partsOf(whole, style).map(({ graph }) => graph),
           );
           const actual = await tiledDrawingOf(incremental, analysis.findings, style);
           const expected = await tiledDrawingOf(asOneSection(whole, copy.index), analysis.findings, style);

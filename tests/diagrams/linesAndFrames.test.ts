@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { patchView } from '../../src/core/edits/patchView.ts';
 import type { ViewSettings } from '../../src/core/model/design.ts';
 import { printDiagramDot } from '../../src/diagram/dot/printDiagramDot.ts';
 import type { Drawing } from '../../src/diagram/drawing/drawing.ts';
@@ -26,8 +27,8 @@ test.each(CASES)('%s with %s lines in the style %s shows everything', async (id,
   const layout = await layoutDiagram(diagram, style);
   if (!layout.ok) throw new Error(layout.error);
   if (style === 'docs') {
-    expect(Object.keys(layout.value.boxes)).toHaveLength(diagram.boxes.length);
-    expect(Object.keys(layout.value.arrows)).toHaveLength(diagram.arrows.length);
+    expect(layout.value.rects.size).toBe(diagram.boxes.length + diagram.groups.length);
+    expect(layout.value.routes.size).toBe(diagram.arrows.length);
   }
   const keysOf = ({ items }: Drawing): string[] => items.map(({ key }) => key);
   expect(keysOf(makeDrawing(layout.value, diagram, { style, theme: 'light' }))).toEqual(
@@ -63,10 +64,17 @@ test('in the workbench style, lines turn with round corners, with sharp ones, or
 
 test('in the docs style, straight lines have no curved piece, and curved ones are the default', async () => {
   const bends = async (view: Partial<ViewSettings>): Promise<boolean> => {
-    const layout = await layoutDiagram(diagramOf('san', view), 'docs');
-    if (!layout.ok) throw new Error(layout.error);
+    const { items } = await drawingOf(patchView(templateNamed('san'), view), [], 'docs');
+    const curves = items
+      .filter(({ kind }) => kind === 'arrow')
+      .map(({ shapes: [{ d }] }) =>
+        d
+          .split(/[MC ]/)
+          .slice(1)
+          .map((pair) => pair.split(',').map(Number)),
+      );
     // A straight line has corners where it goes around something.
-    const pieces = Object.values(layout.value.arrows).flatMap(({ curve }) =>
+    const pieces = curves.flatMap((curve) =>
       curve.flatMap((_point, at) => (at % 3 === 0 && at > 0 ? [curve.slice(at - 3, at + 1)] : [])),
     );
     return pieces.some((curve) => {

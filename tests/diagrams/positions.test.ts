@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { patchView } from '../../src/core/edits/patchView.ts';
 import type { Design } from '../../src/core/model/design.ts';
-import type { Rect } from '../../src/diagram/layout/scene.ts';
+import type { Rect } from '../../src/diagram/layout/layout.ts';
 import type { DrawingStyle } from '../../src/diagram/model/theme.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { sideBySide } from '../support/sideBySide.ts';

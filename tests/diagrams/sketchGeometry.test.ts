@@ -3,16 +3,15 @@ import { renderDesign } from '../../src/api/renderDesign.ts';
 import { patchElement, putElements } from '../../src/core/edits/edit.ts';
 import { patchView } from '../../src/core/edits/patchView.ts';
 import type { Design } from '../../src/core/model/design.ts';
-import { layoutJobs } from '../../src/diagram/layout/layoutJobs.ts';
-import { legendOf } from '../../src/diagram/legend/legendOf.ts';
 import { makeDrawing } from '../../src/diagram/drawing/makeDrawing.ts';
+import { legendOf } from '../../src/diagram/legend/legendOf.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { layoutDiagram } from '../../src/platform/layout/layoutDiagram.ts';
+import { everyNth, sample } from '../support/full.ts';
 import { drawingOf, templateNamed, TEMPLATES } from './drawingOf.ts';
 import { withRandomSketch } from './generatedSketches.ts';
 import { defects, readPicture, type Picture, type Rect } from './svgGeometry.ts';
 import { tiledDrawingOf } from './tiledDrawingOf.ts';
-import { everyNth, sample } from '../support/full.ts';
 
 async function pictureOf(design: Design, view?: string): Promise<Picture> {
   return readPicture((await renderDesign(design, { format: 'svg', style: 'workbench', view })) as string);
@@ -92,7 +91,7 @@ test('a long row wraps to the width of a page', async () => {
   const ids = Array.from({ length: 12 }, (_, at) => `target-${at}`);
   const picture = await pictureOf(sketch([box('users', { callsIds: ids }), ...ids.map((id) => box(id))]));
   expect(collisions(picture)).toEqual([]);
-  expect(new Set(ids.map((id) => picture.boxes.get(`box-${id}`)!.y)).size).toBe(3);
+  expect(new Set(ids.map((id) => picture.boxes.get(`box-${id}`)!.y)).size).toBe(2);
   // At this width, the smallest text has 6 points on an A4 page.
   expect(picture.view.width).toBeLessThan(890);
 });
@@ -207,10 +206,4 @@ test('a rename reuses the other cards of servers that dependencies join', () => 
     (card) => card.role === 'server' && !before.includes(card),
   );
   expect(changed.map(({ elementId }) => elementId)).toEqual(['server-lb1']);
-});
-
-test('a rename that keeps the width of a card keeps the layout', () => {
-  const design = templateNamed('web-application');
-  const dots = (one: Design) => layoutJobs(engine.draw(engine.analyze(one), []), 'workbench').map(({ dot }) => dot);
-  expect(dots(patchElement(design, 'box-users', { name: 'People' }))).toEqual(dots(design));
 });

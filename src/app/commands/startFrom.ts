@@ -1,6 +1,6 @@
 import type { Design } from '#core/model/design.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
-import { blankAppDesign, withAppTargetOs } from '../state/appDefaults.ts';
+import { blankAppDesign, withAppDefaults } from '../state/appDefaults.ts';
 import { loadEditor } from '../state/editorLoader.ts';
 import { loadEngine } from '../state/loadEngine.ts';
 import { startEmpty } from '../state/shellState.ts';
@@ -36,7 +36,7 @@ async function startFrom(make: (engine: EditorEngine) => Promise<Design | undefi
   try {
     const [{ engine }] = await Promise.all([loadEngine(), loadEditor()]);
     const design = await make(engine);
-    if (design) replaceDesign(`Start from ${design.title}`, withAppTargetOs(design));
+    if (design) replaceDesign(`Start from ${design.title}`, withAppDefaults(design));
   } catch {
     notify('The editor could not be loaded. Check your connection and try again.', 'bad');
   }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Design } from '#core/model/design.ts';
 import { engine } from '#engine/engine.ts';
 import { productionExamples } from '#templates/production/index.ts';
-import { blankAppDesign, withAppTargetOs } from './appDefaults.ts';
+import { blankAppDesign, withAppDefaults } from './appDefaults.ts';
 
 test('the app starts with Debian 13, and the engine with Debian 12', () => {
   expect([blankAppDesign().targetOs, engine.newDesign('').targetOs]).toEqual(['debian-13', 'debian-12']);
@@ -12,7 +12,7 @@ test.each([...engine.templates, ...productionExamples])(
   '$id needs no other change for the target OS of the app',
   (template) => {
     const design = engine.startFrom(template);
-    const inApp = withAppTargetOs(design);
+    const inApp = withAppDefaults(design);
     const rulesOf = (one: Design): readonly string[] => engine.analyze(one).findings.map(({ ruleId }) => ruleId);
     expect(engine.setTargetOs(inApp.targetOs)(design, (type) => type)).toEqual(inApp);
     expect(rulesOf(inApp)).toEqual(rulesOf(design));

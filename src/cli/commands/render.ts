@@ -28,13 +28,14 @@ const OTHER_IMAGES = /^(?:avif|bmp|emf|eps|gif|jpe?g|pdf|ps|svgz|tiff?|webp)$/;
 export const render: Command = {
   name: 'render',
   usage:
-    'render FILE [--format dot|svg|png|drawio] [--placed] [--style docs|workbench] [--theme light|dark] [--only NAME[,NAME]] [--view NAME|everything|overview|storage|replication|services|network|power] [--fail NAME[,NAME]] [--isolate NAME[,NAME]] [--all-views] [--page md|rst|rst-svg] [--check] [--background theme|transparent] [--title] [--legend] [--no-badges] [--embed] [--no-embed] [--scale N] [--font FILE] [-o FILE|FOLDER]',
+    'render FILE [--format dot|svg|png|drawio] [--placed] [--width MM] [--style docs|workbench] [--theme light|dark] [--only NAME[,NAME]] [--view NAME|everything|overview|storage|replication|services|network|power] [--fail NAME[,NAME]] [--isolate NAME[,NAME]] [--all-views] [--page md|rst|rst-svg] [--check] [--background theme|transparent] [--title] [--legend] [--no-badges] [--embed] [--no-embed] [--scale N] [--font FILE] [-o FILE|FOLDER]',
   summary:
-    'Render a diagram of a design, of one of its views or of selected elements. The format is DOT unless the output file ends in .svg, .png or .drawio. --placed writes DOT with the positions and routes of the SVG. The style is that of the view, or else docs, or workbench for draw.io. --fail and --isolate draw a failure, as in simulate. --all-views writes one file for each view into a folder, as SVG by default; --page adds a Markdown or reST page that includes them, and --check writes nothing and exits with 1 if a file is stale or missing. --background, --title, --legend, --no-badges (omit finding badges), --embed and --no-embed (the design, which includes fence addresses, hidden layers and notes; named views omit it by default) apply to SVG and PNG. --scale (default 2) and --font (an additional font file) apply to PNG.',
+    'Render a diagram of a design, of one of its views or of selected elements. The format is DOT unless the output file ends in .svg, .png or .drawio. --placed writes DOT with the positions and routes of the SVG. --width wraps rows for a page of that width in millimeters, such as 170 for A4. The style is that of the view, or else docs, or workbench for draw.io. --fail and --isolate draw a failure, as in simulate. --all-views writes one file for each view into a folder, as SVG by default; --page adds a Markdown or reST page that includes them, and --check writes nothing and exits with 1 if a file is stale or missing. --background, --title, --legend, --no-badges (omit finding badges), --embed and --no-embed (the design, which includes fence addresses, hidden layers and notes; named views omit it by default) apply to SVG and PNG. --scale (default 2) and --font (an additional font file) apply to PNG.',
   run: async (args) => {
     const read = readArguments(args, {
       format: { type: 'string' },
       placed: { type: 'boolean' },
+      width: { type: 'string' },
       style: { type: 'string' },
       theme: { type: 'string' },
       only: { type: 'string' },
@@ -130,6 +131,7 @@ async function commonOptions(read: Arguments): Promise<UncheckedViewsOptions> {
   if (embeds && omits) throw new UsageError('--embed and --no-embed cannot be used together.');
   return {
     placed: read.options['placed'] === true,
+    width: read.options['width'] === undefined ? undefined : Number(read.options['width']),
     style: textOption(read, 'style'),
     theme: textOption(read, 'theme'),
     background: textOption(read, 'background'),
@@ -164,6 +166,8 @@ function formatOf(read: Arguments, output = ''): Format {
   if ((format === 'dot' || format === 'drawio') && forImages !== undefined) {
     throw new UsageError(`--${forImages} applies only to SVG and PNG.`);
   }
+  if (format === 'dot' && firstGiven(read, 'placed', 'page', 'width') === 'width')
+    throw new UsageError('--width applies to DOT only with --placed.');
   if (format !== 'png' && forPng !== undefined) throw new UsageError(`--${forPng} applies only to PNG.`);
   return format;
 }

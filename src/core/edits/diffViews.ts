@@ -1,7 +1,8 @@
-import { memberLayoutOf, type Design, type View, type ViewSettings } from '../model/design.ts';
-import type { ElementId } from '../model/element.ts';
 import { describeScenario } from '../model/describeScenario.ts';
+import { memberLayoutOf, type Design, type View, type ViewSettings } from '../model/design.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
+import type { ElementId } from '../model/element.ts';
+import { filterGrid, idsIn } from '../model/grid.ts';
 import { viewName, viewsOf } from '../model/views.ts';
 import type { FieldChange } from './fieldChange.ts';
 
@@ -57,6 +58,8 @@ function contentChanges(old: View, now: View, index: DesignIndex): FieldChange[]
 function settingChanges(before: ViewSettings, after: ViewSettings): FieldChange[] {
   const settingsOf = (view: ViewSettings): readonly (readonly [string, string])[] => [
     ['Direction', view.autoDirection === true ? 'Automatic' : DIRECTIONS[view.direction]],
+    ['Direction of the workbench style', DIRECTIONS[view.workbenchDirection ?? 'TB']],
+    ['Page width', view.pageWidth === undefined ? 'Any' : `${view.pageWidth} mm`],
     ['Layers of the docs style', describeDocsLayers(view)],
     ['Server labels', TITLES[view.titles]],
     ['Line style', LINES[view.lines ?? 'curved']],
@@ -66,7 +69,7 @@ function settingChanges(before: ViewSettings, after: ViewSettings): FieldChange[
   const now = new Map(settingsOf(after));
   return [
     ...settingsOf(before).map(([label, value]) => ({ label, before: value, after: now.get(label) })),
-    positionChange(before, after),
+    before.grid === undefined && after.grid === undefined ? positionChange(before, after) : gridChange(before, after),
     { label: 'Hidden layers', before: undefined, after: addedLayers(before, after) },
     { label: 'Restored layers', before: undefined, after: addedLayers(after, before) },
   ];
@@ -75,6 +78,22 @@ function settingChanges(before: ViewSettings, after: ViewSettings): FieldChange[
 function describeDocsLayers({ shownLayers }: ViewSettings): string {
   if (!shownLayers) return 'Same as workbench';
   return ['Default', ...shownLayers.toSorted().map((layer) => layer.replaceAll('-', ' '))].join(', ');
+}
+
+/** Adding or deleting an element does not count as a move. */
+function gridChange(before: ViewSettings, after: ViewSettings): FieldChange {
+  const label = 'Diagram layout';
+  const [was, is] = [before, after].map(({ grid, positions }) => ((grid ?? positions) ? 'Manual' : 'Automatic'));
+  if (was !== is) return { label, before: was, after: is };
+  const shared = ({ grid }: ViewSettings, other: ViewSettings): string => {
+    const ids = new Set(idsIn(other.grid));
+    return JSON.stringify(grid && filterGrid(grid, (id) => ids.has(id)));
+  };
+  return {
+    label,
+    before: undefined,
+    after: shared(before, after) === shared(after, before) ? undefined : 'Rearranged',
+  };
 }
 
 /** Reports all position changes as one line, because the first manual move stores a position for every top-level box. */

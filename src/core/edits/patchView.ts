@@ -1,5 +1,6 @@
 import type { Design, View } from '../model/design.ts';
 import type { ElementId } from '../model/element.ts';
+import { EMPTY_GRID, filterGrid, mapGrid } from '../model/grid.ts';
 import { elementsOfView, eventsIn, viewName, viewsOf } from '../model/views.ts';
 
 /** New values for the fields of a view. Undefined removes an optional field. */
@@ -17,7 +18,8 @@ export function withPatch(view: View, patch: ViewPatch): View {
   const named = new Set(merged.deleted && elementsOfView(merged as View));
   const deleted = Object.fromEntries(Object.entries(merged.deleted ?? {}).filter(([id]) => named.has(id)));
   const entries = Object.entries({ ...merged, deleted }).filter(
-    ([key, value]) => value !== undefined && !(OMITTED_IF_EMPTY.has(key) && Object.keys(value).length === 0),
+    ([key, value]) =>
+      value !== undefined && value !== EMPTY_GRID && !(OMITTED_IF_EMPTY.has(key) && Object.keys(value).length === 0),
   );
   const patched = Object.fromEntries(entries) as unknown as View;
   return JSON.stringify(patched) === JSON.stringify(view) ? view : patched;
@@ -51,7 +53,8 @@ export function releaseFromViews(design: Design, ids: ReadonlySet<ElementId>): D
   const kept = <T>(record: Readonly<Record<ElementId, T>> = {}): Record<ElementId, T> =>
     Object.fromEntries(Object.entries(record).filter(([id]) => !ids.has(id)));
   const names = Object.fromEntries([...ids].map((id) => [id, design.elements[id]?.name ?? '']));
-  return patchViews(design, ({ positions, memberLayouts, deleted }) => ({
+  return patchViews(design, ({ grid, positions, memberLayouts, deleted }) => ({
+    grid: grid && filterGrid(grid, (id) => !ids.has(id)),
     positions: kept(positions),
     memberLayouts: kept(memberLayouts),
     deleted: { ...deleted, ...names },
@@ -78,7 +81,8 @@ export function withArrangementOf(design: Design, id: ElementId, modelId: Elemen
 /** Makes each view refer to an element instead of the one that it replaces. */
 export function withSuccessor(design: Design, id: ElementId, formerId: ElementId): Design {
   const follow = (one: ElementId): ElementId => (one === formerId ? id : one);
-  return patchViews(withArrangementOf(design, id, formerId), ({ selection, scenario }) => ({
+  return patchViews(withArrangementOf(design, id, formerId), ({ grid, selection, scenario }) => ({
+    grid: grid && mapGrid(grid, follow),
     selection: selection?.map(follow),
     scenario: scenario?.map((event) => ({ ...event, elementId: follow(event.elementId) })),
   }));

@@ -1,6 +1,7 @@
 import type { Assumptions } from './assumptions.ts';
 import type { ElementBase, ElementId } from './element.ts';
 import type { Goal } from './goal.ts';
+import type { Grid } from './grid.ts';
 import type { DesignOrigin } from './imported.ts';
 import { MAX_NAME_LENGTH } from './nameLength.ts';
 import type { ScenarioEvent } from './simulationState.ts';
@@ -47,7 +48,13 @@ export interface ViewSettings {
   readonly frames?: 'filled' | 'outlined';
   /** Whether identical clients share one card in the diagram. By default they do when there are more than four. */
   readonly clients?: 'collapsed' | 'separate';
-  /** Where the author put top-level boxes. The diagram follows their rows, and their order from left to right. */
+  /** The direction of the workbench style, which ignores `direction`. The default is top to bottom. */
+  readonly workbenchDirection?: 'LR' | 'TB';
+  /** The width of the figure in a document, in millimeters. Automatic rows wrap to it. */
+  readonly pageWidth?: number;
+  /** What the author has placed. Each container takes from it the order of its own children. */
+  readonly grid?: Grid;
+  /** Where releases up to 0.3 stored top-level boxes. It orders what `grid` does not place. */
   readonly positions?: Readonly<Record<ElementId, Position>>;
   /** The arrangement of members that the author chose for each cluster or pool in the diagram. */
   readonly memberLayouts?: Readonly<Record<ElementId, MemberLayout>>;
@@ -68,6 +75,9 @@ export interface View extends ViewSettings {
 
 /** How the members of a cluster or pool are drawn: side by side, or stacked. */
 export type MemberLayout = 'row' | 'column';
+
+/** The usual widths of a figure, and the limits of any other, in millimeters. */
+export const PAGE_WIDTHS = { page: 170, slide: 300, least: 50, most: 2_000 } as const;
 
 /** The largest distance of a position from the origin, on either axis. */
 export const MAX_COORDINATE = 1_000_000;

@@ -1,5 +1,6 @@
 import { z } from '../schema.ts';
-import { MAX_COORDINATE, type Design } from './design.ts';
+import { MAX_COORDINATE, PAGE_WIDTHS, type Design } from './design.ts';
+import type { Grid } from './grid.ts';
 import type { LoadProblem } from './integrity.ts';
 import { MAX_NAME_LENGTH } from './nameLength.ts';
 import { ELEMENT_ID } from './reference.ts';
@@ -29,6 +30,24 @@ const event = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('promote'), elementId: id, serverId: id }),
 ]);
 
+const grid: z.ZodType<Grid> = z.union(
+  [id, z.strictObject({ direction: z.enum(['row', 'column']), items: z.array(z.lazy(() => grid)) })],
+  'Expected an element id, or an object with a direction (row or column) and items',
+);
+
+const MAX_GRID_DEPTH = 200;
+
+/** The depth is checked first and without recursion, because a deep grid would overflow the stack. */
+const limitedGrid = z.preprocess((value, context) => {
+  let level = [value];
+  for (let depth = 0; depth < MAX_GRID_DEPTH && level.length > 0; depth += 1) {
+    level = level.flatMap((one) => (typeof one === 'object' && one !== null && 'items' in one ? one.items : []));
+  }
+  if (level.length > 0)
+    context.addIssue({ code: 'custom', message: `Maximum is ${MAX_GRID_DEPTH} nested rows and columns` });
+  return value;
+}, grid);
+
 const layers = z.array(z.string().max(80)).max(200);
 
 const fields = {
@@ -46,6 +65,9 @@ const fields = {
   lines: z.enum(['curved', 'straight', 'angular']).exactOptional(),
   frames: z.enum(['filled', 'outlined']).exactOptional(),
   clients: z.enum(['collapsed', 'separate']).exactOptional(),
+  workbenchDirection: z.enum(['LR', 'TB']).exactOptional(),
+  pageWidth: z.number().min(PAGE_WIDTHS.least).max(PAGE_WIDTHS.most).exactOptional(),
+  grid: limitedGrid.exactOptional(),
   positions: z.record(id, position).exactOptional(),
   memberLayouts: z.record(id, z.enum(['row', 'column'])).exactOptional(),
 };

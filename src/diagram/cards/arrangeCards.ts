@@ -1,5 +1,6 @@
 import { memoize } from '#core/lazy.ts';
 import type { ElementId } from '#core/model/element.ts';
+import { areTogether, filterGrid } from '#core/model/grid.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { isRelation, type Card, type CardDiagram, type Frame, type Link, type LinkEnd } from '../model/cardDiagram.ts';
 import { inReadingOrder, topLeftOf } from '../model/readingOrder.ts';
@@ -34,9 +35,13 @@ function arrange(diagram: CardDiagram): Arrangement[] {
     links.filter((link) => isInner(link) && link.meaning !== 'use'),
     (link) => blockIdOf(link.from.cardId),
   );
+  const canOutline = createOutlineTest(diagram);
   const shared = mergeIntoSharedEdges(
     links.filter((link) => !isInner(link) && !local.has(link.to.cardId)),
-    (cardId) => peersOf.get(cardId)?.cards ?? [],
+    (cardId) => {
+      const cards = peersOf.get(cardId)?.cards ?? [];
+      return canOutline(cards, buses.get(cardId) ?? []) ? cards.length : Infinity;
+    },
     (id) => frameEnds.get(id) ?? { blockId: blockIdOf(id), cardId: id },
   );
   const peers = all.filter(({ cards }) => !local.has(cards[0].elementId));
@@ -63,18 +68,44 @@ function arrange(diagram: CardDiagram): Arrangement[] {
       isStacked: cards.length > 1 && cards.some((card) => stacked.has(card.elementId)),
     };
   });
+  const hasSketch = isSketch(diagram);
   return inReadingOrder(
-    [...groupBy(unranked, (block) => find(block.id))].map(([id, own]) => toPart(own, sharedIn.get(id) ?? [])),
+    [...groupBy(unranked, (block) => find(block.id))].map(([id, own]) =>
+      toPart(own, sharedIn.get(id) ?? [], hasSketch),
+    ),
   );
 }
 
-function toPart(own: readonly Omit<Block, 'rank'>[], shared: readonly SharedEdge[]): Arrangement {
+/** Tests whether one outline can surround some peers, which it cannot if the author has put something else between them. */
+function createOutlineTest({
+  grid,
+  cards,
+  frames,
+}: CardDiagram): (peers: readonly Card[], buses: readonly LocalBus[]) => boolean {
+  if (grid === undefined) return () => true;
+  const shown = frames.filter(({ isHidden }) => !isHidden);
+  const drawn = new Set([...cards, ...shown].map(({ elementId }) => elementId));
+  const [placed, framed] = [
+    filterGrid(grid, (id) => drawn.has(id)),
+    new Set(shown.flatMap(({ memberIds }) => memberIds)),
+  ];
+  return (peers, buses) =>
+    peers.every(({ elementId }) => framed.has(elementId)) ||
+    areTogether(
+      placed,
+      new Set(
+        [...peers, ...buses.map(({ network }) => network)].flatMap((card) => [card.elementId, ...card.enclosureIds]),
+      ),
+    );
+}
+
+function toPart(own: readonly Omit<Block, 'rank'>[], shared: readonly SharedEdge[], hasSketch: boolean): Arrangement {
   const content = {
     cards: own.flatMap((block) => block.cards),
     frames: own.flatMap((block) => block.spans.flatMap((span) => span.frame ?? [])),
     links: shared.map((edge) => edge.link),
   };
-  const isSketched = own.some((block) => block.regions.length > 0) || isSketch(content);
+  const isSketched = (hasSketch && own.some((block) => block.regions.length > 0)) || isSketch(content);
   const ranks = assignRanks(own, shared, isSketched);
   const blocks = own.map((block): Block => ({ ...block, rank: ranks.get(block.id) ?? 0 }));
   const ranges = rankRanges(blocks);
@@ -124,6 +155,9 @@ function withoutImpliedUses(links: readonly Link[], cards: readonly Card[]): Lin
   return links.filter((link) => link.meaning !== 'use' || !isImplied(link));
 }
 
+/** More cards than this take several rows, so their network is outside their frame. */
+const MOST_ON_LOCAL_BUS = 4;
+
 function findLocalBuses(
   all: readonly Peers[],
   links: readonly Link[],
@@ -135,7 +169,8 @@ function findLocalBuses(
     if (network.role !== 'network' || regions.length > 0 || related.has(network.elementId)) return [];
     const perCard = [...groupBy(linksTo.get(network.elementId) ?? [], (link) => link.from.cardId).values()];
     const [blockId, ...others] = new Set(perCard.map(([link]) => blockIdOf(link.from.cardId)));
-    if (blockId === undefined || others.length > 0 || perCard.length < 2) return [];
+    if (blockId === undefined || others.length > 0 || perCard.length < 2 || perCard.length > MOST_ON_LOCAL_BUS)
+      return [];
     return [{ blockId, network, links: perCard.map(mergeLinks) }];
   });
   return groupBy(buses, (bus) => bus.blockId);

@@ -1,10 +1,10 @@
+import { createDisjointSets } from '#core/model/disjointSets.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { isRelation, type Card, type CardDiagram, type Link } from '../model/cardDiagram.ts';
-import { createDisjointSets } from '#core/model/disjointSets.ts';
 import type { Outline } from './arrangement.ts';
 import { collapseClients } from './collapseClients.ts';
-import { createRegionFinder } from './findRegions.ts';
+import { createRegionFinder, isSketch } from './findRegions.ts';
 
 /** Cards that are drawn side by side. */
 export interface Peers {
@@ -40,7 +40,9 @@ export function findPeers(diagram: CardDiagram): Peers[] {
   const targets = new Set(links.map((link) => link.to.cardId));
   const related = new Set(links.filter(isRelation).flatMap(({ from, to }) => [from.cardId, to.cardId]));
   const singles = cards.filter(({ role, elementId: id }) => role === 'server' && !bound.has(id) && !related.has(id));
-  const placeOf = (card: Card): string => `${card.position?.row ?? ''} ${regionsOf([card]).at(-1)?.id ?? ''}`;
+  const hasSketch = isSketch(diagram);
+  const placeOf = (card: Card): string =>
+    `${card.position?.row ?? ''} ${hasSketch ? regionsOf([card]).at(-1)?.id : ''}`;
   const signatureOf = (card: Card): string =>
     [...new Set(linksOf(card).map(({ meaning, to }) => `${meaning} ${to.cardId}`))].sort().join('\n');
   const parts = createDisjointSets();

@@ -13,10 +13,9 @@ export function isSketch({ cards, frames, links }: ResolvedCards): boolean {
 
 /**
  * Creates the function that lists the regions of a block: the locations and plain frames around all its cards. Blocks with the same enclosures
- * get the same objects. Only a sketch has regions; otherwise each block has its own outline of a location.
+ * get the same objects.
  */
 export function createRegionFinder(diagram: ResolvedCards): (cards: readonly [Card, ...Card[]]) => Outline[] {
-  if (!isSketch(diagram)) return () => [];
   const frames = new Map(diagram.frames.map((frame) => [frame.elementId, frame]));
   const [byPath, used] = [new Map<string, Outline>(), new Set<ElementId>()];
   return ([{ elementId, enclosureIds }, ...others]) => {

@@ -1,6 +1,6 @@
 import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
-import { isRelation, type Card, type Link } from '../model/cardDiagram.ts';
+import { isRelation, type Link } from '../model/cardDiagram.ts';
 import type { EdgeEnd } from './arrangement.ts';
 
 const MOST_LABEL_LINES = 4;
@@ -35,7 +35,7 @@ export interface SharedEdge {
  */
 export function mergeIntoSharedEdges(
   links: readonly Link[],
-  peersOf: (cardId: ElementId) => readonly Card[],
+  countPeers: (blockId: ElementId) => number,
   endAt: (id: ElementId) => EdgeEnd,
 ): SharedEdge[] {
   const perPair = groupBy(links, (link) => `${link.from.cardId} ${link.to.cardId} ${sortOf(link)}`);
@@ -50,7 +50,7 @@ export function mergeIntoSharedEdges(
     return [...groupBy(all, keyOf).values()].flatMap(([first, ...others]) => {
       const { blockId } = first[side];
       const isSeparate = first.link.isCable === true && others.length < MOST_CABLES;
-      if (others.length === 0 || isSeparate || others.length + 1 < peersOf(blockId).length) return [first, ...others];
+      if (others.length === 0 || isSeparate || others.length + 1 < countPeers(blockId)) return [first, ...others];
       const link = mergeLinks([first.link, ...others.map((edge) => edge.link)]);
       return [{ ...first, link, [side]: { blockId, cardId: undefined } }];
     });

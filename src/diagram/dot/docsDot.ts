@@ -14,9 +14,6 @@ const ACCESS_COLORS = { 'read-write': 'green', 'read-only': 'gold', none: 'red' 
 
 /** The plain style of the Kolab diagrams: gray boxes around active servers, green and red disks where DRBD has roles. */
 const docsDotStyle: DotStyle = {
-  graph: () => [],
-  nodes: [],
-  edges: [],
   group: (group, diagram) => [
     ['class', group.shape],
     ...new Map([
@@ -41,8 +38,6 @@ const docsDotStyle: DotStyle = {
     ...(arrow.label === undefined ? [] : [['label', dotText(arrow.label)] as const]),
     ...(isSketchArrow(arrow) ? sketchArrowDot(arrow) : arrow.line ? [['style', arrow.line] as const] : []),
   ],
-  steady: false,
-  columns: false,
 };
 
 /** Subgraphs inherit attributes, so every group in such a diagram specifies its look. */
@@ -87,5 +82,5 @@ function docsFill({ fillInDocs, access }: DiagramStatus, isFilled: boolean): Dot
 export function docsDot(diagram: Diagram): DotAst {
   const parts = positionOf(diagram) ? splitDiagram(diagram) : [diagram];
   const [groups, boxes] = [parts.flatMap((part) => part.groups), parts.flatMap((part) => part.boxes)];
-  return writeDot({ ...diagram, arrows: dottedArrowsOf(diagram), groups, boxes }, docsDotStyle, false);
+  return writeDot({ ...diagram, arrows: dottedArrowsOf(diagram), groups, boxes }, docsDotStyle);
 }

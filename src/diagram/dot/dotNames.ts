@@ -9,9 +9,6 @@ export interface DotNames {
   clusterOf(id: ElementId): string;
 }
 
-/** Uses element ids as DOT names. They are unique and do not change when elements are renamed. */
-export const namesById: DotNames = { nodeOf: (id) => id, clusterOf: (id) => `cluster_${id}` };
-
 /**
  * Readable DOT names, as in the Kolab documentation. A unique label is the name of its node ("LDAP?"), and repeated labels are
  * numbered in print order ("Data Disk 0"). A label that Graphviz might misread is replaced by the type of the box.

@@ -11,8 +11,6 @@ export interface Flow {
   readonly to: ElementId;
   /** The ranks between them that put all of the first end's machine before the second's. */
   readonly ranks: number;
-  /** For an arrow to a tier, the top box of each of its servers. */
-  readonly members: readonly ElementId[];
 }
 
 /** An edge that Graphviz ranks: the second box is this many ranks after the first. */
@@ -71,12 +69,9 @@ export function planFlow(
     const [upper, lower] = [levelsIn(first), levelsIn(second)];
     // Graphviz leaves hardly any room for a line between two frames.
     const gap = isFramed(arrow.from, arrow.to) && isFramed(arrow.to, arrow.from) ? 2 : 1;
-    const servers = tiers.has(arrow.to) ? tree.groupsIn(arrow.to) : [];
-    const members = servers.map(({ elementId }) => anchorOf(elementId, 'first'));
     return {
       from,
       to,
-      members,
       ranks: Math.max(0, ...upper.values()) - (upper.get(from) ?? 0) + gap + (lower.get(to) ?? 0),
     };
   };

@@ -6,12 +6,8 @@ import type { DotNames } from './dotNames.ts';
 
 const INVISIBLE = [['style', 'invis']] as const;
 
-/** Invisible edges that keep boxes in columns: across ranks in a top-to-bottom diagram, and within a rank in a left-to-right one. */
-export function writeColumns(
-  { direction, stacks, fillers }: Diagram,
-  names: DotNames,
-  columns: boolean,
-): DotStatement[] {
+/** Invisible edges that keep boxes in columns in a top-to-bottom diagram. */
+export function writeColumns({ direction, stacks, fillers }: Diagram, names: DotNames): DotStatement[] {
   const line = (tail: string, head: string): DotStatement => ({
     statement: 'edge',
     tail,
@@ -24,27 +20,7 @@ export function writeColumns(
       ...fillers.map(({ groupId, below }) => line(names.nodeOf(below), names.nodeOf(fillerId(groupId)))),
     ];
   }
-  // In left-to-right mode, Graphviz draws later nodes of a rank above earlier nodes.
-  if (!columns) return [];
-  return stacks.map(({ elementIds: [upper, lower] }) => line(names.nodeOf(lower), names.nodeOf(upper)));
-}
-
-/** The rank sets of one group. Sets within one group work in every Graphviz version. */
-export function writeRankSets(sets: readonly (readonly ElementId[])[], names: DotNames): DotStatement[] {
-  return sets.map((members) => ({
-    statement: 'subgraph',
-    statements: [
-      { statement: 'assignment', name: 'rank', value: 'same' },
-      ...members.map((id): DotStatement => ({ statement: 'node', name: names.nodeOf(id), attributes: [] })),
-    ],
-  }));
-}
-
-/** The boxes of a group that share a rank in a left-to-right diagram. */
-export function columnsIn(groupId: ElementId, { boxes, stacks }: Diagram): (readonly ElementId[])[] {
-  const inside = new Set(boxes.filter((box) => box.parentId === groupId).map((box) => box.elementId));
-  const members = new Set(stacks.flatMap(({ elementIds }) => elementIds.filter((id) => inside.has(id))));
-  return members.size === 0 ? [] : [[...members]];
+  return [];
 }
 
 /** The invisible node that reserves space in a group. */

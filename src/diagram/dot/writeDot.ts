@@ -1,33 +1,24 @@
 import type { ElementId } from '#core/model/element.ts';
 import type { DotAst, DotAttributes, DotEdgeStatement, DotStatement } from '#formats/dot/dotAst.ts';
 import type { Diagram, DrawnArrow, DrawnGroup } from '../model/diagram.ts';
-import { isReversedInLayout } from '../model/isReversedInLayout.ts';
-import { isSketchArrow } from '../model/isSketchArrow.ts';
 import { diagramTree, enclosingEnd, type DiagramTree } from '../model/diagramTree.ts';
-import { namesById, readableNames, type DotNames } from './dotNames.ts';
+import { isSketchArrow } from '../model/isSketchArrow.ts';
+import { readableNames, type DotNames } from './dotNames.ts';
 import type { DotStyle } from './dotStyle.ts';
 import { planFlow, type Flow, type RankedPair } from './planFlow.ts';
-import { planTiers, type TierPlan } from './planTiers.ts';
-import { columnsIn, writeColumns, writeFiller, writeRankSets } from './writeColumns.ts';
+import { writeColumns, writeFiller } from './writeColumns.ts';
 
 /** The values of Graphviz's `splines` attribute. `ortho` is not used, because it misplaces labels. */
 export const SPLINES = { curved: undefined, straight: 'line', angular: 'polyline' } as const;
 
-/** Converts a diagram to DOT. With `ids`, objects are named by element id and get an `id` attribute, to map the layout back to the design. */
-export function writeDot(diagram: Diagram, pen: DotStyle, ids: boolean): DotAst {
-  const names = ids ? namesById : readableNames(diagram);
+/** Converts a diagram to DOT. */
+export function writeDot(diagram: Diagram, pen: DotStyle): DotAst {
+  const names = readableNames(diagram);
   const tree = diagramTree(diagram);
-  // If locations split a cluster, which then has lines to its members, the tier constraints can make Graphviz put boxes outside their frames.
-  const hasSplitGroup = diagram.arrows.some(({ isSplitMember }) => isSplitMember);
-  const tiers = pen.columns && diagram.direction === 'TB' && !hasSplitGroup ? planTiers(diagram, tree) : undefined;
   const bordered = new Set(diagram.arrows.flatMap((arrow) => enclosingEnd(arrow, tree) ?? []));
-  const flowOf = findFlows(diagram, tree, tiers);
-  const writer: Writer = { diagram, pen, ids, names, tree, tiers, bordered, flowOf };
-  const edges = [
-    ...writeColumns(tiers ? { ...diagram, stacks: tiers.stacks } : diagram, names, pen.columns),
-    ...(tiers?.levelers ?? []).map(([upper, lower]) => writeLeveler(names.nodeOf(upper), names.nodeOf(lower))),
-    ...diagram.arrows.flatMap((arrow) => fanOut(writeArrow(arrow, writer), tiers && flowOf(arrow), names)),
-  ];
+  const flowOf = findFlows(diagram, tree);
+  const writer: Writer = { diagram, pen, names, tree, bordered, flowOf };
+  const edges = [...writeColumns(diagram, names), ...diagram.arrows.map((arrow) => writeArrow(arrow, writer))];
   const isCompound = diagram.arrows.some(
     ({ from, to, toBorderOf }) => toBorderOf !== undefined || tree.isGroup(from) || tree.isGroup(to),
   );
@@ -38,9 +29,6 @@ export function writeDot(diagram: Diagram, pen: DotStyle, ids: boolean): DotAst 
       ...(isCompound ? [assignment('compound', 'true')] : []),
       assignment('rankdir', diagram.direction),
       ...(splines === undefined ? [] : [assignment('splines', splines)]),
-      ...assignments(pen.graph(diagram)),
-      ...defaults('node', pen.nodes),
-      ...defaults('edge', pen.edges),
       ...writeInside(undefined, writer),
       ...edges,
     ],
@@ -50,10 +38,8 @@ export function writeDot(diagram: Diagram, pen: DotStyle, ids: boolean): DotAst 
 interface Writer {
   readonly diagram: Diagram;
   readonly pen: DotStyle;
-  readonly ids: boolean;
   readonly names: DotNames;
   readonly tree: DiagramTree;
-  readonly tiers: TierPlan | undefined;
   /** The groups that have an arrow to themselves or to their own content. */
   readonly bordered: ReadonlySet<ElementId>;
   flowOf(arrow: DrawnArrow): Flow | undefined;
@@ -63,39 +49,19 @@ interface Writer {
 const BORDER_ROOM = '26';
 
 /** In an overview, the arrows of the author and the arrows to remote storage lead from one whole machine to the next. */
-function findFlows(diagram: Diagram, tree: DiagramTree, tiers: TierPlan | undefined): Writer['flowOf'] {
+function findFlows(diagram: Diagram, tree: DiagramTree): Writer['flowOf'] {
   const { arrows, boxes, direction } = diagram;
   const hasServicesInside = boxes.some(({ home, parentId }) => home !== undefined && home === parentId);
   if (!hasServicesInside && !arrows.some(isSketchArrow)) return () => undefined;
   const isRanked = (arrow: DrawnArrow): boolean => arrow.meaning !== 'replication' && arrow.sideBySide !== true;
-  const stacks = direction === 'TB' ? (tiers ?? diagram).stacks.map(({ elementIds }) => elementIds) : [];
+  const stacks = direction === 'TB' ? diagram.stacks.map(({ elementIds }) => elementIds) : [];
   const flowOf = planFlow(diagram, tree, [
-    ...[...stacks, ...(tiers?.levelers ?? [])].map(([upper, lower]): RankedPair => [upper, lower, 1]),
-    ...arrows.filter(isRanked).map((arrow): RankedPair => [arrow.from, arrow.to, tiers?.isBeside(arrow) ? 0 : 1]),
+    ...stacks.map(([upper, lower]): RankedPair => [upper, lower, 1]),
+    ...arrows.filter(isRanked).map((arrow): RankedPair => [arrow.from, arrow.to, 1]),
   ]);
   const isRemoteUse = (arrow: DrawnArrow): boolean =>
     hasServicesInside && direction === 'TB' && arrow.meaning === 'use' && arrow.toBorderOf === undefined;
   return (arrow) => (isSketchArrow(arrow) || isRemoteUse(arrow) ? flowOf(arrow) : undefined);
-}
-
-/** Adds invisible edges to the other members of a tier. They center the tier, and make Graphviz meet its members in their order. */
-function fanOut(edge: DotEdgeStatement, flow: Flow | undefined, names: DotNames): DotStatement[] {
-  const heads = flow?.members.map((id) => names.nodeOf(id)) ?? [];
-  if (!heads.includes(edge.head)) return [edge];
-  const attributes = [['style', 'invis'] as const, ...edge.attributes.filter(([name]) => name === 'minlen')];
-  return heads.map((head) => (head === edge.head ? edge : { ...edge, head, attributes }));
-}
-
-function writeLeveler(tail: string, head: string): DotStatement {
-  return {
-    statement: 'edge',
-    tail,
-    head,
-    attributes: [
-      ['style', 'invis'],
-      ['weight', '0'],
-    ],
-  };
 }
 
 /** Graphviz cannot end an edge at a frame from the inside, so such an edge ends at an invisible node of this name. */
@@ -104,27 +70,22 @@ function borderNode(groupId: ElementId, names: DotNames): string {
 }
 
 function writeInside(parentId: ElementId | undefined, writer: Writer): DotStatement[] {
-  const { diagram, pen, ids, names, tree } = writer;
+  const { diagram, pen, names, tree } = writer;
   const boxes = tree.boxesIn(parentId);
   const common = parentId === undefined ? [] : pen.boxesOf(boxes, diagram);
   const nodes = boxes.map((box): DotStatement => {
     const name = names.nodeOf(box.elementId);
     const status = diagram.status.get(box.elementId) ?? {};
-    const attributes = [...idAttribute(box.elementId, ids), ...pen.box(box, { status, name, common })];
+    const attributes = pen.box(box, { status, name, common });
     return { statement: 'node', name, attributes };
   });
   const groups = tree.groupsIn(parentId).map((group) => writeGroup(group, writer));
   if (parentId === undefined) return [...groups, ...nodes];
-  // In left-to-right mode, Graphviz stacks the contents of a group bottom-up, but top-level objects top-down.
-  const isUpsideDown = pen.columns && diagram.direction === 'LR';
-  return [
-    ...defaults('node', common),
-    ...(isUpsideDown ? [...nodes.toReversed(), ...groups.toReversed()] : [...nodes, ...groups]),
-  ];
+  return [...defaults('node', common), ...nodes, ...groups];
 }
 
 function writeGroup(group: DrawnGroup, writer: Writer): DotStatement {
-  const { diagram, pen, ids, names, tree, tiers, bordered } = writer;
+  const { diagram, pen, names, tree, bordered } = writer;
   const isEmpty = tree.anchorOf(group.elementId, 'first') === group.elementId;
   const point = (name: string, ...more: DotAttributes): DotStatement => ({
     statement: 'node',
@@ -138,24 +99,17 @@ function writeGroup(group: DrawnGroup, writer: Writer): DotStatement {
     statement: 'subgraph',
     name: names.clusterOf(group.elementId),
     statements: [
-      ...assignments([
-        ...idAttribute(group.elementId, ids),
-        ...pen.group(group, diagram),
-        ...optional('margin', margin),
-      ]),
+      ...assignments([...pen.group(group, diagram), ...optional('margin', margin)]),
       ...(isEmpty ? [point(names.nodeOf(group.elementId))] : writeInside(group.elementId, writer)),
       ...(isBordered ? [point(borderNode(group.elementId, names), ['class', 'border'])] : []),
       ...writeFiller(group.elementId, diagram),
-      ...(pen.columns
-        ? writeRankSets(tiers?.rowsIn(group.elementId) ?? columnsIn(group.elementId, diagram), names)
-        : []),
     ],
   };
 }
 
-function writeArrow(arrow: DrawnArrow, { diagram, pen, ids, names, tree, tiers, flowOf }: Writer): DotEdgeStatement {
+function writeArrow(arrow: DrawnArrow, { diagram, pen, names, tree, flowOf }: Writer): DotEdgeStatement {
   const [enclosing, flow] = [enclosingEnd(arrow, tree), flowOf(arrow)];
-  const turned = pen.steady ? isReversedInLayout(arrow) : arrow.turned === true && diagram.direction === 'LR';
+  const turned = arrow.turned === true && diagram.direction === 'LR';
   const [tail, head] = turned ? [arrow.to, arrow.from] : [arrow.from, arrow.to];
   const border = (end: ElementId): ElementId | undefined => {
     if (tree.isGroup(end)) return end === enclosing ? undefined : end;
@@ -163,18 +117,16 @@ function writeArrow(arrow: DrawnArrow, { diagram, pen, ids, names, tree, tiers, 
   };
   const heads = { forward: turned ? 'back' : 'forward', both: 'both', none: 'none' }[arrow.heads];
   const attributes: DotAttributes = [
-    ...idAttribute(arrow.id, ids),
     ...pen.arrow(arrow),
     ...optional('dir', heads === 'forward' ? undefined : heads),
     ...optional('ltail', cluster(border(tail), names)),
     ...optional('lhead', cluster(border(head), names)),
-    ...(tiers?.pullOf(arrow) ?? pull(arrow, diagram)),
+    ...pull(arrow, diagram),
     ...optional('minlen', flow && flow.ranks > 1 && !enclosing && !turned ? String(flow.ranks) : undefined),
   ];
-  const aimed = (end: ElementId): ElementId => (tiers && end === arrow.to ? tiers.targetOf(arrow) : end);
   const nodeAt = (end: ElementId, side: 'first' | 'last'): string => {
     if (end === enclosing) return borderNode(end, names);
-    return names.nodeOf(flow?.[end === arrow.from ? 'from' : 'to'] ?? tree.anchorOf(aimed(end), side));
+    return names.nodeOf(flow?.[end === arrow.from ? 'from' : 'to'] ?? tree.anchorOf(end, side));
   };
   return { statement: 'edge', tail: nodeAt(tail, 'last'), head: nodeAt(head, 'first'), attributes };
 }
@@ -192,10 +144,6 @@ function pull(arrow: DrawnArrow, { direction, arrows }: Diagram): DotAttributes 
 
 function cluster(id: ElementId | undefined, names: DotNames): string | undefined {
   return id === undefined ? undefined : names.clusterOf(id);
-}
-
-function idAttribute(id: string, ids: boolean): DotAttributes {
-  return ids ? [['id', id]] : [];
 }
 
 function optional(name: string, value: string | undefined): DotAttributes {

@@ -15,13 +15,13 @@ export function drawBadge(worst: BadgeSeverity, centre: Point, palette: Palette)
   const [cx, cy] = [roundCoordinate(centre[0]), roundCoordinate(centre[1])];
   const paint = { fill: palette.paper, stroke: tone.line, strokeWidth: 1.6, strokeLinejoin: 'round' } as const;
   return [
-    { tag: 'polygon', points: worst === 'error' ? octagon(cx, cy, 7.6) : triangle(cx, cy, 9), ...paint },
+    { tag: 'polygon', points: worst === 'error' ? octagon(cx, cy, 7.6) : triangle(cx, cy, 10), ...paint },
     {
       tag: 'text',
       x: cx,
-      y: roundCoordinate(cy + (worst === 'warning' ? 4.4 : 3.8)),
+      y: roundCoordinate(cy + (worst === 'warning' ? 3.6 : 4)),
       text: '!',
-      fontSize: worst === 'warning' ? 9.5 : 10.5,
+      fontSize: 11,
       fontWeight: 'bold',
       textAnchor: 'middle',
       fill: tone.ink,

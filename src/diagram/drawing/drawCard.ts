@@ -1,15 +1,16 @@
 import { roundCoordinate } from '../layout/geometry.ts';
-import type { Point } from '../layout/layout.ts';
-import type { Font } from '../model/measureText.ts';
-import type { PlacedCard, PlacedRow, Rect } from '../layout/scene.ts';
-import { CARD, FONTS, isBox, pillWidth, type TextLine } from '../layout/typesetCard.ts';
+import type { Point, Rect } from '../layout/layout.ts';
 import type { BadgeSeverity } from '../model/badges.ts';
 import type { Card } from '../model/cardDiagram.ts';
 import { cardTone, isDown } from '../model/looks.ts';
+import type { Font } from '../model/measureText.ts';
 import { rowTone, seriesColor, type Palette, type Tone } from '../model/theme.ts';
+import { CARD, FONTS, isBox, pillWidth, type TextLine } from '../typeset/typesetCard.ts';
+import type { PlacedRow } from '../typeset/typesetPeers.ts';
 import { drawBadge } from './drawBadge.ts';
 import { drawIcon } from './drawIcon.ts';
 import type { Paint, Shape } from './drawing.ts';
+import type { PlacedCard } from './scene.ts';
 
 const RADIUS = 6;
 

@@ -1,8 +1,7 @@
 import type { ElementId } from '#core/model/element.ts';
-import type { Layout, LayoutBox } from '../layout/layout.ts';
+import type { Layout, Rect } from '../layout/layout.ts';
 import type { Diagram, DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
 import { dottedArrowsOf } from '../model/findInterrupted.ts';
-import { isReversedInLayout } from '../model/isReversedInLayout.ts';
 import { isSketchArrow } from '../model/isSketchArrow.ts';
 import { accessLabel, roleLabel } from '../model/statusLabels.ts';
 import type { Palette } from '../model/theme.ts';
@@ -18,11 +17,12 @@ export function drawDocs(layout: Layout, diagram: Diagram, palette: Palette): Dr
     palette,
     title,
     isOutlined: diagram.frames === 'outlined',
+    isRounded: (diagram.lines ?? 'curved') === 'curved',
     status: diagram.status.get(id) ?? {},
   });
   const groupIds = new Set(diagram.groups.map((group) => group.elementId));
   const keyOf = (id: ElementId): string => `${groupIds.has(id) ? 'group' : 'box'} ${id}`;
-  const placeOf = (part: DrawnGroup | DrawnBox, { x, y, width, height }: LayoutBox): Omit<DrawingItem, 'shapes'> => ({
+  const placeOf = (part: DrawnGroup | DrawnBox, { x, y, width, height }: Rect): Omit<DrawingItem, 'shapes'> => ({
     key: keyOf(part.elementId),
     elementId: part.elementId,
     kind: part.part,
@@ -31,29 +31,24 @@ export function drawDocs(layout: Layout, diagram: Diagram, palette: Palette): Dr
     ...(part.parentId !== undefined && { parentKey: keyOf(part.parentId) }),
   });
   const groups = diagram.groups.flatMap((group): DrawingItem[] => {
-    const place = placeIn(layout.groups, group.elementId);
+    const place = layout.rects.get(group.elementId);
     const context = look(group.elementId, titleOf(group, diagram));
     return place ? [{ ...placeOf(group, place), shapes: drawPlainGroup(group, place, context) }] : [];
   });
   const arrows = dottedArrowsOf(diagram).flatMap((arrow): DrawingItem[] => {
-    const place = placeIn(layout.arrows, arrow.id);
+    const place = layout.routes.get(arrow.id);
     if (!place) return [];
     const { elementId, from, to, toBorderOf, heads } = arrow;
-    const joints = place.curve.filter((_point, at) => at % 3 === 0);
-    const points = isReversedInLayout(arrow) ? joints.toReversed() : joints;
+    const { points } = place;
     const connector = { fromKey: keyOf(from), toKey: keyOf(toBorderOf ?? to), points, heads };
     const shapes = drawPlainArrow(arrow, place, look(elementId, arrow.label ?? ''));
     return [{ key: `arrow ${arrow.id}`, elementId, kind: 'arrow', label: label(arrow), shapes, connector }];
   });
   const boxes = diagram.boxes.flatMap((box): DrawingItem[] => {
-    const place = placeIn(layout.boxes, box.elementId);
+    const place = layout.rects.get(box.elementId);
     return place ? [{ ...placeOf(box, place), shapes: drawPlainBox(box, place, look(box.elementId, box.label)) }] : [];
   });
   return [...groups, ...arrows, ...boxes];
-}
-
-function placeIn<T>(record: Readonly<Record<string, T>>, id: string): T | undefined {
-  return Object.hasOwn(record, id) ? record[id] : undefined;
 }
 
 const VERBS: Partial<Record<DrawnArrow['meaning'], string>> = { dependency: 'depends on', member: 'includes' };

@@ -1,17 +1,19 @@
-import { interpolatePoint, curvePath, distance, polygonPoints, roundCoordinate } from '../layout/geometry.ts';
+import { curvePath, polygonPoints, roundCoordinate } from '../layout/geometry.ts';
 import type { Point } from '../layout/layout.ts';
-import { BUS_SWITCH, busLabel, switchLabel, switchWidth } from '../layout/lineLabels.ts';
-import type { PlacedBus, PlacedLink, PlacedRow } from '../layout/scene.ts';
-import { widthOf } from '../layout/typesetCard.ts';
 import type { BadgeSeverity } from '../model/badges.ts';
 import { DASHES, lineLook } from '../model/looks.ts';
 import { seriesColor, type Palette } from '../model/theme.ts';
+import { BUS_SWITCH, busLabel, switchLabel, switchWidth } from '../typeset/lineLabels.ts';
+import { widthOf } from '../typeset/typesetCard.ts';
+import type { PlacedRow } from '../typeset/typesetPeers.ts';
 import { drawBadge } from './drawBadge.ts';
 import { drawRect, drawText } from './drawCard.ts';
 import { drawIcon } from './drawIcon.ts';
 import type { Shape } from './drawing.ts';
+import type { PlacedBus, PlacedLink } from './scene.ts';
+import { shapeLine, toCurve } from './shapeLine.ts';
 
-const HEAD = 8;
+const HEAD = { length: 8, halfWidth: 3.84 };
 const CORNER = 7;
 
 interface LinkLook {
@@ -23,58 +25,24 @@ interface LinkLook {
 /** A line with its arrowheads and label. A dependency starts with a dot, so that it differs from other arrows without color too. */
 export function drawLink({ link, points, label, badge }: PlacedLink, { palette, isRounded, worst }: LinkLook): Shape[] {
   const { stroke, width, pattern } = lineLook(link, palette);
-  const atEnd = link.heads === 'none' ? undefined : headAt(points);
-  const atStart = link.heads === 'both' ? headAt(points.toReversed()) : undefined;
-  const line = [atStart?.base ?? points[0] ?? badge, ...points.slice(1, -1), atEnd?.base ?? points.at(-1) ?? badge];
+  const { curve, heads } = shapeLine(points, { heads: link.heads, head: HEAD, radius: isRounded ? CORNER : 0 });
   const dashes = DASHES[pattern];
   const [cx, cy] = (points.at(link.meaning === 'dependency' ? 0 : -1) ?? badge).map(roundCoordinate);
   const junction: Shape = { tag: 'ellipse', cx: cx ?? 0, cy: cy ?? 0, rx: 3.2, ry: 3.2, fill: stroke };
   return [
     {
       tag: 'path',
-      d: curvePath(toCurve(line, isRounded ? CORNER : 0)),
+      d: curvePath(curve),
       fill: 'none',
       stroke,
       strokeWidth: width,
       ...(dashes !== undefined && { strokeDasharray: dashes }),
     },
-    ...[atEnd, atStart].flatMap((head): Shape[] =>
-      head ? [{ tag: 'polygon', points: polygonPoints(head.corners), fill: stroke }] : [],
-    ),
+    ...heads.map((head): Shape => ({ tag: 'polygon', points: polygonPoints(head), fill: stroke })),
     ...(link.meaning === 'network' || link.meaning === 'dependency' ? [junction] : []),
     ...label.map((at, line) => drawText(link.label[line] ?? '', at, 'detail', palette.ink)),
     ...(worst === undefined ? [] : drawBadge(worst, badge, palette)),
   ];
-}
-
-/** An arrowhead at the last point, and the point at which the line ends inside it. */
-function headAt(points: readonly Point[]): { readonly corners: readonly Point[]; readonly base: Point } | undefined {
-  const [before, tip] = points.slice(-2);
-  if (!before || !tip || distance(before, tip) === 0) return undefined;
-  const share = HEAD / distance(before, tip);
-  const [x, y] = interpolatePoint(tip, before, share);
-  const [dx, dy] = [(x - tip[0]) * 0.48, (y - tip[1]) * 0.48];
-  return {
-    corners: [tip, [x - dy, y + dx], [x + dy, y - dx]],
-    base: interpolatePoint(tip, before, Math.min(1, share * 0.8)),
-  };
-}
-
-/** A polyline as a Bézier curve, with corners rounded by up to `radius`. */
-function toCurve(points: readonly Point[], radius: number): Point[] {
-  const curve = points.slice(0, 1);
-  const lineTo = (to: Point): void => {
-    const from = curve.at(-1) ?? to;
-    curve.push(interpolatePoint(from, to, 1 / 3), interpolatePoint(from, to, 2 / 3), to);
-  };
-  points.slice(1).forEach((corner, at) => {
-    const [before = corner, after] = [points[at], points[at + 2]];
-    const size = after ? Math.min(radius, distance(before, corner) / 2, distance(corner, after) / 2) : 0;
-    if (!after || size === 0) return lineTo(corner);
-    lineTo(interpolatePoint(corner, before, size / distance(before, corner)));
-    curve.push(corner, corner, interpolatePoint(corner, after, size / distance(corner, after)));
-  });
-  return curve;
 }
 
 /** A network as a thick line with its name and subnet. */

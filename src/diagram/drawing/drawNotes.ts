@@ -1,5 +1,5 @@
 import { wrapText } from '../model/measureText.ts';
-import { FONTS, widthOf } from '../layout/typesetCard.ts';
+import { FONTS, widthOf } from '../typeset/typesetCard.ts';
 import { drawText } from './drawCard.ts';
 import type { Drawing, DrawingItem } from './drawing.ts';
 

@@ -3,17 +3,16 @@ import { once } from '#core/lazy.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { Outline } from '../cards/arrangement.ts';
 import { footnoteOf } from '../cards/footnotes.ts';
-import { FRAME } from '../layout/layoutBlock.ts';
-import type { Anchor, PlacedCard, PlacedSpan, Scene } from '../layout/scene.ts';
 import type { BadgeSeverity } from '../model/badges.ts';
 import type { Card, CardDiagram, LinkEnd, Row } from '../model/cardDiagram.ts';
 import { frameTone } from '../model/looks.ts';
 import type { Palette } from '../model/theme.ts';
+import { FRAME, TITLE_LINE_HEIGHT, typesetTitle } from '../typeset/typesetTitle.ts';
 import { describeFinding, drawBadge } from './drawBadge.ts';
 import { drawCardBody, drawCardHeader, drawRect, drawRow, drawText } from './drawCard.ts';
 import type { DrawingItem, Shape } from './drawing.ts';
 import { drawBus, drawLink, drawSwitch, placeSwitches } from './drawLink.ts';
-import { TITLE_LINE_HEIGHT, typesetTitle } from '../layout/typesetTitle.ts';
+import type { Anchor, PlacedCard, PlacedSpan, Scene } from './scene.ts';
 
 export interface SceneLook {
   readonly palette: Palette;
@@ -233,16 +232,12 @@ function drawFrame({ span: { frame }, rect }: PlacedSpan, palette: Palette, isOu
   ];
 }
 
-function drawFrameTitle(
-  { span, rect, titleShift = 0 }: PlacedSpan,
-  palette: Palette,
-  worst: BadgeSeverity | undefined,
-): Shape[] {
+function drawFrameTitle({ span, rect }: PlacedSpan, palette: Palette, worst: BadgeSeverity | undefined): Shape[] {
   const ink =
     frameTone(span.frame, palette) === palette.bad || span.frame?.cutOff !== undefined ? palette.bad.ink : palette.ink;
   return [
     ...typesetTitle(span).lines.map((line, at) =>
-      drawText(line, [rect.x + FRAME.padding, rect.y + titleShift + 20 + at * TITLE_LINE_HEIGHT], 'title', ink),
+      drawText(line, [rect.x + FRAME.padding, rect.y + 20 + at * TITLE_LINE_HEIGHT], 'title', ink),
     ),
     ...(worst === undefined ? [] : drawBadge(worst, [rect.x + rect.width - 4, rect.y + 2], palette)),
   ];

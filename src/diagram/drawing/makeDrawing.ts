@@ -1,56 +1,35 @@
 import { groupBy } from '#core/model/groupBy.ts';
 import { joinNames } from '#core/rules/formatNames.ts';
-import { arrangeCards } from '../cards/arrangeCards.ts';
-import { placeScene } from '../layout/placeScene.ts';
-import { boundsOf, moveScene, type Rect, type SceneLayout } from '../layout/scene.ts';
 import { isRelation, type CardDiagram, type LinkEnd, type Row } from '../model/cardDiagram.ts';
 import type { Diagram } from '../model/diagram.ts';
 import { notesOf } from '../model/notesOf.ts';
-import { paletteOf, type DiagramAppearance, type DrawingStyle, type Palette } from '../model/theme.ts';
+import { MARGIN } from '../model/page.ts';
+import { paletteOf, type DiagramAppearance } from '../model/theme.ts';
 import { describeDiagram } from './describeDiagram.ts';
-import { drawDocs } from './drawDocs.ts';
-import type { Drawing, DrawingItem } from './drawing.ts';
+import type { Drawing } from './drawing.ts';
 import { addNotes } from './drawNotes.ts';
-import { drawScene } from './drawScene.ts';
+import type { DiagramLayout } from './parts.ts';
 
-/** Space around the diagram, in points; 4 is what Graphviz leaves. */
-export const MARGIN: Readonly<Record<DrawingStyle, number>> = { docs: 4, workbench: 16 };
-
-/** Turns a layout into shapes. Parts that are missing from a stale layout are omitted. */
-export function makeDrawing(layout: SceneLayout, diagram: Diagram, appearance: DiagramAppearance): Drawing {
+/** Turns a layout into shapes. `findings` replace those of the diagram, and get no badges. */
+export function makeDrawing(
+  layout: DiagramLayout,
+  diagram: Diagram,
+  appearance: DiagramAppearance,
+  findings?: CardDiagram['findings'],
+): Drawing {
   const { style, theme, contrast } = appearance;
   const palette = paletteOf(style, theme, contrast);
   const margin = MARGIN[style];
   const isDocs = style === 'docs';
-  const { items, size } = isDocs
-    ? { items: drawDocs(layout, diagram, palette), size: layout }
-    : drawWorkbench(layout, diagram, palette);
   const drawing: Drawing = {
-    view: { x: -margin, y: -margin, width: size.width + 2 * margin, height: size.height + 2 * margin },
+    view: { x: -margin, y: -margin, width: layout.width + 2 * margin, height: layout.height + 2 * margin },
     title: diagram.title,
     description: (isDocs ? describeDiagram(diagram) : describeCards(diagram.cards)).join(' '),
     paper: palette.paper,
     ink: palette.ink,
-    items,
+    items: layout.parts.flatMap((part) => part.draw(layout, palette, findings)),
   };
-  return addNotes(drawing, notesOf(diagram, style), size);
-}
-
-function drawWorkbench(
-  layout: SceneLayout,
-  { cards, lines = 'curved', frames }: Diagram,
-  palette: Palette,
-): { readonly items: readonly DrawingItem[]; readonly size: Rect } {
-  const scene = layout.scene ?? placeScene(arrangeCards(cards), layout, lines);
-  const size = boundsOf(scene);
-  const items = drawScene(moveScene(scene, -size.x, -size.y), {
-    palette,
-    isOutlined: frames === 'outlined',
-    isRounded: lines === 'curved',
-    findings: cards.findings,
-    hasBadges: true,
-  });
-  return { items, size };
+  return addNotes(drawing, notesOf(diagram, style), layout);
 }
 
 /** The text alternative of a diagram in the workbench style: frames, cards, replication and relations. */

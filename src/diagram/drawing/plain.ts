@@ -1,16 +1,18 @@
 import { cleanText } from '#formats/dot/dotText.ts';
 import { curvePath, interpolatePoint, polygonPoints, roundCoordinate } from '../layout/geometry.ts';
-import type { LayoutArrow, LayoutBox, Point, TextPlace } from '../layout/layout.ts';
-import { DOCS_ICON_SIZE, typesetDocsBox } from '../layout/typesetDocsBox.ts';
-import { flatten } from '../layout/untangle/obstacles.ts';
+import type { Route, Rect, Point } from '../layout/layout.ts';
+import { centerOf } from '../layout/rects.ts';
 import type { DiagramStatus, DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
 import { docsLineOf, docsTint, FAILURE_TONE, isJunction, showsFailure } from '../model/docsLook.ts';
 import { isSketchArrow } from '../model/isSketchArrow.ts';
 import { fitText, measureText } from '../model/measureText.ts';
 import type { Palette, Tone } from '../model/theme.ts';
+import { DOCS_ICON_SIZE, typesetDocsBox } from '../typeset/typesetDocsBox.ts';
+import { DOCS_TEXT, typesetDocsText } from '../typeset/typesetDocsText.ts';
 import { drawRect } from './drawCard.ts';
 import { drawIcon } from './drawIcon.ts';
 import type { Paint, Shape } from './drawing.ts';
+import { shapeLine } from './shapeLine.ts';
 
 /** The style settings and the status needed to draw a part in the docs style. */
 export interface RenderContext {
@@ -19,16 +21,18 @@ export interface RenderContext {
   readonly title: string;
   /** True if frames are drawn as outlines, without a fill. */
   readonly isOutlined: boolean;
+  readonly isRounded: boolean;
 }
 
-/** The size of Graphviz's own text. */
-const FONT_SIZE = 14;
+/** The size of Graphviz's arrowheads. */
+const HEAD = { length: 10, halfWidth: 3.5 };
+const CORNER = 12;
 const TAG_SIZE = 9;
 /** The corner radius of what the author draws, which sets it apart from machines. */
 const RADIUS = 6;
 
 /** A group as Graphviz draws a cluster subgraph: a frame, filled gray if it is an active server. */
-export function drawPlainGroup({ shape, tint }: DrawnGroup, place: LayoutBox, context: RenderContext): Shape[] {
+export function drawPlainGroup({ shape, tint }: DrawnGroup, place: Rect, context: RenderContext): Shape[] {
   const { palette, status, title, isOutlined } = context;
   const isActive = status.role === 'active';
   const tinted = tint === undefined ? palette.group : docsTint(tint, palette, 'frame');
@@ -42,13 +46,13 @@ export function drawPlainGroup({ shape, tint }: DrawnGroup, place: LayoutBox, co
       ...(isActive && isOutlined ? { strokeWidth: 2 } : {}),
       ...outline(status, palette, tone),
     }),
-    ...drawLines(title, place.lines, tone.ink),
+    ...drawLines(title, { ...place, y: place.y + 4, height: typesetDocsText(title).height }, tone.ink),
     ...drawStateTag(place, context),
   ];
 }
 
 /** A node as Graphviz draws it: an ellipse, filled if it has a DRBD role. */
-export function drawPlainBox(box: DrawnBox, place: LayoutBox, context: RenderContext): Shape[] {
+export function drawPlainBox(box: DrawnBox, place: Rect, context: RenderContext): Shape[] {
   if (box.shape === 'box') return drawAuthorsBox(box, place, context);
   const { palette, status } = context;
   // In an overview, a stopped service is where a broken path ends.
@@ -65,16 +69,16 @@ export function drawPlainBox(box: DrawnBox, place: LayoutBox, context: RenderCon
       fill: tone.fill,
       ...outline(status, palette, tone),
     },
-    ...drawLines(box.label, place.lines, tone.ink),
+    ...drawLines(box.label, place, tone.ink),
     ...drawStateTag(place, context),
   ];
 }
 
-function drawAuthorsBox(box: DrawnBox, place: LayoutBox, { palette, status }: RenderContext): Shape[] {
-  const { x, y } = place;
+function drawAuthorsBox(box: DrawnBox, place: Rect, { palette, status }: RenderContext): Shape[] {
   const own = box.tint === undefined ? { ...palette.card, fill: palette.paper } : docsTint(box.tint, palette);
   const tone = showsFailure(status) ? FAILURE_TONE : own;
-  const { icon, lines } = typesetDocsBox(box);
+  const { icon, lines, width, height } = typesetDocsBox(box);
+  const [x, y] = [place.x + (place.width - width) / 2, place.y + (place.height - height) / 2];
   return [
     drawRect(place, { rx: RADIUS, fill: isJunction(box) ? tone.line : tone.fill, ...outline(status, palette, tone) }),
     ...(icon ? [drawIcon(box.icon ?? 'none', [x + icon[0], y + icon[1]], DOCS_ICON_SIZE, tone.ink)] : []),
@@ -83,7 +87,7 @@ function drawAuthorsBox(box: DrawnBox, place: LayoutBox, { palette, status }: Re
 }
 
 /** A word at the top left of a frame or box. It takes no room in the layout. */
-function drawTag(word: string, { x, y, width }: LayoutBox, { fill, line, ink }: Tone): Shape[] {
+function drawTag(word: string, { x, y, width }: Rect, { fill, line, ink }: Tone): Shape[] {
   const text = fitText(cleanText(word), Math.max(width, 96) - 8, TAG_SIZE);
   const own = measureText(text, TAG_SIZE) + 8;
   // Titles and arrowheads are usually in the middle.
@@ -95,7 +99,7 @@ function drawTag(word: string, { x, y, width }: LayoutBox, { fill, line, ink }: 
 }
 
 /** Marks what a failure scenario has done to a frame or box. */
-function drawStateTag(place: LayoutBox, { status, palette }: RenderContext): Shape[] {
+function drawStateTag(place: Rect, { status, palette }: RenderContext): Shape[] {
   const { failed, fenced, cutOff, movedTo } = status;
   if (movedTo !== undefined) return drawTag(`now on ${movedTo}`, place, palette.good);
   const word = fenced === true ? 'fenced' : failed === true ? 'failed' : cutOff;
@@ -103,14 +107,19 @@ function drawStateTag(place: LayoutBox, { status, palette }: RenderContext): Sha
 }
 
 /** An edge as Graphviz draws it. A broken dependency has a cross. */
-export function drawPlainArrow(arrow: DrawnArrow, place: LayoutArrow, { palette }: RenderContext): Shape[] {
+export function drawPlainArrow(
+  arrow: DrawnArrow,
+  { points, label }: Route,
+  { palette, isRounded }: RenderContext,
+): Shape[] {
   const { headFill, ...paint } = docsLineOf(arrow, palette);
   const { stroke } = paint;
+  const { curve, heads } = shapeLine(points, { heads: arrow.heads, head: HEAD, radius: isRounded ? CORNER : 0 });
   return [
-    { tag: 'path', d: curvePath(place.curve), fill: 'none', ...paint },
-    ...place.heads.map((head): Shape => ({ tag: 'polygon', points: polygonPoints(head), fill: headFill, stroke })),
-    ...(isSketchArrow(arrow) && arrow.isCut === true ? drawCross(flatten(place.curve), stroke) : []),
-    ...drawLines(arrow.label ?? '', place.lines, palette.ink),
+    { tag: 'path', d: curvePath(curve), fill: 'none', ...paint },
+    ...heads.map((head): Shape => ({ tag: 'polygon', points: polygonPoints(head), fill: headFill, stroke })),
+    ...(isSketchArrow(arrow) && arrow.isCut === true ? drawCross(points, stroke) : []),
+    ...(label ? drawLines(arrow.label ?? '', label, palette.ink) : []),
   ];
 }
 
@@ -136,12 +145,12 @@ function plainTone({ fillInDocs, access }: RenderContext['status'], palette: Ren
   return { 'read-write': palette.good, 'read-only': palette.caution, none: palette.bad }[access];
 }
 
-/** Graphviz reports no place for an empty line. */
-function drawLines(text: string, places: readonly TextPlace[], ink: string): Shape[] {
-  const lines = cleanText(text)
-    .split('\n')
-    .filter((line) => line !== '');
-  return places.slice(0, lines.length).map(({ at }, row) => drawText(lines[row] ?? '', at, FONT_SIZE, ink));
+/** Centers a text in a rectangle. */
+function drawLines(text: string, area: Rect, ink: string): Shape[] {
+  const [{ lines, height }, [x, y]] = [typesetDocsText(text), centerOf(area)];
+  return lines.map((line, at) =>
+    drawText(line, [x, y - height / 2 + 13 + at * DOCS_TEXT.leading], DOCS_TEXT.size, ink),
+  );
 }
 
 function drawText(text: string, [x, y]: Point, fontSize: number, fill: string): Shape {

@@ -1,10 +1,10 @@
 import { makeDrawing } from '../drawing/makeDrawing.ts';
-import type { SceneLayout } from '../layout/scene.ts';
+import type { DiagramLayout } from '../drawing/parts.ts';
 import { addTitleAndLegend } from '../legend/addTitleAndLegend.ts';
 import { legendOf } from '../legend/legendOf.ts';
 import type { Diagram } from '../model/diagram.ts';
+import { POINTS_PER_PIXEL, scaleToPage } from '../model/page.ts';
 import type { DiagramAppearance } from '../model/theme.ts';
-import { withoutFindings } from '../model/withoutFindings.ts';
 import { writeDrawio } from './writeDrawio.ts';
 import { writePlacedDot } from './writePlacedDot.ts';
 import { writeSvg, type SvgExtras } from './writeSvg.ts';
@@ -22,21 +22,23 @@ export interface SvgImage {
   readonly text: string;
   readonly width: number;
   readonly height: number;
+  /** The size of its smallest text in print, in points. Infinite if it has no text. */
+  readonly textSize: number;
 }
 
 /** A diagram that was laid out, as a draw.io file. */
-export function printDrawio(layout: SceneLayout, diagram: Diagram, look: DiagramAppearance): string {
-  return writeDrawio(makeDrawing(layout, withoutFindings(diagram), look));
+export function printDrawio(layout: DiagramLayout, diagram: Diagram, look: DiagramAppearance): string {
+  return writeDrawio(makeDrawing(layout, diagram, look, new Map()));
 }
 
 /** A diagram that was laid out, as DOT with its positions and routes. */
-export function printPlacedDot(layout: SceneLayout, diagram: Diagram, look: DiagramAppearance): string {
-  return writePlacedDot(makeDrawing(layout, withoutFindings(diagram), look));
+export function printPlacedDot(layout: DiagramLayout, diagram: Diagram, look: DiagramAppearance): string {
+  return writePlacedDot(makeDrawing(layout, diagram, look, new Map()));
 }
 
 /** A diagram that was laid out, as an SVG file. */
 export function printImage(
-  layout: SceneLayout,
+  layout: DiagramLayout,
   diagram: Diagram,
   look: DiagramAppearance,
   { hasTitle = false, hasLegend = false, ...extras }: ImageExtras = {},
@@ -44,5 +46,16 @@ export function printImage(
   const around = { title: hasTitle ? diagram.title : '', legend: hasLegend ? legendOf(diagram, look.style) : [] };
   const drawing = addTitleAndLegend(makeDrawing(layout, diagram, look), around, look);
   const { width, height } = drawing.view;
-  return { text: writeSvg(drawing, extras), width, height };
+  const shapes = [...drawing.items.flatMap((item) => item.shapes), ...(drawing.around ?? [])];
+  const font = shapes.reduce(
+    (least, shape) => (shape.tag === 'text' ? Math.min(least, shape.fontSize) : least),
+    Infinity,
+  );
+  const scale = scaleToPage(drawing.view, diagram.placement.pageWidth, font);
+  return {
+    text: writeSvg(drawing, { scale, ...extras }),
+    width: scale * width,
+    height: scale * height,
+    textSize: scale * font * POINTS_PER_PIXEL,
+  };
 }

@@ -1,10 +1,9 @@
 import { groupBy } from '#core/model/groupBy.ts';
 import type { Drawing, DrawingItem, Shape } from '../drawing/drawing.ts';
 import { interpolatePoint, distance, roundCoordinate } from '../layout/geometry.ts';
-import type { Point } from '../layout/layout.ts';
+import type { Point, Rect } from '../layout/layout.ts';
+import { contains } from '../layout/rects.ts';
 import { measureText } from '../model/measureText.ts';
-import type { Rect } from '../layout/scene.ts';
-import { contains } from '../layout/untangle/obstacles.ts';
 import { escapeXml } from './writeSvg.ts';
 
 type Text = Shape & { readonly tag: 'text' };

@@ -3,8 +3,7 @@ import { dotHtml, dotText } from '#formats/dot/dotText.ts';
 import { printDot } from '#formats/dot/printDot.ts';
 import { FONT_FAMILY, type Drawing, type DrawingItem, type Paint, type Shape } from '../drawing/drawing.ts';
 import { distance, roundCoordinate } from '../layout/geometry.ts';
-import type { Point } from '../layout/layout.ts';
-import type { Rect } from '../layout/scene.ts';
+import type { Point, Rect } from '../layout/layout.ts';
 import { measureText } from '../model/measureText.ts';
 
 type Attributes = Readonly<Record<string, string | number | undefined>>;

@@ -1,43 +1,121 @@
+import type { Grid } from '#core/model/grid.ts';
+
 /** A position in points (1/72 inch), with y increasing downward. */
 export type Point = readonly [x: number, y: number];
 
-/** The position of a text: the center of its first baseline. */
-export interface TextPlace {
-  readonly at: Point;
-  /** Width in points that was reserved for it. */
+/** An index into a point. */
+export type Axis = 0 | 1;
+
+export type Range = readonly [start: number, end: number];
+
+export interface Size {
   readonly width: number;
+  readonly height: number;
 }
 
-/** The top left corner and the size of a box or group. */
-export interface LayoutBox {
+export interface Rect extends Size {
   readonly x: number;
   readonly y: number;
-  readonly width: number;
-  readonly height: number;
-  /** Baselines of the label's lines, from top to bottom. */
-  readonly lines: readonly TextPlace[];
 }
 
-/** A laid out arrow: one Bézier curve (first point, then three points for each piece) and its heads. */
-export interface LayoutArrow {
-  readonly curve: readonly Point[];
-  /** Filled polygons at the ends, if the layout was asked for heads. */
-  readonly heads: readonly (readonly Point[])[];
-  readonly lines: readonly TextPlace[];
+/** The id of the container of all top-level nodes. */
+export const PAGE = '';
+
+/** A box or frame, as a style describes it. The size of a frame is its least size. */
+export interface LayoutNode extends Size {
+  readonly id: string;
+  readonly parentId: string;
+  readonly frame?: NodeFrame | undefined;
+  readonly isRound?: boolean;
+  readonly hasRows?: boolean;
+  /** Neighbors with the same value and a similar size get one size. */
+  readonly like?: string | undefined;
+  /** Nodes with the same value are side by side in their given order, or stacked. */
+  readonly peers?: string | undefined;
+  readonly isStacked?: boolean;
+  /** Such nodes keep their given order within a rank. */
+  readonly keepsOrder?: boolean;
+  /** Makes the node an invisible spacer with the size of another node. */
+  readonly copyOf?: string;
+  /** Makes the node the label of a network. The line of a local one runs below the label, and any other starts at its right. */
+  readonly bus?: { readonly labelWidth: number; readonly isLocal: boolean };
+  /** The containers around the node that are not drawn, innermost first. It takes their place in a stored grid. */
+  readonly hiddenIds?: readonly string[];
+  /** The rank that follows from `view.positions`. */
+  readonly rank?: number | undefined;
 }
 
-/** The positions of everything that is drawn, by element or arrow id. It is plain data, so it can be stored and sent between threads. */
-export interface Layout {
-  readonly width: number;
-  readonly height: number;
-  readonly boxes: Readonly<Record<string, LayoutBox>>;
-  readonly groups: Readonly<Record<string, LayoutBox>>;
-  readonly arrows: Readonly<Record<string, LayoutArrow>>;
+export interface NodeFrame {
+  readonly padding: number;
+  /** The padding at the top, which includes the title. */
+  readonly top: number;
+  readonly title: Size;
+  readonly isTitleCentered?: boolean;
+  /** A machine's content cannot be placed. That of a decoration is placed as if the frame were not there. */
+  readonly role?: 'machine' | 'decoration' | undefined;
+  /** A fixed arrangement, with the gap between its rows. */
+  readonly content?: { readonly grid: Grid; readonly gap: number } | undefined;
 }
 
-/** The parts that a complete layout must contain. */
-export interface LayoutNeeds {
-  readonly boxes: readonly string[];
-  readonly groups: readonly string[];
-  readonly arrows: readonly string[];
+export interface LayoutEdge {
+  readonly id: string;
+  readonly ends: readonly [from: string, to: string];
+  /** For each end, the row at which a horizontal line should meet it, from the top of the node. */
+  readonly rows?: readonly [Range, Range] | undefined;
+  readonly label?: Size | undefined;
+  /** Replaces the label if the line does not run straight between the rows. */
+  readonly detourLabel?: Size | undefined;
+  /** The label has two lines, and a horizontal edge can run between them. */
+  readonly isLabelSplit?: boolean;
+  /** The end is ranked before the start. */
+  readonly isReversed?: boolean;
+  readonly isReplication?: boolean;
+  /** Edges with the same value have the same target, and may merge on their way. */
+  readonly bundle?: string | undefined;
 }
+
+/** All that the layout knows of a diagram: sizes, but no text, state or color. */
+export interface LayoutGraph {
+  /** A frame comes before its content. */
+  readonly nodes: readonly LayoutNode[];
+  readonly edges: readonly LayoutEdge[];
+  readonly direction: 'LR' | 'TB';
+  /** Lines run diagonally where nothing is in their way. */
+  readonly hasDiagonals: boolean;
+  /** What the author has placed. */
+  readonly grid?: Grid | undefined;
+  /** The width at which automatic rows wrap. */
+  readonly maxWidth?: number | undefined;
+}
+
+export interface Route {
+  /** The corners, from the border of the first end to that of the second. */
+  readonly points: readonly Point[];
+  readonly joinsRows: boolean;
+  readonly label?: Rect | undefined;
+}
+
+/** How the children of the page or of a frame are arranged. */
+export interface Content {
+  readonly grid: Grid;
+  /** The grid without the networks that follow their servers. */
+  readonly movable: Grid;
+  /** The undrawn containers that its children stand for. */
+  readonly hiddenIds: readonly string[];
+  /** True if the author's grid decides. */
+  readonly isPlaced: boolean;
+  readonly role: NodeFrame['role'];
+}
+
+/** The placed geometry that the pane and every export draw, by node or edge id. */
+export interface Layout extends Size {
+  readonly rects: ReadonlyMap<string, Rect>;
+  readonly routes: ReadonlyMap<string, Route>;
+  readonly contents: ReadonlyMap<string, Content>;
+}
+
+/** Graphviz's answer for one container: the numbers of its units, rank by rank. */
+export type Ranking = readonly (readonly number[])[];
+
+/** Rankings by their DOT text. */
+export type Rankings = ReadonlyMap<string, Ranking>;

@@ -1,4 +1,5 @@
 import type { ElementId } from '#core/model/element.ts';
+import type { Grid } from '#core/model/grid.ts';
 import type { CardPart, FramePart, Icon, LinkPart, RowState, Section } from './cardParts.ts';
 import type { Positioned } from './readingOrder.ts';
 import type { SortKey } from './sortKey.ts';
@@ -66,6 +67,8 @@ export interface CardDiagram {
   /** The worst finding of each drawn element, including the findings of its parts that are not drawn. */
   readonly findings: ReadonlyMap<ElementId, 'error' | 'warning'>;
   readonly clients: 'collapsed' | 'separate' | 'automatic';
+  /** What the author has placed. */
+  readonly grid?: Grid | undefined;
 }
 
 /** A diagram without its findings and settings. */

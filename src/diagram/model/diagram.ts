@@ -109,6 +109,12 @@ export interface DiagramNote {
   readonly docsAnchorId?: ElementId;
 }
 
+/** The settings of a view that only the layout reads. */
+export interface Placement extends Pick<ViewSettings, 'grid' | 'pageWidth' | 'workbenchDirection' | 'memberLayouts'> {
+  /** The plain frame and the locations around an element, drawn or not, innermost first. */
+  containersOf(id: ElementId): readonly ElementId[];
+}
+
 /** The diagram model, before layout: what is drawn, in which order, and the state of each element. */
 export interface Diagram {
   /** Graph name in DOT: a word of letters and digits. */
@@ -118,6 +124,7 @@ export interface Diagram {
   readonly titles: 'names' | 'roles';
   readonly lines?: ViewSettings['lines'];
   readonly frames?: ViewSettings['frames'];
+  readonly placement: Placement;
   /** Surrounding groups come before the groups in them, siblings in sibling order. */
   readonly groups: readonly DrawnGroup[];
   readonly boxes: readonly DrawnBox[];

@@ -1,8 +1,6 @@
 import { memoize } from '#core/lazy.ts';
-import { createDisjointSets } from '#core/model/disjointSets.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { groupBy } from '#core/model/groupBy.ts';
-import type { Rect } from '../layout/scene.ts';
+import type { Rect } from '../layout/layout.ts';
 import type { DrawnTile, TiledDrawing } from './tiledDrawing.ts';
 
 /** A frame, card or row in the coordinates of the whole drawing. An element can have several, such as its standby rows. */
@@ -28,24 +26,6 @@ export const boxesIn = memoize((tile: DrawnTile): readonly Box[] => {
   });
 });
 
-/**
- * The top-level boxes of a tile, in groups that lines connect. A network bus connects nothing, and is left out unless it is
- * alone in its tile.
- */
-export function connectedBoxes(tile: DrawnTile): readonly (readonly Box[])[] {
-  const items = tile.items();
-  const buses = new Set(items.flatMap(({ key, bus }) => (bus ? [key] : [])));
-  const { join, find } = createDisjointSets();
-  for (const { key, parentKey, connector } of items) {
-    if (parentKey !== undefined) join(key, parentKey);
-    if (connector && !buses.has(connector.fromKey) && !buses.has(connector.toKey))
-      join(connector.fromKey, connector.toKey);
-  }
-  const tops = boxesIn(tile).filter(({ parent }) => !parent);
-  const others = tops.filter(({ key }) => !buses.has(key));
-  return [...groupBy(others.length > 0 ? others : tops, ({ key }) => find(key)).values()];
-}
-
 /** All boxes. This draws every tile. */
 export const boxesOf = memoize((drawing: TiledDrawing): readonly Box[] => drawing.tiles.flatMap(boxesIn));
 
@@ -62,4 +42,9 @@ export function boxesAround(box: Box | undefined): Box[] {
 
 export function tileBounds({ x, y, bounds }: DrawnTile): Rect {
   return { ...bounds, x: x + bounds.x, y: y + bounds.y };
+}
+
+/** The id of a box in the layout. A row has no node there. */
+export function nodeIdOf({ key }: Box): string {
+  return key.slice(key.indexOf(' ') + 1);
 }

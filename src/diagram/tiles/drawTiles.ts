@@ -6,23 +6,23 @@ import { nearestShown } from '#core/model/nearestShown.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import type { DrawingItem } from '../drawing/drawing.ts';
 import { addNotes } from '../drawing/drawNotes.ts';
-import { MARGIN } from '../drawing/makeDrawing.ts';
-import type { Layout } from '../layout/layout.ts';
-import { packParts } from '../layout/packLayouts.ts';
+import type { Layout, Rankings, Rect } from '../layout/layout.ts';
+import { layOutGraph } from '../layout/layOutGraph.ts';
+import { joinLayouts, packParts } from '../layout/packLayouts.ts';
 import { joinLegends, legendOf } from '../legend/legendOf.ts';
 import { notesOf } from '../model/notesOf.ts';
+import { MARGIN } from '../model/page.ts';
 import { placeFindings } from '../model/placeFindings.ts';
 import type { DiagramSection, SectionedDiagram } from '../model/sections.ts';
 import { paletteOf, type DiagramAppearance, type DrawingStyle } from '../model/theme.ts';
-import type { PlacedTile, Tile } from './tile.ts';
 import type { DrawnTile, TiledDrawing } from './tiledDrawing.ts';
-import { ownersIn } from './tilesOf.ts';
+import { ownersIn, type Tile } from './tilesOf.ts';
 
-/** A diagram, its tiles in one style, and the layout of each tile. */
+/** A diagram, its tiles in one style, and Graphviz's rankings for them. */
 export interface LaidOutTiles {
   readonly diagram: SectionedDiagram;
   readonly tiles: readonly Tile[];
-  readonly layouts: readonly Layout[];
+  readonly rankings: Rankings;
 }
 
 const itemLists = createKeyedCache<PlacedTile, readonly DrawingItem[]>();
@@ -30,12 +30,14 @@ const legends = createKeyedCache<DiagramSection, ReturnType<typeof legendOf>>();
 
 /** Puts the tiles together. This costs a few operations per tile; a tile's items are drawn when they are first read. */
 export function drawTiles(
-  { diagram, tiles, layouts }: LaidOutTiles,
+  { diagram, tiles, rankings }: LaidOutTiles,
   findings: readonly Finding[],
   { style, theme, contrast }: DiagramAppearance,
 ): TiledDrawing {
   const palette = paletteOf(style, theme, contrast);
-  const { placements, size, boxCount, centerX } = placeTiles(tiles, layouts);
+  const layouts = tiles.map((tile) => placeTile(tile, rankings).layout);
+  const size = packParts(layouts, tiles, tiles[0]?.graph.maxWidth);
+  let [boxCount, sumOfX] = [0, 0];
   const bySection = once(() => groupBy(findings, ({ elementId }) => diagram.sectionOf(elementId)));
   const findingsIn = memoize((section: DiagramSection) => {
     const own = bySection().get(section) ?? [];
@@ -45,14 +47,17 @@ export function drawTiles(
       all: groupBy(own, ({ elementId }) => owners.get(shownAs(elementId, section, style) ?? '')?.tile),
     };
   });
-  const drawn = placements.map(({ tile, placed, x, y }): DrawnTile => {
+  const drawn = tiles.map((tile, at): DrawnTile => {
+    const [placed, [x, y]] = [placeTile(tile, rankings), size.origins[at] ?? [0, 0]];
+    boxCount += placed.count;
+    sumOfX += placed.sumOfX + placed.count * x;
     const draw = (): readonly DrawingItem[] => {
       const worst = findingsIn(tile.section).worst.get(tile) ?? [];
       const key = [theme, contrast, JSON.stringify(worst.toSorted(([a], [b]) => (a < b ? -1 : 1)))];
-      return itemLists(placed, key, () => placed.draw(palette, new Map(worst)));
+      return itemLists(placed, key, () => tile.draw(placed.layout, palette, new Map(worst)));
     };
     const own = (): readonly Finding[] => findingsIn(tile.section).all.get(tile) ?? [];
-    return { id: tile.sortKey.id, x, y, bounds: placed.bounds, tiers: placed.tiers, items: once(draw), findings: own };
+    return { id: tile.sortKey.id, x, y, bounds: placed.bounds, items: once(draw), findings: own };
   });
 
   const margin = MARGIN[style];
@@ -65,7 +70,6 @@ export function drawTiles(
       x: 0,
       y: 0,
       bounds: item.frame ?? notes.view,
-      tiers: [],
       items: () => notes.items,
       findings: () => [],
     };
@@ -75,7 +79,8 @@ export function drawTiles(
     view: notes.view,
     tiles: [...drawn, ...noteTiles],
     boxCount,
-    centerX,
+    centerX: sumOfX / (boxCount || 1),
+    layout: once(() => joinLayouts(layouts, size)),
     locate: (elementId) => {
       const section = diagram.sectionOf(elementId);
       const id = shownAs(elementId, section, style) ?? '';
@@ -111,44 +116,21 @@ const itemsById = memoize((items: readonly DrawingItem[]): ReadonlyMap<ElementId
   return new Map(ranked.flatMap((item) => [item.elementId, ...(item.alsoIds ?? [])].map((id) => [id, item] as const)));
 });
 
-interface Placement {
-  readonly tile: Tile;
-  readonly placed: PlacedTile;
-  readonly x: number;
-  readonly y: number;
+interface PlacedTile {
+  readonly layout: Layout;
+  readonly bounds: Rect;
+  /** The number of boxes and rows, and the sum of the x of their centers. */
+  readonly count: number;
+  readonly sumOfX: number;
 }
 
-interface TilePlacements extends Pick<TiledDrawing, 'boxCount' | 'centerX'> {
-  readonly placements: readonly Placement[];
-  readonly size: Pick<Layout, 'width' | 'height'>;
-}
+const placedTiles = createKeyedCache<Tile, PlacedTile>();
 
-/** Packs the tiles in the same way as the connected components in an image file. Their bounding box starts at the origin. */
-function placeTiles(tiles: readonly Tile[], layouts: readonly Layout[]): TilePlacements {
-  const own = tiles.flatMap((tile, at) => (layouts[at] ? [{ tile, placed: tile.place(layouts[at]) }] : []));
-  const { origins } = packParts(
-    own.map(({ placed }) => placed.room),
-    tiles,
-  );
-  const packed = own.map(({ tile, placed }, at): Placement => {
-    const [x, y] = origins[at] ?? [0, 0];
-    return { tile, placed, x: x - placed.room.x, y: y - placed.room.y };
+function placeTile(tile: Tile, rankings: Rankings): PlacedTile {
+  return placedTiles(tile, [], () => {
+    const layout = layOutGraph(tile.graph, rankings);
+    const boxes = tile.boxesIn(layout);
+    const sumOfX = boxes.reduce((sum, { x, width }) => sum + x + width / 2, 0);
+    return { layout, bounds: { x: 0, y: 0, width: layout.width, height: layout.height }, count: boxes.length, sumOfX };
   });
-  if (packed.length === 0) return { placements: [], size: { width: 0, height: 0 }, boxCount: 0, centerX: 0 };
-  let [left, top, right, bottom, boxCount, sumOfX] = [Infinity, Infinity, -Infinity, -Infinity, 0, 0];
-  for (const { placed, x, y } of packed) {
-    const { bounds, boxes } = placed;
-    left = Math.min(left, x + bounds.x);
-    top = Math.min(top, y + bounds.y);
-    right = Math.max(right, x + bounds.x + bounds.width);
-    bottom = Math.max(bottom, y + bounds.y + bounds.height);
-    boxCount += boxes.count;
-    sumOfX += boxes.sumOfX + boxes.count * x;
-  }
-  return {
-    placements: packed.map(({ tile, placed, x, y }) => ({ tile, placed, x: x - left, y: y - top })),
-    size: { width: right - left, height: bottom - top },
-    boxCount,
-    centerX: boxCount === 0 ? 0 : sumOfX / boxCount - left,
-  };
 }

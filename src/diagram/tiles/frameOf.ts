@@ -1,7 +1,6 @@
 import type { DrawingItem } from '../drawing/drawing.ts';
 import { pointOnCurve } from '../layout/geometry.ts';
-import type { Point } from '../layout/layout.ts';
-import type { Rect } from '../layout/scene.ts';
+import type { Point, Rect } from '../layout/layout.ts';
 
 /** An item's rectangle in the diagram, in points: its frame or, for an arrow, a zero-size rectangle at the middle of its line. */
 export function frameOf({

@@ -1,7 +1,7 @@
 import type { ElementId } from '#core/model/element.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import type { Drawing, DrawingItem } from '../drawing/drawing.ts';
-import type { Band, Rect } from '../layout/scene.ts';
+import type { Rect, Layout } from '../layout/layout.ts';
 import type { LegendEntry } from '../legend/legendOf.ts';
 
 /** A tile with its position in the drawing. */
@@ -13,8 +13,6 @@ export interface DrawnTile {
   readonly y: number;
   /** The tile's bounds, in its own coordinates like its items. */
   readonly bounds: Rect;
-  /** The tiers from the top, in the tile's coordinates. Empty in the docs style. */
-  readonly tiers: readonly Band[];
   /** The tile's items, drawn on first use. The same array is returned while the tile's appearance and labels are unchanged. */
   items(): readonly DrawingItem[];
   /** The findings that `locate` places in this tile, in their original order. */
@@ -39,5 +37,7 @@ export interface TiledDrawing extends Pick<Drawing, 'view' | 'title'> {
    * Undefined if there is none.
    */
   locate(elementId: ElementId): TileItem | undefined;
+  /** The geometry of all tiles, in the coordinates of the drawing. */
+  layout(): Layout;
   legend(): readonly LegendEntry[];
 }

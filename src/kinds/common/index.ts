@@ -103,6 +103,7 @@ export {
 } from './model/dataMount.ts';
 export { activeHosts, currentHost } from './simulation/currentHost.ts';
 export { isExternal, isExternalAtBoot, sourceOffer } from './simulation/externalStorage.ts';
+export { frameMembers } from './diagram/frameMembers.ts';
 export { cardAddress, floatingRows, isLayerShown, sizeDetail } from './diagram/parts.ts';
 export { mountingServers } from './model/mountingServers.ts';
 export { removeOptions } from './edits/removeOptions.ts';

@@ -1,10 +1,7 @@
 import { Graphviz } from '@hpcc-js/wasm/graphviz';
+import { groupBy } from '#core/model/groupBy.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
-import { checkLayout } from '#diagram/layout/checkLayout.ts';
-import type { Layout } from '#diagram/layout/layout.ts';
-import type { LayoutJob } from '#diagram/layout/layoutJobs.ts';
-import { readLayout } from '#diagram/layout/readLayout.ts';
-import { untangle } from '#diagram/layout/untangle/untangle.ts';
+import type { Ranking } from '#diagram/layout/layout.ts';
 
 /** Graphviz's captured console output, the only place where it reports the line of a syntax error. */
 const said: string[] = [];
@@ -48,33 +45,23 @@ async function loadListening(): Promise<Graphviz> {
   }
 }
 
-/**
- * Lays out one job, trying three variants until one is complete: as written, with `newrank`, and without rank constraints.
- * Graphviz silently drops parts of some graphs. An instance that has failed is not reused.
- */
-export async function layoutJob(job: LayoutJob): Promise<Result<Layout, string>> {
-  let graphviz = await loadGraphviz();
-  let problem = 'Graphviz did not respond.';
-  for (const dot of waysToWrite(job.dot)) {
-    const layout = tryLayout(graphviz, dot);
-    const lack = layout.ok ? checkLayout(layout.value, job.needs) : layout.error;
-    if (lack === undefined) return layout.ok && job.wiring ? succeed(untangle(layout.value, job.wiring)) : layout;
-    problem = lack;
-    graphviz = await freshGraphviz();
-  }
-  return fail(`Diagram layout failed. ${problem}`);
-}
-
-function tryLayout(graphviz: Graphviz, dot: string): Result<Layout, string> {
+/** Lets Graphviz rank and order a graph whose nodes are numbers. An instance that has failed is not reused. */
+export async function rankGraph(dot: string): Promise<Result<Ranking, string>> {
   try {
-    return readLayout(graphviz.layout(dot, 'json', 'dot'));
+    const plain = (await loadGraphviz()).layout(dot, 'plain', 'dot');
+    const nodes = [...plain.matchAll(/^node (\d+) (\S+) (\S+)/gm)].map(([, id, x, y]) => ({
+      id: Number(id),
+      x: Number(x),
+      y: Number(y),
+    }));
+    if (nodes.length === 0) throw new Error('Graphviz returned no layout.');
+    const ranks = groupBy(
+      nodes.sort((a, b) => b.y - a.y || a.x - b.x),
+      ({ y }) => y,
+    );
+    return succeed([...ranks.values()].map((rank) => rank.map(({ id }) => id)));
   } catch (error) {
-    return fail(error instanceof Error ? error.message : String(error));
+    await freshGraphviz();
+    return fail(`Diagram layout failed. ${error instanceof Error ? error.message : String(error)}`);
   }
-}
-
-function waysToWrite(dot: string): string[] {
-  const start = dot.indexOf('{') + 1;
-  const insert = (text: string): string => dot.slice(0, start) + text + dot.slice(start);
-  return [dot, insert('\n    newrank=true;'), insert('\n    newrank=true;\n    edge [constraint=false];')];
 }

@@ -1,13 +1,12 @@
 import type { Result } from '#core/result.ts';
-import type { Layout } from '#diagram/layout/layout.ts';
-import type { LayoutJob } from '#diagram/layout/layoutJobs.ts';
+import type { Ranking } from '#diagram/layout/layout.ts';
 import type { DotGraph } from '#formats/dot/dotGraph.ts';
 
 /** A request from the page to the layout worker. */
 export type LayoutRequest =
-  | { readonly ask: 'layout'; readonly jobs: readonly LayoutJob[] }
+  | { readonly ask: 'layout'; readonly dots: readonly string[] }
   | { readonly ask: 'read'; readonly dot: string };
 
 export type LayoutResponse =
-  | { readonly ask: 'layout'; readonly layouts: readonly Result<Layout, string>[] }
+  | { readonly ask: 'layout'; readonly rankings: readonly Result<Ranking, string>[] }
   | { readonly ask: 'read'; readonly graph: Result<DotGraph, string> };

@@ -1,10 +1,9 @@
 import { memo } from 'react';
 import { createKeyedCache } from '#core/keyedCache.ts';
 import type { DrawingItem } from '#diagram/drawing/drawing.ts';
-import { MARGIN } from '#diagram/drawing/makeDrawing.ts';
-import type { Point } from '#diagram/layout/layout.ts';
-import type { Rect } from '#diagram/layout/scene.ts';
+import type { Point, Rect } from '#diagram/layout/layout.ts';
 import type { BadgeSeverity } from '#diagram/model/badges.ts';
+import { MARGIN } from '#diagram/model/page.ts';
 import type { DrawnTile, TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
 import type { FindingCount } from '../../state/findings/countByPlace.ts';
 import { formatSeverities } from '../../ui/severity.ts';

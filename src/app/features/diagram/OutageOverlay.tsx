@@ -1,12 +1,12 @@
 import { CircleAlert } from 'lucide-react';
 import { STATUS_LABELS } from '#core/resilience/serviceStatus.ts';
-import type { Rect } from '#diagram/layout/scene.ts';
+import type { Rect } from '#diagram/layout/layout.ts';
 import { frameOf } from '#diagram/tiles/frameOf.ts';
 import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
 import { useShownState } from '../../state/useShownState.ts';
 import { testIds } from '../../ui/testIds.ts';
-import type { Viewport } from './viewport.ts';
 import { outagesOf, type ServiceState } from '../simulation/serviceStates.ts';
+import type { Viewport } from './viewport.ts';
 
 const MAX_NAMED = 5;
 /** Each mark makes the diagram draw the tile of its element, also outside the view. */

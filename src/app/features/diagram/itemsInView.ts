@@ -1,7 +1,6 @@
 import { memoize } from '#core/lazy.ts';
 import type { DrawingItem } from '#diagram/drawing/drawing.ts';
-import type { Point } from '#diagram/layout/layout.ts';
-import type { Rect } from '#diagram/layout/scene.ts';
+import type { Point, Rect } from '#diagram/layout/layout.ts';
 import type { DrawnTile, TiledDrawing, TileItem } from '#diagram/tiles/tiledDrawing.ts';
 import type { Viewport } from './viewport.ts';
 

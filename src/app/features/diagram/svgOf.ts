@@ -3,8 +3,8 @@ import { isSameValue } from '#core/model/isSameValue.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { eventsIn, settingsOf } from '#core/model/views.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
+import { dotsFor, layOutParts, partsOf } from '#diagram/drawing/parts.ts';
 import { printImage, type ImageExtras, type SvgImage } from '#diagram/image/printImage.ts';
-import { layoutJobs } from '#diagram/layout/layoutJobs.ts';
 import type { DiagramAppearance } from '#diagram/model/theme.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/engine.ts';
@@ -54,7 +54,10 @@ export async function svgOf(
 /** Lays out a figure in the worker. */
 export function layOut(figure: Figure, asker?: string): Promise<Result<LaidOutFigure, string>> {
   return layOutFigure(figure, async (diagram, style) => {
-    const layout = await layoutService.layout(layoutJobs(diagram, style), asker);
-    return layout.ok ? layout : fail(layout.error ?? 'Rendering was superseded by a newer diagram.');
+    const parts = partsOf(diagram, style);
+    const rankings = await layoutService.rank(dotsFor(parts), asker);
+    return rankings.ok
+      ? succeed(layOutParts(parts, rankings.value))
+      : fail(rankings.error ?? 'Rendering was superseded by a newer diagram.');
   });
 }

@@ -1,8 +1,8 @@
 import { useCallback, useDeferredValue, useEffect, useMemo, useState } from 'react';
 import type { Design } from '#core/model/design.ts';
 import type { Result } from '#core/result.ts';
-import type { Layout } from '#diagram/layout/layout.ts';
-import type { LayoutJob } from '#diagram/layout/layoutJobs.ts';
+import { dotsFor } from '#diagram/drawing/parts.ts';
+import type { Rankings } from '#diagram/layout/layout.ts';
 import type { DiagramAppearance, DrawingStyle } from '#diagram/model/theme.ts';
 import { drawTiles, type LaidOutTiles } from '#diagram/tiles/drawTiles.ts';
 import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
@@ -27,8 +27,8 @@ export interface LiveDrawing {
 }
 
 interface Answer {
-  readonly jobs: readonly LayoutJob[];
-  readonly layouts: Result<readonly Layout[], string | undefined>;
+  readonly dots: readonly string[];
+  readonly rankings: Result<Rankings, string | undefined>;
 }
 
 /** In the docs style, a section with more elements than this takes several frames to draw, so the rest of the page updates first. */
@@ -38,7 +38,7 @@ const LARGE_SECTION = 200;
 const SAVE_DELAY = 300;
 
 /**
- * Draws the design whenever it changes. If tile layouts are missing, the old drawing stays until a worker computes them. `savesLayouts` stores them
+ * Draws the design whenever it changes. If tile rankings are missing, the old drawing stays until a worker computes them. `savesLayouts` stores them
  * for the next page load.
  */
 export function useDrawing(
@@ -56,35 +56,35 @@ export function useDrawing(
   const diagram = engine.drawSections(drawn.analysis, drawn.view);
   const findings = useFindings();
   const tiles = useMemo(() => tilesOf(diagram, style), [diagram, style]);
-  const jobs = useMemo(() => tiles.map((tile) => tile.job), [tiles]);
+  const dots = useMemo(() => dotsFor(tiles), [tiles]);
   const [answer, setAnswer] = useState<Answer>();
 
-  const isAnswered = answer?.jobs === jobs;
-  const layouts = useMemo(
-    () => (isAnswered && answer.layouts.ok ? answer.layouts.value : layoutService.knownParts(jobs)),
-    [jobs, isAnswered, answer],
+  const isAnswered = answer?.dots === dots;
+  const rankings = useMemo(
+    () => (isAnswered && answer.rankings.ok ? answer.rankings.value : layoutService.known(dots)),
+    [dots, isAnswered, answer],
   );
   useEffect(() => {
-    if (isAnswered || layouts) return undefined;
+    if (isAnswered || rankings) return undefined;
     let isWanted = true;
-    void layoutService.layoutParts(jobs, 'figure').then((result) => {
-      if (isWanted) setAnswer({ jobs, layouts: result });
+    void layoutService.rank(dots, 'figure').then((result) => {
+      if (isWanted) setAnswer({ dots, rankings: result });
     });
     return () => {
       isWanted = false;
     };
-  }, [jobs, isAnswered, layouts]);
+  }, [dots, isAnswered, rankings]);
   useEffect(() => {
-    // Only workbench layouts are saved, because the page always opens in that style.
-    if (!savesLayouts || !layouts || style !== 'workbench') return undefined;
-    const timer = setTimeout(() => saveLayouts(jobs, layouts), SAVE_DELAY);
+    // Only workbench rankings are saved, because the page always opens in that style.
+    if (!savesLayouts || !rankings || style !== 'workbench') return undefined;
+    const timer = setTimeout(() => saveLayouts(rankings), SAVE_DELAY);
     return () => clearTimeout(timer);
-  }, [savesLayouts, style, jobs, layouts]);
+  }, [savesLayouts, style, rankings]);
 
   const { design } = drawn.analysis;
   const current = useMemo(
-    () => layouts && { diagram, tiles, layouts, style, design },
-    [diagram, tiles, layouts, style, design],
+    () => rankings && { diagram, tiles, rankings, style, design },
+    [diagram, tiles, rankings, style, design],
   );
   if (current && current !== last) setLast(current);
   const shown = current ?? last;
@@ -95,7 +95,7 @@ export function useDrawing(
     ),
     design: shown?.design,
     isStale: current === undefined || drawn !== wanted,
-    problem: isAnswered && !answer.layouts.ok ? answer.layouts.error : undefined,
+    problem: isAnswered && !answer.rankings.ok ? answer.rankings.error : undefined,
     retry: useCallback(() => setAnswer(undefined), []),
   };
 }

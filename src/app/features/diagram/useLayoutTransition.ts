@@ -1,8 +1,8 @@
 import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
 import type { DrawingItem } from '#diagram/drawing/drawing.ts';
-import type { Rect } from '#diagram/layout/scene.ts';
-import type { TiledDrawing, TileItem } from '#diagram/tiles/tiledDrawing.ts';
+import type { Rect } from '#diagram/layout/layout.ts';
 import { frameOf } from '#diagram/tiles/frameOf.ts';
+import type { TiledDrawing, TileItem } from '#diagram/tiles/tiledDrawing.ts';
 import { isSmall } from './itemsInView.ts';
 import { originOf } from './localShapes.ts';
 import { sameItem } from './sameItem.ts';

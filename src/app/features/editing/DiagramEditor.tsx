@@ -15,7 +15,7 @@ import { createDropZone, type Surface } from './createDropZone.ts';
 import { registerDropZone } from './dropZone.ts';
 import { GestureHint, GestureMarks, LinkHandle } from './GestureMarks.tsx';
 import { hitBoxes } from './hitBoxes.ts';
-import type { Pointer } from './planGesture.ts';
+import type { Pointer } from './placeArrivals.ts';
 import { useSpaceHeld } from './useSpaceHeld.ts';
 
 /** In pixels. */

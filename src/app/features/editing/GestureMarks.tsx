@@ -3,7 +3,7 @@ import { memo } from 'react';
 import { memoize } from '#core/lazy.ts';
 import type { Position } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
-import type { Rect } from '#diagram/layout/scene.ts';
+import type { Rect } from '#diagram/layout/layout.ts';
 import { boxesIn, findBox, type Box } from '#diagram/tiles/boxes.ts';
 import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
 import { engine } from '#engine/editorEngine.ts';

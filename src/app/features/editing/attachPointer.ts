@@ -9,7 +9,7 @@ import { currentGesture, setGesture, type Gesture } from './gesture.ts';
 import { hitBoxes } from './hitBoxes.ts';
 import { ignoreClick, onEscape } from './onEscape.ts';
 import { openLineMenu } from './openLineMenu.ts';
-import type { Pointer } from './planGesture.ts';
+import type { Pointer } from './placeArrivals.ts';
 
 export interface PointerSurface extends Surface {
   readonly pane: HTMLElement;

@@ -12,15 +12,8 @@ import { currentDesign, select, whyReadOnly } from '../../state/store.ts';
 import type { DropZone } from './dropZone.ts';
 import { currentGesture, setGesture, useGesture, type Gesture, type DropPreview } from './gesture.ts';
 import { boxesWithin, distanceFrom, hitBoxes, rectBetween } from './hitBoxes.ts';
-import {
-  copyTarget,
-  planAddition,
-  planLinkEnd,
-  planMove,
-  withPlacement,
-  type GesturePlan,
-  type Pointer,
-} from './planGesture.ts';
+import { withPlacement, type Pointer } from './placeArrivals.ts';
+import { copyTarget, planAddition, planLinkEnd, planMove, type GesturePlan } from './planGesture.ts';
 
 export interface Surface {
   /** Converts a window position in pixels to a pointer in the diagram. Undefined until there is a drawing. */

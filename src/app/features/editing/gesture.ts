@@ -1,7 +1,7 @@
 import type { Payload } from '#core/edits/verdict.ts';
 import type { Position } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
-import type { Rect } from '#diagram/layout/scene.ts';
+import type { Rect } from '#diagram/layout/layout.ts';
 import type { Box } from '#diagram/tiles/boxes.ts';
 import { createStore } from '../../ui/createStore.ts';
 

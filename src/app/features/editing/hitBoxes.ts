@@ -1,7 +1,6 @@
 import type { Position } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
-import type { Point } from '#diagram/layout/layout.ts';
-import type { Rect } from '#diagram/layout/scene.ts';
+import type { Point, Rect } from '#diagram/layout/layout.ts';
 import { boxesAround, boxesIn, boxesOf, tileBounds, type Box } from '#diagram/tiles/boxes.ts';
 import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
 

@@ -1,19 +1,21 @@
 import { describe, expect, test } from 'vitest';
-import { startEditor } from '#tests/support/editor.ts';
-import { tiledDrawingOf } from '#tests/diagrams/tiledDrawingOf.ts';
+import { idsIn } from '#core/model/grid.ts';
 import { boxesOf, findBox } from '#diagram/tiles/boxes.ts';
 import { engine } from '#engine/engine.ts';
 import { newId } from '#platform/newId.ts';
 import { productionExamples } from '#templates/production/index.ts';
-import { gridOf, rowsOf } from '../../commands/boxRows.ts';
+import { tiledDrawingOf } from '#tests/diagrams/tiledDrawingOf.ts';
+import { startEditor } from '#tests/support/editor.ts';
+import { everyNth, sample } from '#tests/support/full.ts';
 import { hitBoxes } from './hitBoxes.ts';
 import { planAddition, planLinkEnd, planMove } from './planGesture.ts';
-import { everyNth, sample } from '#tests/support/full.ts';
 
 const withAllLayers = (design) => ({ ...design, view: { ...design.view, hiddenLayers: [] } });
 const templates = [...engine.templates, ...productionExamples].map((template) => engine.startFrom(template));
 const kolab = engine.fromTemplate('drbd-single-primary');
 const pair = withAllLayers(kolab);
+
+const rowsIn = (grid) => (grid.direction === 'column' ? grid.items : [grid]).map((row) => idsIn(row));
 
 /** Gestures on the drawing of a design. Each gives its plan and the design afterwards. */
 async function on(design, style = 'workbench') {
@@ -24,7 +26,9 @@ async function on(design, style = 'workbench') {
   return {
     drawing,
     box,
-    names: gridOf(rowsOf(design, drawing)).map((row) => row.map((id) => design.elements[id].name)),
+    names: rowsIn(drawing.layout().contents.get('').grid)
+      .map((row) => row.flatMap((id) => (design.elements[id]?.type === 'network' ? [] : [design.elements[id]?.name])))
+      .filter((row) => row.length > 0),
     add: (item, point) => done(planAddition(pointer(point), { new: item })),
     move: (id, point, along = []) => done(planMove(pointer(point), typeof id === 'string' ? box(id) : id, along)),
     link: (id, point) => done(planLinkEnd(pointer(point), id)),
@@ -118,11 +122,11 @@ test('a drop into a container stores no positions', async () => {
 test('a server has a position only while it is outside its cluster', async () => {
   const diagram = await on(pair);
   const outside = diagram.move('server-bob', around(diagram.box('cluster-kolab'), 100).right).after;
-  expect(outside.view.positions).toHaveProperty('server-bob');
+  expect(idsIn(outside.view.grid)).toContain('server-bob');
   const next = await on(outside);
   const inside = next.move('server-bob', titleOf(next.box('cluster-kolab'))).after;
   expect(engine.nesting(inside).containerOf('server-bob')).toBe('cluster-kolab');
-  expect(inside.view.positions).not.toHaveProperty('server-bob');
+  expect(idsIn(inside.view.grid)).not.toContain('server-bob');
 });
 
 describe('a cluster in a hidden layer', () => {
@@ -130,7 +134,7 @@ describe('a cluster in a hidden layer', () => {
     const diagram = await on(kolab);
     const sides = around(diagram.box('server-alice'), 600);
     expect(diagram.move('server-bob', sides.right).after).toBe(kolab);
-    expect(diagram.move('server-bob', sides.left).hint).toBe('Reorder bob');
+    expect(diagram.move('server-bob', sides.left).hint).toBe('Move bob');
   });
 
   test('takes what is dropped on one of its servers', async () => {
@@ -290,28 +294,17 @@ describe('a linked box', () => {
     expect(tops).toEqual([...new Set(tops)].sort((a, b) => a - b));
   });
 
-  test('gets a new server beside it, until that server is linked', async () => {
+  test('gets a new server beside it, which stays there when it is linked', async () => {
     const diagram = await on(nas);
-    const { after } = diagram.add('server', around(diagram.box('filer-nas1'), 600).right);
+    const { after } = diagram.add('server', around(diagram.box('filer-nas1'), 200).right);
     const { id } = Object.values(after.elements).find((one) => one.type === 'server' && !nas.elements[one.id]);
     const added = await on(after);
     expect(added.box(id).y).toBe(added.box('filer-nas1').y);
-    const raised = await on(added.move(id, around(added.box('cluster-kolab'), 600).right).after);
+    const raised = await on(added.move(id, around(added.box('cluster-kolab'), 200).right).after);
     expect(raised.box(id).y).toBe(raised.box('cluster-kolab').y);
     const linked = await on(added.link(id, titleOf(added.box('filer-nas1'))).after);
-    expect(linked.box(id).y).toBeLessThan(linked.box('filer-nas1').y);
+    expect(linked.box(id).y).toBe(linked.box('filer-nas1').y);
   });
-});
-
-test('storage stays below its servers in the docs style, and the hint says why', async () => {
-  const design = engine.fromTemplate('nas');
-  const diagram = await on(design, 'docs');
-  const sides = around(diagram.box('cluster-kolab'), 60);
-  for (const point of [sides.above, sides.right]) {
-    const { after, hint } = diagram.move('filer-nas1', point);
-    expect(hint).toBe('The links of NAS decide what is above and below it. Rows can be chosen in the workbench style.');
-    expect(after).toBe(design);
-  }
 });
 
 test('a service that is dragged over a standby row of its own card stays on that server', async () => {
@@ -332,11 +325,15 @@ test('a box in a hidden layer keeps its position when another is moved', async (
   const site = editor.drop('site');
   editor.drop('server');
   editor.drop('server');
-  const view = { ...editor.design.view, hiddenLayers: ['sites'], positions: { [site.id]: { x: 7, y: 9 } } };
+  const view = {
+    ...editor.design.view,
+    hiddenLayers: ['sites'],
+    grid: { direction: 'row', items: [editor.find('alice').id, site.id] },
+  };
   const diagram = await on({ ...editor.design, view });
   const { after, hint } = diagram.move(editor.find('bob').id, { x: 0, y: -300 });
   expect(hint).toBe('Move bob');
-  expect(after.view.positions[site.id]).toEqual({ x: 7, y: 9 });
+  expect(rowsIn(after.view.grid)).toContainEqual(view.grid.items);
 });
 
 describe.each(['workbench', 'docs'])('a link in the %s style', (style) => {

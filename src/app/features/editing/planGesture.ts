@@ -1,38 +1,19 @@
-import { allow, mapEdit, refuse, type Payload, type Verdict } from '#core/edits/verdict.ts';
+import { allow, refuse, type Payload, type Verdict } from '#core/edits/verdict.ts';
 import { memoize } from '#core/lazy.ts';
-import type { Design, Position } from '#core/model/design.ts';
+import type { Design } from '#core/model/design.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
-import type { Rect } from '#diagram/layout/scene.ts';
-import { boxesAround, boxesOf, findBox, type Box } from '#diagram/tiles/boxes.ts';
-import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
+import { idsIn } from '#core/model/grid.ts';
+import type { Rect } from '#diagram/layout/layout.ts';
+import { siblingsOf } from '#diagram/placement/siblings.ts';
+import { markerOf, moveToSlot, slotAt } from '#diagram/placement/slots.ts';
+import { boxesAround, boxesOf, findBox, nodeIdOf, type Box } from '#diagram/tiles/boxes.ts';
 import { engine } from '#engine/editorEngine.ts';
-import {
-  gridOf,
-  isVisibleChange,
-  moveToSlot,
-  rootOf,
-  rowsOf,
-  slotAt,
-  storeGrid,
-  type BoxRow,
-} from '../../commands/boxRows.ts';
-import { isLinkedIn, moveToTier, tierSlotAt, tiersFor, withoutTiers } from '../../commands/boxTiers.ts';
-import { moveTogether } from '../../commands/moveTogether.ts';
 import { deletedBy, addDeletionsToLabel } from '../../commands/addDeletionsToLabel.ts';
-import { peersOf } from '../../state/peersOf.ts';
-import { shownView } from '../../state/shownView.ts';
-import { distanceFrom, edgeOf, hitArrow, hitBoxes, insertionAt } from './hitBoxes.ts';
+import { storeSiblings } from '../../commands/arrangeBoxes.ts';
+import { moveTogether } from '../../commands/moveTogether.ts';
+import { distanceFrom, hitArrow, hitBoxes, insertionAt } from './hitBoxes.ts';
+import { landingOf, withPlacement, type Pointer } from './placeArrivals.ts';
 import { planDrop, planLink, type DropPlan } from './planDrop.ts';
-
-/** The pointer position, with the drawing and the design under it. */
-export interface Pointer {
-  readonly design: Design;
-  readonly drawing: TiledDrawing;
-  /** The pointer position, in diagram points. */
-  readonly point: Position;
-  /** Pixels per point. */
-  readonly scale: number;
-}
 
 /** What a drop would do. The hover feedback and the drop use the same plan. */
 export interface GesturePlan extends DropPlan {
@@ -44,13 +25,10 @@ export interface GesturePlan extends DropPlan {
 
 /** Pixels by which the pointer can overshoot a container before the dragged element leaves it. */
 const OVERSHOOT = 40;
-/** In points: a linked box that is dropped farther than this from its row takes its whole part to a new row. */
-const NEW_TIER_REACH = 100;
-
-/** Plans the drop of a palette item. The new element is placed last in its container. */
+/** Plans the drop of a palette item. */
 export function planAddition(pointer: Pointer, payload: Payload): GesturePlan {
   const plan = planDrop(pointer.design, { payload, chain: targetsAt(pointer), beforeIn: () => undefined });
-  return withHint({ ...plan, verdict: withPlacement(pointer, plan.verdict, plan.targetId) });
+  return withLanding(pointer, plan, JSON.stringify(payload));
 }
 
 /** Plans the link to the box or line under the pointer, and never to a box around it. Undefined over the background. */
@@ -75,21 +53,19 @@ export function copyTarget(pointer: Pointer, { id }: Box): ElementId | undefined
 
 /** Plans the drop of a dragged box and the other selected elements. */
 export function planMove(pointer: Pointer, box: Box, along: readonly ElementId[]): GesturePlan {
-  const { design, point, scale } = pointer;
+  const { design, drawing, point, scale } = pointer;
   const homeId = engine.nesting(design).containerOf(box.id);
   const { parent } = box;
   const stay: GesturePlan = { targetId: parent?.id, verdict: allow('', (same) => same), hint: '' };
   // Addresses, fence devices and standby rows are drawn on a card that is not their container.
   const isGuest = parent !== undefined && parent.id !== homeId;
-  const isGuestRow = isGuest && engine.nesting(design).node(box.id)?.form !== 'container';
+  const isPlaceable = siblingsOf(drawing.layout(), nodeIdOf(box)) !== undefined;
+  const isGuestRow = isGuest && !isPlaceable;
   if (distanceFrom(box, point) === 0 || (isGuestRow && distanceFrom(parent, point) === 0)) return stay;
 
   if (box.isStandby)
     return refusal(`This is a standby. To move ${nameOf(design, box.id)}, drag it from where it runs.`);
-  if (isGuest && !isGuestRow) {
-    const reordered = planMemberFrame(pointer, box, parent);
-    if (reordered) return reordered;
-  }
+  if (isPlaceable && isAmongSiblings(pointer, box)) return planArrangement(pointer, box, along);
 
   const current = new Set(boxesAround(parent).map(({ id }) => id));
   const chain = [
@@ -117,63 +93,49 @@ export function planMove(pointer: Pointer, box: Box, along: readonly ElementId[]
       );
     }
   }
-  if (plan.reorder) return isTopLevel(pointer, box) ? planArrangement(pointer, box, along) : plan;
+  if (plan.reorder) return isPlaceable ? planArrangement(pointer, box, along) : plan;
 
   const { targetId } = plan;
   const together = moveTogether(design, plan.verdict, along, targetId);
   const isOutward = targetId === undefined || current.has(targetId);
   if (home && isOvershoot && (isOutward || isRegrouping)) {
-    const inside = home.id === homeId ? planAmong(pointer, box, along, [home.id]) : stay;
+    const inside = isPlaceable
+      ? planArrangement(pointer, box, along)
+      : home.id === homeId
+        ? planAmong(pointer, box, along, [home.id])
+        : stay;
     const hint = `${nameOf(design, box.id)} stays in ${nameOf(design, home.id)}. Drag farther to move it out.`;
-    return { ...inside, hint: inside.hint || hint };
+    return { ...inside, hint: inside.landing ? inside.hint : hint };
   }
   const deleted = cachedDeletions(design, [box.id, targetId, ...along].join(' '), together);
-  return withHint({ targetId, verdict: withPlacement(pointer, addDeletionsToLabel(together, deleted), targetId) });
-}
-
-/** A site or rack in a cluster's frame is positioned by its servers, so dragging it reorders those servers. Undefined for other boxes. */
-function planMemberFrame(pointer: Pointer, box: Box, parent: Box): GesturePlan | undefined {
-  const tree = engine.nesting(pointer.design);
-  const around = boxesAround(parent).map(({ id }) => id);
-  const [first, ...others] = boxesOf(pointer.drawing).filter(
-    (one) =>
-      one !== box &&
-      boxesAround(one).includes(box) &&
-      around.includes(tree.containerOf(one.id) ?? '') &&
-      tree.node(one.id)?.form === 'container',
-  );
-  const homeId = first && tree.containerOf(first.id);
-  const isOverOther = hitBoxes(pointer.drawing, pointer.point).some(
-    (hit) => !boxesAround(hit).some(({ id }) => id === homeId),
-  );
-  if (!first || homeId === undefined || isOverOther) return undefined;
-  return planAmong(
+  return withLanding(
     pointer,
-    first,
-    others.map(({ id }) => id),
-    [homeId],
+    { targetId, verdict: addDeletionsToLabel(together, deleted) },
+    [box.id, ...along].join(' '),
   );
 }
 
-/** Extends an edit so that new top-level boxes are placed under the pointer and stored positions stay valid. */
-export function withPlacement(pointer: Pointer, verdict: Verdict, targetId: ElementId | undefined): Verdict {
-  return mapEdit(verdict, (edit) => (design, newId) => {
-    const next = edit(design, newId);
-    if (next === design || (targetId !== undefined && shownView(design).positions === undefined)) return next;
-    const before = new Set(engine.nesting(design).roots.map(({ id }) => id));
-    const { roots } = engine.nesting(next);
-    const added = roots.filter(({ id }) => !before.has(id));
-    if (added.length === 0 && roots.length === before.size) return next;
-    const rows = rowsFor(pointer);
-    if (targetId !== undefined) return storeGrid(next, gridOf(rows));
-    // Networks that are added along with a new cluster do not count as dropped.
-    const dropped = added.some(({ form }) => form !== 'chip') ? added.filter(({ form }) => form !== 'chip') : added;
-    const ids = dropped.map(({ id }) => id);
-    const slot = slotAt(rows, pointer.point);
-    const row = slot.column === 'new row' ? undefined : rows[slot.row];
-    const tiers = row && moveToTier(row, ids, tierSlotAt(row, ids, pointer.point.y));
-    return rows.length === 0 ? next : storeGrid(next, moveToSlot(rows, ids, slot), tiers);
-  });
+/**
+ * True if the pointer is on the background of the container that a box is drawn in. A box that is not drawn in its own container, such as a site in a
+ * cluster, cannot leave, so the background around that counts too.
+ */
+function isAmongSiblings({ design, drawing, point }: Pointer, box: Box): boolean {
+  const [hit] = hitBoxes(drawing, point, box.id);
+  const around = boxesAround(box.parent);
+  const homeId = engine.nesting(design).containerOf(box.id);
+  const holdsMembers = (): boolean =>
+    boxesOf(drawing).some(
+      (one) => one.parent === box && around.some(({ id }) => id === engine.nesting(design).containerOf(one.id)),
+    );
+  if (hit === box.parent) return true;
+  if (box.parent?.id === homeId) return false;
+  return (!hit || boxesAround(hit).some((one) => one === box.parent)) && holdsMembers();
+}
+
+/** Adds the placement to the plan of a drop that brings boxes into a container. `key` identifies what is dropped. */
+function withLanding(pointer: Pointer, { targetId, verdict }: DropPlan, key: string): GesturePlan {
+  const plan = withHint({ targetId, verdict: withPlacement(pointer, verdict, targetId) });
+  return { ...plan, landing: landingOf(pointer, { targetId, verdict }, key) };
 }
 
 /** The elements under the pointer, innermost first, each followed by its containers in hidden layers. */
@@ -191,12 +153,6 @@ function hiddenContainers(pointer: Pointer, id: ElementId): ElementId[] {
   const parentId = engine.nesting(pointer.design).containerOf(id);
   if (parentId === undefined || findBox(pointer.drawing, parentId)) return [];
   return [parentId, ...hiddenContainers(pointer, parentId)];
-}
-
-/** True if a box has no visible container and no siblings in a hidden container. */
-function isTopLevel({ design }: Pointer, { id, parent }: Box): boolean {
-  const tree = engine.nesting(design);
-  return !parent && (tree.containerOf(id) === undefined || peersOf(tree, id).length === 1);
 }
 
 function planAmong(pointer: Pointer, box: Box, along: readonly ElementId[], chain: readonly ElementId[]): GesturePlan {
@@ -219,79 +175,30 @@ function planAmong(pointer: Pointer, box: Box, along: readonly ElementId[], chai
   return landing ? { ...withHint(plan), landing } : { ...plan, verdict: allow('', (same) => same), hint: '' };
 }
 
-/** Moves top-level boxes to another place in their row, to another tier or to another row. */
+/** Moves boxes to the slot under the pointer. A box that is alone in its frame takes the frame along, once the pointer has left it. */
 function planArrangement(pointer: Pointer, box: Box, along: readonly ElementId[]): GesturePlan {
   const { design, drawing, point } = pointer;
-  const rows = rowsFor(pointer);
-  const dragged = new Set([rootOf(design, box.id), ...along]);
-  const ids = gridOf(rows)
-    .flat()
-    .filter((id) => dragged.has(id));
-  if (ids.length === 0) return refusal('A network is drawn between the servers that it connects.');
-  const slot = slotAt(rows, point);
-  const grid = moveToSlot(rows, ids, slot);
-  const label = `Move ${nameOf(design, box.id)}${ids.length > 1 ? ` (and ${ids.length - 1} more)` : ''}`;
-  const inTier = planTier(pointer, ids, label);
-  if (inTier) return inTier;
-  if (!isVisibleChange(rows, grid)) {
-    const all = rows.flatMap(({ boxes }) => boxes);
-    const own = all.find(({ id }) => id === ids[0]);
-    const isLinked = all.some((other) => other !== own && other.group === own?.group);
-    return isLinked && own?.tiers.length === 0 && (point.y < box.y || point.y > box.y + box.height)
-      ? refusal(
-          `The links of ${nameOf(design, box.id)} decide what is above and below it. Rows can be chosen in the workbench style.`,
-        )
-      : { targetId: undefined, verdict: allow('', (same) => same), hint: '' };
-  }
-  const row = rows[slot.row] ?? rows.at(-1);
-  const band = row && { ...drawing.view, y: row.top - 8, height: row.bottom - row.top + 16 };
-  const landing =
-    slot.column === 'new row'
-      ? band && edgeOf(band, false, slot.row === rows.length)
-      : insertionAt(row?.boxes ?? [], point, true).line;
-  const staysInRow = slot.column !== 'new row' && row?.boxes.some(({ id }) => ids.includes(id));
-  const choices = staysInRow ? undefined : withoutTiers(rows, ids);
+  const { parent } = box;
+  const siblings = siblingsOf(drawing.layout(), nodeIdOf(box));
+  const isGuest = parent?.id !== engine.nesting(design).containerOf(box.id);
+  if (parent && isGuest && typeof siblings?.grid === 'string' && distanceFrom(parent, point) > 0)
+    return planArrangement(pointer, parent, []);
+  const ids = idsIn(siblings?.grid).filter((id) => id === nodeIdOf(box) || along.includes(id));
+  const slot = siblings && slotAt(siblings, [point.x, point.y]);
+  const moved = slot && moveToSlot(siblings, ids, slot);
+  const name = nameOf(design, box.id);
+  if (!moved)
+    return {
+      targetId: parent?.id,
+      verdict: allow('', (same) => same),
+      hint: `${name} stays here. Drop it beside, above or below another box.`,
+    };
+  const label = `Move ${name}${ids.length > 1 ? ` (and ${ids.length - 1} more)` : ''}`;
   return {
-    targetId: undefined,
-    verdict: allow(label, (current) => storeGrid(current, grid, choices)),
+    targetId: parent?.id,
+    verdict: allow(label, (current) => storeSiblings(current, moved)),
     hint: label,
-    landing,
-  };
-}
-
-/** Moves boxes to the tier under the pointer. Undefined if their tier stays, or if a linked box takes its whole part elsewhere. */
-function planTier(pointer: Pointer, ids: readonly ElementId[], label: string): GesturePlan | undefined {
-  const { drawing, point } = pointer;
-  const rows = rowsFor(pointer);
-  const slot = slotAt(rows, point);
-  const home = rows.find((one) => isLinkedIn(one, ids));
-  const row = home ?? (slot.column === 'new row' ? undefined : rows[slot.row]);
-  if (!row) return undefined;
-  const grid = moveToSlot(rows, ids, slot);
-  if (home) {
-    const isInOther = slot.column !== 'new row' && rows[slot.row] !== home;
-    const isFar = Math.max(home.top - point.y, point.y - home.bottom) > NEW_TIER_REACH;
-    const group = home.boxes.find(({ id }) => ids.includes(id))?.group;
-    const passesOther =
-      slot.column !== 'new row' && home.boxes.some((one, at) => one.group !== group && grid[slot.row]?.[at] !== one.id);
-    if (isInOther || passesOther || (isFar && isVisibleChange(rows, grid))) return undefined;
-  }
-  const tierSlot = tierSlotAt(row, ids, point.y);
-  const choices = moveToTier(row, ids, tierSlot);
-  const tiers = tiersFor(row, ids);
-  const tier = tiers[tierSlot.tier] ?? tiers.at(-1);
-  if (!choices || !tier || (!home && tiers.length < 2)) return undefined;
-  const beside = row.boxes.filter(({ id, y, height }) => !ids.includes(id) && y < tier.bottom && tier.top < y + height);
-  const band = { ...drawing.view, y: tier.top - 8, height: tier.bottom - tier.top + 16 };
-  const landing = tierSlot.isNew
-    ? edgeOf(band, false, tierSlot.tier === tiers.length)
-    : insertionAt(beside, point, true).line;
-  const stored = slot.column === 'new row' ? gridOf(rows) : grid;
-  return {
-    targetId: undefined,
-    verdict: allow(label, (current) => storeGrid(current, stored, choices)),
-    hint: label,
-    landing,
+    landing: markerOf(moved.layout, slot),
   };
 }
 
@@ -308,12 +215,6 @@ function withHint(plan: DropPlan): GesturePlan {
 
 function nameOf(design: Design, id: ElementId): string {
   return design.elements[id]?.name || 'unnamed';
-}
-
-const knownRows = memoize((design: Design) => memoize((drawing: TiledDrawing) => rowsOf(design, drawing)));
-
-function rowsFor({ design, drawing }: Pointer): readonly BoxRow[] {
-  return knownRows(design)(drawing);
 }
 
 const knownDeletions = memoize((_design: Design) => new Map<string, readonly ElementBase[]>());

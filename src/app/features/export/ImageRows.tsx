@@ -16,6 +16,7 @@ import type { DiagramScope } from './diagramScope.tsx';
 import { downloadFigures } from './downloadFigures.ts';
 import { fileStem } from './fileStem.ts';
 import { useImageContent } from './imageContent.ts';
+import { PageFit } from './PageFit.tsx';
 
 const PAPER = { light: 'bg-white', dark: 'bg-[#14181d]' };
 /** A checkerboard that indicates transparency. */
@@ -103,6 +104,7 @@ export function ImageRows({
   return (
     <>
       <ImagePreview svgImage={svgImage} look={choice} isTransparent={isTransparent} />
+      <PageFit view={view} style={choice.style} textSize={svgImage.textSize} />
       <div className="flex flex-wrap gap-x-5 pb-2">
         <Tick label="Title" checked={hasTitle} onChange={setTitle} />
         <Tick label="Legend" checked={hasLegend} onChange={setLegend} />

@@ -7,4 +7,4 @@ export interface ImageContent {
 }
 
 /** Kept after the Export dialog closes, so that the next image does not silently include content that the user turned off. */
-export const useImageContent = createStore<ImageContent>(() => ({ hasBadges: true, embedsDesign: true }));
+export const useImageContent = createStore<ImageContent>(() => ({ hasBadges: false, embedsDesign: true }));

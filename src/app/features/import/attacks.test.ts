@@ -1,6 +1,5 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { designOf } from '#tests/support/designOf.ts';
 import { patchElement } from '#core/edits/edit.ts';
 import type { Design } from '#core/model/design.ts';
 import type { LoadProblem } from '#core/model/integrity.ts';
@@ -8,20 +7,19 @@ import { printDesign } from '#core/model/printDesign.ts';
 import { succeed, type Result } from '#core/result.ts';
 import { makeDrawing } from '#diagram/drawing/makeDrawing.ts';
 import { writeSvg } from '#diagram/image/writeSvg.ts';
-import { layoutJobs } from '#diagram/layout/layoutJobs.ts';
-import { packLayouts } from '#diagram/layout/packLayouts.ts';
 import { engine } from '#engine/engine.ts';
 import { generator } from '#engine/generator.ts';
 import { MAX_LINK_LENGTH, packLink } from '#formats/link/designLink.ts';
 import { parseGraphs } from '#import/importGraphs.ts';
 import { readInput } from '#import/readInput.ts';
 import { decodeBlob } from '#platform/decodeFile.ts';
-import { layoutJob } from '#platform/layout/graphviz.ts';
+import { layoutDiagram } from '#platform/layout/layoutDiagram.ts';
 import { readDot } from '#platform/layout/readDot.ts';
+import { designOf } from '#tests/support/designOf.ts';
+import { isFull } from '#tests/support/full.ts';
 import { importChoices } from '../../commands/openText.ts';
 import { dotOf } from '../export/dotOf.ts';
 import { readLink } from '../links/readLink.ts';
-import { isFull } from '#tests/support/full.ts';
 
 type Opened = Result<Design, readonly LoadProblem[]>;
 
@@ -49,14 +47,7 @@ const LOOK = { style: 'docs', theme: 'light' } as const;
 async function exportsOf(design: Design): Promise<{ readonly svg: string; readonly dot: string }> {
   const analysis = engine.analyze(design);
   const diagram = engine.draw(analysis);
-  const layouts = await Promise.all(
-    layoutJobs(diagram, LOOK.style).map(async (job) => {
-      const layout = await layoutJob(job);
-      if (!layout.ok) throw new Error(layout.error);
-      return layout.value;
-    }),
-  );
-  const drawing = makeDrawing(packLayouts(layouts), diagram, LOOK);
+  const drawing = makeDrawing((await layoutDiagram(diagram, LOOK.style)).value, diagram, LOOK);
   return { svg: writeSvg(drawing, { metadata: printDesign(design) }), dot: dotOf(analysis, LOOK) };
 }
 

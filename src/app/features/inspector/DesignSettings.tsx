@@ -5,6 +5,7 @@ import { viewName } from '#core/model/views.ts';
 import { fail, succeed } from '#core/result.ts';
 import { describePreset, PRESET_NAMES, type LayerPreset } from '#diagram/model/layerPresets.ts';
 import { LAYERS, showPreset, toggleLayer, useHiddenLayers, presetOf } from '../../commands/showLayers.ts';
+import { useDiagramStyle } from '../../state/diagramStyle.ts';
 import { openDialog } from '../../state/shellState.ts';
 import { patchShownView, useShownView } from '../../state/shownView.ts';
 import { commit } from '../../state/store.ts';
@@ -12,6 +13,7 @@ import { Button } from '../../ui/Button.tsx';
 import { FieldRow } from './FieldRow.tsx';
 import { LabeledSelect } from './LabeledSelect.tsx';
 import { NoteField } from './NoteField.tsx';
+import { PageWidthField } from './PageWidthField.tsx';
 import { TargetOsField } from './TargetOsField.tsx';
 import { TextBox } from './TextBox.tsx';
 
@@ -30,6 +32,7 @@ export function DesignSettings({ design }: { readonly design: Design }) {
     commit(label, (present) => patchShownView(present, part));
   const hidden = useHiddenLayers();
   const view = useShownView();
+  const isDocs = useDiagramStyle(({ style }) => style === 'docs');
   return (
     <div className="flex flex-col gap-4">
       <header>
@@ -81,17 +84,20 @@ export function DesignSettings({ design }: { readonly design: Design }) {
             Name and caption…
           </Button>
         </div>
+        <PageWidthField />
         <LabeledSelect
           label="Direction"
-          help="Applies to the docs style."
-          value={view.autoDirection === true ? 'automatic' : view.direction}
-          options={{ automatic: 'Automatic', LR: 'Left to right', TB: 'Top to bottom' }}
-          onChoose={(choice: ViewSettings['direction'] | 'automatic') =>
-            changeView(
-              'Change diagram direction',
-              choice === 'automatic' ? { autoDirection: true } : { direction: choice, autoDirection: undefined },
-            )
+          help="Applies to the current style, and to what you have not placed."
+          value={
+            (isDocs ? (view.autoDirection === true ? undefined : view.direction) : view.workbenchDirection) ??
+            'automatic'
           }
+          options={{ automatic: 'Automatic', LR: 'Left to right', TB: 'Top to bottom' }}
+          onChoose={(choice: ViewSettings['direction'] | 'automatic') => {
+            const direction = choice === 'automatic' ? undefined : choice;
+            const inDocs = direction ? { direction, autoDirection: undefined } : { autoDirection: true };
+            changeView('Change diagram direction', isDocs ? inDocs : { workbenchDirection: direction });
+          }}
         />
         <LabeledSelect
           label="Server labels"

@@ -3,6 +3,7 @@ import { useMemo, type ReactNode } from 'react';
 import type { Action } from '#core/edits/verdict.ts';
 import { memberLayoutOf, type Design, type MemberLayout } from '#core/model/design.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
+import { filterGrid, idsIn } from '#core/model/grid.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { applyAddition } from '../../commands/applyAddition.ts';
@@ -23,8 +24,8 @@ import { findNextSteps, type NextSteps } from './findNextSteps.ts';
 import { LabeledSelect } from './LabeledSelect.tsx';
 import { NoteField } from './NoteField.tsx';
 import { Relations } from './Relations.tsx';
-import { WaivedFindings } from './WaivedFindings.tsx';
 import { useSafeSteps } from './useSafeSteps.ts';
+import { WaivedFindings } from './WaivedFindings.tsx';
 
 const OPTIONS = { row: 'Side by side', column: 'Stacked' } as const;
 
@@ -32,21 +33,30 @@ const OPTIONS = { row: 'Side by side', column: 'Stacked' } as const;
 function MemberLayoutField({ design, element }: { readonly design: Design; readonly element: ElementBase }) {
   const view = useShownView();
   if (engine.nesting(design).node(element.id)?.hasMembers !== true) return null;
-  const layout = memberLayoutOf(view, element.id) ?? 'row';
+  const members = new Set(
+    engine
+      .nesting(design)
+      .node(element.id)
+      ?.children.map(({ id }) => id),
+  );
+  const layout =
+    idsIn(view.grid).filter((id) => members.has(id)).length > 1
+      ? 'placed'
+      : (memberLayoutOf(view, element.id) ?? 'row');
   const choose = (choice: MemberLayout): void =>
     commit(`Set member layout of ${element.name} to ${OPTIONS[choice].toLowerCase()}`, (current) => {
       const { [element.id]: _previous, ...others } = shownView(current).memberLayouts ?? {};
       return patchShownView(current, {
+        grid: view.grid && filterGrid(view.grid, (id) => !members.has(id)),
         memberLayouts: choice === 'row' ? others : { ...others, [element.id]: choice },
       });
     });
   return (
     <LabeledSelect
       label="Member layout"
-      help="Applies to the workbench style."
       value={layout}
-      options={OPTIONS}
-      onChoose={choose}
+      options={layout === 'placed' ? { placed: 'As placed', ...OPTIONS } : OPTIONS}
+      onChoose={(choice: MemberLayout | 'placed') => choice === 'placed' || choose(choice)}
     />
   );
 }

@@ -12,7 +12,7 @@ export function LabeledSelect<T extends string>({
   readonly label: string;
   readonly help?: string;
   readonly value: T;
-  readonly options: Readonly<Record<T, string>>;
+  readonly options: Readonly<Partial<Record<T, string>>>;
   readonly onChoose: (value: T) => void;
 }) {
   const id = useId();

@@ -1,6 +1,7 @@
 import { useEffect, useId, useMemo, useState } from 'react';
 import type { Design } from '#core/model/design.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
+import { dotsFor } from '#diagram/drawing/parts.ts';
 import { drawTiles, type LaidOutTiles } from '#diagram/tiles/drawTiles.ts';
 import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
 import { tilesOf } from '#diagram/tiles/tilesOf.ts';
@@ -19,11 +20,10 @@ export function usePlanDrawing(design: Design, plan: PackedPlan): Result<TiledDr
     const diagram = engine.drawSections(engine.analyze(engine.reveal(design, [...ids])));
     const tiles = tilesOf(diagram, 'workbench');
     let isWanted = true;
-    const jobs = tiles.map(({ job }) => job);
-    void layoutService.layoutParts(jobs, asker).then((layouts) => {
+    void layoutService.rank(dotsFor(tiles), asker).then((rankings) => {
       if (!isWanted) return;
-      if (layouts.ok) setLaidOut(succeed({ diagram, tiles, layouts: layouts.value }));
-      else setLaidOut(fail(layouts.error ?? 'The diagram cannot be drawn.'));
+      if (rankings.ok) setLaidOut(succeed({ diagram, tiles, rankings: rankings.value }));
+      else setLaidOut(fail(rankings.error ?? 'The diagram cannot be drawn.'));
     });
     return () => {
       isWanted = false;

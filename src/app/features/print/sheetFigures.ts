@@ -1,7 +1,6 @@
 import { viewsOf } from '#core/model/views.ts';
 import { succeed, type Result } from '#core/result.ts';
-import type { Layout } from '#diagram/layout/layout.ts';
-import { layoutJobs } from '#diagram/layout/layoutJobs.ts';
+import { dotsFor, layOutParts, partsOf, type DiagramLayout } from '#diagram/drawing/parts.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/engine.ts';
@@ -39,7 +38,11 @@ export function figuresToPrint(): (Figure | LaidOutFigure)[] {
   const { style } = useDiagramStyle.getState();
   return sheetFigures(engine.analyze(history.present, events), { view: shownView(history.present), style }).map(
     (figure) => {
-      const known = (diagram: Diagram): Layout | undefined => layoutService.known(layoutJobs(diagram, figure.style));
+      const known = (diagram: Diagram): DiagramLayout | undefined => {
+        const parts = partsOf(diagram, figure.style);
+        const rankings = layoutService.known(dotsFor(parts));
+        return rankings && layOutParts(parts, rankings);
+      };
       const layout = known(figure.diagram);
       return layout ? withLayouts(figure, layout, figure.healthy && known(figure.healthy)) : figure;
     },

@@ -11,9 +11,9 @@ import { readDesignInput } from '#import/readInput.ts';
 import { decodeBlob } from '#platform/decodeFile.ts';
 import { downloadFile } from '#platform/files.ts';
 import { productionExamples } from '#templates/production/index.ts';
-import { withAppTargetOs } from '../../state/appDefaults.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DocumentSections } from '../../components/DocumentSections.tsx';
+import { withAppDefaults } from '../../state/appDefaults.ts';
 import { refreshDesignList, useDesignList } from '../../state/designList.ts';
 import { notify, useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -83,7 +83,7 @@ function DesignChoice({
   const templates = [...engine.templates, ...productionExamples].map((template) => ({
     key: `template ${template.id}`,
     title: template.title,
-    make: () => withAppTargetOs(engine.startFrom(template)),
+    make: () => withAppDefaults(engine.startFrom(template)),
   }));
   const saved = listed.flatMap(({ id, design }) =>
     design && id !== openId ? [{ key: `saved ${id}`, title: shownTitle(design), make: () => design }] : [],

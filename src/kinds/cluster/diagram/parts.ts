@@ -2,14 +2,13 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { placementOf } from '#core/model/simulationState.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
-import { FloatingAddress, floatingRows, isLayerShown } from '#kinds/common/index.ts';
+import { FloatingAddress, floatingRows, isLayerShown, frameMembers } from '#kinds/common/index.ts';
 import type { DrawContext, ViewContext } from '#kinds/contract/kind.ts';
 import { Cluster, FenceDevice, QuorumDevice } from '../model/elements.ts';
 import { fenceAddress } from '../model/fenceAddress.ts';
 import { fenceAgentName, usesReservations } from '../model/fenceMethod.ts';
 import { isReactor } from '../model/managers.ts';
 import { memberServers } from '../model/memberServers.ts';
-import { frameCluster } from './frameCluster.ts';
 import { usedDeviceFilter } from './usedDeviceFilter.ts';
 
 /** A cluster is a frame. Its fence devices, quorum device and virtual IP addresses are rows on the servers. */
@@ -36,7 +35,7 @@ function clusterFrame(cluster: Cluster, index: DesignIndex): DiagramPart {
   const memberIds = members.map((server) => server.id);
   const manager = isReactor(cluster) ? 'drbd-reactor' : 'Pacemaker';
   const title = /cluster/i.test(name) ? `${name} (${manager})` : `${manager} cluster ${name}`;
-  const { around, holds } = frameCluster(members, index);
+  const { around, holds } = frameMembers(members, index);
   const stem = /^[a-z][a-z0-9]*$/i.test(cluster.clusterName) && { stem: cluster.clusterName.toLowerCase() };
   const docs = { group: 'cluster', inside: around ? [around.id] : [], holds, ...stem } as const;
   const common = { elementId, name, title, layer: 'clusters', docs };

@@ -2,7 +2,7 @@ import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { RowState } from '#diagram/model/cardParts.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
-import { Disk, isConnected, Mount, Server, sizeDetail, wiringOf } from '#kinds/common/index.ts';
+import { Disk, frameMembers, isConnected, Mount, Server, sizeDetail, wiringOf } from '#kinds/common/index.ts';
 import type { DrawContext } from '#kinds/contract/kind.ts';
 import { brickSetsOf, bricksOf, type BrickSet } from '../model/brickSets.ts';
 import { GlusterVolume, Peer, Pool, type Brick } from '../model/elements.ts';
@@ -26,7 +26,13 @@ export function diagram(context: DrawContext): readonly DiagramPart[] {
 function poolFrame({ id: elementId, name, order }: Pool, { index }: DrawContext): DiagramPart {
   const memberIds = index.by(Peer, 'poolId', elementId).map((peer) => peer.serverId);
   const title = /gluster/i.test(name) ? name : `GlusterFS pool ${name}`;
-  const common = { elementId, name, title, layer: 'gluster-pools', docs: { group: 'pool', stem: 'gfs' } } as const;
+  const { around, holds, isSplit } = frameMembers(
+    memberIds.flatMap((id) => index.find(Server, id) ?? []),
+    index,
+  );
+  // Clients' arrows end at the pool, so it keeps its servers even if their racks then cannot be drawn.
+  const docs = { group: 'pool', stem: 'gfs', inside: around ? [around.id] : [], ...(!isSplit && { holds }) } as const;
+  const common = { elementId, name, title, layer: 'gluster-pools', docs } as const;
   return memberIds.length === 0
     ? { ...common, part: 'card', role: 'other', isGroup: true, icon: 'server', subtitles: ['no peers'], order }
     : { ...common, part: 'frame', role: 'group', memberIds };

@@ -1,0 +1,81 @@
+import { arrangeCards } from '../cards/arrangeCards.ts';
+import type { Rect } from '../layout/layout.ts';
+import { atOrigin } from '../layout/packLayouts.ts';
+import { routeEdges } from '../layout/routes/routeEdges.ts';
+import type { Diagram, DrawnBox, DrawnGroup } from '../model/diagram.ts';
+import type { DrawingStyle } from '../model/theme.ts';
+import { titleOf } from '../model/titleOf.ts';
+import { fitCard } from '../typeset/fitCard.ts';
+import { typesetPeers } from '../typeset/typesetPeers.ts';
+import { cardParts, partsOf, type DiagramLayout, type Part } from './parts.ts';
+
+export interface LaidOutDiagram {
+  readonly diagram: Diagram;
+  readonly layout: DiagramLayout;
+}
+
+/** Puts the frames and boxes of a diagram where they are in the healthy one, and routes its lines there. Undefined if the two have different boxes. */
+export function holdLayout(
+  own: LaidOutDiagram,
+  healthy: LaidOutDiagram,
+  style: DrawingStyle,
+): DiagramLayout | undefined {
+  const { rects, contents } = healthy.layout;
+  if (own.layout.rects.size !== rects.size || [...rects.keys()].some((id) => !own.layout.rects.has(id)))
+    return undefined;
+  const parents = new Map(
+    healthy.layout.parts.flatMap(({ graph }) => graph.nodes.map(({ id, parentId }) => [id, parentId] as const)),
+  );
+  const moved = new Set<string>();
+  for (const { id, parentId } of own.layout.parts.flatMap(({ graph }) => graph.nodes)) {
+    if (parents.get(id) !== parentId || moved.has(parentId)) moved.add(id);
+  }
+  if ([...rects].every(([id, rect]) => moved.has(id) || isSame(rect, own.layout.rects.get(id)))) return own.layout;
+  const parts =
+    style === 'docs'
+      ? partsOf(withHealthyNesting(own.diagram, healthy.diagram), style)
+      : fitCards(own.diagram, healthy.diagram);
+  if (!parts?.[0]) return undefined;
+  const graph = {
+    ...parts[0].graph,
+    nodes: parts.flatMap((part) => part.graph.nodes),
+    edges: parts.flatMap((part) => part.graph.edges),
+  };
+  const first = routeEdges(graph, rects, new Set());
+  const urgent = new Set(first.shortages.flatMap(({ labelOf }) => labelOf ?? []));
+  const { routes } = urgent.size === 0 ? first : routeEdges(graph, rects, urgent);
+  return { ...atOrigin({ rects, routes, contents }), parts };
+}
+
+function isSame(a: Rect, b: Rect | undefined): boolean {
+  return b !== undefined && (['x', 'y', 'width', 'height'] as const).every((key) => Math.abs(a[key] - b[key]) < 0.01);
+}
+
+/** A box or frame that has failed over stays where it was, and names its new server. */
+function withHealthyNesting(diagram: Diagram, healthy: Diagram): Diagram {
+  const parts = new Map([...diagram.groups, ...diagram.boxes].map((part) => [part.elementId, part]));
+  const status = new Map(diagram.status);
+  const hold = <T extends DrawnGroup | DrawnBox>(before: T): T => {
+    const { elementId } = before;
+    const now = (parts.get(elementId) ?? before) as T;
+    if (now.parentId === before.parentId) return now;
+    const server = parts.get(now.parentId ?? '');
+    if (server?.part === 'group')
+      status.set(elementId, { ...status.get(elementId), movedTo: titleOf(server, diagram) });
+    return before;
+  };
+  return { ...diagram, groups: healthy.groups.map(hold), boxes: healthy.boxes.map(hold), status };
+}
+
+/** The parts with each card typeset into its healthy size. Undefined if one does not fit. */
+function fitCards(diagram: Diagram, healthy: Diagram): readonly Part[] | undefined {
+  const typeset = arrangeCards(healthy.cards).flatMap(({ blocks }) => blocks.flatMap(typesetPeers));
+  const places = new Map(typeset.map((one) => [one.card.elementId, one]));
+  let fits = true;
+  const parts = cardParts(diagram, (own) => {
+    const fitted = fitCard(own, places.get(own.card.elementId) ?? own);
+    fits &&= fitted !== undefined;
+    return fitted ?? own;
+  });
+  return fits ? parts : undefined;
+}

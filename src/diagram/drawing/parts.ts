@@ -1,0 +1,154 @@
+import { memoize } from '#core/lazy.ts';
+import type { ElementId } from '#core/model/element.ts';
+import { arrangeCards } from '../cards/arrangeCards.ts';
+import { cardGraph } from '../graphs/cardGraph.ts';
+import { docsGraph } from '../graphs/docsGraph.ts';
+import type { Layout, LayoutGraph, Rankings, Rect } from '../layout/layout.ts';
+import { layOutGraph } from '../layout/layOutGraph.ts';
+import { joinLayouts, packParts } from '../layout/packLayouts.ts';
+import { dotsOf } from '../layout/rankUnits.ts';
+import type { BadgeSeverity } from '../model/badges.ts';
+import type { Card, Link, Row } from '../model/cardDiagram.ts';
+import type { Diagram } from '../model/diagram.ts';
+import { siblingKey } from '../model/nestParts.ts';
+import { layoutWidthFor } from '../model/page.ts';
+import { withWorstFindings } from '../model/placeFindings.ts';
+import type { Positioned } from '../model/readingOrder.ts';
+import type { SortKey } from '../model/sortKey.ts';
+import { positionOf, splitDiagram } from '../model/splitDiagram.ts';
+import type { DrawingStyle, Palette } from '../model/theme.ts';
+import type { TypesetCard } from '../typeset/typesetPeers.ts';
+import { drawDocs } from './drawDocs.ts';
+import type { DrawingItem } from './drawing.ts';
+import { drawScene } from './drawScene.ts';
+import { sceneOf } from './scene.ts';
+
+/** A piece of a diagram in one style that is laid out on its own: a connected component, or the whole of a diagram that the author has arranged. */
+export interface Part extends Positioned {
+  readonly graph: LayoutGraph;
+  readonly sortKey: SortKey;
+  /** The elements that it shows as frames, boxes or rows, and as lines. */
+  readonly boxIds: readonly ElementId[];
+  readonly lineIds: readonly ElementId[];
+  /** One rectangle for each box, and that of its card for each row. */
+  boxesIn(layout: Layout): readonly Rect[];
+  /** The items in painting order. `findings` replace those of the diagram, and appear only in the accessible labels. */
+  draw(layout: Layout, palette: Palette, findings?: ReadonlyMap<ElementId, BadgeSeverity>): readonly DrawingItem[];
+}
+
+/** The layout of a whole diagram, with the parts that draw it. */
+export interface DiagramLayout extends Layout {
+  readonly parts: readonly Part[];
+}
+
+const PARTS = { workbench: memoize((diagram: Diagram) => cardParts(diagram)), docs: memoize(docsParts) } as const;
+
+/** The parts in reading order. */
+export function partsOf(diagram: Diagram, style: DrawingStyle): readonly Part[] {
+  return PARTS[style](diagram);
+}
+
+/** The distinct DOT texts that Graphviz must rank for some parts. */
+export function dotsFor(parts: readonly Part[]): string[] {
+  return [...new Set(parts.flatMap(({ graph }) => dotsOf(graph)))];
+}
+
+export function layOutParts(parts: readonly Part[], rankings: Rankings): DiagramLayout {
+  const layouts = parts.map(({ graph }) => layOutGraph(graph, rankings));
+  return { ...joinLayouts(layouts, packParts(layouts, parts, parts[0]?.graph.maxWidth)), parts };
+}
+
+/** The parts in the workbench style. `fit` can give a card another size. */
+export function cardParts(diagram: Diagram, fit?: (card: TypesetCard) => TypesetCard): readonly Part[] {
+  const { lines = 'curved', frames, placement } = diagram;
+  const settings = {
+    direction: placement.workbenchDirection ?? 'TB',
+    hasDiagonals: lines === 'straight',
+    maxWidth: layoutWidthFor(placement.pageWidth, 'workbench'),
+  };
+  const look = { isOutlined: frames === 'outlined', isRounded: lines === 'curved' };
+  const parts = arrangeCards(diagram.cards).map((arrangement): Part => {
+    const content = cardGraph(arrangement, fit);
+    const typeset = [...content.cards.values()].map(({ card }) => card);
+    const cards = [...typeset, ...content.networks.values()];
+    return {
+      graph: { nodes: content.nodes, edges: content.edges, ...settings },
+      position: arrangement.position,
+      sortKey: arrangement.blocks[0]?.cards[0].sortKey ?? { numbers: [], id: '' },
+      boxIds: [
+        ...[...content.outlines.values()].flatMap(({ frame }) => frame?.elementId ?? []),
+        ...[...cards, ...cards.flatMap(({ rows }) => rows.filter((row) => !row.isStandby))].flatMap(idsOf),
+      ],
+      lineIds: [...content.links.values()].flatMap(idsOf),
+      boxesIn: ({ rects }) =>
+        typeset.flatMap((card) => [card, ...card.rows.slice(1)].flatMap(() => rects.get(card.elementId) ?? [])),
+      draw: (layout, palette, findings) =>
+        drawScene(sceneOf(content, layout), {
+          ...look,
+          palette,
+          findings: findings ?? diagram.cards.findings,
+          hasBadges: !findings,
+        }),
+    };
+  });
+  return withStoredGrid(parts, diagram);
+}
+
+function idsOf({ elementId, alsoIds }: Card | Row | Link): ElementId[] {
+  return [elementId, ...alsoIds];
+}
+
+function docsParts(diagram: Diagram): readonly Part[] {
+  const { direction, lines, placement } = diagram;
+  const settings = {
+    direction,
+    hasDiagonals: lines !== 'angular',
+    maxWidth: layoutWidthFor(placement.pageWidth, 'docs'),
+  };
+  const stacked = new Set(
+    placement.memberLayouts && diagram.cards.frames.flatMap((frame) => (frame.isStacked ? frame.memberIds : [])),
+  );
+  const parts = splitDiagram(diagram).flatMap((part): Part[] => {
+    const nested = [...part.groups, ...part.boxes];
+    return nested.slice(0, 1).map((first) => ({
+      graph: { ...docsGraph(part, stacked), ...settings },
+      position: positionOf(part),
+      // As in `splitDiagram`, connected components without a group come last.
+      sortKey: { numbers: [first.part === 'group' ? 0 : 1, ...siblingKey(first).numbers], id: first.elementId },
+      boxIds: nested.map(({ elementId }) => elementId),
+      lineIds: part.arrows.map(({ elementId }) => elementId),
+      boxesIn: ({ rects }) => part.boxes.flatMap(({ elementId }) => rects.get(elementId) ?? []),
+      draw: (layout, palette, findings) =>
+        drawDocs(layout, findings ? { ...part, status: withWorstFindings(part.status, findings) } : part, palette),
+    }));
+  });
+  return withStoredGrid(parts, diagram);
+}
+
+/** A stored grid can put any two things side by side, so it makes one part of all. */
+function withStoredGrid(parts: readonly Part[], diagram: Diagram): readonly Part[] {
+  const [[first], { grid, containersOf }] = [parts, diagram.placement];
+  if (!first || grid === undefined) return parts;
+  const nodes = parts.flatMap(({ graph }) => graph.nodes);
+  const drawn = new Set(nodes.map(({ id }) => id));
+  const owners = new Map(
+    diagram.cards.frames.flatMap(({ elementId, memberIds }) => memberIds.map((id) => [id, elementId] as const)),
+  );
+  const hiddenAround = (id: string): string[] =>
+    [owners.get(id) ?? id, ...containersOf(id)].filter((one) => !drawn.has(one));
+  return [
+    {
+      graph: {
+        ...first.graph,
+        grid,
+        nodes: nodes.map((node) => ({ ...node, hiddenIds: hiddenAround(node.id) })),
+        edges: parts.flatMap(({ graph }) => graph.edges),
+      },
+      sortKey: first.sortKey,
+      boxIds: parts.flatMap(({ boxIds }) => boxIds),
+      lineIds: parts.flatMap(({ lineIds }) => lineIds),
+      boxesIn: (layout) => parts.flatMap((part) => part.boxesIn(layout)),
+      draw: (...args) => parts.flatMap((part) => part.draw(...args)),
+    },
+  ];
+}

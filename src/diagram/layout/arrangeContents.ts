@@ -1,0 +1,174 @@
+import { completeGrid, filterGrid, gridOfRows, idsIn, joinGrids, mapGrid, type Grid } from '#core/model/grid.ts';
+import { groupBy } from '#core/model/groupBy.ts';
+import { graphTree, type GraphTree } from './graphTree.ts';
+import { PAGE, type Content, type LayoutGraph, type LayoutNode, type Rankings } from './layout.ts';
+import { createMeasurer, type Measurer } from './measureCells.ts';
+import { rankTasks, rankUnits, type Unit } from './rankUnits.ts';
+import { storedRanks } from './storedRanks.ts';
+
+/** Without a page width, rows wrap at this width. It grows with the content, so that a large diagram is not a narrow strip. */
+const USUAL_WIDTH = 850;
+/** Without a page width, peers and this many other machines stay in one row. */
+const MOST_UNWRAPPED = 6;
+
+/**
+ * Decides the rows and columns of every container. What the author has placed keeps its order, and the rest follows Graphviz's ranks. `reserve` is
+ * the part of the page's width that lines around its content need.
+ */
+export function arrangeContents(graph: LayoutGraph, rankings: Rankings, reserve: number): ReadonlyMap<string, Content> {
+  const tree = graphTree(graph);
+  const contents = new Map<string, Content>();
+  const measurer = createMeasurer(graph, contents, new Map());
+  const placedIn = createPlacer(graph, tree);
+  for (const id of tree.containerIds) {
+    const { content, role } = tree.nodeOf(id).frame ?? {};
+    const margin = tree
+      .pathTo(id)
+      .reduce((sum, one) => sum + 2 * (tree.nodeOf(one).frame?.padding ?? 0), id === PAGE ? reserve : 0);
+    const automatic = content?.grid ?? automaticGrid(graph, id, rankUnits(graph, id, rankings), { measurer, margin });
+    const placed = role === 'machine' ? undefined : placedIn(id, automatic);
+    const grid = placed ?? automatic;
+    contents.set(id, {
+      grid,
+      movable: filterGrid(grid, (one) => !tree.nodeOf(one).bus?.isLocal),
+      hiddenIds: tree.childrenOf(id).flatMap(({ hiddenIds = [] }) => hiddenIds),
+      isPlaced: placed !== undefined,
+      role,
+    });
+  }
+  return contents;
+}
+
+/**
+ * Creates the function that applies the stored grid to a container. A child that the grid lacks takes the place of its first content there, or of
+ * a hidden container. So an arrangement outlasts grouping, ungrouping, and a change of layers or style.
+ */
+function createPlacer({ grid }: LayoutGraph, tree: GraphTree): (id: string, automatic: Grid) => Grid | undefined {
+  const stored = new Set(idsIn(grid).filter((id) => !tree.nodeOf(id).bus?.isLocal));
+  const firstInside = new Map([...stored].reverse().flatMap((id) => tree.pathTo(id).map((one) => [one, id] as const)));
+  const placeOf = ({ id, hiddenIds }: LayoutNode): string | undefined =>
+    stored.has(id) ? id : (firstInside.get(id) ?? hiddenIds?.find((one) => stored.has(one)));
+  return (id, automatic) => {
+    if (grid === undefined) return undefined;
+    const places = new Map(
+      groupBy(
+        tree.childrenOf(id).filter(({ bus }) => !bus?.isLocal),
+        placeOf,
+      ),
+    );
+    places.delete(undefined);
+    if (places.size < 2) return undefined;
+    const placed = mapGrid(grid, (place) => {
+      const own = places.get(place);
+      places.delete(place);
+      return own && (own.length === 1 ? own[0].id : filterGrid(automatic, (one) => own.includes(tree.nodeOf(one))));
+    });
+    return completeGrid(placed, automatic);
+  };
+}
+
+function automaticGrid(
+  graph: LayoutGraph,
+  id: string,
+  ranks: readonly (readonly Unit[])[],
+  { measurer, margin }: { readonly measurer: Measurer; readonly margin: number },
+): Grid {
+  const [tree, { maxWidth, direction }] = [graphTree(graph), graph];
+  const area = tree
+    .childrenOf(id)
+    .map((node) => measurer.ofNode(node.id).size)
+    .reduce((sum, [x, y]) => sum + (x + 30) * (y + 50), 0);
+  const limit = maxWidth === undefined ? Math.max(USUAL_WIDTH, Math.sqrt(1.6 * area)) : maxWidth - margin;
+  const wrap = (items: readonly Grid[], isKept = false): Grid[][] =>
+    isKept && maxWidth === undefined
+      ? [[...items]]
+      : wrapRow(items, limit, (row) => measurer.ofGrid(id, joinGrids('row', row)).size[0]);
+  const gridOf = ({ rows }: Unit): Grid => gridOfRows(rows.flatMap((row) => wrap(row, true)));
+  const stored = id === PAGE && direction === 'TB' ? storedRanks(graph, ranks.flat(), gridOf) : undefined;
+  // What belongs to a whole cluster or pool, such as its address, goes above its members.
+  const { linked = [], isPartial = false } = rankTasks(graph).get(id) ?? {};
+  const hasPeers = id !== PAGE && ranks.flat().some(({ nodes }) => nodes.length > 1);
+  const heading = hasPeers ? ranks.flat().filter((unit) => unit.nodes[0].isRound && !linked.includes(unit)) : [];
+  const grids = stored ?? ranks.map((rank) => rank.filter((unit) => !heading.includes(unit)).map(gridOf));
+  const rows =
+    isPartial && direction === 'TB' && ranks.length === 1
+      ? grids.flat().map((grid) => [grid])
+      : direction === 'TB' || ranks.length === 1
+        ? grids.flatMap((rank, at) =>
+            wrap(
+              rank,
+              stored !== undefined ||
+                rank.length <= (ranks[at]?.some(({ nodes }) => nodes[0].keepsOrder) ? MOST_UNWRAPPED : 2),
+            ),
+          )
+        : inColumns(grids, wrap);
+  return gridOfRows([...wrap(heading.map(gridOf)), ...withBuses(rows, tree, id, wrap)]);
+}
+
+/** Ranks as columns. One that wraps into a row of its own lies flat. */
+function inColumns(ranks: readonly Grid[][], wrap: (items: readonly Grid[], isKept?: boolean) => Grid[][]): Grid[][] {
+  const columns = ranks.map((rank) => joinGrids('column', rank));
+  return wrap(columns, true).flatMap((row) =>
+    row.length === 1 ? wrap(ranks[columns.indexOf(row[0] ?? '')] ?? row) : [row],
+  );
+}
+
+/** Splits a row into as few rows as fit the limit, of equal length if possible. */
+function wrapRow(items: readonly Grid[], limit: number, widthOf: (row: readonly Grid[]) => number): Grid[][] {
+  if (items.length < 2 || widthOf(items) <= limit) return [[...items]];
+  const fill = (most: number): Grid[][] => {
+    const rows: Grid[][] = [];
+    for (const item of items) {
+      const row = rows.at(-1);
+      if (row && row.length < most && widthOf([...row, item]) <= limit) row.push(item);
+      else rows.push([item]);
+    }
+    return rows;
+  };
+  const full = fill(Infinity);
+  const even = fill(Math.ceil(items.length / full.length));
+  return even.length === full.length ? even : full;
+}
+
+/** A network goes below the first row that it connects, or above it if it connects no other. A local one goes below its peers, or between their two rows. */
+function withBuses(
+  rows: readonly Grid[][],
+  tree: GraphTree,
+  id: string,
+  wrap: (items: readonly Grid[]) => Grid[][],
+): Grid[][] {
+  const buses = tree.childrenOf(id).filter(({ bus }) => bus);
+  if (buses.length === 0) return [...rows];
+  const rowOf = new Map(rows.flatMap((row, at) => row.flatMap((item) => idsIn(item)).map((one) => [one, at] as const)));
+  const attached = groupBy(tree.edgesIn(id), ({ children }) => children[1]);
+  const rowsAt = (bus: LayoutNode): number[] =>
+    (attached.get(bus.id) ?? []).flatMap(({ children }) => rowOf.get(children[0]) ?? []);
+  const local = groupBy(
+    buses.filter(({ bus }) => bus?.isLocal),
+    (bus) => attached.get(bus.id)?.[0].children[0],
+  );
+  const withLocal = (item: Grid): Grid => {
+    const own = idsIn(item)
+      .flatMap((one) => local.get(one) ?? [])
+      .sort((a, b) => rowsAt(a).length - rowsAt(b).length);
+    const [top = item, ...lower] =
+      typeof item !== 'string' && item.direction === 'column' && item.items.length === 2 ? item.items : [];
+    return joinGrids('column', [top, ...own.map((bus) => bus.id), ...lower]);
+  };
+  const before = groupBy(
+    buses.filter((one) => !one.bus?.isLocal || !attached.has(one.id)),
+    (bus) => {
+      const own = new Set(rowsAt(bus));
+      return own.size === 0 ? 0 : Math.min(...own) + (own.size > 1 ? 1 : 0);
+    },
+  );
+  return rows.flatMap((row, at) => {
+    const own: readonly LayoutNode[] = before.get(at) ?? [];
+    const isShort = (bus: LayoutNode): boolean => new Set(rowsAt(bus)).size === rowsAt(bus).length;
+    return [
+      ...own.filter((bus) => !isShort(bus)).map((bus) => [bus.id]),
+      ...wrap(own.filter(isShort).map((bus) => bus.id)),
+      row.map(withLocal),
+    ];
+  });
+}

@@ -1,0 +1,65 @@
+import { describe, expect, test } from 'vitest';
+import { renderDesign } from '../../src/api/renderDesign.ts';
+import { patchView } from '../../src/core/edits/patchView.ts';
+import { describeShared } from '../support/describeShared.ts';
+import { defectsOf } from './defectsOf.ts';
+import { CASE_PATHS, caseNamed, CASES } from './drawingCases.ts';
+import { drawingOf, templateNamed, TEMPLATES } from './drawingOf.ts';
+
+const MM = 96 / 25.4;
+
+async function expectOnPage(design, style) {
+  const svg = await renderDesign(design, { format: 'svg', style, width: 170, embed: false });
+  const [, units, width, height] = /viewBox="\S+ \S+ (\S+) \S+" width="(\S+)" height="(\S+)"/.exec(svg).map(Number);
+  const smallest = Math.min(...[...svg.matchAll(/font-size="([\d.]+)"/g)].map(([, size]) => Number(size)));
+  expect(width / MM).toBeLessThan(170.01);
+  expect(height / MM).toBeLessThan(250.01);
+  expect((0.75 * smallest * width) / units).toBeGreaterThanOrEqual(6);
+  expect(await defectsOf(patchView(design, { pageWidth: 170 }), style)).toEqual([]);
+}
+
+describe.each(['workbench', 'docs'])('at 170 mm in the %s style', (style) => {
+  test.each(TEMPLATES)('%s fits A4 with readable text', (_id, design) => expectOnPage(design, style));
+
+  describeShared('drawn designs', CASE_PATHS, () => {
+    const itemsOf = async (name, view) =>
+      (await drawingOf(patchView(caseNamed(name), { pageWidth: 170, ...view }), [], style)).items;
+    const framesOf = (items, type) =>
+      items.filter(({ key }) => key.startsWith(`group ${type}-`)).map(({ frame }) => frame);
+
+    test.each(CASES)('%s fits A4 with readable text', (name) => expectOnPage(caseNamed(name), style));
+
+    test('three racks are drawn once, with the replica sets as rows across them', async () => {
+      const items = await itemsOf('gluster', { shownLayers: ['sites'] });
+      expect(framesOf(items, 'site')).toHaveLength(3);
+      expect(['x', 'y'].map((axis) => new Set(framesOf(items, 'server').map((frame) => frame[axis])).size)).toEqual([
+        3, 2,
+      ]);
+    });
+
+    test('twin sites have one size and line up', async () => {
+      const [first, second] = framesOf(await itemsOf('two-sites'), 'site').sort((a, b) => b.width - a.width);
+      expect({ ...second, y: first.y }).toEqual(first);
+    });
+
+    test('arrows between neighbors are straight', async () => {
+      const arrows = (await itemsOf('linode')).filter(({ label }) => label.startsWith('wsrep'));
+      expect(arrows.map(({ connector }) => connector.points.length)).toEqual([2, 2]);
+    });
+  });
+});
+
+test('a figure that cannot be read at its width has a warning', async () => {
+  const warnings = [];
+  await renderDesign(templateNamed('groupware'), {
+    format: 'svg',
+    style: 'workbench',
+    width: 50,
+    onWarning: (text) => warnings.push(text),
+  });
+  expect(warnings).toEqual([expect.stringMatching(/^At a width of 50 mm, the smallest text has only \d\.\d pt/)]);
+});
+
+test.each([0, NaN, '170', 5_000])('the width %s is refused', async (width) => {
+  await expect(renderDesign(templateNamed('nas'), { width })).rejects.toThrow('millimeters from 50 to 2000');
+});

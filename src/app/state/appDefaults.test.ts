@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { patchViews } from '#core/edits/patchView.ts';
 import type { Design } from '#core/model/design.ts';
 import { engine } from '#engine/engine.ts';
 import { productionExamples } from '#templates/production/index.ts';
@@ -14,7 +15,7 @@ test.each([...engine.templates, ...productionExamples])(
     const design = engine.startFrom(template);
     const inApp = withAppDefaults(design);
     const rulesOf = (one: Design): readonly string[] => engine.analyze(one).findings.map(({ ruleId }) => ruleId);
-    expect(engine.setTargetOs(inApp.targetOs)(design, (type) => type)).toEqual(inApp);
+    expect(patchViews(engine.setTargetOs(inApp.targetOs)(design, (type) => type), () => ({ pageWidth: 170 }))).toEqual(inApp);
     expect(rulesOf(inApp)).toEqual(rulesOf(design));
   },
 );

@@ -1,3 +1,4 @@
+import { patchViews } from '#core/edits/patchView.ts';
 import { PAGE_WIDTHS, type Design, type TargetOs } from '#core/model/design.ts';
 import { blankDesign } from '#engine/blankDesign.ts';
 
@@ -6,7 +7,7 @@ const APP_TARGET_OS: TargetOs = 'debian-13';
 
 /** A template with the app's target OS and page width. Both Debian releases have the same storage software, so no element changes. */
 export function withAppDefaults(design: Design): Design {
-  return { ...design, targetOs: APP_TARGET_OS, view: { ...design.view, pageWidth: PAGE_WIDTHS.page } };
+  return patchViews({ ...design, targetOs: APP_TARGET_OS }, () => ({ pageWidth: PAGE_WIDTHS.page }));
 }
 
 /** The empty design with which the app starts. */

@@ -1,4 +1,5 @@
 import type { ElementId } from '#core/model/element.ts';
+import { hasCenteredTitles } from '../graphs/docsGraph.ts';
 import type { Layout, Rect } from '../layout/layout.ts';
 import type { Diagram, DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
 import { dottedArrowsOf } from '../model/findInterrupted.ts';
@@ -30,10 +31,11 @@ export function drawDocs(layout: Layout, diagram: Diagram, palette: Palette): Dr
     frame: { x, y, width, height },
     ...(part.parentId !== undefined && { parentKey: keyOf(part.parentId) }),
   });
+  const isCentered = hasCenteredTitles(diagram);
   const groups = diagram.groups.flatMap((group): DrawingItem[] => {
     const place = layout.rects.get(group.elementId);
     const context = look(group.elementId, titleOf(group, diagram));
-    return place ? [{ ...placeOf(group, place), shapes: drawPlainGroup(group, place, context) }] : [];
+    return place ? [{ ...placeOf(group, place), shapes: drawPlainGroup(group, place, context, isCentered) }] : [];
   });
   const arrows = dottedArrowsOf(diagram).flatMap((arrow): DrawingItem[] => {
     const place = layout.routes.get(arrow.id);

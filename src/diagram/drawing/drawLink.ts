@@ -19,15 +19,14 @@ const CORNER = 7;
 interface LinkLook {
   readonly palette: Palette;
   readonly isRounded: boolean;
-  readonly worst: BadgeSeverity | undefined;
 }
 
 /** A line with its arrowheads and label. A dependency starts with a dot, so that it differs from other arrows without color too. */
-export function drawLink({ link, points, label, badge }: PlacedLink, { palette, isRounded, worst }: LinkLook): Shape[] {
+export function drawLink({ link, points, label }: PlacedLink, { palette, isRounded }: LinkLook): Shape[] {
   const { stroke, width, pattern } = lineLook(link, palette);
   const { curve, heads } = shapeLine(points, { heads: link.heads, head: HEAD, radius: isRounded ? CORNER : 0 });
   const dashes = DASHES[pattern];
-  const [cx, cy] = (points.at(link.meaning === 'dependency' ? 0 : -1) ?? badge).map(roundCoordinate);
+  const [cx, cy] = (points.at(link.meaning === 'dependency' ? 0 : -1) ?? [0, 0]).map(roundCoordinate);
   const junction: Shape = { tag: 'ellipse', cx: cx ?? 0, cy: cy ?? 0, rx: 3.2, ry: 3.2, fill: stroke };
   return [
     {
@@ -41,7 +40,6 @@ export function drawLink({ link, points, label, badge }: PlacedLink, { palette, 
     ...heads.map((head): Shape => ({ tag: 'polygon', points: polygonPoints(head), fill: stroke })),
     ...(link.meaning === 'network' || link.meaning === 'dependency' ? [junction] : []),
     ...label.map((at, line) => drawText(link.label[line] ?? '', at, 'detail', palette.ink)),
-    ...(worst === undefined ? [] : drawBadge(worst, badge, palette)),
   ];
 }
 

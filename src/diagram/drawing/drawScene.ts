@@ -12,7 +12,7 @@ import { describeFinding, drawBadge } from './drawBadge.ts';
 import { drawCardBody, drawCardHeader, drawRect, drawRow, drawText } from './drawCard.ts';
 import type { DrawingItem, Shape } from './drawing.ts';
 import { drawBus, drawLink, drawSwitch, placeSwitches } from './drawLink.ts';
-import type { Anchor, PlacedCard, PlacedSpan, Scene } from './scene.ts';
+import { badgePoint, type Anchor, type PlacedCard, type PlacedSpan, type Scene } from './scene.ts';
 
 export interface SceneLook {
   readonly palette: Palette;
@@ -129,7 +129,10 @@ export function drawScene(
       alsoIds: link.alsoIds,
       kind: 'arrow',
       label: phrase(...link.label, text, link.isInterrupted ? 'interrupted' : '', describeFinding(worst)),
-      shapes: drawLink(placed, { palette, isRounded, worst: badge(worst) }),
+      shapes: [
+        ...drawLink(placed, { palette, isRounded }),
+        ...(worst && hasBadges ? drawBadge(worst, badgePoint(placed, scene), palette) : []),
+      ],
       connector: { fromKey: keyOf(ends[0]), toKey: keyOf(ends[1]), points, heads: link.heads },
     };
   });

@@ -1,4 +1,5 @@
 import { cleanText } from '#formats/dot/dotText.ts';
+import { paddingOf } from '../graphs/docsGraph.ts';
 import { curvePath, interpolatePoint, polygonPoints, roundCoordinate } from '../layout/geometry.ts';
 import type { Route, Rect, Point } from '../layout/layout.ts';
 import { centerOf } from '../layout/rects.ts';
@@ -32,7 +33,9 @@ const TAG_SIZE = 9;
 const RADIUS = 6;
 
 /** A group as Graphviz draws a cluster subgraph: a frame, filled gray if it is an active server. */
-export function drawPlainGroup({ shape, tint }: DrawnGroup, place: Rect, context: RenderContext): Shape[] {
+export function drawPlainGroup(group: DrawnGroup, place: Rect, context: RenderContext, isCentered: boolean): Shape[] {
+  const [{ shape, tint }, { width, height }] = [group, typesetDocsText(context.title)];
+  const x = place.x + (isCentered ? (place.width - width) / 2 : paddingOf(group));
   const { palette, status, title, isOutlined } = context;
   const isActive = status.role === 'active';
   const tinted = tint === undefined ? palette.group : docsTint(tint, palette, 'frame');
@@ -46,7 +49,7 @@ export function drawPlainGroup({ shape, tint }: DrawnGroup, place: Rect, context
       ...(isActive && isOutlined ? { strokeWidth: 2 } : {}),
       ...outline(status, palette, tone),
     }),
-    ...drawLines(title, { ...place, y: place.y + 4, height: typesetDocsText(title).height }, tone.ink),
+    ...drawLines(title, { x, y: place.y + 4, width, height }, tone.ink),
     ...drawStateTag(place, context),
   ];
 }
@@ -93,8 +96,8 @@ function drawTag(word: string, { x, y, width }: Rect, { fill, line, ink }: Tone)
   // Titles and arrowheads are usually in the middle.
   const center = x + own / 2 - 2;
   return [
-    drawRect({ x: center - own / 2, y: y - 3.5, width: own, height: 11 }, { rx: 3, fill, stroke: line }),
-    drawText(text, [center, y + 5], TAG_SIZE, ink),
+    drawRect({ x: center - own / 2, y: y - 6, width: own, height: 11 }, { rx: 3, fill, stroke: line }),
+    drawText(text, [center, y + 2.5], TAG_SIZE, ink),
   ];
 }
 

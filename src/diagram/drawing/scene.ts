@@ -4,7 +4,7 @@ import type { Outline } from '../cards/arrangement.ts';
 import type { CardGraph } from '../graphs/cardGraph.ts';
 import { distance, interpolatePoint } from '../layout/geometry.ts';
 import type { Layout, LayoutEdge, Point, Rect, Route } from '../layout/layout.ts';
-import { axisOf, grow, segmentHits, segmentsOf } from '../layout/rects.ts';
+import { axisOf, grow, segmentHits, segmentsOf, boundsAround } from '../layout/rects.ts';
 import type { Card, Link, LinkEnd, Row } from '../model/cardDiagram.ts';
 import { fitBox } from '../typeset/fitCard.ts';
 import { busNameWidth, detourLabelOf } from '../typeset/lineLabels.ts';
@@ -41,8 +41,6 @@ export interface PlacedLink {
   readonly ends: readonly [Anchor, Anchor];
   /** The start of the baseline of each line of the label. */
   readonly label: readonly Point[];
-  /** The position of the link's badge: a point on the line that is clear of the label. */
-  readonly badge: Point;
 }
 
 /** The contents of the workbench style at their places in a layout. */
@@ -103,15 +101,10 @@ function placeLink({ id, ends, isReversed }: LayoutEdge, route: Route | undefine
     const row = joinsRows ? card?.rows.find((one) => one.id === rowId) : undefined;
     return row ? { row } : card ? { card } : span && { span };
   };
-  const [from, to, [start, next]] = [anchorAt(fromId, own.from), anchorAt(toId, own.to), points];
-  if (!from || !to || !start || !next) return [];
+  const [from, to] = [anchorAt(fromId, own.from), anchorAt(toId, own.to)];
+  if (!from || !to) return [];
   const link = joinsRows ? own : { ...own, label: detourLabelOf(own) };
-  const badge = interpolatePoint(
-    start,
-    next,
-    Math.min(0.5, (link.heads === 'both' ? 17 : 9) / (distance(start, next) || 1)),
-  );
-  return [{ link, points, ends: [from, to], label: labelStarts(link.label, route), badge }];
+  return [{ link, points, ends: [from, to], label: labelStarts(link.label, route) }];
 }
 
 /** The lines of a label start at a vertical line on its left, and are otherwise centered. */
@@ -124,4 +117,20 @@ function labelStarts(lines: readonly string[], { label, points }: Route): Point[
     label.x + share * (label.width - widthOf(line, 'detail')),
     label.y + 11 + at * pitch,
   ]);
+}
+
+/** The place of a link's badge: the first point on its line that is clear of its arrowheads and of other lines. */
+export function badgePoint(own: PlacedLink, { links, buses }: Scene): Point {
+  const others = [
+    ...links.flatMap((one) => (one === own ? [] : segmentsOf(one.points))),
+    ...buses.map(({ from, to }) => [from, to] as const),
+  ];
+  const points = segmentsOf(own.points).flatMap((segment) =>
+    [own.link.heads === 'both' ? 17 : 11, 24, 36, 48].map((length) =>
+      interpolatePoint(...segment, Math.min(0.7, length / (distance(...segment) || 1))),
+    ),
+  );
+  const isClear = (point: Point): boolean =>
+    !others.some((segment) => segmentHits(segment, grow(boundsAround([point]), 6)));
+  return points.find(isClear) ?? points[0] ?? [0, 0];
 }

@@ -30,13 +30,14 @@ export function docsGraph(diagram: Diagram, stackedIds: ReadonlySet<string>): Pi
     isStacked: stackedIds.has(id),
     keepsOrder: position !== undefined,
   });
+  const isTitleCentered = hasCenteredTitles(diagram);
   const frames = groups.map((group): LayoutNode => {
     const { width, height } = typesetDocsText(titleOf(group, diagram));
     const isMachine = MACHINES.has(group.shape);
-    const padding = isMachine ? PADDING : PADDING + 2;
+    const padding = paddingOf(group);
     return {
       ...common(group),
-      width: Math.max(54, width + 2 * padding),
+      width: Math.max(110, width + 2 * padding),
       height: 0,
       like: isMachine ? group.shape : 'frame',
       ...(group.shape !== 'frame' && { keepsOrder: true }),
@@ -44,7 +45,7 @@ export function docsGraph(diagram: Diagram, stackedIds: ReadonlySet<string>): Pi
         padding,
         top: height + 2 * PADDING,
         title: { width, height: Math.max(0, height - 2) },
-        isTitleCentered: true,
+        isTitleCentered,
         role: isMachine ? 'machine' : undefined,
         content: contents.get(group.elementId),
       },
@@ -59,6 +60,18 @@ export function docsGraph(diagram: Diagram, stackedIds: ReadonlySet<string>): Pi
     nodes: [...frames, ...leaves, ...spacers],
     edges: arrows.map((arrow) => toEdge(arrow, tree, arrows.length > MOST_SEPARATE_EDGES)),
   };
+}
+
+export function paddingOf({ shape }: DrawnGroup): number {
+  return MACHINES.has(shape) ? PADDING : PADDING + 2;
+}
+
+/** Titles are centered, as Graphviz draws them, unless arrows come down into frames. Then they make way to the left. */
+export function hasCenteredTitles({ direction, groups, boxes, arrows }: Diagram): boolean {
+  const parents = new Map([...groups, ...boxes].map(({ elementId, parentId }) => [elementId, parentId]));
+  const enters = ({ from, to, toBorderOf = to, meaning }: DrawnArrow): boolean =>
+    meaning !== 'replication' && ![undefined, parents.get(from)].includes(parents.get(toBorderOf));
+  return direction === 'LR' || !arrows.some(enters);
 }
 
 function toEdge(arrow: DrawnArrow, tree: DiagramTree, isDense: boolean): LayoutEdge {

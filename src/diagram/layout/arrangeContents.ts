@@ -1,3 +1,4 @@
+import { once } from '#core/lazy.ts';
 import { completeGrid, filterGrid, gridOfRows, idsIn, joinGrids, mapGrid, type Grid } from '#core/model/grid.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { graphTree, type GraphTree } from './graphTree.ts';
@@ -8,7 +9,7 @@ import { storedRanks } from './storedRanks.ts';
 
 /** Without a page width, rows wrap at this width. It grows with the content, so that a large diagram is not a narrow strip. */
 const USUAL_WIDTH = 850;
-/** Without a page width, peers and this many other machines stay in one row. */
+/** Without a page width, peers, the machines along a network and this many other machines stay in one row. */
 const MOST_UNWRAPPED = 6;
 
 /**
@@ -47,7 +48,11 @@ function createPlacer({ grid }: LayoutGraph, tree: GraphTree): (id: string, auto
   const stored = new Set(idsIn(grid).filter((id) => !tree.nodeOf(id).bus?.isLocal));
   const firstInside = new Map([...stored].reverse().flatMap((id) => tree.pathTo(id).map((one) => [one, id] as const)));
   const placeOf = ({ id, hiddenIds }: LayoutNode): string | undefined =>
-    stored.has(id) ? id : (firstInside.get(id) ?? hiddenIds?.find((one) => stored.has(one)));
+    stored.has(id)
+      ? id
+      : (firstInside.get(id) ??
+        hiddenIds?.find((one) => stored.has(one)) ??
+        tree.childrenOf(id).map(placeOf).find(Boolean));
   return (id, automatic) => {
     if (grid === undefined) return undefined;
     const places = new Map(
@@ -74,15 +79,18 @@ function automaticGrid(
   { measurer, margin }: { readonly measurer: Measurer; readonly margin: number },
 ): Grid {
   const [tree, { maxWidth, direction }] = [graphTree(graph), graph];
-  const area = tree
-    .childrenOf(id)
-    .map((node) => measurer.ofNode(node.id).size)
-    .reduce((sum, [x, y]) => sum + (x + 30) * (y + 50), 0);
-  const limit = maxWidth === undefined ? Math.max(USUAL_WIDTH, Math.sqrt(1.6 * area)) : maxWidth - margin;
+  const area = (): number =>
+    tree
+      .childrenOf(id)
+      .map((node) => measurer.ofNode(node.id).size)
+      .reduce((sum, [x, y]) => sum + (x + 30) * (y + 50), 0);
+  const limit = once(() =>
+    maxWidth === undefined ? Math.max(USUAL_WIDTH, Math.sqrt(1.6 * area())) : maxWidth - margin,
+  );
   const wrap = (items: readonly Grid[], isKept = false): Grid[][] =>
-    isKept && maxWidth === undefined
+    items.length < 2 || (isKept && maxWidth === undefined)
       ? [[...items]]
-      : wrapRow(items, limit, (row) => measurer.ofGrid(id, joinGrids('row', row)).size[0]);
+      : wrapRow(items, limit(), (row) => measurer.ofGrid(id, joinGrids('row', row)).size[0]);
   const gridOf = ({ rows }: Unit): Grid => gridOfRows(rows.flatMap((row) => wrap(row, true)));
   const stored = id === PAGE && direction === 'TB' ? storedRanks(graph, ranks.flat(), gridOf) : undefined;
   // What belongs to a whole cluster or pool, such as its address, goes above its members.
@@ -91,13 +99,17 @@ function automaticGrid(
   const heading = hasPeers ? ranks.flat().filter((unit) => unit.nodes[0].isRound && !linked.includes(unit)) : [];
   const grids = stored ?? ranks.map((rank) => rank.filter((unit) => !heading.includes(unit)).map(gridOf));
   const rows =
-    isPartial && direction === 'TB' && ranks.length === 1
+    isPartial &&
+    ranks.flat().every(({ nodes }) => nodes[0].peers !== undefined) &&
+    direction === 'TB' &&
+    ranks.length === 1
       ? grids.flat().map((grid) => [grid])
       : direction === 'TB' || ranks.length === 1
         ? grids.flatMap((rank, at) =>
             wrap(
               rank,
               stored !== undefined ||
+                tree.childrenOf(id).some(({ bus }) => bus?.isLocal === false) ||
                 rank.length <= (ranks[at]?.some(({ nodes }) => nodes[0].keepsOrder) ? MOST_UNWRAPPED : 2),
             ),
           )
@@ -115,7 +127,7 @@ function inColumns(ranks: readonly Grid[][], wrap: (items: readonly Grid[], isKe
 
 /** Splits a row into as few rows as fit the limit, of equal length if possible. */
 function wrapRow(items: readonly Grid[], limit: number, widthOf: (row: readonly Grid[]) => number): Grid[][] {
-  if (items.length < 2 || widthOf(items) <= limit) return [[...items]];
+  if (widthOf(items) <= limit) return [[...items]];
   const fill = (most: number): Grid[][] => {
     const rows: Grid[][] = [];
     for (const item of items) {

@@ -8,7 +8,6 @@ import { atOrigin } from './packLayouts.ts';
 import { placeCells, type Gap } from './placeCells.ts';
 import { gapBetween } from './rects.ts';
 import { routeEdges, type Shortage } from './routes/routeEdges.ts';
-import { MOST_EXACT } from './routes/searchRoute.ts';
 
 /** Most edits change text or state, and leave the graph as it is. */
 const known = createRecentCache<Layout>(32);
@@ -22,7 +21,7 @@ export function layOutGraph(graph: LayoutGraph, rankings: Rankings): Layout {
     const { maxWidth = Infinity } = graph;
     let best = layOutContents(graph, arrangeContents(graph, rankings, 0));
     for (const reserve of [40, 100, 180]) {
-      if (best.width <= maxWidth || graph.edges.length > MOST_EXACT) break;
+      if (best.width <= maxWidth || graph.edges.length > ATTEMPTS.edges / ATTEMPTS.most) break;
       const contents = arrangeContents(graph, rankings, reserve);
       if (JSON.stringify(contents.get(PAGE)) === JSON.stringify(best.contents.get(PAGE))) continue;
       const next = layOutContents(graph, contents);
@@ -40,7 +39,7 @@ function layOutContents(graph: LayoutGraph, contents: Layout['contents']): Layou
   do {
     const root = createMeasurer(graph, contents, extras).ofGrid(PAGE, contents.get(PAGE)?.grid ?? EMPTY_GRID);
     const { rects, gaps } = placeCells(root, graph);
-    const { routes, shortages } = routeEdges(graph, rects, urgent);
+    const { routes, shortages, isRough } = routeEdges(graph, rects, urgent);
     const faults = shortages.reduce((sum, { isText }) => sum + (isText ? 100 : 1), 0);
     if (!best || faults < best.faults) best = { rects, routes, faults };
     // A label first gets the chance to be placed before the other lines.
@@ -50,7 +49,7 @@ function layOutContents(graph: LayoutGraph, contents: Layout['contents']): Layou
       const room = Math.max(...own.map(({ amount }) => amount), (TRACK * own.length) / 2);
       extras.set(key, (extras.get(key) ?? 0) + Math.ceil(room));
     }
-    attempts -= 1;
+    attempts -= isRough ? 4 : 1;
   } while (best.faults > 0 && attempts >= 1);
   return atOrigin({ rects: best.rects, routes: best.routes, contents });
 }

@@ -48,9 +48,9 @@ const NO_INSETS: Cell['insets'] = [
   [0, 0],
 ];
 
-/** Names the gap before an item, or a side of a frame's padding, so that it can be widened. */
+/** Names the gap before an item, or a side of a frame's padding, so that it can be widened. Left and right grow together. */
 export function gapKey({ key }: Pick<Cell, 'key'>, axis: Axis, place: 'before' | 0 | 1): string {
-  return `${key} ${axis} ${place}`;
+  return `${key} ${axis} ${axis === 0 && place === 1 ? 0 : place}`;
 }
 
 /** Sizes cells from the inside out. Each gap has room for the lines and labels that are expected in it, plus its entry in `extras`. */
@@ -77,7 +77,13 @@ export function createMeasurer(
     const inset = (axis: Axis, side: 0 | 1): number => {
       const room = (inward.get(key) ?? []).map(({ edge }) => 18 + axis * extentOf(edge.label, 1));
       const usual = axis === 1 && side === 0 ? frame.top : frame.padding + Math.max(0, ...room);
-      return usual + (extras.get(gapKey(leaf, axis, side)) ?? 0);
+      // Content that is narrower than the title moves aside, so that lines can reach it from above.
+      const isCovered =
+        axis + side === 0 &&
+        !frame.isTitleCentered &&
+        frame.title.width > content.size[0] + 100 &&
+        tree.edges.some(({ children, edge }) => children[1] === key && edge.ends[1] !== key);
+      return (isCovered ? frame.title.width - 30 : usual) + (extras.get(gapKey(leaf, axis, side)) ?? 0);
     };
     for (const axis of AXES) size[axis] = Math.max(size[axis], inset(axis, 0) + content.size[axis] + inset(axis, 1));
     return {
@@ -112,7 +118,15 @@ export function createMeasurer(
         return from === to ? [] : [{ lifted, first: Math.min(from, to), last: Math.max(from, to) }];
       }),
     );
-    equalize(items, axis, isRigid);
+    // A much narrower item stays so if lines have to pass it.
+    const widest = Math.max(...items.map(({ size }) => size[0]));
+    const makesWay = ({ size }: Cell, at: number): boolean =>
+      axis === 1 && !isRigid && size[0] < 0.9 * widest && spans.some(({ first, last }) => first < at && at < last);
+    equalize(
+      items.filter((item, at) => !makesWay(item, at)),
+      axis,
+      isRigid,
+    );
     const fixedGap = axis === 1 ? tree.nodeOf(containerId).frame?.content?.gap : undefined;
     const split = { axis, items, isRigid, spans } as const;
     const gaps = items.map((item, at) =>

@@ -91,7 +91,7 @@ function findPulls(cells: readonly Cell[], parents: ReadonlyMap<Cell, Cell>): Re
         const own = byId.get(children[end]);
         // A frame lines up with the whole of another, and a box with the very end of its line.
         const other = byId.get((own?.node?.frame ? children : edge.ends)[across(end)]);
-        if (!own || !other || other.node?.bus) continue;
+        if (!own || !other || other.node?.bus || edge.ends.every((id) => byId.get(id)?.node?.isStacked)) continue;
         for (let cell: Cell | undefined = own; cell && cell !== split; cell = parents.get(cell)) {
           if (!pulls.has(cell)) pulls.set(cell, []);
           pulls.get(cell)?.push({ axis: across(split.axis), own, other });
@@ -114,7 +114,7 @@ function wantedStart(cell: Cell, pulls: readonly Pull[], isLazy: boolean): numbe
     // Other lines leave a frame or card in the middle.
     const ends = pulls.map(({ other }) => other).sort((a, b) => a.size[0] - b.size[0]);
     const wanted = ends.map((end) => centerOf(end, 0) - Math.min(110, end.size[0] / 2 - 50) - cell.size[0]);
-    return Math.min(...(ends.length > 2 || ends[0]?.at[1] === ends[1]?.at[1] ? wanted : wanted.slice(0, 1)));
+    return Math.min(...(ends.length > 2 || ends.every((end) => end.at[1] > cell.at[1]) ? wanted : wanted.slice(0, 1)));
   }
   const strong = pulls.filter(({ other }) => other.size[axis] * MUCH_LARGER > cell.size[axis]);
   const exact = strong.filter(({ other }) => other.size[axis] < cell.size[axis] * MUCH_LARGER);

@@ -1,7 +1,7 @@
 import type { DrawingStyle } from './theme.ts';
 
-/** Space around the diagram, in points; 4 is what Graphviz leaves. */
-export const MARGIN: Readonly<Record<DrawingStyle, number>> = { docs: 4, workbench: 16 };
+/** Space around the diagram, in points. */
+export const MARGIN: Readonly<Record<DrawingStyle, number>> = { docs: 8, workbench: 16 };
 
 /** The smallest text that can be read in print, in typographic points. */
 export const READABLE_SIZE = 6;

@@ -29,6 +29,8 @@ export interface Obstacles {
   readonly all: readonly Obstacle[];
   /** How far the line of each network can reach. */
   readonly rails: ReadonlyMap<string, Rect>;
+  /** How far it reaches so far. */
+  readonly buses: ReadonlyMap<string, Rect>;
   add(obstacle: Obstacle): void;
   near(area: Rect): Obstacle[];
 }
@@ -42,7 +44,10 @@ export function segmentObstacle(kind: Obstacle['kind'], id: string, segment: Seg
 /** The boxes, titles, borders and networks of a placed graph. */
 export function obstaclesOf(graph: LayoutGraph, rects: ReadonlyMap<string, Rect>): Obstacles {
   const [all, buckets, rails] = [[] as Obstacle[], new Map<number, Obstacle[]>(), new Map<string, Rect>()];
+  const buses = new Map<string, Rect>();
   const add = (obstacle: Obstacle): void => {
+    const { kind, id, rect } = obstacle;
+    if (kind === 'line' && rails.has(id)) buses.set(id, boundsAround([rect, buses.get(id) ?? rect].flatMap(cornersOf)));
     all.push(obstacle);
     for (const key of keysOf(obstacle.rect)) if (!buckets.get(key)?.push(obstacle)) buckets.set(key, [obstacle]);
   };
@@ -72,7 +77,7 @@ export function obstaclesOf(graph: LayoutGraph, rects: ReadonlyMap<string, Rect>
       for (const one of buckets.get(key) ?? []) if (overlaps(area, one.rect)) found.add(one);
     return [...found];
   };
-  return { all, rails, add, near };
+  return { all, rails, buses, add, near };
 }
 
 function keysOf({ x, y, width, height }: Rect): number[] {
@@ -112,14 +117,14 @@ function railOf({ id, parentId, bus }: LayoutNode, graph: LayoutGraph, rects: Re
 }
 
 /** The stretch by which the line of a network must grow to reach `x`. Undefined for any other node. */
-export function extensionTo({ rails, near }: Obstacles, id: string, x: number): Segment | undefined {
-  const rail = rails.get(id);
-  if (!rail) return undefined;
-  const drawn = near(rail).flatMap((one) => (one.kind === 'line' && one.id === id ? (one.segment ?? []) : []));
-  return [
-    [clamp(x, rangeOf(boundsAround(drawn), 0)), rail.y],
-    [x, rail.y],
-  ];
+export function extensionTo({ buses }: Obstacles, id: string, x: number): Segment | undefined {
+  const line = buses.get(id);
+  return (
+    line && [
+      [clamp(x, rangeOf(line, 0)), line.y],
+      [x, line.y],
+    ]
+  );
 }
 
 /** The number of lines that the line of a network would newly cross on its way to `x`. */

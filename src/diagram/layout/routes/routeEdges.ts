@@ -2,11 +2,11 @@ import { once } from '#core/lazy.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { graphTree } from '../graphTree.ts';
 import type { Axis, LayoutGraph, Point, Rect, Route, LayoutNode } from '../layout.ts';
-import { centerOf, segmentsOf } from '../rects.ts';
+import { centerOf, segmentsOf, boundsAround, cornersOf } from '../rects.ts';
 import { borderPoint, connectionsOf, type Connection } from './connections.ts';
 import { obstaclesOf, segmentObstacle, extensionTo } from './obstacles.ts';
 import { placeLabel } from './placeLabel.ts';
-import { createRouteSearch, MOST_EXACT, type FoundRoute } from './searchRoute.ts';
+import { createRouteSearch, type FoundRoute } from './searchRoute.ts';
 import { diagonalRoute, straightRoute } from './straightRoutes.ts';
 import { createTrackGrid, TOLL, type TrackGrid } from './trackGrid.ts';
 
@@ -24,17 +24,24 @@ export interface Shortage {
 export interface Routing {
   readonly routes: ReadonlyMap<string, Route>;
   readonly shortages: readonly Shortage[];
+  /** The graph is too large for the best routes. */
+  readonly isRough: boolean;
 }
+
+/** The limits of exact routing: the number of edges, and their product with the area. */
+const MOST_EXACT = { edges: 120, work: 2.5e8 };
 
 /** Routes and labels the edges between placed nodes: the `urgent` ones, then those that can be straight, and then the rest around them. */
 export function routeEdges(graph: LayoutGraph, rects: ReadonlyMap<string, Rect>, urgent: ReadonlySet<string>): Routing {
   const [routes, shortages] = [new Map<string, Route>(), [] as Shortage[]];
-  if (graph.edges.length === 0) return { routes, shortages };
+  const { width, height } = boundsAround([...rects.values()].flatMap(cornersOf));
+  const isRough = graph.edges.length > MOST_EXACT.edges || graph.edges.length * width * height > MOST_EXACT.work;
+  if (graph.edges.length === 0) return { routes, shortages, isRough };
   const obstacles = obstaclesOf(graph, rects);
   const all = connectionsOf(graph, rects, obstacles.rails);
   const open = (): Connection[] => all.filter(({ edge }) => !routes.has(edge.id));
   const grid = once(() => createTrackGrid(graph, rects, obstacles, open()));
-  const search = once(() => createRouteSearch(grid(), obstacles, open().length));
+  const search = once(() => createRouteSearch(grid(), obstacles, open().length, isRough));
   const bundles = new Map<string | undefined, (readonly Point[])[]>();
 
   const take = ({ edge: { id, bundle, ends } }: Connection, route: Route | undefined): boolean => {
@@ -52,7 +59,7 @@ export function routeEdges(graph: LayoutGraph, rects: ReadonlyMap<string, Rect>,
   // The lines among peers go first and are always straight. Any other is left to the search if it would cross a line.
   const turnOf = (one: Connection): number => (one.edge.isReplication || busOf(one)?.isLocal ? 0 : busOf(one) ? 2 : 1);
   const straight = (one: Connection): boolean =>
-    !mustMerge(one) && take(one, straightRoute(one, obstacles, turnOf(one) === 0 || all.length > MOST_EXACT));
+    !mustMerge(one) && take(one, straightRoute(one, obstacles, turnOf(one) === 0 || isRough));
   const diagonal = (one: Connection): boolean => graph.hasDiagonals && take(one, diagonalRoute(one, obstacles));
   // A route beside which the label has no place is closed while the next best one is tried.
   const withRoomForLabel = (one: Connection, tries: number): FoundRoute | undefined => {
@@ -72,9 +79,9 @@ export function routeEdges(graph: LayoutGraph, rects: ReadonlyMap<string, Rect>,
   };
   const bent = (one: Connection): boolean => {
     const trunks = bundles.get(one.edge.bundle);
-    const found = (trunks && search()(one, trunks)) ?? withRoomForLabel(one, all.length > MOST_EXACT ? 1 : 5);
+    const found = (trunks && search()(one, trunks)) ?? withRoomForLabel(one, isRough ? 1 : 5);
     const points = found?.points ?? one.ends.map((end) => borderPoint(end, one.axis, end.side, end.port));
-    if (found) shortages.push(...crowdedPlaces(found.states, one, grid()));
+    if (found) shortages.push(...(isRough ? [] : crowdedPlaces(found.states, one, grid())));
     else shortages.push(...points.map((at) => ({ at, axis: one.axis, amount: 12, isText: true })));
     return take(one, { points, joinsRows: false });
   };
@@ -103,7 +110,7 @@ export function routeEdges(graph: LayoutGraph, rects: ReadonlyMap<string, Rect>,
   ].forEach(label);
   const hasLabel = ({ edge }: Connection): number => Number((edge.label ?? edge.detourLabel) !== undefined);
   for (const one of open().sort((a, b) => hasLabel(b) - hasLabel(a))) if (bent(one)) label(one);
-  return { routes, shortages };
+  return { routes, shortages, isRough };
 }
 
 /** Where a route runs on another line, along a border, through a label or through an unrelated frame. */

@@ -13,6 +13,9 @@ import {
   pointOn,
   rangeOf,
   segmentsOf,
+  clamp,
+  intersect,
+  type Segment,
 } from '../rects.ts';
 import { borderPoint, portRange, type Connection, type End } from './connections.ts';
 import { crossingsTo, type Obstacles } from './obstacles.ts';
@@ -34,15 +37,15 @@ export interface FoundRoute {
 export type RouteSearch = (connection: Connection, trunks: readonly (readonly Point[])[]) => FoundRoute | undefined;
 
 /** Costs in points of length. */
-const COST = { bend: 30, foreignFrame: 150, border: 15, otherSide: 40, atRow: 150, offPort: 1.2 };
+const COST = { bend: 30, foreignFrame: 500, border: 15, otherSide: 40, atRow: 150, offPort: 1.2 };
 /** The states that the exact searches of one graph may visit. Past its share, a search heads more directly for its goal. */
 const BUDGET = 600_000;
+/** How far along a very long side a line can end from the nearest place. */
+const GATE_REACH = 800;
+const ROUGH_LIMIT = 1_500;
 
-/** With more lines than this, speed counts for more than crossing a line or a frame. */
-export const MOST_EXACT = 60;
-
-/** Creates an A* search for `count` lines. */
-export function createRouteSearch(grid: TrackGrid, obstacles: Obstacles, count: number): RouteSearch {
+/** Creates an A* search for `count` lines. If `isRough`, speed counts for more than crossing a line or a frame. */
+export function createRouteSearch(grid: TrackGrid, obstacles: Obstacles, count: number, isRough: boolean): RouteSearch {
   const {
     tracks: [xs, ys],
     tolls,
@@ -56,7 +59,7 @@ export function createRouteSearch(grid: TrackGrid, obstacles: Obstacles, count: 
   const marks = new Uint16Array(tolls.length);
   const isGoal = new Uint16Array(tolls.length);
   const queue = new FlatQueue<number>();
-  const foreignFrame = count > MOST_EXACT ? 8 : COST.foreignFrame;
+  const foreignFrame = isRough ? 30 : COST.foreignFrame;
   let run = 0;
 
   const search = (
@@ -114,8 +117,8 @@ export function createRouteSearch(grid: TrackGrid, obstacles: Obstacles, count: 
 
   const solve = (task: Task): FoundRoute | undefined => {
     let last: number | undefined;
-    for (const greed of GREEDS.slice(count > MOST_EXACT ? 1 : 0))
-      last ??= search(task, greed, Math.max(1_500, BUDGET / count));
+    for (const greed of GREEDS.slice(isRough ? 1 : 0))
+      last ??= search(task, greed, isRough ? ROUGH_LIMIT : BUDGET / count);
     if (last === undefined) return undefined;
     const states: number[] = [];
     for (let state = last; state >= 0; state = previous[state] ?? -1) states.push(state);
@@ -131,46 +134,59 @@ export function createRouteSearch(grid: TrackGrid, obstacles: Obstacles, count: 
     grid.update();
     const [from, to] = connection.ends;
     const isLoop = from.id === to.id;
+    const crossesOtherFrame = (segment: Segment): boolean =>
+      obstacles
+        .near(boundsAround(segment))
+        .some(({ kind, id }) => kind === 'border' && id !== to.id && !connection.zones.has(id));
     const joints = trunks
       .flatMap((points) =>
         segmentsOf(points).map((segment, at) => ({ points, at, axis: axisOf(segment), rect: boundsAround(segment) })),
       )
       .filter(({ axis, rect }) => axis !== undefined && rect.width + rect.height > 32)
       .sort((a, b) => gapBetween(a.rect, from.rect) - gapBetween(b.rect, from.rect))
-      .slice(0, 4);
+      .slice(0, isRough ? 2 : 12)
+      .filter(({ points, at }) => isRough || !segmentsOf(points.slice(at + 1)).some(crossesOtherFrame));
     const withCrossings = ([state, gate]: readonly [number, Gate]): readonly [number, Gate] => {
-      const crossings = count > MOST_EXACT ? 0 : crossingsTo(obstacles, to.id, grid.pointOf(state)[0]);
+      const crossings = isRough ? 0 : crossingsTo(obstacles, to.id, grid.pointOf(state)[0]);
       return [state, { ...gate, cost: gate.cost + 2 * TOLL.crossing * crossings }];
     };
     const task: Task = {
       starts: new Map(gatesOf(from, isLoop ? [0] : AXES, connection, grid)),
       goals: new Map([
-        ...(joints.length === 0 || to.rect.height === 0
+        ...(joints.length === 0 || to.rect.height === 0 || to.isRound
           ? gatesOf(to, isLoop ? [1] : AXES, connection, grid).map(withCrossings)
           : []),
-        ...joints.flatMap((joint) => gatesOfTrunk(joint, grid)),
+        ...joints
+          .flatMap((joint) => gatesOfTrunk(joint, grid))
+          .filter(([, gate]) => isRough || !segmentsOf(gate.rest().slice(0, 2)).some(crossesOtherFrame)),
       ]),
       aim:
         joints[0] && (to.rect.height > 0 || gapBetween(joints[0].rect, from.rect) < gapBetween(to.rect, from.rect))
           ? joints[0].rect
           : to.rect,
-      crossing: count > MOST_EXACT ? 4 : TOLL.crossing,
+      crossing: isRough ? 4 : TOLL.crossing,
       allowed: new Uint8Array(zoneNumbers.size),
     };
     for (const id of connection.zones) task.allowed[zoneNumbers.get(id) ?? 0] = 1;
-    const found = solve(task);
-    return found && count <= MOST_EXACT && isDetour(found.points) ? solve({ ...task, crossing: 3 }) : found;
+    const found = task.goals.size > 0 ? solve(task) : undefined;
+    return found && !isRough && isDetour(found.points)
+      ? solve({
+          ...task,
+          crossing: 3,
+          starts: new Map([...task.starts].map(([state, gate]) => [state, { ...gate, cost: gate.cost / 2 }])),
+        })
+      : found;
   };
 }
 
 /** A long way round is harder to follow than a crossing. */
 function isDetour(points: readonly Point[]): boolean {
   const { width, height } = boundsAround([...points.slice(0, 1), ...points.slice(-1)]);
-  return segmentsOf(points).reduce((sum, segment) => sum + distance(...segment), 0) > 1.5 * (width + height) + 30;
+  return lengthAlong(points) > 1.5 * (width + height) + 30;
 }
 
 /** The weights of the remaining distance in successive searches. */
-const GREEDS = [1.01, 2.5, 30] as const;
+const GREEDS = [1.01, 4, 30] as const;
 
 interface Task {
   readonly starts: ReadonlyMap<number, Gate>;
@@ -206,7 +222,12 @@ function gatesOf(
   const isRail = end.rect.height === 0;
   return (isRail ? ([1] as const) : axes).flatMap((axis) =>
     AXES.flatMap((side) => {
-      const narrow = portRange(end, axis);
+      const whole = portRange(end, axis);
+      const nearest = clamp(
+        middleOf(rangeOf(connection.ends[end === connection.ends[0] ? 1 : 0].rect, across(axis))),
+        whole,
+      );
+      const narrow = intersect(whole, [nearest - GATE_REACH, nearest + GATE_REACH]);
       const range = lengthOf(narrow) < 12 ? ([middleOf(narrow) - 6, middleOf(narrow) + 6] as const) : narrow;
       // A bent line at the side of a card would seem to mean the row there. Between peers, it runs below.
       const [facingAxis, facingSide] =
@@ -220,10 +241,12 @@ function gatesOf(
       return statesBeside(border, [axis, end.isAround ? across(side) : side], range, grid)
         .filter(([state]) => !isRail || grid.tolls[state - 2 * grid.tracks[0].length * (2 * side - 1)] !== TOLL.blocked)
         .map(([state, port]) => {
-          const cost =
-            extra +
-            weight * Math.abs(port - best) +
-            (isFacing ? 0 : COST.otherSide + Math.min(30, lengthOf(rangeOf(end.rect, axis)) / 4));
+          const row = axis === 0 && connection.axis === 1 && connection.edge.rows?.[connection.ends.indexOf(end)];
+          const cost = row
+            ? COST.otherSide + 8 * Math.abs(port - end.rect.y - middleOf(row))
+            : extra +
+              weight * Math.abs(port - best) +
+              (isFacing ? 0 : COST.otherSide + Math.min(30, lengthOf(rangeOf(end.rect, axis)) / 4));
           return [state, { cost, rest: () => [borderPoint(end, axis, side, port)] }] as const;
         });
     }),
@@ -240,10 +263,29 @@ interface Joint {
 
 function gatesOfTrunk({ points, at, axis, rect }: Joint, grid: TrackGrid): (readonly [number, Gate])[] {
   if (axis === undefined) return [];
-  return AXES.flatMap((side) =>
+  const remaining = Math.min(300, lengthAlong(points.slice(at + 1)));
+  const aside = AXES.flatMap((side) =>
     statesBeside(rect, [across(axis), side], rangeOf(grow(rect, -10), axis), grid).map(([state, port]) => {
       const rest = (): Point[] => [pointOn(axis, port, rangeOf(rect, across(axis))[0]), ...points.slice(at + 1)];
-      return [state, { cost: COST.bend, rest }] as const;
+      return [
+        state,
+        {
+          cost: COST.bend + 0.5 * (remaining + Math.min(100, Math.abs(port - (points[at + 1]?.[axis] ?? port)))),
+          rest,
+        },
+      ] as const;
     }),
   );
+  // At a corner, a line can go straight on into the segment.
+  const [start] = rangeOf(rect, axis);
+  const behind =
+    at === 0 ? [] : statesBeside(rect, [axis, points[at]?.[axis] === start ? 0 : 1], rangeOf(rect, across(axis)), grid);
+  return [
+    ...aside,
+    ...behind.map(([state]) => [state, { cost: remaining / 2, rest: () => points.slice(at) }] as const),
+  ];
+}
+
+function lengthAlong(points: readonly Point[]): number {
+  return segmentsOf(points).reduce((sum, segment) => sum + distance(...segment), 0);
 }

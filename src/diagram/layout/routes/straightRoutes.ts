@@ -74,7 +74,7 @@ function isBarrier({ kind, id }: Obstacle, { edge, zones }: Connection): boolean
 }
 
 /** A diagonal may run this far sideways for each point that it advances. */
-const FLATTEST = 8;
+const FLATTEST = { betweenEllipses: 8, other: 3 };
 
 /** A line at any angle. Undefined if something is in its way. */
 export function diagonalRoute(connection: Connection, obstacles: Obstacles): Route | undefined {
@@ -90,7 +90,11 @@ export function diagonalRoute(connection: Connection, obstacles: Obstacles): Rou
   };
   const isFree = (line: Segment): boolean => {
     const bounds = boundsAround(line);
-    if (lengthOf(rangeOf(bounds, across(axis))) > FLATTEST * lengthOf(rangeOf(bounds, axis))) return false;
+    if (
+      lengthOf(rangeOf(bounds, across(axis))) >
+      FLATTEST[from.isRound && to.isRound ? 'betweenEllipses' : 'other'] * lengthOf(rangeOf(bounds, axis))
+    )
+      return false;
     return obstacles.near(grow(bounds, CLEARANCE.line)).every((one) => {
       if (one.kind === 'line') return one.segment?.every((point) => distance(point, line[1]) > 3);
       return !isBarrier(one, connection) || !segmentHits(line, grow(one.rect, CLEARANCE.solid - 1), one.isRound);

@@ -125,7 +125,8 @@ test('a server leaves its cluster only when it is dragged well past the frame', 
     await page.mouse.move(bob.x, frame.y - pixels, { steps: 8 });
   };
   await carryAbove(30);
-  await expect(workbench.part(testIds.gesture)).toContainText('bob stays in kolab');
+  await expect(workbench.part(testIds.gesture)).toContainText('Move bob within kolab');
+  await page.keyboard.press('Escape');
   await page.mouse.up();
   await workbench.expectUnedited();
   await carryAbove(55);
@@ -171,15 +172,19 @@ test('frames and boxes land beside their siblings against their arrows, in both 
   await dragTo(page, { x: address.x + 10, y: address.y + 6 }, { x: address.x - 50, y: address.y + 6 });
   await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Move Users');
 
-  await page.getByRole('button', { name: 'Export', exact: true }).click();
+  await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
   await page.getByRole('dialog').getByLabel('Page width').selectOption('A4 or Letter (170 mm)');
-  await expect(page.getByText(/^Smallest text: 4\.\d pt, too small/)).toBeVisible();
+  await expect(page.getByText(/Smallest text: 4\.\d pt, too small/)).toBeVisible();
   await page.getByRole('button', { name: 'Use compact servers' }).click();
-  await expect(workbench.box(/^OS Disk/)).toHaveCount(0);
+  await expect(page.getByText(/Smallest text: (5\.[5-9]|6\.\d) pt/)).toBeVisible();
   await page.keyboard.press('Escape');
 
   await page.getByRole('radiogroup', { name: 'Diagram style' }).getByText('Docs').click();
   await workbench.diagramDrawn();
   await drop(galera, 'right', pool);
   expect(await placeBeside(users, balancer)).toBe('left');
+
+  await galera.focus();
+  await page.keyboard.press('Control+d');
+  await expect.poll(() => placeBeside(workbench.box(/^Galera ?2, /), galera)).toBe('right');
 });

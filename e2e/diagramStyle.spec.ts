@@ -56,11 +56,13 @@ test('a new layout is animated briefly, unless reduced motion is preferred', asy
     await expect.poll(() => workbench.drawn(/^LUN 0,/).boundingBox()).not.toEqual(before);
   };
   await show('everything');
+  await restOf(workbench.drawn(/^LUN 0,/));
   expect(await movements()).toEqual([]);
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await show('storage');
-  const glides = await movements();
-  expect(glides.length).toBeGreaterThan(3);
+  // The movements start in the next frame.
+  const glides = [];
+  await expect.poll(async () => glides.push(...(await movements()))).toBeGreaterThan(3);
   expect(Math.max(...glides)).toBeLessThanOrEqual(300);
 });
 
@@ -84,8 +86,17 @@ test('an element of the diagram has a menu, by pointer and by key @full', async 
 test('a layout that failed can be tried again @fresh', async ({ workbench, page }) => {
   await page.route(/layoutWorker/, (route) => route.abort());
   await page.reload();
-  // With all layers, it does not have the stored layout of the template.
-  await workbench.openDesign({ ...example('nas'), view: { hiddenLayers: [], direction: 'LR', titles: 'names' } });
+  // No template has these links, so Graphviz has to rank them.
+  const design = example('nas');
+  const boxes = [...'abcde'].map((id, order, ids) => [
+    id,
+    { id, type: 'box', name: id, icon: 'none', order, callsIds: ids.slice(order + 1) },
+  ]);
+  await workbench.openDesign({
+    ...design,
+    elements: { ...design.elements, ...Object.fromEntries(boxes) },
+    view: { ...design.view, hiddenLayers: [] },
+  });
   const again = workbench.part(testIds.diagram).getByRole('button', { name: 'Try again' });
   await expect(again).toBeVisible();
   await page.unroute(/layoutWorker/);

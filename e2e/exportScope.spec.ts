@@ -44,11 +44,16 @@ test('an author exports one server, with or without the failure, with a title an
   await workbench.expectAccessibleInAllLooks();
 });
 
-test('finding badges and the embedded design can be switched off, and stay off', async ({ workbench, page }) => {
+test('finding badges are off at first, and the embedded design stays off once it is switched off', async ({
+  workbench,
+  page,
+}) => {
   await workbench.openDesign(example('drbd-single-primary', { 'drbd-kolab': { protocol: 'A' } }));
   const svg = async (): Promise<string> => (await workbench.exportAs('SVG')).bytes.toString('utf8');
   const finding = /has (an error|a warning)/;
   const dialog = page.getByRole('dialog', { name: 'Export' });
+  expect(await svg()).not.toMatch(finding);
+  await dialog.getByLabel('Finding badges').check();
   expect(await svg()).toMatch(finding);
   await expect(dialog).toContainText('the whole design, including fence (IPMI) addresses, hidden layers and notes');
 

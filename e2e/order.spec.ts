@@ -15,7 +15,10 @@ async function shown(workbench: Workbench): Promise<string[]> {
   return placed.map(({ name }) => name.split(',')[0] ?? '');
 }
 
-test('a server is put before its neighbor by mouse, and the outline follows', async ({ workbench, page }) => {
+test('a server is put before its neighbor by mouse, which leaves the order in the design as it is', async ({
+  workbench,
+  page,
+}) => {
   await workbench.startFrom('DRBD, single-primary');
   expect(await shown(workbench)).toEqual(['alice', 'bob']);
   const [alice, bob] = [await restOf(workbench.box(/^alice, Server/)), await restOf(workbench.box(/^bob, Server/))];
@@ -23,8 +26,8 @@ test('a server is put before its neighbor by mouse, and the outline follows', as
   await dragTo(page, { x: bob.x, y: bob.top + 8 }, { x: edge + 4, y: alice.top + 8 });
   await expect.poll(() => shown(workbench)).toEqual(['bob', 'alice']);
   const rows = workbench.part(testIds.outline).getByRole('treeitem', { name: SERVERS });
-  await expect(rows.first()).toHaveAccessibleName(/^bob/);
-  await page.getByRole('button', { name: /^Undo: Reorder bob/ }).click();
+  await expect(rows.first()).toHaveAccessibleName(/^alice/);
+  await page.getByRole('button', { name: /^Undo: Move bob/ }).click();
   await expect.poll(() => shown(workbench)).toEqual(['alice', 'bob']);
 });
 

@@ -5,10 +5,11 @@ import { viewName, viewsOf, viewStem } from '#core/model/views.ts';
 import { succeed, type Result } from '#core/result.ts';
 import { printDiagramDot } from '#diagram/dot/printDiagramDot.ts';
 import { embedDesignInPng } from '#diagram/image/extractDesignFromPng.ts';
+import { withPrintSize } from '#diagram/image/pngSize.ts';
 import { printDrawio, printImage, printPlacedDot, type ImageExtras, type SvgImage } from '#diagram/image/printImage.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
 import { layersHiddenIn, PRESET_NAMES } from '#diagram/model/layerPresets.ts';
-import { READABLE_SIZE } from '#diagram/model/page.ts';
+import { misfitOf } from '#diagram/model/page.ts';
 import { withHiddenLayers } from '#diagram/model/setLayers.ts';
 import type { DiagramAppearance, DrawingStyle } from '#diagram/model/theme.ts';
 import { engine } from '#engine/engine.ts';
@@ -108,13 +109,15 @@ async function printFigure(
     ...extras,
     ...(format === 'svg' && metadata !== undefined && { metadata }),
   });
-  if (image.textSize < READABLE_SIZE - 0.05 && diagram.placement.pageWidth !== undefined) {
+  const misfit = misfitOf(image, diagram.placement.pageWidth);
+  if (misfit === 'too tall') options.onWarning?.('With readable text, the figure is taller than its page.');
+  if (misfit === 'too small') {
     options.onWarning?.(
       `At a width of ${diagram.placement.pageWidth} mm, the smallest text has only ${image.textSize.toFixed(1)} pt.`,
     );
   }
   if (format === 'svg') return succeed(image.text);
-  const png = await rasterize(image, options);
+  const png = withPrintSize(await rasterize(image, options), image);
   return succeed(metadata === undefined ? png : embedDesignInPng(png, metadata));
 }
 

@@ -20,9 +20,20 @@ export function isPng(bytes: Uint8Array): boolean {
  * returned unchanged.
  */
 export function putPngText(png: Uint8Array, keyword: string, text: string): Uint8Array {
-  if (!isPng(png)) return png;
-  const type = strToU8('iTXt');
   const body = [strToU8(keyword), Uint8Array.from(COMPRESSED), zlibSync(strToU8(text), { level: 9 })];
+  return withChunk(png, 'iTXt', body);
+}
+
+/** States how wide a PNG is in print, as a `pHYs` chunk with its pixels per meter. */
+export function putPngWidth(png: Uint8Array, millimeters: number): Uint8Array {
+  const pixels = new DataView(png.buffer, png.byteOffset).getUint32(SIGNATURE.length + 8);
+  const density = fourBytes(Math.round((1_000 * pixels) / millimeters));
+  return withChunk(png, 'pHYs', [density, density, Uint8Array.of(1)]);
+}
+
+function withChunk(png: Uint8Array, name: string, body: readonly Uint8Array[]): Uint8Array {
+  if (!isPng(png)) return png;
+  const type = strToU8(name);
   const data = joined([type, ...body]);
   const chunk = joined([fourBytes(data.length - type.length), data, fourBytes(crc32(data))]);
   return joined([png.subarray(0, AFTER_HEADER), chunk, png.subarray(AFTER_HEADER)]);

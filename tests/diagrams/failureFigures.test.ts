@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { renderDesign } from '../../src/api/renderDesign.ts';
 import { once } from '../../src/core/lazy.ts';
 import type { Design } from '../../src/core/model/design.ts';
+import { diagramTree } from '../../src/diagram/model/diagramTree.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { everyNth, sample } from '../support/full.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
@@ -60,12 +61,13 @@ function collisions(picture: Picture): string[] {
 async function expectHeld(design: Design, style: string, view: string | undefined, most: number): Promise<void> {
   const healthy = await render(design, { style, view });
   const healthyCollisions = once(() => collisions(healthy.picture));
-  const { cards, boxes } = engine.draw(engine.analyze(design), []);
+  const before = engine.draw(engine.analyze(design), []);
+  const { cards } = before;
   const rows = new Set(cards.cards.flatMap((card) => card.rows.flatMap((row) => [row.id, row.elementId])));
   for (const elementId of failuresOf(design, most)) {
     const failure = await render(design, { style, view, fail: [elementId] });
     expect(failure.warnings, elementId).toEqual([]);
-    const now = once(() => engine.draw(engine.analyze(design, [{ type: 'fail', elementId }]), []).boxes);
+    const now = once(() => engine.draw(engine.analyze(design, [{ type: 'fail', elementId }]), []));
     const isLeftOut = (id: string): boolean => {
       const element = design.elements[id.replace(/^(box|group)-/, '')];
       if (!element) return true;
@@ -75,9 +77,9 @@ async function expectHeld(design: Design, style: string, view: string | undefine
           ['service', 'mount', 'network', 'floating-address'].includes(element.type) ||
           (id.startsWith('box-') && !['box', 'tier'].includes(element.type))
         );
-      // A box that has failed over either stays and names its server, or moves into room that the server has left for it.
-      const parentIn = (all: typeof boxes) => all.find((box) => box.elementId === element.id)?.parentId;
-      return !failure.svg.includes('now on') && parentIn(now()) !== parentIn(boxes);
+      // A box or frame that has failed over either stays and names its server, or moves into room that the server has left for it.
+      const parentIn = (diagram) => diagramTree(diagram).pathOf(element.id).join();
+      return !failure.svg.includes('now on') && parentIn(now()) !== parentIn(before);
     };
     const ids = [...healthy.picture.boxes.keys(), ...healthy.picture.ellipses.keys()].filter((id) => !isLeftOut(id));
     expectSamePlaces(failure.picture, healthy.picture, ids, elementId);

@@ -63,3 +63,29 @@ test('a figure that cannot be read at its width has a warning', async () => {
 test.each([0, NaN, '170', 5_000])('the width %s is refused', async (width) => {
   await expect(renderDesign(templateNamed('nas'), { width })).rejects.toThrow('millimeters from 50 to 2000');
 });
+
+test('a figure that is too tall for a slide has a warning', async () => {
+  const warnings = [];
+  await renderDesign(templateNamed('groupware'), {
+    style: 'workbench',
+    view: 'everything',
+    width: 300,
+    onWarning: (text) => warnings.push(text),
+  });
+  expect(warnings).toEqual([expect.stringContaining('taller than its page')]);
+});
+
+test('a PNG has the width of its page in print', async () => {
+  const png = Buffer.from(
+    await renderDesign(templateNamed('san-fabrics'), { format: 'png', style: 'workbench', width: 170 }),
+  );
+  expect((1_000 * png.readUInt32BE(16)) / png.readUInt32BE(png.indexOf('pHYs') + 4)).toBeCloseTo(170, 1);
+});
+
+test.each(TEMPLATES)('compact servers are narrower in %s', async (_id, design) => {
+  const widthWithout = async (...layers) => {
+    const { items } = await drawingOf(patchView(design, { hiddenLayers: [...design.view.hiddenLayers, ...layers] }));
+    return items.reduce((sum, { key, frame }) => sum + (key.startsWith('group server-') ? frame.width : 0), 0);
+  };
+  expect(await widthWithout('details')).toBeLessThan(0.85 * (await widthWithout()));
+});

@@ -11,12 +11,20 @@ import { tiledDrawingOf } from './tiledDrawingOf.ts';
 
 const row = (...items) => ({ direction: 'row', items });
 const column = (...items) => ({ direction: 'column', items });
-const layoutOf = async (design, style) => (await tiledDrawingOf(engine.drawSections(engine.analyze(design)), [], style)).layout();
+const layoutOf = async (design, style) =>
+  (await tiledDrawingOf(engine.drawSections(engine.analyze(design)), [], style)).layout();
 const gridAround = async (design, id, style) => siblingsOf(await layoutOf(design, style), id).grid;
 
 const CHAIN = putElements(
   engine.newDesign(''),
-  ['a', 'b', 'c'].map((id, order, ids) => ({ id, type: 'box', name: id, icon: 'none', order, callsIds: ids.slice(order + 1, order + 2) })),
+  ['a', 'b', 'c'].map((id, order, ids) => ({
+    id,
+    type: 'box',
+    name: id,
+    icon: 'none',
+    order,
+    callsIds: ids.slice(order + 1, order + 2),
+  })),
 );
 const PLACED = patchView(CHAIN, { grid: row('c', column('b', 'a')) });
 
@@ -31,7 +39,9 @@ describe.each(['workbench', 'docs'])('in the %s style', (style) => {
       ['below', column('a', 'b', 'c')],
     ]) {
       const siblings = siblingsOf(await layoutOf(design, style), 'c');
-      const moved = slotsToward(siblings, 'c', side).map((slot) => moveToSlot(siblings, ['c'], slot)).find(Boolean);
+      const moved = slotsToward(siblings, 'c', side)
+        .map((slot) => moveToSlot(siblings, ['c'], slot))
+        .find(Boolean);
       design = patchView(design, { grid: gridToStore(moved, design.view.grid) });
       expect(await gridAround(design, 'c', style)).toEqual(expected);
     }
@@ -48,8 +58,13 @@ describe.each(['workbench', 'docs'])('in the %s style', (style) => {
 
   test('the servers of a hidden cluster take its place', async () => {
     const nas = templateNamed('nas');
-    const design = patchView(nas, { grid: column('filer-nas1', 'cluster-kolab'), hiddenLayers: [...nas.view.hiddenLayers, 'clusters'] });
-    expect(await gridAround(design, 'filer-nas1', style)).toEqual(column('filer-nas1', row('server-kolab1', 'server-kolab2')));
+    const design = patchView(nas, {
+      grid: column('filer-nas1', 'cluster-kolab'),
+      hiddenLayers: [...nas.view.hiddenLayers, 'clusters'],
+    });
+    expect(await gridAround(design, 'filer-nas1', style)).toEqual(
+      column('filer-nas1', row('server-kolab1', 'server-kolab2')),
+    );
   });
 });
 
@@ -70,4 +85,13 @@ test.each([
 ])('bad grid %# is refused with its cause', (grid, cause) => {
   const text = JSON.stringify(patchView(CHAIN, { grid: 'GRID' })).replace('"GRID"', grid);
   expect(JSON.stringify(engine.load(text).error)).toContain(cause);
+});
+
+test('the links of a replica set join neighbors in any order of its servers', async () => {
+  const design = templateNamed('gluster-arbiters');
+  const [a, b, c] = engine
+    .draw(engine.analyze(design), [])
+    .cards.frames.find(({ memberIds }) => memberIds.length === 3).memberIds;
+  const { routes } = await layoutOf(patchView(design, { grid: row(c, a, b) }));
+  expect([...routes.values()].filter(({ joinsRows }) => joinsRows)).toHaveLength(4);
 });

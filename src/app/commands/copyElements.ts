@@ -1,11 +1,15 @@
-import type { Verdict } from '#core/edits/verdict.ts';
-import type { Design } from '#core/model/design.ts';
-import type { ElementBase, ElementId } from '#core/model/element.ts';
 import type { PastePlace } from '#clipboard/clipboard.ts';
 import { printPart } from '#clipboard/partText.ts';
+import { mapEdit, type Verdict } from '#core/edits/verdict.ts';
+import type { Design } from '#core/model/design.ts';
+import { bySiblingOrder } from '#core/model/designIndex.ts';
+import type { ElementBase, ElementId } from '#core/model/element.ts';
+import { EMPTY_GRID, idsIn, joinGrids, mapGrid } from '#core/model/grid.ts';
+import { groupBy } from '#core/model/groupBy.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { selectedElements } from '../state/selection.ts';
 import { openDialog } from '../state/shellState.ts';
+import { patchShownView, shownView } from '../state/shownView.ts';
 import { applyVerdict, currentDesign, notify, select, useEditor } from '../state/store.ts';
 import { focusNewElement, focusedViewOf } from './focusNewElement.ts';
 import { findLastCut } from './lastCut.ts';
@@ -61,9 +65,31 @@ export function duplicate(
 /** Applies the paste or duplicate edit if it is allowed, and selects the copies. */
 function takeCopies(verdict: Verdict, chosen: readonly ElementBase[]): boolean {
   const before = currentDesign().elements;
-  const isDone = applyVerdict(verdict);
+  const isDone = applyVerdict(
+    mapEdit(verdict, (edit) => (design, newId) => besideOriginals(design, edit(design, newId), chosen)),
+  );
   if (isDone) selectCopies(before, chosen);
   return isDone;
+}
+
+/** Puts the copy of each element that the author has placed on its right, unless the copy has a place or is in another container. */
+function besideOriginals(before: Design, after: Design, chosen: readonly ElementBase[]): Design {
+  const { grid } = shownView(after);
+  if (grid === undefined) return after;
+  const [tree, placed] = [engine.nesting(after), new Set(idsIn(grid))];
+  const placeOf = ({ id, type }: ElementBase): string => `${type} ${tree.containerOf(id)}`;
+  const copies = groupBy(
+    Object.values(after.elements)
+      .filter(({ id }) => !before.elements[id] && !placed.has(id))
+      .sort(bySiblingOrder),
+    placeOf,
+  );
+  const copyOf = new Map(
+    [...groupBy(chosen.toSorted(bySiblingOrder), placeOf)].flatMap(([place, own]) =>
+      own.map(({ id }, at) => [id, copies.get(place)?.[at]?.id] as const),
+    ),
+  );
+  return patchShownView(after, { grid: mapGrid(grid, (id) => joinGrids('row', [id, copyOf.get(id) ?? EMPTY_GRID])) });
 }
 
 /** Selects the copies of the selected elements, but not the copies of their dependencies. */

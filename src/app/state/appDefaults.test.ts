@@ -15,7 +15,12 @@ test.each([...engine.templates, ...productionExamples])(
     const design = engine.startFrom(template);
     const inApp = withAppDefaults(design);
     const rulesOf = (one: Design): readonly string[] => engine.analyze(one).findings.map(({ ruleId }) => ruleId);
-    expect(patchViews(engine.setTargetOs(inApp.targetOs)(design, (type) => type), () => ({ pageWidth: 170 }))).toEqual(inApp);
+    expect(
+      patchViews(
+        engine.setTargetOs(inApp.targetOs)(design, (type) => type),
+        () => ({ pageWidth: 170 }),
+      ),
+    ).toEqual(inApp);
     expect(rulesOf(inApp)).toEqual(rulesOf(design));
   },
 );

@@ -4,7 +4,16 @@ import { extname, join } from 'node:path';
 import { oneOf } from '#api/options.ts';
 import { renderDesign, renderViews, type UncheckedViewsOptions } from '#api/renderDesign.ts';
 import { findOutdated, PAGE_FORMATS } from '#figures/printFigures.ts';
-import { choiceOption, listOption, readArguments, repeatedOption, singleArgument, textOption, UsageError, type Arguments } from '../arguments.ts';
+import {
+  choiceOption,
+  listOption,
+  readArguments,
+  repeatedOption,
+  singleArgument,
+  textOption,
+  UsageError,
+  type Arguments,
+} from '../arguments.ts';
 import { EXIT, Failure, printError, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { isStandardOutput, refuseToReplaceInput, writeOutput } from '../io/output.ts';

@@ -4,7 +4,15 @@ import type { Grid } from './grid.ts';
 import type { LoadProblem } from './integrity.ts';
 import { MAX_NAME_LENGTH } from './nameLength.ts';
 import { ELEMENT_ID } from './reference.ts';
-import { MAX_CAPTION_LENGTH, MAX_SCENARIO_LENGTH, MAX_VIEW_NAME_LENGTH, MAX_VIEWS, viewName, viewsOf, whyNotViewName } from './views.ts';
+import {
+  MAX_CAPTION_LENGTH,
+  MAX_SCENARIO_LENGTH,
+  MAX_VIEW_NAME_LENGTH,
+  MAX_VIEWS,
+  viewName,
+  viewsOf,
+  whyNotViewName,
+} from './views.ts';
 
 const id = z.string().regex(ELEMENT_ID);
 const name = z.string().max(MAX_VIEW_NAME_LENGTH);

@@ -6,12 +6,13 @@ export function compactCards({ cards, frames, links }: ResolvedCards): ResolvedC
 }
 
 function compactCard(card: Card): Card {
-  if (card.rows.length === 0 || card.role === 'network') return card;
+  if ((card.rows.length === 0 && card.role !== 'server') || card.role === 'network') return card;
   const services = card.rows.filter((row) => row.icon === 'service');
   const running = services.filter((row) => !row.isStandby);
   const hidden = card.rows.filter((row) => !row.isStandby && !services.includes(row));
   return {
     ...card,
+    isNarrow: true,
     alsoIds: [...card.alsoIds, ...hidden.flatMap((row) => [row.elementId, ...row.alsoIds])],
     rows: inOneRow(running.length > 0 ? running : services),
   };
@@ -26,6 +27,7 @@ function inOneRow(rows: readonly Row[]): Row[] {
   return [
     {
       ...first,
+      isNarrow: true,
       alsoIds: [...first.alsoIds, ...others.flatMap((row) => [row.elementId, ...row.alsoIds])],
       label: names(rows),
       details: bad.length > 0 && bad.length < rows.length ? [`affected: ${names(bad)}`] : [],

@@ -71,7 +71,7 @@ export function drawCardHeader(
   return [
     ...(card.icon === 'none' ? [] : [icon]),
     ...drawLines(lines, rect, palette.ink, palette),
-    ...(card.state === undefined || isBox(card) ? [] : drawPill(card.state, rect, palette)),
+    ...(card.state === undefined || isBox(card) || card.isNarrow ? [] : drawPill(card.state, rect, palette)),
     ...(worst === undefined ? [] : drawBadge(worst, [rect.x + rect.width - 3, rect.y + 1], palette)),
   ];
 }
@@ -120,7 +120,9 @@ export function drawRow(
       ? [drawIcon(row.icon, center, isFact ? 11 : 14, iconColor)]
       : drawBadge(worst, center, palette)),
     ...drawLines(lines, rect, row.isStandby ? palette.softInk : palette.ink, palette),
-    ...(row.state.tone === 'plain' ? [] : [{ ...scaled(state, lines[0]?.scale), textAnchor: 'end' } as const]),
+    ...(row.state.tone === 'plain' || row.isNarrow
+      ? []
+      : [{ ...scaled(state, lines[0]?.scale), textAnchor: 'end' } as const]),
   ];
 }
 

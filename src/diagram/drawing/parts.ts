@@ -1,5 +1,6 @@
 import { memoize } from '#core/lazy.ts';
 import type { ElementId } from '#core/model/element.ts';
+import { idsIn } from '#core/model/grid.ts';
 import { arrangeCards } from '../cards/arrangeCards.ts';
 import { cardGraph } from '../graphs/cardGraph.ts';
 import { docsGraph } from '../graphs/docsGraph.ts';
@@ -66,9 +67,10 @@ export function cardParts(diagram: Diagram, fit?: (card: TypesetCard) => Typeset
     hasDiagonals: lines === 'straight',
     maxWidth: layoutWidthFor(placement.pageWidth, 'workbench'),
   };
+  const placed = new Map(idsIn(placement.grid).map((id, at) => [id, at]));
   const look = { isOutlined: frames === 'outlined', isRounded: lines === 'curved' };
   const parts = arrangeCards(diagram.cards).map((arrangement): Part => {
-    const content = cardGraph(arrangement, fit);
+    const content = cardGraph(arrangement, placed, fit);
     const typeset = [...content.cards.values()].map(({ card }) => card);
     const cards = [...typeset, ...content.networks.values()];
     return {

@@ -6,6 +6,7 @@ import { busLabelWidth, detourLabelOf, labelWidth, withWrappedLabel } from '../t
 import { isBox, LINE_HEIGHT } from '../typeset/typesetCard.ts';
 import { typesetPeers, type TypesetCard } from '../typeset/typesetPeers.ts';
 import { FRAME, typesetTitle } from '../typeset/typesetTitle.ts';
+import { chainNeighbors } from './chainNeighbors.ts';
 
 /** A connected component in the workbench style: its graph, and what each node and edge shows. */
 export interface CardGraph extends Pick<LayoutGraph, 'nodes' | 'edges'> {
@@ -17,9 +18,10 @@ export interface CardGraph extends Pick<LayoutGraph, 'nodes' | 'edges'> {
 
 const BUS = { height: 20, line: 44 };
 
-/** `fit` can give a card another size. */
+/** `placed` numbers the ids of the stored grid. `fit` can give a card another size. */
 export function cardGraph(
   { blocks, edges, position }: Arrangement,
+  placed: ReadonlyMap<string, number>,
   fit = (card: TypesetCard): TypesetCard => card,
 ): CardGraph {
   const nodes: LayoutNode[] = [];
@@ -68,12 +70,19 @@ export function cardGraph(
     for (const { network } of block.buses) addBus(network, around(0, block.cards.length - 1), true);
   }
 
+  const entries = new Map(nodes.map(({ id, parentId }, at) => [id, { parentId, at }]));
+  const placeOf = (id: string): number => {
+    const { parentId = PAGE, at = 0 } = entries.get(id) ?? {};
+    return (
+      (placed.get(id) ?? placed.get(parentId) ?? placed.size + (entries.get(parentId)?.at ?? 0)) + at / nodes.length
+    );
+  };
   const outer = new Map(blocks.map(({ id, spans }) => [id, spans[0]?.id]));
   const nodeAt = ({ blockId, cardId }: EdgeEnd, own: LinkEnd): string =>
     drawnAs.get(own.cardId) ?? cardId ?? drawnAs.get(outer.get(blockId) ?? blockId) ?? blockId;
   const lines = [
     ...blocks
-      .flatMap((block) => [...block.links, ...block.buses.flatMap((bus) => bus.links)])
+      .flatMap((block) => [...chainNeighbors(block.links, placeOf), ...block.buses.flatMap((bus) => bus.links)])
       .map((link) => ({ link, ends: [link.from.cardId, link.to.cardId] as const })),
     ...edges.map(({ link, upper, lower, isUpward }) => ({
       link,

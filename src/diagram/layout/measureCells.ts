@@ -180,7 +180,7 @@ function gapBefore(at: number, { axis, items, isRigid, spans }: SplitDraft, tree
     .filter(({ last }) => last === at)
     .map(({ lifted: { edge } }) => extentOf(axis === 0 ? edge.label : (edge.detourLabel ?? edge.label), axis));
   const label =
-    Math.max(0, ...labels) + (axis === 0 && ending.some(({ lifted: { edge } }) => edge.rows && edge.label) ? 12 : 0);
+    Math.max(0, ...labels) + (axis === 0 && ending.some(({ lifted: { edge } }) => edge.rows && edge.label) ? 18 : 0);
   const buses = items.slice(at - 1, at + 1).filter(isBuses);
   if (axis === 1 && items[at]?.node?.bus?.isLocal) return GAP.localBus;
   if (buses.length === 2) return GAP.bus / (axis + 1);

@@ -116,7 +116,7 @@ export function rankUnits(graph: LayoutGraph, id: string, rankings: Rankings): U
   const neighborsOf = (unit: Unit): string =>
     ties.get(unit)?.every(({ other }) => other?.nodes[0].keepsOrder)
       ? 'fixed'
-      : [...new Set(ties.get(unit)?.map(({ other }) => other?.nodes[0].id))].sort().join();
+      : [...new Set(ties.get(unit)?.map(({ other }) => other?.nodes[0].id ?? PAGE))].sort().join();
   const aimOf = memoize((unit: Unit) => ({
     at: (ties.get(unit) ?? [])
       .map(({ end, other = unit }) => indexOf(other) * graph.nodes.length + tree.indexOf(end))

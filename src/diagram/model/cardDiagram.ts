@@ -17,6 +17,8 @@ export interface Row {
   readonly details: readonly string[];
   readonly state: RowState;
   readonly isStandby: boolean;
+  /** The state is below the label instead of beside it. */
+  readonly isNarrow?: boolean;
   readonly isGroup: boolean;
   readonly color: number | undefined;
 }
@@ -27,6 +29,8 @@ export interface Card extends Omit<CardPart, 'part' | 'layer' | 'docs' | 'siteId
   readonly enclosureIds: readonly ElementId[];
   readonly state: 'active' | 'passive' | 'failed' | 'fenced' | 'cut off' | 'unavailable' | undefined;
   readonly rows: readonly Row[];
+  /** The state is below the title instead of beside it. */
+  readonly isNarrow?: boolean;
   readonly sortKey: SortKey;
 }
 

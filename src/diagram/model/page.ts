@@ -1,25 +1,29 @@
+import { PAGE_WIDTHS } from '#core/model/design.ts';
 import type { DrawingStyle } from './theme.ts';
 
 /** Space around the diagram, in points. */
 export const MARGIN: Readonly<Record<DrawingStyle, number>> = { docs: 8, workbench: 16 };
 
 /** The smallest text that can be read in print, in typographic points. */
-export const READABLE_SIZE = 6;
+const READABLE_SIZE = 6;
 
 /** The smallest text of either style, in the units of the drawing. */
 const SMALLEST_FONT = 11;
-const PIXELS_PER_MM = 96 / 25.4;
+export const PIXELS_PER_MM = 96 / 25.4;
 export const POINTS_PER_PIXEL = 0.75;
 const LEAST_SCALE = READABLE_SIZE / POINTS_PER_PIXEL / SMALLEST_FONT;
-/** The text area of A4 is 170 × 250 mm. */
-const PAGE_RATIO = 250 / 170;
+
+/** The height that goes with a page width, in millimeters: that of a slide below its title, or else of an upright page such as A4's 170 × 250. */
+function pageHeightFor(pageWidth: number): number {
+  return pageWidth === PAGE_WIDTHS.slide ? pageWidth / 2 : (pageWidth * 250) / 170;
+}
 
 /** The greatest width of a layout whose text can be read at a page width in millimeters. */
 export function layoutWidthFor(pageWidth: number | undefined, style: DrawingStyle): number | undefined {
   return pageWidth && Math.floor((pageWidth * PIXELS_PER_MM) / LEAST_SCALE) - 2 * MARGIN[style];
 }
 
-/** The scale at which a drawing fits the page width. It also fits the height of an upright page, if its text stays readable. */
+/** The scale at which a drawing fits the page width. It also fits the page's height, if its text stays readable. */
 export function scaleToPage(
   size: { readonly width: number; readonly height: number },
   pageWidth: number | undefined,
@@ -29,6 +33,19 @@ export function scaleToPage(
   return Math.min(
     1,
     width / size.width,
-    Math.max((width * PAGE_RATIO) / size.height, READABLE_SIZE / POINTS_PER_PIXEL / smallestFont),
+    Math.max(
+      (pageHeightFor(pageWidth ?? Infinity) * PIXELS_PER_MM) / size.height,
+      READABLE_SIZE / POINTS_PER_PIXEL / smallestFont,
+    ),
   );
+}
+
+/** Why an image does not suit its page, if it does not. Its height is in pixels. */
+export function misfitOf(
+  { height, textSize }: { readonly height: number; readonly textSize: number },
+  pageWidth: number | undefined,
+): 'too small' | 'too tall' | undefined {
+  if (pageWidth === undefined) return undefined;
+  if (textSize < READABLE_SIZE - 0.05) return 'too small';
+  return height / PIXELS_PER_MM > pageHeightFor(pageWidth) + 0.5 ? 'too tall' : undefined;
 }

@@ -14,7 +14,10 @@ export function fitCard(own: TypesetCard, place: TypesetCard): TypesetCard | und
     const lines = rect && fitLines((width) => typesetRow(row, width), rect);
     return lines ? [{ row, rect, lines }] : [];
   });
-  const lines = isBox(card) ? fitBox(card, place.rect) : typesetHeader(card, place.rect.width).lines;
+  const lines =
+    isBox(card) || card.isNarrow
+      ? fitBox(card, { ...place.rect, height: place.headerHeight })
+      : typesetHeader(card, place.rect.width).lines;
   const hasAllRows =
     rows.length === own.rows.length && new Set(rows.map(({ rect }) => rect)).size === place.rows.length;
   return lines && hasAllRows ? { ...place, card, lines, rows } : undefined;

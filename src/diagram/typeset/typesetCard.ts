@@ -11,13 +11,12 @@ export const FONTS = {
 } as const satisfies Readonly<Record<string, Font>>;
 
 /** The dimensions of a card, in points. */
-export const CARD = { textLeft: 30, padding: 9, minWidth: 132, maxWidth: 264 } as const;
+export const CARD = { textLeft: 30, padding: 9, narrowWidth: 96, minWidth: 132, maxWidth: 264 } as const;
 
 /** The dimensions of a box or an empty frame. Without an icon, its text starts at the padding. */
 export const BOX = { padding: 12, minWidth: 84, maxWidth: 204, maxLines: 16 } as const;
 
 export const LINE_HEIGHT = 14;
-const MAX_LINES = 4;
 /** A detail moves below its label rather than making a card wider than this. */
 const MAX_INLINE_WIDTH = 240;
 const SEPARATOR = ' · ';
@@ -50,10 +49,15 @@ export function cardWidth(card: Card): number {
     ...card.subtitles.map((text) => widthOf(text, 'detail')),
   );
   const width = CARD.textLeft + Math.max(header, ...card.rows.map(rowWidth)) + CARD.padding;
-  return Math.min(CARD.maxWidth, Math.max(CARD.minWidth, Math.ceil(width / 12) * 12));
+  return Math.min(
+    CARD.maxWidth,
+    Math.max(card.isNarrow ? CARD.narrowWidth : CARD.minWidth, Math.ceil(width / 12) * 12),
+  );
 }
 
 function rowWidth(row: Row): number {
+  // A list of services wraps.
+  if (row.isNarrow) return Math.min(CARD.narrowWidth, widthOf(row.label, 'label'));
   const head = widthOf(row.label, labelFont(row)) + stateRoom(row);
   const details = widthOf(row.details.join(SEPARATOR), 'detail');
   const inline = head + details + 6;
@@ -67,7 +71,14 @@ export function typesetHeader(card: Card, width: number): TextBlock {
   if (isBox(card)) return typesetBox(card, width);
   const room = width - CARD.textLeft - CARD.padding;
   const title = wrap(card.title, room - pillRoom(card), 'title');
-  const lines = stack([...title, ...wrapDetails(card.subtitles, room)], 20);
+  const lines = stack(
+    [
+      ...title,
+      ...wrapDetails(card.subtitles, room),
+      ...stateLine(card.isNarrow && card.state, card.state !== 'active' && card.state !== 'passive'),
+    ],
+    20,
+  );
   return { lines, height: 16 + Math.max(1, lines.length) * LINE_HEIGHT - (lines.length > 1 ? 2 : 0) };
 }
 
@@ -122,12 +133,19 @@ export function typesetRow(row: Row, width: number): TextBlock {
   const isInline = isCompact(row) && details !== '' && after + widthOf(details, 'detail') <= room - stateRoom(row);
   const lines = isInline
     ? [...stack(label, baseline), { text: details, font: 'detail', x: CARD.textLeft + after, y: baseline } as const]
-    : stack([...label, ...wrapDetails(row.details, room)], baseline);
+    : stack(
+        [
+          ...label,
+          ...wrapDetails(row.details, room),
+          ...stateLine(row.isNarrow && row.state.tone !== 'plain' && row.state.word, row.state.tone === 'bad'),
+        ],
+        baseline,
+      );
   return { lines, height: padding + (isInline ? 1 : Math.max(1, lines.length)) * LINE_HEIGHT };
 }
 
-function isCompact({ section }: Row): boolean {
-  return section === 'fact' || section === 'service';
+function isCompact({ section, isNarrow }: Row): boolean {
+  return !isNarrow && (section === 'fact' || section === 'service');
 }
 
 function labelFont({ section }: Row): keyof typeof FONTS {
@@ -137,7 +155,8 @@ function labelFont({ section }: Row): keyof typeof FONTS {
 /** The longest usual state text of a row in each card section, used to reserve its width. */
 const LONGEST_STATES = { fact: 'failed', service: 'stopped', mount: 'read-write', disk: 'Secondary' } as const;
 
-function stateRoom({ section, state, icon }: Row): number {
+function stateRoom({ section, state, icon, isNarrow }: Row): number {
+  if (isNarrow) return 0;
   const shown = state.tone === 'plain' ? '' : state.word;
   // An address has no state.
   const usual = section === 'fact' && icon === 'network' ? '' : LONGEST_STATES[section];
@@ -149,14 +168,18 @@ export function pillWidth(state: string): number {
   return widthOf(state, 'state') + 14;
 }
 
-function pillRoom({ role }: Card): number {
-  return pillWidth(role === 'server' ? 'passive' : 'failed') + 6;
+function pillRoom({ role, isNarrow }: Card): number {
+  return isNarrow ? 0 : pillWidth(role === 'server' ? 'passive' : 'failed') + 6;
 }
 
 type Unplaced = Pick<TextLine, 'text' | 'font'>;
 
 function wrap(text: string, room: number, font: keyof typeof FONTS): Unplaced[] {
-  return wrapText(singleLine(text), room, FONTS[font], MAX_LINES).map((line) => ({ text: line, font }));
+  return wrapText(singleLine(text), room, FONTS[font], Infinity).map((line) => ({ text: line, font }));
+}
+
+function stateLine(text: string | false | undefined, isBad: boolean): Unplaced[] {
+  return text ? [{ text, font: isBad ? 'state' : 'detail' }] : [];
 }
 
 /** Puts as many details on a line as fit. */

@@ -5,7 +5,21 @@ import { diagram } from './diagram/parts.ts';
 import { edits } from './edits/index.ts';
 import { connections } from './generate/connections.ts';
 import { claims } from './model/claims.ts';
-import { Address, Arrow, Box, Disk, FailureDomain, Filesystem, Frame, Mount, Network, Server, Service, Site, Tier } from './model/elements/index.ts';
+import {
+  Address,
+  Arrow,
+  Box,
+  Disk,
+  FailureDomain,
+  Filesystem,
+  Frame,
+  Mount,
+  Network,
+  Server,
+  Service,
+  Site,
+  Tier,
+} from './model/elements/index.ts';
 import { FloatingAddress } from './model/floatingAddresses.ts';
 import { placeholderCandidates } from './model/placeholderCandidates.ts';
 import { unlistedElements } from './model/unlistedElements.ts';

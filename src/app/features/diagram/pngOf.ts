@@ -2,6 +2,7 @@ import type { Design } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { succeed, type Result } from '#core/result.ts';
 import { embedDesignInPng } from '#diagram/image/extractDesignFromPng.ts';
+import { withPrintSize } from '#diagram/image/pngSize.ts';
 import type { SvgImage } from '#diagram/image/printImage.ts';
 import { renderPng } from '#platform/png.ts';
 
@@ -16,6 +17,6 @@ export async function pngOf(
 ): Promise<Result<Uint8Array, string>> {
   const png = await renderPng(image.text, image, scale);
   if (!png.ok) return png;
-  const bytes = new Uint8Array(await png.value.arrayBuffer());
+  const bytes = withPrintSize(new Uint8Array(await png.value.arrayBuffer()), image);
   return succeed(design ? embedDesignInPng(bytes, printDesign(design)) : bytes);
 }

@@ -34,12 +34,11 @@ export function useLayoutTransition(
     // Start just before painting, because a drop changes the viewport in a second render.
     const frame = requestAnimationFrame(() => {
       const before = painted.current;
-      const isAnimated = isSmall(drawing) && !stillness.matches;
-      const now = isAnimated
+      const now = isSmall(drawing)
         ? { drawing, viewport, items: new Map(items.map((one) => [one.item.key, one])) }
         : undefined;
       painted.current = now;
-      if (!before || !now || before.drawing === drawing || isByKey.current) return;
+      if (!before || !now || before.drawing === drawing || isByKey.current || stillness.matches) return;
       items.forEach((one, at) => {
         const motion = motionOf(one, before, now);
         if (motion) parts.current?.children[at]?.animate(motion, { duration: GLIDE_MS, easing: 'ease-out' });

@@ -43,7 +43,7 @@ function offMarker(id, marker, before, after) {
   });
 }
 
-async function dropAtRandom(start, style, seed) {
+async function expectDropsToLand(start, style, seed) {
   const numbers = fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 2_000 });
   const random = () => numbers.pop() / 1_000;
   const pick = (list) => list[Math.floor(random() * list.length)];
@@ -85,11 +85,11 @@ describe.each(['workbench', 'docs'])(
   'in the %s style, a drop lands at its marker and nothing else changes order',
   (style) => {
     test.each(TEMPLATES.map((entry, at) => [...entry, at]))('%s', (_id, design, at) =>
-      dropAtRandom(design, style, SEED + at),
+      expectDropsToLand(design, style, SEED + at),
     );
 
     describeShared('drawn designs', CASE_PATHS, () => {
-      test.each(CASES)('%s', (name) => dropAtRandom(caseNamed(name), style, SEED + name.length));
+      test.each(CASES)('%s', (name) => expectDropsToLand(caseNamed(name), style, SEED + name.length));
     });
   },
 );

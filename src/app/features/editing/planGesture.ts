@@ -105,7 +105,10 @@ export function planMove(pointer: Pointer, box: Box, along: readonly ElementId[]
         ? planAmong(pointer, box, along, [home.id])
         : stay;
     const hint = `${nameOf(design, box.id)} stays in ${nameOf(design, home.id)}. Drag farther to move it out.`;
-    return { ...inside, hint: inside.landing ? inside.hint : hint };
+    return {
+      ...inside,
+      hint: inside.landing ? `${inside.hint} within ${nameOf(design, home.id)}. Drag farther to move it out.` : hint,
+    };
   }
   const deleted = cachedDeletions(design, [box.id, targetId, ...along].join(' '), together);
   return withLanding(

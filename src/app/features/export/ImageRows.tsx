@@ -104,7 +104,7 @@ export function ImageRows({
   return (
     <>
       <ImagePreview svgImage={svgImage} look={choice} isTransparent={isTransparent} />
-      <PageFit view={view} style={choice.style} textSize={svgImage.textSize} />
+      <PageFit view={view} style={choice.style} image={svgImage} />
       <div className="flex flex-wrap gap-x-5 pb-2">
         <Tick label="Title" checked={hasTitle} onChange={setTitle} />
         <Tick label="Legend" checked={hasLegend} onChange={setLegend} />

@@ -1,6 +1,7 @@
 import type { View } from '#core/model/design.ts';
+import type { SvgImage } from '#diagram/image/printImage.ts';
 import { DETAILS_LAYER } from '#diagram/model/layerPresets.ts';
-import { READABLE_SIZE } from '#diagram/model/page.ts';
+import { misfitOf, PIXELS_PER_MM } from '#diagram/model/page.ts';
 import { setLayersShown } from '#diagram/model/setLayers.ts';
 import type { DrawingStyle } from '#diagram/model/theme.ts';
 import { autoArrange } from '../../commands/arrangeBoxes.ts';
@@ -16,26 +17,29 @@ function compactServers(): void {
 export function PageFit({
   view,
   style,
-  textSize,
+  image,
 }: {
   readonly view: View;
   readonly style: DrawingStyle;
-  readonly textSize: number;
+  readonly image: SvgImage;
 }) {
-  const size = textSize.toFixed(1);
-  const isTooSmall = Number(size) < READABLE_SIZE;
+  const misfit = misfitOf(image, view.pageWidth);
+  const size = [image.width, image.height].map((pixels) => Math.round(pixels / PIXELS_PER_MM)).join(' × ');
   return (
     <div className="flex flex-wrap items-end gap-x-3 gap-y-1 pb-2">
       <PageWidthField />
-      {view.pageWidth !== undefined && Number.isFinite(textSize) && (
+      {view.pageWidth !== undefined && Number.isFinite(image.textSize) && (
         <>
-          <p className={`py-1.5 text-sm ${isTooSmall ? 'text-bad' : 'text-muted'}`}>
-            Smallest text: {size} pt{isTooSmall && ', too small to read in print'}
+          <p className={`py-1.5 text-sm ${misfit ? 'text-bad' : 'text-muted'}`}>
+            {size} mm{misfit === 'too tall' && ', taller than the page'}. Smallest text: {image.textSize.toFixed(1)} pt
+            {misfit === 'too small' && ', too small to read in print'}
           </p>
-          {isTooSmall && style === 'workbench' && !view.hiddenLayers.includes(DETAILS_LAYER) && (
+          {misfit && style === 'workbench' && !view.hiddenLayers.includes(DETAILS_LAYER) && (
             <Button onClick={compactServers}>Use compact servers</Button>
           )}
-          {isTooSmall && view.grid !== undefined && <Button onClick={autoArrange}>Auto-arrange to fit</Button>}
+          {misfit && (view.grid ?? view.positions) !== undefined && (
+            <Button onClick={autoArrange}>Discard my arrangement</Button>
+          )}
         </>
       )}
     </div>

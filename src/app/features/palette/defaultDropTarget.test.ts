@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { engine } from '#engine/engine.ts';
 import { startEditor } from '#tests/support/editor.ts';
 import { defaultDropTarget } from './defaultDropTarget.ts';
 
@@ -63,4 +64,11 @@ test('if no server accepts a service, their reason is reported', () => {
   editor.drop('server');
   editor.drop('service-imap', 'alice');
   expect(labelOf(defaultDropTarget(editor.design, 'service-imap', []))).toMatch(/^IMAP already runs on alice/);
+});
+
+test.each(['frame', 'site', 'cluster'])('a %s goes around all selected servers', (item) => {
+  const editor = startEditor();
+  const ids = [editor.drop('server').id, editor.drop('server').id];
+  const design = defaultDropTarget(editor.design, item, ids).edit(editor.design);
+  expect(ids.map((id) => design.elements[engine.nesting(design).containerOf(id)].type)).toEqual([item, item]);
 });

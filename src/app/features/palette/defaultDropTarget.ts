@@ -1,15 +1,20 @@
-import type { Verdict } from '#core/edits/verdict.ts';
+import { allow, type Verdict } from '#core/edits/verdict.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { containersOf } from '#core/model/nesting.ts';
 import { DROP_NOT_SUPPORTED } from '#engine/createGestures.ts';
 import { engine } from '#engine/editorEngine.ts';
+import { wrapInContainer } from '../../commands/wrapInContainer.ts';
 
 /**
  * Where a click adds a palette item. Tries the selected element and its containers, then the top level (so a server joins no cluster unasked), then
  * the emptiest accepting container.
  */
 export function defaultDropTarget(design: Design, itemId: string, selection: readonly ElementId[]): Verdict {
+  // A container takes all that is selected, not only the first element.
+  const item = selection.length > 1 ? engine.palette.find(({ id }) => id === itemId) : undefined;
+  const around = item && wrapInContainer(design, selection, item);
+  if (around) return allow(around.label, () => around.design);
   const ask = (targetId: ElementId | undefined): Verdict => engine.dropVerdict(design, { new: itemId }, targetId);
   const tree = engine.nesting(design);
   const { index } = engine.analyze(design);

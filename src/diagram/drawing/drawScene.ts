@@ -123,16 +123,19 @@ export function drawScene(
       link.heads === 'both'
         ? `between ${from} and ${to}`
         : `${from} ${link.meaning === 'dependency' ? 'depends on' : 'to'} ${to}`;
+    const shapes = once(() => [
+      ...drawLink(placed, { palette, isRounded }),
+      ...(worst && hasBadges ? drawBadge(worst, badgePoint(placed, scene), palette) : []),
+    ]);
     return {
       key: `arrow ${link.id}`,
       elementId: link.elementId,
       alsoIds: link.alsoIds,
       kind: 'arrow',
       label: phrase(...link.label, text, link.isInterrupted ? 'interrupted' : '', describeFinding(worst)),
-      shapes: [
-        ...drawLink(placed, { palette, isRounded }),
-        ...(worst && hasBadges ? drawBadge(worst, badgePoint(placed, scene), palette) : []),
-      ],
+      get shapes() {
+        return shapes();
+      },
       connector: { fromKey: keyOf(ends[0]), toKey: keyOf(ends[1]), points, heads: link.heads },
     };
   });

@@ -62,6 +62,10 @@ export function createMeasurer(
   const tree = graphTree(graph);
   const known = new Map<string, Cell>();
   const starting = groupBy(tree.edges, ({ children }) => children[0]);
+  const entering = groupBy(
+    tree.edges.filter(({ edge, children }) => !edge.isReplication && edge.ends[1] !== children[1]),
+    ({ edge }) => edge.ends[1],
+  );
   const inward = groupBy(
     tree.edges.filter(({ children }) => children[0] === children[1]),
     ({ edge: { ends }, containerId, children }) => (ends[0] === ends[1] ? containerId : children[0]),
@@ -74,16 +78,15 @@ export function createMeasurer(
     const grid = contents.get(key)?.grid;
     if (!frame || grid === undefined) return leaf;
     const content = ofGrid(key, grid);
+    // A box that the title covers moves aside, so that lines can reach it from above.
+    const first = tree.nodeOf(idsIn(grid)[0] ?? key);
+    const lines = frame.isTitleCentered || first.frame || first.isRound ? 0 : (entering.get(first.id)?.length ?? 0);
+    const covered = lines === 0 ? 0 : Math.max(0, frame.title.width + 8 + 14 * Math.min(3, lines) - first.width);
     const inset = (axis: Axis, side: 0 | 1): number => {
       const room = (inward.get(key) ?? []).map(({ edge }) => 18 + axis * extentOf(edge.label, 1));
       const usual = axis === 1 && side === 0 ? frame.top : frame.padding + Math.max(0, ...room);
-      // Content that is narrower than the title moves aside, so that lines can reach it from above.
-      const isCovered =
-        axis + side === 0 &&
-        !frame.isTitleCentered &&
-        frame.title.width > content.size[0] + 100 &&
-        tree.edges.some(({ children, edge }) => children[1] === key && edge.ends[1] !== key);
-      return (isCovered ? frame.title.width - 30 : usual) + (extras.get(gapKey(leaf, axis, side)) ?? 0);
+      const aside = axis === 0 ? Math.min(covered, side === 0 ? Infinity : 4 * TRACK) : 0;
+      return usual + aside + (extras.get(gapKey(leaf, axis, side)) ?? 0);
     };
     for (const axis of AXES) size[axis] = Math.max(size[axis], inset(axis, 0) + content.size[axis] + inset(axis, 1));
     return {

@@ -1,6 +1,7 @@
 import { memoize } from '#core/lazy.ts';
 import type { DrawingItem } from '#diagram/drawing/drawing.ts';
 import type { Point, Rect } from '#diagram/layout/layout.ts';
+import { boundsAround, grow } from '#diagram/layout/rects.ts';
 import type { DrawnTile, TiledDrawing, TileItem } from '#diagram/tiles/tiledDrawing.ts';
 import type { Viewport } from './viewport.ts';
 
@@ -8,6 +9,9 @@ import type { Viewport } from './viewport.ts';
 const SMALL_DIAGRAM = 80;
 /** Pixels around the pane in which items are rendered too. They cover badges and the bends of curves. */
 const OVERSCAN = 48;
+
+/** How far a label can reach sideways and up or down from its line, in points. */
+const LABEL_REACH = [280, 60] as const;
 
 export function isSmall({ boxCount }: TiledDrawing): boolean {
   return boxCount <= SMALL_DIAGRAM;
@@ -49,14 +53,14 @@ export function touches(area: Rect, tile: DrawnTile, { x, y, width, height }: Re
 /** A rectangle around the frame, the line and the text of an item. No letter is wider than its font size. */
 const extentOf = memoize((item: DrawingItem): Rect => {
   const { frame, connector, bus } = item;
-  const points: Point[] = [...(connector?.points ?? []), ...(bus ?? [])];
+  // The shapes of a line are drawn only once it is in view.
+  if (connector) return grow(boundsAround(connector.points), ...LABEL_REACH);
+  const points: Point[] = [...(bus ?? [])];
   if (frame) points.push([frame.x, frame.y], [frame.x + frame.width, frame.y + frame.height]);
   for (const shape of frame ? [] : item.shapes) {
     if (shape.tag !== 'text') continue;
     const width = shape.text.length * shape.fontSize;
     points.push([shape.x - (shape.textAnchor ? width : 0), shape.y - shape.fontSize], [shape.x + width, shape.y]);
   }
-  const [xs, ys] = [points.map(([x]) => x), points.map(([, y]) => y)];
-  const [x, y] = [Math.min(...xs), Math.min(...ys)];
-  return { x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y };
+  return boundsAround(points);
 });

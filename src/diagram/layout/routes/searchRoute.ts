@@ -37,7 +37,7 @@ export interface FoundRoute {
 export type RouteSearch = (connection: Connection, trunks: readonly (readonly Point[])[]) => FoundRoute | undefined;
 
 /** Costs in points of length. */
-const COST = { bend: 30, foreignFrame: 500, border: 15, otherSide: 40, atRow: 150, offPort: 1.2 };
+const COST = { bend: 30, foreignFrame: 500, border: 15, otherSide: 40, farSide: 240, atRow: 150, offPort: 1.2 };
 /** The states that the exact searches of one graph may visit. Past its share, a search heads more directly for its goal. */
 const BUDGET = 600_000;
 /** How far along a very long side a line can end from the nearest place. */
@@ -59,7 +59,7 @@ export function createRouteSearch(grid: TrackGrid, obstacles: Obstacles, count: 
   const marks = new Uint16Array(tolls.length);
   const isGoal = new Uint16Array(tolls.length);
   const queue = new FlatQueue<number>();
-  const foreignFrame = isRough ? 30 : COST.foreignFrame;
+  const foreignFrame = isRough ? 45 : COST.foreignFrame;
   let run = 0;
 
   const search = (
@@ -134,6 +134,7 @@ export function createRouteSearch(grid: TrackGrid, obstacles: Obstacles, count: 
     grid.update();
     const [from, to] = connection.ends;
     const isLoop = from.id === to.id;
+    const axes = isRough && from.hasRows && connection.axis === 1 ? [connection.axis] : AXES;
     const crossesOtherFrame = (segment: Segment): boolean =>
       obstacles
         .near(boundsAround(segment))
@@ -151,10 +152,10 @@ export function createRouteSearch(grid: TrackGrid, obstacles: Obstacles, count: 
       return [state, { ...gate, cost: gate.cost + 2 * TOLL.crossing * crossings }];
     };
     const task: Task = {
-      starts: new Map(gatesOf(from, isLoop ? [0] : AXES, connection, grid)),
+      starts: new Map(gatesOf(from, isLoop ? [0] : axes, connection, grid)),
       goals: new Map([
         ...(joints.length === 0 || to.rect.height === 0 || to.isRound
-          ? gatesOf(to, isLoop ? [1] : AXES, connection, grid).map(withCrossings)
+          ? gatesOf(to, isLoop ? [1] : axes, connection, grid).map(withCrossings)
           : []),
         ...joints
           .flatMap((joint) => gatesOfTrunk(joint, grid))
@@ -186,7 +187,7 @@ function isDetour(points: readonly Point[]): boolean {
 }
 
 /** The weights of the remaining distance in successive searches. */
-const GREEDS = [1.01, 4, 30] as const;
+const GREEDS = [1.01, 6, 30] as const;
 
 interface Task {
   readonly starts: ReadonlyMap<number, Gate>;
@@ -207,10 +208,13 @@ function statesBeside(
 ): (readonly [number, number])[] {
   const [first, after] = grid.within(axis, rangeOf(grow(rect, 2.5), axis));
   const [start, end] = grid.within(across(axis), range);
-  return Array.from({ length: Math.max(0, end - start) }, (_, at) => {
-    const [column, row] = pointOn(axis, side === 0 ? first - 1 : after, start + at);
-    return [2 * (row * grid.tracks[0].length + column) + axis, grid.tracks[across(axis)][start + at] ?? 0];
-  });
+  const [columns, track, states] = [grid.tracks[0].length, side === 0 ? first - 1 : after, [] as [number, number][]];
+  for (let at = start; at < end; at += 1)
+    states.push([
+      2 * (axis === 0 ? at * columns + track : track * columns + at) + axis,
+      grid.tracks[across(axis)][at] ?? 0,
+    ]);
+  return states;
 }
 
 function gatesOf(
@@ -246,7 +250,10 @@ function gatesOf(
             ? COST.otherSide + 8 * Math.abs(port - end.rect.y - middleOf(row))
             : extra +
               weight * Math.abs(port - best) +
-              (isFacing ? 0 : COST.otherSide + Math.min(30, lengthOf(rangeOf(end.rect, axis)) / 4));
+              (isFacing
+                ? 0
+                : (axis === facingAxis ? COST.farSide : COST.otherSide) +
+                  Math.min(30, lengthOf(rangeOf(end.rect, axis)) / 4));
           return [state, { cost, rest: () => [borderPoint(end, axis, side, port)] }] as const;
         });
     }),

@@ -1,5 +1,6 @@
 // Changes that reach beyond the edited element: to the units of a service, to other hosts and to clients.
 import { describe, expect, test } from 'vitest';
+import { engine } from '../../src/engine/engine.ts';
 import { elementsOf } from '../import/findingsOf.ts';
 import { importedCluster } from '../import/runningCluster.ts';
 import { designOf } from '../support/designOf.ts';
@@ -259,4 +260,11 @@ test('the step that lifts the access list of a GlusterFS volume says so', () => 
   expect(planOf(restricted, patched(current, { [id]: { allow: ['*'] } })).steps[0].explanation).toContain(
     'Any host can then mount',
   );
+});
+
+test('removing the service that an address follows needs no manual step', () => {
+  const plan = planOf(postgres, engine.remove(postgres, [first(postgres, 'service').id]));
+  expect(outline(plan).filter((line) => line.startsWith('manual'))).toEqual([]);
+  expect(expectedCib(plan, 'before')).toContain('IPaddr2');
+  expect(expectedCib(plan, 'after')).not.toContain('IPaddr2');
 });

@@ -1,5 +1,5 @@
 import type { ConfigFile } from '#bundle/files/configFragment.ts';
-import { type ChangeStep } from '#bundle/plan/changeStep.ts';
+import type { ChangeStep } from '#bundle/plan/changeStep.ts';
 import { fromRunbook } from '#bundle/plan/fromRunbook.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
 import { isSameValue } from '#core/model/isSameValue.ts';
@@ -10,6 +10,7 @@ import { Disk } from '../../model/elements/disk.ts';
 import { Filesystem } from '../../model/elements/filesystem.ts';
 import { Mount } from '../../model/elements/mount.ts';
 import { Service } from '../../model/elements/service.ts';
+import { FloatingAddress } from '../../model/floatingAddresses.ts';
 import { isIscsiTarget } from '../../model/iscsiTarget.ts';
 import { isUnusedDisk } from '../../model/isUnusedDisk.ts';
 import { workloadOf } from '../../model/workload.ts';
@@ -21,8 +22,8 @@ import { fstabEdit } from './fstabSteps.ts';
 import { hostChecks, mountPointCheck, otherMountChecks } from './hostChecks.ts';
 import { hostsSteps, knownHostsFile, knownNames } from './hostsSteps.ts';
 import { initiatorSteps, logicalVolumeSteps } from './outsideSteps.ts';
-import { relocationsOf, relocationSteps, usesBinds } from './relocationSteps.ts';
 import { procedureFor } from './procedureFor.ts';
+import { relocationsOf, relocationSteps, usesBinds } from './relocationSteps.ts';
 import { requirePossible } from './requirePossible.ts';
 import { addServiceSteps, joiningHostsOf } from './serviceSteps.ts';
 import { isInPacemaker, unitSteps } from './unitSteps.ts';
@@ -131,7 +132,9 @@ function handlesField({ id, before, after }: ElementChange, field: string, conte
   if (after?.type === 'disk' && field === 'content') return context.before.index.referrers(id).length === 0;
   const isManaged = isInPacemaker(id, context.before) && isInPacemaker(id, context.after);
   if (field.includes('/')) return false;
-  if (after?.type === 'floating-address') return isManaged;
+  // An address that follows nothing any longer leaves the cluster, as a removed one does.
+  if (isA(FloatingAddress, after))
+    return isManaged || (after.followsId === undefined && isInPacemaker(id, context.before));
   if (isA(Service, after) && field === 'dataPath') return true;
   // An import names the unit only if the system that it assumes has another one.
   if (isA(Service, before) && isA(Service, after) && field === 'unit') {

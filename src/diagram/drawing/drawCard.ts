@@ -133,6 +133,6 @@ function drawLines(lines: readonly TextLine[], { x, y }: Rect, ink: string, pale
   });
 }
 
-function scaled(text: Shape & { tag: 'text' }, scale = 1): typeof text {
+export function scaled(text: Shape & { tag: 'text' }, scale = 1): typeof text {
   return { ...text, fontSize: roundCoordinate(text.fontSize * scale) };
 }

@@ -9,7 +9,7 @@ import { frameTone } from '../model/looks.ts';
 import type { Palette } from '../model/theme.ts';
 import { FRAME, TITLE_LINE_HEIGHT, typesetTitle } from '../typeset/typesetTitle.ts';
 import { describeFinding, drawBadge } from './drawBadge.ts';
-import { drawCardBody, drawCardHeader, drawRect, drawRow, drawText } from './drawCard.ts';
+import { drawCardBody, drawCardHeader, drawRect, drawRow, drawText, scaled } from './drawCard.ts';
 import type { DrawingItem, Shape } from './drawing.ts';
 import { drawBus, drawLink, drawSwitch, placeSwitches } from './drawLink.ts';
 import { badgePoint, type Anchor, type PlacedCard, type PlacedSpan, type Scene } from './scene.ts';
@@ -241,9 +241,12 @@ function drawFrame({ span: { frame }, rect }: PlacedSpan, palette: Palette, isOu
 function drawFrameTitle({ span, rect }: PlacedSpan, palette: Palette, worst: BadgeSeverity | undefined): Shape[] {
   const ink =
     frameTone(span.frame, palette) === palette.bad || span.frame?.cutOff !== undefined ? palette.bad.ink : palette.ink;
+  const { lines, width } = typesetTitle(span);
+  // In a failure figure, the title gets longer and the frame does not.
+  const scale = Math.min(1, (rect.width - 2 * FRAME.padding) / width);
   return [
-    ...typesetTitle(span).lines.map((line, at) =>
-      drawText(line, [rect.x + FRAME.padding, rect.y + 20 + at * TITLE_LINE_HEIGHT], 'title', ink),
+    ...lines.map((line, at) =>
+      scaled(drawText(line, [rect.x + FRAME.padding, rect.y + 20 + at * TITLE_LINE_HEIGHT], 'title', ink), scale),
     ),
     ...(worst === undefined ? [] : drawBadge(worst, [rect.x + rect.width - 4, rect.y + 2], palette)),
   ];

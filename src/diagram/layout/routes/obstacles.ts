@@ -89,7 +89,12 @@ function keysOf({ x, y, width, height }: Rect): number[] {
 }
 
 function titleArea({ title, padding, isTitleCentered }: NodeFrame, { x, y, width }: Rect): Rect {
-  return { ...title, x: x + (isTitleCentered ? (width - title.width) / 2 : padding), y: y + 6 };
+  return {
+    ...title,
+    width: Math.min(title.width, width - 2 * padding),
+    x: x + (isTitleCentered ? (width - title.width) / 2 : padding),
+    y: y + 6,
+  };
 }
 
 /** The line of a network can reach to its neighbors, or to the side of its container. */

@@ -52,8 +52,12 @@ export function toDiagram(
     frames: () => settings.frames,
     placement: () => ({
       ...settings,
-      containersOf: (id) =>
-        ancestorsOf(index, id).flatMap((one) => [one.id, ...(one.frameId === undefined ? [] : [one.frameId])]),
+      containers: new Map(
+        (settings.grid === undefined ? [] : index.elements).map(({ id }) => [
+          id,
+          ancestorsOf(index, id).flatMap((one) => [one.id, ...(one.frameId === undefined ? [] : [one.frameId])]),
+        ]),
+      ),
     }),
     groups: () => content.docs.groups,
     boxes: () => content.docs.boxes,

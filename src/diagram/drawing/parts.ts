@@ -129,7 +129,7 @@ function docsParts(diagram: Diagram): readonly Part[] {
 
 /** A stored grid can put any two things side by side, so it makes one part of all. */
 function withStoredGrid(parts: readonly Part[], diagram: Diagram): readonly Part[] {
-  const [[first], { grid, containersOf }] = [parts, diagram.placement];
+  const [[first], { grid, containers }] = [parts, diagram.placement];
   if (!first || grid === undefined) return parts;
   const nodes = parts.flatMap(({ graph }) => graph.nodes);
   const drawn = new Set(nodes.map(({ id }) => id));
@@ -137,7 +137,7 @@ function withStoredGrid(parts: readonly Part[], diagram: Diagram): readonly Part
     diagram.cards.frames.flatMap(({ elementId, memberIds }) => memberIds.map((id) => [id, elementId] as const)),
   );
   const hiddenAround = (id: string): string[] =>
-    [owners.get(id) ?? id, ...containersOf(id)].filter((one) => !drawn.has(one));
+    [owners.get(id) ?? id, ...(containers.get(id) ?? [])].filter((one) => !drawn.has(one));
   return [
     {
       graph: {

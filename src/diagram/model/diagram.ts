@@ -111,8 +111,8 @@ export interface DiagramNote {
 
 /** The settings of a view that only the layout reads. */
 export interface Placement extends Pick<ViewSettings, 'grid' | 'pageWidth' | 'workbenchDirection' | 'memberLayouts'> {
-  /** The plain frame and the locations around an element, drawn or not, innermost first. */
-  containersOf(id: ElementId): readonly ElementId[];
+  /** The plain frame and the locations around each element, drawn or not, innermost first. Empty without a grid. */
+  readonly containers: ReadonlyMap<ElementId, readonly ElementId[]>;
 }
 
 /** The diagram model, before layout: what is drawn, in which order, and the state of each element. */

@@ -4,8 +4,8 @@ import { withFields } from '#core/edits/edit.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
-import { isSameValue } from '#core/model/isSameValue.ts';
 import { configurationMistakes } from '#core/model/imported.ts';
+import { isSameValue } from '#core/model/isSameValue.ts';
 import { placeholderFields, unknownFields } from '#core/model/unknownFields.ts';
 import { engine } from '#engine/engine.ts';
 import { compareInputs, describeAmbiguity } from '#engine/findDifferences.ts';
@@ -128,7 +128,7 @@ function reportedChanges(
     const [id, field] = [elementIds.get(difference), difference.field];
     // Statements that a design cannot express are left alone.
     if (id !== undefined && field !== 'statements')
-      change(difference.change === 'added' ? (alignedIds.get(id) ?? id) : id, field === undefined ? [] : [field]);
+      change(difference.change === 'added' ? (alignedIds.get(id) ?? id) : id, fieldsBehind(field, before.elements[id]));
   }
   const { index } = engine.analyze(target);
   // A new relation between services can be reported only by its effect on which of them run together.
@@ -148,6 +148,12 @@ function reportedChanges(
       change(id, corrected, target.elements[id] ?? before.elements[id]);
   }
   return [...changes.values()];
+}
+
+/** A swap of the preferred server and a standby is reported only for the former, but changes both fields. */
+function fieldsBehind(field: string | undefined, element: ElementBase | undefined): readonly string[] {
+  if (field === undefined) return [];
+  return field === 'serverId' && element && 'standbyIds' in element ? [field, 'standbyIds'] : [field];
 }
 
 const RELATIONS = ['runsWithIds', 'apartFromIds', 'startAfterIds'];

@@ -33,14 +33,17 @@ export function handOver(steps: readonly ChangeStep[], context: ChangeContext): 
     analyses.flatMap(({ index, groupOf }) => ids.flatMap((id) => (index.get(id) ? [groupOf(id)] : [])));
   const affected = new Set(groupsOf(unknown.flatMap(({ hostIds, elementIds }) => [...hostIds, ...elementIds])));
   const isAffected = (ids: readonly ElementId[]): boolean => groupsOf(ids).some((group) => affected.has(group));
-  const result = steps.map((step, at) =>
-    step.impact === 'manual' || !isAffected(step.hostIds) || onlyPrepares(step, at < steps.indexOf(first), context)
-      ? step
-      : byHand(step),
-  );
   const services = [
     ...new Set(context.before.index.all(Service).flatMap(({ id, name }) => (isAffected([id]) ? name : []))),
   ];
+  const isHandedOver = (step: ChangeStep, at: number): boolean =>
+    step.impact !== 'manual' && isAffected(step.hostIds) && !onlyPrepares(step, at < steps.indexOf(first), context);
+  // A step that becomes manual does so on all its hosts.
+  for (let count = 0; count < affected.size;) {
+    count = affected.size;
+    for (const group of groupsOf(steps.filter(isHandedOver).flatMap(({ hostIds }) => hostIds))) affected.add(group);
+  }
+  const result = steps.map((step, at) => (isHandedOver(step, at) ? byHand(step) : step));
   const sentences = [
     `The plan does not cover the change of ${unknown.length > 1 ? 'steps' : 'step'} ${unknown.map((step) => steps.indexOf(step) + 1).join(', ')}.`,
     'The script only prepares the hosts concerned and tests your work. It changes nothing that runs on them.',
@@ -71,11 +74,7 @@ function byHand(automated: ChangeStep): ChangeStep {
   const { preview: _, same: __, copied, ...step } = automated;
   const { title, explanation, commands, push } = step;
   const text = (cib: Cib): string => textOf(xmlLines(printCib(cib)));
-  const advice = [
-    explanation,
-
-    copied && `The files to copy are ${copied.paths.join(', ')}.`,
-  ].filter(Boolean);
+  const advice = [explanation, copied && `The files to copy are ${copied.paths.join(', ')}.`].filter(Boolean);
   return {
     ...step,
     title: `By hand: ${title}`,

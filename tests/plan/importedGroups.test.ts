@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { patchElement } from '../../src/core/edits/edit.ts';
 import { sequentialIds } from '../../src/core/edits/sequentialIds.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { alignDesigns } from '../../src/plan/alignDesigns.ts';
@@ -24,4 +25,12 @@ test('one added order resolves the findings of all LUNs in its group', () => {
   const missing = (one) => engine.analyze(one).findings.filter(({ ruleId }) => ruleId === 'cluster/order-missing');
   expect(missing(current)).toHaveLength(2);
   expect(missing(missing(current)[0].alternatives[0].edit(current, sequentialIds(current.elements)))).toEqual([]);
+});
+
+test('a drawn target that swaps the preferred server keeps the other one as a standby', () => {
+  const nas = designOf('nas');
+  const target = patchElement(nas, 'service-ldap', { serverId: 'server-kolab2', standbyIds: ['server-kolab1'] });
+  const { after } = alignDesigns(importDeployed(deployedFiles(nas), nas, true), target);
+  const { serverId, standbyIds } = elementsOf(after, 'service').find(({ role }) => role === 'ldap');
+  expect([serverId, ...standbyIds].map((id) => after.elements[id].name)).toEqual(['kolab2', 'kolab1']);
 });

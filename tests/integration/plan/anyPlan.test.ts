@@ -19,6 +19,8 @@ const drawn = fc
 /** The default run has one case with pcs and one with crm. */
 const cases = process.env['QUORATE_RUNS'] ? drawn : sample(drawn, everyNth(24));
 
+const LEFT_TO_ADMINISTRATOR = /^(?:Move the data of|Check by hand whether a service uses|Change the exports of)/;
+
 const byName = (first, second) => first.localeCompare(second);
 
 const describeAll = (differences) => differences.map((one) => describeDifference(one, ['the hosts', 'the target']));
@@ -60,14 +62,24 @@ describe.skipIf(!hasTools(...PLAN_LAB_TOOLS))(
         // No planner rearranges the groups of an import.
         if (splitsImportedGroup) return expect(plan.error?.problems[0].message, outline).toContain('imported group');
         expect(plan.error, outline).toBeUndefined();
-        expect(
-          steps.some(({ commands }) => commands.length > 0),
-          outline,
-        ).toBe(true);
+        const manual = steps.flatMap(({ impact, title }, at) =>
+          impact === 'manual' && !title.startsWith('Enter a secret') ? at + 1 : [],
+        );
+        // Only data, paths that an import does not show, and filers are left to the administrator.
+        const isRightlyManual = steps.some(
+          ({ title, impact }) => impact === 'manual' && LEFT_TO_ADMINISTRATOR.test(title),
+        );
+        expect(isRightlyManual || (manual.length === 0 && steps.length > 0), outline).toBe(true);
         await withRunningHosts(design, files, async (hosts) => {
           const before = hosts.files();
           hosts.load(plan.value);
-          const applied = await hosts.apply(['--yes']);
+          if (plan.value.warning || manual.length === steps.length) {
+            const stopped = await hosts.apply(['--yes']);
+            expect(stopped.code, `${outline}\n${stopped.output}`).not.toBe(0);
+            expect(interruptedByStep(hosts.takeLog()), outline).toEqual({});
+            return expect(comparable(hosts.files()), outline).toEqual(comparable(before));
+          }
+          const applied = await hosts.apply(['--yes', ...manual.flatMap((step) => ['--done', String(step)])]);
           expect(applied.code, `${outline}\n${applied.output}`).toBe(0);
 
           const imported = (texts) => ({

@@ -1,14 +1,14 @@
 import { groupBy } from '#core/model/groupBy.ts';
-import type { Primitive } from '#formats/pacemaker/pacemakerConfig.ts';
-import { isSecretName } from '#import/config/secretNames.ts';
 import { leaveOut, quoted, settingOf, type Setting } from '#formats/config/source.ts';
+import { kindOf, readSeconds } from '#formats/pacemaker/agents.ts';
+import type { Primitive } from '#formats/pacemaker/pacemakerConfig.ts';
 import { PACEMAKER_CONFIGURATION } from '#import/config/formats.ts';
-import { FenceDevice, Member } from '../../index.ts';
-import { isDiskless, DEFAULT_STONITH_TIMEOUT } from '../../model/sbdTimings.ts';
+import { isSecretName } from '#import/config/secretNames.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import type { SharedStorage } from '#kinds/common/import/config/devices.ts';
 import type { Server } from '#kinds/common/index.ts';
-import { kindOf, readSeconds } from '#formats/pacemaker/agents.ts';
+import { FenceDevice, Member } from '../../index.ts';
+import { isDiskless, DEFAULT_STONITH_TIMEOUT } from '../../model/sbdTimings.ts';
 import type { ClusterScope } from './clusterScope.ts';
 import { metaOf } from './importServices.ts';
 import { createPlacer, type Placement } from './placeFamily.ts';
@@ -33,12 +33,40 @@ const GENERATED = new Set([
   ...['fence_kdump', 'fence_scsi', 'fence_mpath', 'storage'].map((agent) => `${agent} pcmk_reboot_action=off`),
 ]);
 
+const MAX_LEVEL = 9;
+
+type Levels = ClusterScope['config']['levels'];
+
+/** Renumbers the levels so that a device has one number for all nodes, if the order of attempts of each node allows that. */
+function alignLevels(levels: Levels): Levels {
+  const numbers = new Map<string, number>();
+  const numberOf = ({ index, deviceIds }: Levels[number]): number =>
+    Math.max(index, ...deviceIds.map((id) => numbers.get(id) ?? 0));
+  const byNode = groupBy(
+    levels.toSorted((a, b) => a.index - b.index),
+    ({ target }) => target,
+  );
+  for (let isChanging = true; isChanging;) {
+    isChanging = false;
+    for (const own of byNode.values()) {
+      let number = 0;
+      for (const level of own) {
+        number = Math.max(number + 1, numberOf(level));
+        if (!(number <= MAX_LEVEL)) return levels;
+        isChanging ||= level.deviceIds.some((id) => numbers.get(id) !== number);
+        for (const id of level.deviceIds) numbers.set(id, number);
+      }
+    }
+  }
+  return levels.map((level) => ({ ...level, index: numberOf(level) }));
+}
+
 /** Imports the fence devices and their levels. */
 export function importFencing(scope: ClusterScope): void {
   const { draft, config, cluster, servers, graph } = scope;
   const place = createPlacer(scope);
   const levels = groupBy(
-    config.levels.flatMap((level) => level.deviceIds.map((id) => ({ ...level, id }))),
+    alignLevels(config.levels).flatMap((level) => level.deviceIds.map((id) => ({ ...level, id }))),
     ({ id }) => id,
   );
   const devices = config.resources.flatMap((primitive) => {

@@ -1,17 +1,3 @@
-import { createDisjointSets } from '#core/model/disjointSets.ts';
-import type { ElementId } from '#core/model/element.ts';
-import { groupBy } from '#core/model/groupBy.ts';
-import type { Option } from '#core/model/optionList.ts';
-import { isMountedAtBoot } from '../../generate/config/fstabLines.ts';
-import { candidateServersOf, isClusterMount, isFloating } from '../../model/dataMount.ts';
-import { Filesystem, Mount, Network, Service } from '../../model/elements/index.ts';
-import { FloatingAddress } from '../../model/floatingAddresses.ts';
-import { isIscsiTarget, logicalUnitsOf } from '../../model/iscsiTarget.ts';
-import { logicalDeviceOf } from '../../model/logicalVolumes.ts';
-import { groupServices } from '../../model/serviceGroups.ts';
-import { staleLocksOf } from '../../model/staleLocks.ts';
-import { workloadOf } from '../../model/workload.ts';
-import { TRY_AGAIN } from '../../simulation/lostStorage.ts';
 import {
   defineComparison,
   MANAGERS,
@@ -23,8 +9,22 @@ import {
   type Comparison,
   type Side,
 } from '#compare/comparison.ts';
-import { ipText } from './hostComparisons.ts';
 import { isUnidentified } from '#compare/isUnidentified.ts';
+import { createDisjointSets } from '#core/model/disjointSets.ts';
+import type { ElementId } from '#core/model/element.ts';
+import { groupBy } from '#core/model/groupBy.ts';
+import type { Option } from '#core/model/optionList.ts';
+import { isMountedAtBoot } from '../../generate/config/fstabLines.ts';
+import { candidateServersOf, isClusterMount, isFloating } from '../../model/dataMount.ts';
+import { Filesystem, Mount, Network, Service } from '../../model/elements/index.ts';
+import { FloatingAddress } from '../../model/floatingAddresses.ts';
+import { isIscsiTarget, logicalUnitsOf } from '../../model/iscsiTarget.ts';
+import { logicalDeviceOf } from '../../model/logicalVolumes.ts';
+import { groupServices, possibleServersOf } from '../../model/serviceGroups.ts';
+import { staleLocksOf } from '../../model/staleLocks.ts';
+import { workloadOf } from '../../model/workload.ts';
+import { TRY_AGAIN } from '../../simulation/lostStorage.ts';
+import { ipText } from './hostComparisons.ts';
 
 /** The meta attributes, without the failure timeout that a bundle adds to resources on remote storage. */
 function metaTexts({ metaOptions }: { readonly metaOptions?: readonly Option[] | undefined }): readonly string[] {
@@ -167,7 +167,7 @@ export const workloadComparisons: readonly Comparison[] = [
         in: MANAGERS,
         fields: {
           serverId: ({ serverId, runsOn }, side) => (runsOn === 'all' ? UNKNOWN : side.nameOf(serverId)),
-          standbyIds: (service, side) => namesOf(candidateServersOf(service), side),
+          standbyIds: (service, side) => namesOf(possibleServersOf(service, side.index), side),
           runsOn: ({ runsOn = 'one' }) => runsOn,
           runsWithIds: ({ id }, side) => groupName(id, side),
           parameters: parametersOf,

@@ -56,7 +56,9 @@ export async function editRound(page: Page, start: Design, round: number, addedI
     // Other disks may come into view, so the new one is recognized by its unknown id.
     const known = ['[data-element$="-vdb"]', ...addedIds.map((one) => `[data-element="${one}"]`)];
     const selector = `${DIAGRAM} [aria-label^="Data Disk"]:not(${known.join(', ')})`;
-    const timed = await timeEdit(page, 'd', { selector, change: 1 });
+    // Builds whose lines have no owners are older than the shortcuts with Alt.
+const isOlder = (await page.locator(`${DIAGRAM} [data-kind=arrow]:not([data-owners])`).count()) > 0;
+const timed = await timeEdit(page, isOlder ? 'd' : 'Alt+k', { selector, change: 1 });
     addedIds.push((await page.locator(selector).getAttribute('data-element')) ?? '');
     return timed;
   };

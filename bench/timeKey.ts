@@ -24,7 +24,7 @@ async function watch({ selector, change }: Evidence): Promise<void> {
   const expected = count() + change;
   let pressed = 0;
   const onKey = (event: KeyboardEvent): void => {
-    if (event.key !== 'Control') pressed ||= event.timeStamp;
+    if (!['Control', 'Alt'].includes(event.key)) pressed ||= event.timeStamp;
   };
   addEventListener('keydown', onKey, { capture: true });
   (globalThis as unknown as { shown: Promise<number> }).shown = new Promise((resolve, reject) => {

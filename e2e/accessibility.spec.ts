@@ -61,11 +61,11 @@ test('the narrow layout, as at 400% zoom, works by keyboard alone', async ({ wor
   const disk = workbench.drawn(/^Data Disk, 50 GiB, .*Primary/);
   await workbench.editorLoaded();
   await disk.focus();
-  await page.keyboard.press('m');
+  await page.keyboard.press('Alt+m');
   await expect(workbench.part(testIds.menu)).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(disk).toBeFocused();
-  await page.keyboard.press('l');
+  await page.keyboard.press('Alt+l');
   await expect(workbench.part(testIds.targets)).toBeVisible();
   await page.keyboard.press('Escape');
   await page.keyboard.press('F8');

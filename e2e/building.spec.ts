@@ -78,7 +78,7 @@ test('an architect builds master and slave by keyboard alone @full', async ({ wo
     await page.keyboard.press('ArrowDown');
     await expect(row).not.toHaveAttribute('data-test', from ?? '');
   }
-  await page.keyboard.press('l');
+  await page.keyboard.press('Alt+l');
   await page.keyboard.type('Data Disk');
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');

@@ -31,7 +31,7 @@ test('several elements are moved together by keyboard', async ({ workbench, page
   await workbench.startFrom('NAS');
   const rows = workbench.part(testIds.outline);
   for (const name of [/^IMAP, /, /^SMTP, /]) await rows.getByRole('treeitem', { name }).press('Space');
-  await rows.getByRole('treeitem', { name: /^SMTP, / }).press('Shift+M');
+  await rows.getByRole('treeitem', { name: /^SMTP, / }).press('Alt+Shift+M');
   await page.keyboard.type('Server 2');
   await page.keyboard.press('ArrowDown');
   await page.keyboard.press('Enter');

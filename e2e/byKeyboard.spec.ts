@@ -80,7 +80,7 @@ test('keys act on what is selected, whether it was added, clicked in the diagram
 }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.box(/^alice, Server/).focus();
-  await page.keyboard.press('s');
+  await page.keyboard.press('Alt+s');
   await expect(workbench.box(/^charlie, Server/)).toBeFocused();
   await page.keyboard.press('F2');
   await expect(page.getByRole('textbox', { name: 'New name for charlie' })).toBeFocused();

@@ -30,7 +30,7 @@ test('Ctrl+D duplicates, Ctrl+X moves to another place, and one undo step takes 
 }) => {
   await workbench.startFrom('DRBD, single-primary');
   await row(workbench, /^alice, Server/).press('ArrowRight');
-  await page.keyboard.press('d');
+  await page.keyboard.press('Alt+k');
   await page.keyboard.press('Control+d');
   await expect(workbench.box(/^Data Disk 2, Disk in alice/)).toHaveAttribute('aria-pressed', 'true');
   await page.keyboard.press('Control+x');

@@ -90,9 +90,9 @@ test('shortcuts zoom, fit, search, edit fields and switch the theme, except whil
   const before = await width();
   await page.keyboard.press('+');
   await expect.poll(width).toBeGreaterThan(before * 1.1);
-  await page.keyboard.press('1');
+  await page.keyboard.press('Shift+Digit1');
   await expect.poll(width).toBeCloseTo(before, 0);
-  await page.keyboard.press('2');
+  await page.keyboard.press('Shift+Digit2');
   await expect.poll(width).toBeGreaterThan(before * 1.1);
   await page.keyboard.press('Alt+Enter');
   const first = workbench.part(testIds.inspector).locator('input, select, textarea').first();
@@ -123,7 +123,7 @@ test('an element added by a command gets the focus, and no command replaces the 
   };
   await run('add cluster');
   await expect(workbench.box(/^Cluster 1, Cluster/)).toBeFocused();
-  await page.keyboard.press('s');
+  await page.keyboard.press('Alt+s');
   await expect(workbench.box(/^alice, Server in Cluster 1/)).toBeVisible();
   for (const host of ['alice', 'bob']) {
     if (host === 'bob') {
@@ -134,7 +134,7 @@ test('an element added by a command gets the focus, and no command replaces the 
     await workbench.box(new RegExp(`^${host}, Server`)).focus();
     await page.keyboard.press('Space');
     await page.keyboard.press('Space');
-    await page.keyboard.press('d');
+    await page.keyboard.press('Alt+k');
     await expect(workbench.box(new RegExp(`^Data Disk, Disk in ${host}`))).toBeVisible();
   }
   const disk = workbench.box(/^Data Disk, Disk in alice/);
@@ -157,7 +157,7 @@ test('commands are found by the words of the menus, and nothing is deleted by pa
   await workbench.startFrom('DRBD, single-primary');
   const bob = workbench.box(/^bob, Server/);
   await bob.click({ position: { x: 40, y: 10 } });
-  await bob.press('m');
+  await bob.press('Alt+m');
   const entries = workbench.part(testIds.menu).getByRole('menuitem');
   await expect(entries.filter({ hasText: 'Simulate failure' })).toBeVisible();
   const labels = await entries.locator('> span > span').allTextContents();

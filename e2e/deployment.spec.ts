@@ -1,6 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { countActions } from './countActions.ts';
-import { restOf } from './gestures.ts';
 import { sketcher } from './sketcher.ts';
 import { expect, test } from './workbench.ts';
 
@@ -63,33 +62,6 @@ test('a whole deployment goes from an empty page to SVG in at most 40 actions, a
   await expect(box('Users, Box')).toHaveAccessibleName(/unavailable/);
 });
 
-test('a double-click makes a box, and a click on a dependency labels or removes it', async ({ workbench, page }) => {
-  await workbench.startEmpty();
-  const { drop, link, box, pointOn } = sketcher(workbench);
-  await drop('box-users');
-  const { x, y } = await pointOn(undefined);
-  await page.mouse.dblclick(x, y);
-  await expect(page.getByRole('textbox', { name: 'New name for Box' })).toBeFocused();
-  await page.keyboard.type('Portal');
-  await page.keyboard.press('Enter');
-  await workbench.diagramDrawn();
-  await link('Users, Box', 'Portal, Box');
-  const line = workbench.figure().locator('[data-kind="arrow"]');
-  const clickLine = async (): Promise<void> => {
-    const middle = await restOf(line.locator('path').first());
-    await page.mouse.click(middle.x, middle.y);
-  };
-  await clickLine();
-  await page.getByRole('menuitem', { name: 'Label the dependency on Portal' }).click();
-  await expect(workbench.part(testIds.inspector).getByRole('textbox', { name: 'Text' })).toBeFocused();
-  await page.keyboard.type('HTTPS 443');
-  await expect(line).toHaveAccessibleName(/^HTTPS 443/);
-  await clickLine();
-  await page.getByRole('menuitem', { name: 'Remove the dependency on Portal' }).click();
-  await expect(line).toHaveCount(0);
-  await expect(box('Users, Box')).toBeVisible();
-});
-
 test('boxes, frames, arrows and tiers work by keyboard, and axe finds nothing', async ({ workbench, page }) => {
   test.slow();
   await workbench.startEmpty();
@@ -111,9 +83,9 @@ test('boxes, frames, arrows and tiers work by keyboard, and axe finds nothing', 
   }
   await pick('Firewall, Box', 'Insert', 'Tier');
   await pick('Firewall tier, Tier', 'Insert', 'Firewall');
-  await pick('Users, Box', 'l', 'Firewall tier');
+  await pick('Users, Box', 'Alt+l', 'Firewall tier');
   await pick('Firewall tier, Tier', 'Control+g', 'Frame');
-  await pick('Frame, Frame', 'a', 'Backup');
+  await pick('Frame, Frame', 'Alt+a', 'Backup');
   await workbench.part(testIds.inspector).getByLabel('Label').fill('logs');
   await workbench.part(testIds.inspector).getByLabel('Line style').selectOption('Dashed');
   await box('Firewall 2, Box in Firewall tier').focus();

@@ -23,7 +23,7 @@ test('a marquee highlights elements during the drag, and selects them on release
 
   await page.keyboard.press('Escape');
   await expect(marked).toHaveCount(0);
-  await page.keyboard.press('1');
+  await page.keyboard.press('Shift+Digit1');
   await restOf(workbench.box(/^alice, Server/));
   await workbench.box(/^alice, Server/).click({ position: { x: 30, y: 8 } });
   const cluster = await workbench.box(/^kolab, Cluster/).boundingBox();
@@ -43,13 +43,13 @@ test('a marquee highlights elements during the drag, and selects them on release
 test('letters add servers and disks, F enters full screen, and Ctrl+F searches', async ({ workbench, page }) => {
   await workbench.startEmpty();
   await workbench.part(testIds.drawingArea).click({ position: { x: 5, y: 5 } });
-  await page.keyboard.press('s');
+  await page.keyboard.press('Alt+s');
   await expect(workbench.box(/^alice, Server/)).toBeVisible();
-  await page.keyboard.press('d');
+  await page.keyboard.press('Alt+k');
   await expect(workbench.box(/^Data Disk, Disk in alice/)).toBeVisible();
-  await page.keyboard.press('f');
+  await page.keyboard.press('Alt+Shift+F');
   await expect.poll(() => page.evaluate(() => document.fullscreenElement?.getAttribute('aria-label'))).toBe('Diagram');
-  await page.keyboard.press('f');
+  await page.keyboard.press('Alt+Shift+F');
   await expect.poll(() => page.evaluate(() => document.fullscreenElement)).toBeNull();
   await page.keyboard.press('Control+f');
   await expect(page.getByPlaceholder('Search commands and elements')).toBeFocused();
@@ -121,8 +121,8 @@ test('letters add nothing outside of the diagram; in the outline they go to name
 test('a link that is drawn to an empty place offers what could be there', async ({ workbench, page }) => {
   await workbench.startEmpty();
   await workbench.part(testIds.drawingArea).click({ position: { x: 20, y: 20 } });
-  await page.keyboard.press('s');
-  await page.keyboard.press('d');
+  await page.keyboard.press('Alt+s');
+  await page.keyboard.press('Alt+k');
   const disk = workbench.box(/^Data Disk, Disk in alice/);
   const from = await handleOf(disk);
   await dragTo(page, from, { x: from.x + 120, y: from.y + 90 });

@@ -10,7 +10,7 @@ test('the pan tool moves the view from any point, and the wheel follows the pref
   await workbench.startFrom('DRBD, single-primary');
   const alice = workbench.box(/^alice, Server/);
   const at = await restOf(alice);
-  await page.keyboard.press('h');
+  await page.keyboard.press('Alt+Shift+H');
   await expect(page.getByRole('button', { name: 'Pan tool: drag to move the view' })).toHaveAttribute(
     'aria-pressed',
     'true',
@@ -19,7 +19,7 @@ test('the pan tool moves the view from any point, and the wheel follows the pref
   await dragTo(page, { x: at.x, y: at.top + 8 }, { x: at.x + 60, y: at.top + 48 });
   await expect.poll(async () => (await workbench.view()).x - before.x).toBeCloseTo(60, 0);
   await workbench.expectUnedited();
-  await page.keyboard.press('v');
+  await page.keyboard.press('Alt+Shift+V');
   await expect(page.getByRole('button', { name: 'Pan tool: drag to move the view' })).toHaveAttribute(
     'aria-pressed',
     'false',
@@ -132,9 +132,9 @@ test('keys zoom and fit the diagram, also in full screen', async ({ workbench, p
   const fitted = await zoom();
   await page.keyboard.press('+');
   await expect.poll(zoom).toBeGreaterThan(fitted * 1.1);
-  await page.keyboard.press('1');
+  await page.keyboard.press('Shift+Digit1');
   await expect.poll(zoom).toBeCloseTo(fitted, 2);
-  await page.keyboard.press('f');
+  await page.keyboard.press('Alt+Shift+F');
   await expect.poll(zoom).toBeGreaterThan(fitted * 1.05);
   const large = await zoom();
   await page.keyboard.press('-');

@@ -1,9 +1,9 @@
 import { testIds } from '../src/app/ui/testIds.ts';
+import { isFull } from '../tests/support/full.ts';
 import { corruptSavedDesign } from './browserStore.ts';
 import { example } from './examples.ts';
 import { BROKEN, openFindings } from './findings.ts';
 import { at, expect, test, Workbench } from './workbench.ts';
-import { isFull } from '../tests/support/full.ts';
 
 test('axe reports no violation on any screen, in any theme @fresh @full', async ({ workbench, page, context }) => {
   test.slow();
@@ -16,7 +16,7 @@ test('axe reports no violation on any screen, in any theme @fresh @full', async 
 
   await openFindings(workbench, BROKEN);
   await page.keyboard.press('F8');
-  await page.keyboard.press('f');
+  await page.keyboard.press('Alt+Shift+F');
   await expect(workbench.part(testIds.fixPreview)).toBeVisible();
   await workbench.expectAccessibleInAllLooks(at(testIds.fixPreview));
   await page.keyboard.press('Escape');

@@ -193,7 +193,7 @@ test('the menu and the rename box of an element open over the full-screen diagra
   await workbench.box(/^bob, Server/).click({ position: { x: 40, y: 10 } });
   await page.keyboard.press('f');
   await expect.poll(isFull).toBe(true);
-  await workbench.figure().locator(':focus').press('m');
+  await workbench.figure().locator(':focus').press('Alt+m');
   await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Simulate failure' }).click();
   await expect(workbench.drawn(/^bob, failed/)).toBeVisible();
   expect(await isFull()).toBe(true);

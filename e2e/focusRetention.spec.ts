@@ -46,9 +46,9 @@ test('the focus comes back from the full screen', async ({ workbench, page }) =>
   await workbench.startFrom('NAS');
   const box = workbench.box(/^Kolab Server 2, Server/);
   await box.focus();
-  await page.keyboard.press('f');
+  await page.keyboard.press('Alt+Shift+F');
   await expect.poll(() => page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
-  await page.keyboard.press('f');
+  await page.keyboard.press('Alt+Shift+F');
   await expect.poll(() => page.evaluate(() => document.fullscreenElement !== null)).toBe(false);
   await expect(box).toBeFocused();
 });

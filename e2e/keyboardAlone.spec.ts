@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
+import { isFull } from '../tests/support/full.ts';
 import { restOf, tabTo } from './gestures.ts';
 import { expect, test, type Workbench } from './workbench.ts';
-import { isFull } from '../tests/support/full.ts';
 
 // Nothing here uses a pointer.
 
@@ -97,7 +97,7 @@ test('Backspace deletes, both keys of redo do it again; keys zoom, fit and searc
   await page.keyboard.press('Control+Shift+H');
   await expect.poll(scale).toBeCloseTo(all, 3);
   await page.keyboard.press('-');
-  await page.keyboard.press('0');
+  await page.keyboard.press('Shift+Digit0');
   await expect.poll(scale).toBe(1);
 
   for (const keys of ['Control+/', 'Control+Shift+P']) {
@@ -167,7 +167,7 @@ test('browser shortcuts are not intercepted, and single-key shortcuts can be tur
   await expect(page.getByRole('dialog').or(page.getByRole('menu'))).toHaveCount(0);
   await expect(workbench.part(testIds.undo)).toHaveAccessibleName(undo);
   await reach(workbench.part(testIds.outline).getByRole('treeitem'));
-  await page.keyboard.press('l');
+  await page.keyboard.press('Alt+l');
   await expect(workbench.part(testIds.outline).getByRole('treeitem', { name: /^LDAP/ })).toBeFocused();
   await page.keyboard.press('Shift+F10');
   await expect(page.getByRole('menu', { name: 'Actions for LDAP' })).toBeVisible();
@@ -179,10 +179,10 @@ test('a link is followed; servers move out, in and into a new rack, which is the
 }) => {
   await startWithLayers(workbench, 'DRBD, single-primary');
   await goToBox(workbench, /^Data Disk, Disk in bob/);
-  await page.keyboard.press('Shift+L');
+  await page.keyboard.press('Alt+Shift+L');
   await expect(workbench.box(/^Data Disk, Disk in alice/)).toBeFocused();
   await goToBox(workbench, /^IMAP, Service/);
-  await page.keyboard.press('Shift+L');
+  await page.keyboard.press('Alt+Shift+L');
   await expect(page.getByRole('dialog', { name: 'Elements linked to IMAP' })).toBeVisible();
   await page.keyboard.type('bob');
   await page.keyboard.press('Enter');

@@ -43,7 +43,7 @@ test('an architect selects, renames, replicates, adds a peer and resizes panes b
   await choose(workbench, mail, 'add a data disk');
   const disk = workbench.box(/^Data Disk, Disk in mail/);
   await expect(disk).toBeFocused();
-  await page.keyboard.press('l');
+  await page.keyboard.press('Alt+l');
   await page.keyboard.type('os disk (mail)');
   await expect(workbench.part(testIds.targets).getByText('would fail together')).toBeVisible();
   await page.keyboard.press('Escape');

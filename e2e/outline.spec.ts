@@ -34,6 +34,6 @@ test('type-ahead jumps to the matching name, even if its letters are shortcuts @
   await expect(workbench.part(testIds.menu)).toHaveCount(0);
   // Past the pause that ends a typed word.
   await page.clock.runFor(800);
-  await page.keyboard.press('m');
+  await page.keyboard.press('Alt+m');
   await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions for SMTP');
 });

@@ -1,9 +1,9 @@
 import { unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test, Workbench } from './workbench.ts';
 import type { Folder } from '../tests/support/folder.ts';
-import { template } from './examples.ts';
 import { isFull } from '../tests/support/full.ts';
+import { template } from './examples.ts';
+import { expect, test, Workbench } from './workbench.ts';
 
 const tabsOf = ({ page }: Workbench) => page.getByRole('tablist', { name: 'Views' }).getByRole('tab');
 const tab = (workbench: Workbench, name: string) => tabsOf(workbench).filter({ hasText: name });
@@ -151,4 +151,21 @@ test('the review, the printed sheet and the viewer show the views of an example'
   await expect(viewer.drawn(/^alice, (failed|fenced)/)).toBeVisible();
   await expect(viewer.page.getByText('One server of the pair fails')).toBeVisible();
   await expect(viewer.page.getByRole('button', { name: /view…$/ })).toHaveCount(0);
+});
+
+test.describe('the open view', () => {
+  test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
+
+  test('outlasts a reload and travels in a link', async ({ workbench, page }) => {
+    await workbench.startFrom('DRBD, single-primary');
+    await failAlice(workbench);
+    await addView(workbench, 'Failover');
+    await workbench.waitUntilSaved();
+    await page.reload();
+    await expect(page.getByRole('tab', { name: 'Failover', selected: true })).toBeVisible();
+    await page.getByRole('button', { name: 'Export', exact: true }).click();
+    await page.getByRole('button', { name: 'Copy view-only link' }).click();
+    await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+    await expect(workbench.drawn(/^Data Disk, .*Primary, in bob/)).toBeVisible();
+  });
 });

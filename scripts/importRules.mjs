@@ -19,7 +19,7 @@ export const LAYERS = {
     ['kinds', 'platform'],
     ['clipboard', 'templates'],
     'engine',
-    ['figures', 'hosts', 'improve', 'plan'],
+    ['convert', 'figures', 'hosts', 'improve', 'plan'],
     'review',
     ['api', 'app'],
     'cli',
@@ -39,7 +39,7 @@ export const LAYERS = {
 };
 
 const PURE =
-  /^src\/(core|formats|diagram|bundle|import|kinds|compare|clipboard|templates|engine|figures|hosts|improve|plan|review)\//;
+  /^src\/(core|formats|diagram|bundle|import|kinds|compare|clipboard|templates|engine|convert|figures|hosts|improve|plan|review)\//;
 const TEST = /\.test\.tsx?$/;
 
 /** Imports from a file matching `from` to one matching `to` are forbidden, unless `except` allows them. */

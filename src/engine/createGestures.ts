@@ -7,11 +7,13 @@ import type { ElementCatalog, ElementId } from '#core/model/element.ts';
 import type { Nesting } from '#core/model/nesting.ts';
 import { drawArrow } from '#kinds/common/index.ts';
 import type { EditContext, Kind } from '#kinds/contract/kind.ts';
+import type { Line, LineRef } from '#kinds/contract/line.ts';
 import type { DesignEditor } from '#templates/builder.ts';
 import type { Analysis } from './analysis.ts';
 import { fieldVerdict } from './fieldVerdict.ts';
 import { linkVerdict, linkVerdictWithAdvice } from './linkVerdict.ts';
 import { removeVerdict } from './removeVerdict.ts';
+import { resolveLine } from './resolveLine.ts';
 import { withFollowUpEdits } from './withFollowUpEdits.ts';
 
 /** The reason given when no element kind handles a drop. A kind that refuses a drop gives its own reason. */
@@ -23,6 +25,8 @@ export interface Gestures extends DesignEditor {
   removeVerdict(design: Design, ids: readonly ElementId[], verb?: 'Delete' | 'Cut'): Verdict;
   /** Draws a plain arrow, whatever else a link between the elements would mean. */
   arrowVerdict(design: Design, fromId: ElementId, toId: ElementId): Verdict;
+  /** Undefined for a line that only follows from other settings. */
+  line(design: Design, ref: LineRef): Line | undefined;
   /** Adds the follow-up changes of the kinds to an edit. */
   settle(edit: Edit): Edit;
   /** Fits pasted copies to their originals. */
@@ -61,6 +65,7 @@ export function createGestures({ kinds, catalog, isStorage, analyze, nesting }: 
   return {
     catalog,
     settle: settling.edit,
+    line: (design, ref) => resolveLine(kinds, at(design), ref, settling.edit),
     dropVerdict: (design, payload, targetId) => settling.verdict(at(design).drop(payload, targetId)),
     connectVerdict: (design, fromId, toId) =>
       settling.verdict(linkVerdictWithAdvice(kinds, at(design), [fromId, toId])),

@@ -7,7 +7,7 @@ import { settingsOf } from '#core/model/views.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import { addRelations } from '#diagram/cards/addRelations.ts';
 import { joinCards, withoutShared } from '#diagram/cards/joinCards.ts';
-import type { ResolvedCards } from '#diagram/model/cardDiagram.ts';
+import { linkIdOf, type ResolvedCards } from '#diagram/model/cardDiagram.ts';
 import type { Diagram, DiagramNote } from '#diagram/model/diagram.ts';
 import { asOneSection, type DiagramSection, type SectionedDiagram } from '#diagram/model/sections.ts';
 import type { Kind } from '#kinds/contract/kind.ts';
@@ -58,7 +58,11 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
     const ownNotes = own.flatMap(({ notes }) => notes.filter(({ element }) => !groups[0].index.get(element.id)));
     const notes = numberNotes(design, [...shared.notes, ...ownNotes]);
     const cards = once(() =>
-      addRelations(joinContents(shared, own), shared.arrows, (id) => analysis.groupOf(id).index),
+      addRelations(
+        joinContents(shared, own),
+        [...new Map([shared, ...own].flatMap(({ arrows }) => arrows).map((one) => [linkIdOf(one), one])).values()],
+        (id) => analysis.groupOf(id).index,
+      ),
     );
     return { shared, own, colors, docsView, notes, cards };
   });

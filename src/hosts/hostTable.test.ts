@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
-import { completed, importedCluster } from '#tests/import/runningCluster.ts';
-import { startEditor } from '#tests/support/editor.ts';
+import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import type { Design } from '#core/model/design.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
+import { engine } from '#engine/engine.ts';
+import { listExamples } from '#engine/listExamples.ts';
 import { productionExamples } from '#templates/production/index.ts';
 import { wizards } from '#templates/wizards/index.ts';
 import { wizardVerdict } from '#templates/wizards/wizard.ts';
-import { engine } from '#engine/engine.ts';
-import { listExamples } from '#engine/listExamples.ts';
+import { completed, importedCluster } from '#tests/import/runningCluster.ts';
+import { startEditor } from '#tests/support/editor.ts';
 import { describePlace, hostTable } from './hostTable.ts';
-import { planHostChanges } from './planHostChanges.ts';
+import { planEntry } from './planEntry.ts';
 import { printHostTable } from './printHostTable.ts';
-import { readPaste } from './readPaste.ts';
 
 const pair = engine.fromTemplate('drbd-single-primary')!;
 
@@ -30,11 +30,10 @@ const designs: [string, Design][] = [
 ];
 
 function paste(design: Design, text: string, rowIndex = 0, columnIndex = 0) {
-  const table = hostTable(engine, design);
-  const { changes, unplaced } = readPaste(table, text, table.cellAt(rowIndex, columnIndex)!);
-  const plan = planHostChanges(engine, design, changes);
+  const plan = planEntry(engine, design, [{ text, start: { rowIndex, columnIndex } }], sequentialIds(design.elements));
+  const { unplaced } = plan;
   return {
-    after: plan.edit(design, (type) => type),
+    after: plan.edit(design, sequentialIds(plan.design.elements)),
     errors: [...plan.problems.map(({ cell, message }) => `${describePlace(cell)}: ${message}`), ...unplaced],
     proposals: plan.proposals.map(({ cidr }) => cidr),
     followed: plan.followed.map(({ row }) => row.title),
@@ -67,11 +66,11 @@ test('the table has a row per server and virtual IP, and a column per network', 
       .split('\n')
       .map((line) => line.replaceAll('\t', '|')),
   ).toEqual([
-    'Element|Hostname|client network|replication network|ring network|Fence address|Data disk|OS disk',
-    'alice|alice|192.0.2.31|10.1.1.31|10.2.1.31|10.3.1.31|/dev/vg0/kolab|/dev/sda',
-    'bob|bob|192.0.2.32|10.1.1.32|10.2.1.32|10.3.1.32|/dev/vg0/kolab|/dev/sda',
-    'Virtual IP for /srv/kolab||192.0.2.10|||||',
-    'Subnet||192.0.2.0/24|10.1.1.0/24|10.2.1.0/24|||',
+    'Element|Hostname|client network|replication network|ring network|Fence address|Data disk|OS disk|Size|Site|Rack',
+    'alice|alice|192.0.2.31|10.1.1.31|10.2.1.31|10.3.1.31|/dev/vg0/kolab|/dev/sda|500 GiB||',
+    'bob|bob|192.0.2.32|10.1.1.32|10.2.1.32|10.3.1.32|/dev/vg0/kolab|/dev/sda|500 GiB||',
+    'Virtual IP for /srv/kolab||192.0.2.10||||||||',
+    'Subnet||192.0.2.0/24|10.1.1.0/24|10.2.1.0/24||||||',
     '',
   ]);
 });
@@ -83,9 +82,17 @@ describe.each(designs)('%s', (_, design) => {
     const texts = Object.values(design.elements).flatMap((element) => Object.values(element).flat());
     const addresses = texts.filter((text) => typeof text === 'string' && isIpAddress(text));
     expect(table.cells.map(({ value }) => value)).toEqual(expect.arrayContaining(addresses));
-    const deployed = table.cells.filter(({ column }) => column.key !== 'os-disk').map(({ key }) => key);
-    for (const one of [design, withoutOrigins(design)])
-      expect(exampleCells(one).map(({ key }) => key)).toEqual(deployed);
+    const deployed = table.cells
+      .filter(({ column }) => !['os-disk', 'site', 'rack'].includes(column.key))
+      .map(({ key }) => key);
+    expect(exampleCells(design).map(({ key }) => key)).toEqual(deployed);
+    // Without a recorded origin, a size does not show whether it was chosen.
+    const isText = (key) => !key.includes(' size ');
+    expect(
+      exampleCells(withoutOrigins(design))
+        .map(({ key }) => key)
+        .filter(isText),
+    ).toEqual(deployed.filter(isText));
   });
 
   test('pasting the copied table changes nothing', () => {
@@ -96,6 +103,8 @@ describe.each(designs)('%s', (_, design) => {
 
   test('one paste replaces every example value and leaves the findings as they are', () => {
     const own = (value: string, field: string): string => {
+      if (field === 'site' || field === 'rack') return value;
+      if (field === 'size') return value.replace(/^\d+/, (digits) => String(3 * Number(digits)));
       if (/^\d+\.\d+\./.test(value)) return value.replace(/^\d+/, (first) => String(Number(first) + 1));
       if (value.startsWith('/dev/')) return `${value}-x`;
       if (value.startsWith('iqn.')) return value.replace('org.example', 'com.acme');
@@ -144,9 +153,16 @@ describe('pasting', () => {
   });
 
   test('the address of a surplus host does not replace the virtual IP', () => {
-    const { after, errors } = paste(pair, `${rows}db3\t172.20.1.13`);
-    expect(errors).toEqual(['Pasted row 3: the design has no host left for "db3". Add a server, then paste again.']);
-    expect(column(after, 'client network')).toEqual(['172.20.1.11', '172.20.1.12', '172.20.1.10', '172.20.1.0/24']);
+    const { after, errors } = paste(pair, `${rows}db3\t172.20.1.13\t172.20.2.13`);
+    expect(errors).toEqual([]);
+    expect(column(after, 'client network')).toEqual([
+      '172.20.1.11',
+      '172.20.1.12',
+      '172.20.1.13',
+      '172.20.1.10',
+      '172.20.1.0/24',
+    ]);
+    expect(column(after, 'Fence address'), 'db3 joins the cluster of db1 and db2').toHaveLength(3);
   });
 
   test('surplus hosts do not replace the filer', () => {
@@ -155,21 +171,8 @@ describe('pasting', () => {
       nas,
       ['Host\tstorage', ...[1, 2, 3, 4].map((n) => `app${n}\t10.10.1.${n}`)].join('\n'),
     );
-    expect(errors).toEqual([expect.stringContaining('"app3"'), expect.stringContaining('"app4"')]);
-    expect(column(after, 'Hostname')).toEqual(['app1', 'app2', 'nas1']);
-  });
-
-  test('a column with an unknown title is reported, and not placed by its position', () => {
-    const { after, errors } = paste(
-      pair,
-      'Host\tVLAN 12\tOOB\ndb1\t172.20.1.11\t172.20.9.11\ndb2\t172.20.1.12\t172.20.9.12',
-    );
-    expect(errors).toEqual([
-      expect.stringContaining('no column "VLAN 12"'),
-      expect.stringContaining('no column "VLAN 12"'),
-    ]);
-    expect(column(after, 'client network')).toEqual(column(pair, 'client network'));
-    expect(column(after, 'Fence address')).toEqual(['172.20.9.11', '172.20.9.12']);
+    expect(errors).toEqual([]);
+    expect(column(after, 'Hostname')).toEqual(['app1', 'app2', 'app3', 'app4', 'nas1']);
   });
 
   test('values can be swapped', () => {
@@ -226,14 +229,8 @@ describe('pasting', () => {
       2,
       'Pasted row 3, column 1: "10.1.1.3" has no cell, because row 3 (Virtual IP for /srv/kolab) has no value in column replication network.',
     ],
-    ['/dev/sdc\tx', 0, 6, 'Pasted row 1, column 2: "x" has no cell, because it is beyond the last column.'],
+    ['A1\tx', 0, 9, 'Pasted row 1, column 2: "x" has no cell, because it is beyond the last column.'],
     ['\nx', 3, 1, 'Pasted row 2, column 1: "x" has no cell, because the table ends at row 4.'],
-    [
-      'Rack\tHost\tIPMI\nA1\tdb1\t172.20.9.1',
-      0,
-      0,
-      'Pasted row 2, column 1: "A1" has no cell, because the table has no column "Rack". Give it one of the table\'s titles, or paste it without its title.',
-    ],
   ])('%j is reported with its place and cause', (text, rowIndex, columnIndex, error) => {
     expect(paste(pair, text, rowIndex, columnIndex).errors).toEqual([error]);
   });
@@ -264,8 +261,10 @@ describe('example values', () => {
     expect(examplesIn(withoutOrigins(editor.design))).toEqual([
       '10.3.1.31',
       '/dev/vg0/kolab',
+      '500 GiB',
       '10.3.1.32',
       '/dev/vg0/kolab',
+      '500 GiB',
     ]);
   });
 

@@ -1,8 +1,9 @@
 import type { Design } from '#core/model/design.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { unknownFields } from '#core/model/unknownFields.ts';
-import type { HostAxis, HostCell, HostColumn } from '#kinds/contract/hostCell.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
+import { numberedColumn } from '#kinds/common/index.ts';
+import type { HostAxis, HostCell, HostColumn } from '#kinds/contract/hostCell.ts';
 
 /** A cell at its place in the table. */
 export interface TableCell extends HostCell {
@@ -50,16 +51,17 @@ export function hostTable(engine: EditorEngine, design: Design): HostTable {
 }
 
 /** The text that a design has for a cell; empty if it has none. */
-export function cellValue(design: Design, { elementId, field, entry }: HostCell): string {
+export function cellValue(design: Design, { elementId, field, entry, syntax }: HostCell): string {
+  if ('read' in syntax) return syntax.read(design);
   const element = design.elements[elementId];
   const value = element && fieldValue(element, field);
   const text: unknown = Array.isArray(value) ? value[entry ?? 0] : value;
   return typeof text === 'string' ? text : '';
 }
 
-function importedState(design: Design, { elementId, field }: HostCell): TableCell['imported'] {
+function importedState(design: Design, { elementId, field, syntax }: HostCell): TableCell['imported'] {
   const element = design.elements[elementId];
-  if (!element?.imported) return undefined;
+  if (!element?.imported || 'read' in syntax) return undefined;
   if (unknownFields(element, design).includes(field)) return 'unknown';
   return element.imported.unknown?.[field] === undefined ? 'specified' : undefined;
 }
@@ -73,12 +75,10 @@ export function describePlace({ rowIndex, row, column }: TableCell): string {
 function numberColumns(cells: readonly HostCell[]): HostCell[] {
   const counts = new Map<string, number>();
   return cells.map((cell) => {
-    const { key, title, rank, aliases = [] } = cell.column;
+    const { key } = cell.column;
     const count = (counts.get(`${cell.row.key} ${key}`) ?? 0) + 1;
     counts.set(`${cell.row.key} ${key}`, count);
-    if (count === 1) return cell;
-    const numbered = (text: string): string => `${text} ${count}`;
-    return { ...cell, column: { key: numbered(key), title: numbered(title), rank, aliases: aliases.map(numbered) } };
+    return { ...cell, column: numberedColumn(cell.column, count) };
   });
 }
 

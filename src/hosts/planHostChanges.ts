@@ -1,5 +1,6 @@
-import type { Edit } from '#core/edits/edit.ts';
+import { inSequence, type Edit } from '#core/edits/edit.ts';
 import { nameAfterFieldChange, patchWithDerivedNames } from '#core/edits/rename.ts';
+import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import { markEntered } from '#core/edits/valueOrigins.ts';
 import type { Design } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
@@ -11,6 +12,7 @@ import { fail, succeed, type Result } from '#core/result.ts';
 import { quoteValue } from '#core/rules/explainNotation.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
 import { withFollowUpEdits } from '#engine/withFollowUpEdits.ts';
+import type { CellSyntax } from '#kinds/contract/hostCell.ts';
 import { findCellProblems, type CellProblem } from './findCellProblems.ts';
 import { cellValue, hostTable, type CellChanges, type TableCell } from './hostTable.ts';
 import { inferSubnets, type SubnetProposal } from './inferSubnets.ts';
@@ -42,11 +44,14 @@ export function planHostChanges(engine: EditorEngine, design: Design, entered: C
   for (const { cell, cidr, isCertain } of inferred) if (isCertain) changes.set(cell.key, cidr);
 
   const values = new Map<TableCell, string>();
+  const edits: Edit[] = [];
   const invalid = new Map<TableCell, CellProblem>();
   const read = (cells: readonly TableCell[], context: DesignIndex): void => {
     for (const cell of cells) {
-      const result = readCell(context, cell, changes.get(cell.key) ?? '');
+      const [{ syntax }, text] = [cell, changes.get(cell.key) ?? ''];
+      const result = 'write' in syntax ? syntax.write(text) : readCell(context, { ...cell, syntax }, text);
       if (!result.ok) invalid.set(cell, { cell, message: result.error });
+      else if (typeof result.value !== 'string') edits.push(result.value);
       else if (result.value !== cell.value) values.set(cell, result.value);
     }
   };
@@ -58,15 +63,15 @@ export function planHostChanges(engine: EditorEngine, design: Design, entered: C
     engine.analyze(writeCells(engine.catalog, design, values)).index,
   );
 
-  const write = withFollowUpEdits(engine.kinds, engine.analyze).edit((current) =>
-    writeCells(engine.catalog, current, values),
+  const write = withFollowUpEdits(engine.kinds, engine.analyze).edit(
+    inSequence([(current) => writeCells(engine.catalog, current, values), ...edits]),
   );
   const typed = [
     ...changed.filter(({ key }) => given.has(key)),
     ...inferred.flatMap(({ cell, isStated }) => (isStated ? cell : [])),
   ];
   const edit: Edit = (current, newId) => markEntered(engine.catalog, write(current, newId), typed);
-  const after = edit(design, (type) => `${type}-trial`);
+  const after = edit(design, sequentialIds(design.elements));
   const conflicts = findCellProblems(table, engine.analyze(after).index).map(
     (problem) => [problem.cell, problem] as const,
   );
@@ -92,7 +97,11 @@ function normalizeCell(index: DesignIndex, cell: TableCell, text: string): Norma
 }
 
 /** The value to store for a text entered in a cell, or a sentence that explains why it is invalid. */
-function readCell(index: DesignIndex, cell: TableCell, entered: string): Result<string, string> {
+function readCell(
+  index: DesignIndex,
+  cell: TableCell & { readonly syntax: CellSyntax },
+  entered: string,
+): Result<string, string> {
   const { text, conflict } = normalizeCell(index, cell, entered);
   if (text === '') return fail(`Enter ${cell.syntax.expected}.`);
   if (conflict !== undefined) return fail(`${quoteValue(text)} has ${conflict}.`);

@@ -2,11 +2,11 @@ import type { Design } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
-import { table, type Block, type Section } from '#formats/document.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
+import { table, type Block, type Section } from '#formats/document.ts';
 import { hostTable, type TableCell } from '#hosts/hostTable.ts';
 import { ROW_TITLE_COLUMN } from '#hosts/printHostTable.ts';
-import { locationsOf } from '#kinds/common/index.ts';
+import { locationsOf, COLUMN_RANK } from '#kinds/common/index.ts';
 
 /** The most columns of addresses that fit on the width of a page. */
 const MAX_NETWORKS = 5;
@@ -14,7 +14,7 @@ const MAX_NETWORKS = 5;
 /** The host table, split to fit a page: the hosts with their locations and names, then a column per network. Empty if there are no hosts. */
 export function hostSections(engine: EditorEngine, design: Design): Section[] {
   const { index } = engine.analyze(design);
-  const { cells } = hostTable(engine, design);
+  const cells = hostTable(engine, design).cells.filter(({ column }) => column.rank < COLUMN_RANK.size);
   const isAddress = ({ network, value }: TableCell): boolean => network !== undefined || isIpAddress(value);
   const rows = [...groupBy(cells, ({ rowIndex }) => rowIndex).values()].flatMap((own) => {
     const { key, title } = own[0].row;

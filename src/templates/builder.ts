@@ -62,6 +62,7 @@ export interface Builder {
   act(id: ElementId, actionId: string): void;
   set(id: ElementId, field: string, value: unknown): void;
   rename(id: ElementId, name: string): void;
+  apply(edit: Edit): void;
   /** Overwrites fields, by element id. */
   patch(fields: Readonly<Record<ElementId, Readonly<Record<string, unknown>>>>): void;
   add<T extends ElementBase>(type: ElementType<T>, id: ElementId, name: string, fields: FieldsOf<T>): ElementId;
@@ -146,7 +147,8 @@ export function createBuilder(editor: DesignEditor, start: Design, newId: NewId)
       return found.id;
     },
     drop: (item, targetId) => {
-      const added = applyVerdict(editor.dropVerdict(copy.design, { new: item }, targetId));
+      const verdict = editor.dropVerdict(copy.design, { new: item }, targetId);
+      const added = applyVerdict((verdict.ok && verdict.choices?.find(({ addsMissing }) => !addsMissing)) || verdict);
       if (added === undefined) throw new Error(`Dropping ${item} added no element.`);
       return added;
     },
@@ -159,6 +161,7 @@ export function createBuilder(editor: DesignEditor, start: Design, newId: NewId)
     },
     set: (id, field, value) => void applyVerdict(editor.fieldVerdict(copy.design, id, field, value)),
     rename: (id, name) => void apply(editor.rename(id, name)),
+    apply,
     patch: (fields) => {
       for (const [id, patch] of Object.entries(fields)) apply((before) => patchElement(before, id, patch));
     },

@@ -1,11 +1,13 @@
 import { describe, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
-import { isFull, isInSlice } from '../support/full.ts';
+import { converted, CONVERSIONS } from '../support/converted.ts';
+import { designOf } from '../support/designOf.ts';
+import { isFull, isInSlice, everyNth, sample } from '../support/full.ts';
 import { variants } from '../variants/index.ts';
 import { variantBundle } from '../variants/variantBundle.ts';
 import { hasTools } from './hasTools.ts';
 import { fastValidators, offlineValidators } from './offline/index.ts';
-import { validateFiles } from './offline/validateBundle.ts';
+import { validateFiles, bundleFiles } from './offline/validateBundle.ts';
 
 const tools = [...new Set(offlineValidators.flatMap((judge) => judge.tools))];
 
@@ -37,4 +39,13 @@ describe.skipIf(!hasTools(...tools))('every applicable validator accepts', () =>
   test.concurrent.for(cases.filter(isInSlice))('$title', async (variant, { expect }) => {
     expect(await validateFiles(variantBundle(variant), variant.judges)).toEqual([]);
   });
+
+  test.concurrent.for(sample(CONVERSIONS, everyNth(11)).filter(isInSlice))(
+    '%s, changed to %s',
+    async ([from, to], { expect }) => {
+      expect(
+        await validateFiles(bundleFiles(converted(designOf(from), to)), isFull ? offlineValidators : fastValidators),
+      ).toEqual([]);
+    },
+  );
 });

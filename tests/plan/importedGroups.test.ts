@@ -31,6 +31,6 @@ test('a drawn target that swaps the preferred server keeps the other one as a st
   const nas = designOf('nas');
   const target = patchElement(nas, 'service-ldap', { serverId: 'server-kolab2', standbyIds: ['server-kolab1'] });
   const { after } = alignDesigns(importDeployed(deployedFiles(nas), nas, true), target);
-  const { serverId, standbyIds } = elementsOf(after, 'service').find(({ role }) => role === 'ldap');
+  const { serverId, standbyIds } = elementsOf(after, 'service').find(({ name }) => name === 'p_ldap');
   expect([serverId, ...standbyIds].map((id) => after.elements[id].name)).toEqual(['kolab2', 'kolab1']);
 });

@@ -11,8 +11,8 @@ export interface Command {
   readonly keys: readonly string[];
   /** The shortcut also works in text fields, unless it is a single character. `live`: only in fields that save each keystroke to the design. */
   readonly whileTyping?: true | 'live';
-  /** Restricts where the shortcut works: single keys conflict with type-ahead in lists, and deleting requires visible elements. */
-  readonly keysWork?: 'on elements' | 'outside lists';
+  /** Restricts where the shortcut works: deleting requires visible elements. */
+  readonly keysWork?: 'on elements';
   /** Repeats while the keys are held, as for stepping and zooming. Other commands run once. */
   readonly isHeld?: boolean;
   /** The browser fires its own event for the shortcut, which is handled elsewhere. */

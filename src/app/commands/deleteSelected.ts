@@ -1,8 +1,10 @@
 import type { ElementId } from '#core/model/element.ts';
 import { engine } from '#engine/editorEngine.ts';
+import { selectedLine } from '../state/selectedLine.ts';
 import { selectedForRemoval } from '../state/selection.ts';
 import { applyVerdict, currentDesign, useEditor } from '../state/store.ts';
 import { rememberCut } from './lastCut.ts';
+import { deleteLine } from './lineCommands.ts';
 
 /** Deletes the selected elements and what depends on them. */
 export function deleteSelected(): void {
@@ -10,7 +12,9 @@ export function deleteSelected(): void {
 }
 
 export function deleteByKey(): void {
-  remove('Delete', selectedForRemoval());
+  const line = selectedLine();
+  if (line && useEditor.getState().selection.length === 0) deleteLine(line);
+  else remove('Delete', selectedForRemoval());
 }
 
 /** Deletes the selected elements for a cut. `text` is what was copied to the clipboard. */

@@ -1,11 +1,15 @@
+import { mountedStorageAt } from '#convert/mountedStorageAt.ts';
 import type { Verdict } from '#core/edits/verdict.ts';
+import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { canBeIsolated } from '#kinds/common/index.ts';
+import type { LineRef } from '#kinds/contract/line.ts';
 import { openMenu, openTargets, startRenaming, type Place } from '../state/elementUi.ts';
 import { toggleFailure, toggleIsolation } from '../state/scenario.ts';
+import { selectedLine } from '../state/selectedLine.ts';
 import { selectedElement } from '../state/selection.ts';
-import { showTab } from '../state/shellState.ts';
+import { showTab, openDialog } from '../state/shellState.ts';
 import { applyVerdict, currentDesign, notify, select, useEditor } from '../state/store.ts';
 import { isWide } from '../ui/useWide.ts';
 import { nudgeSelected } from './arrangeBoxes.ts';
@@ -14,6 +18,7 @@ import { deleteByKey } from './deleteSelected.ts';
 import { boxElement } from './focusBox.ts';
 import { focusedViewOf } from './focusNewElement.ts';
 import { rowElement } from './focusRow.ts';
+import { editLineText } from './lineCommands.ts';
 import { followLink } from './pickTarget.ts';
 import { moveIntoSibling, moveOutOfParent, shiftElement } from './shiftElement.ts';
 import { showFindingsOf } from './showFindingsOf.ts';
@@ -21,6 +26,7 @@ import { ungroup } from './ungroup.ts';
 
 interface ElementCommand extends Pick<Command, 'id' | 'label' | 'words' | 'isDestructive' | 'keys' | 'isHeld'> {
   act(id: ElementId, place: Place): void;
+  actOnLine?(line: LineRef): void;
 }
 
 const ARROWS = [
@@ -31,7 +37,7 @@ const ARROWS = [
 ] as const;
 
 const COMMANDS: readonly ElementCommand[] = [
-  { id: 'rename', label: 'Rename', keys: ['F2', 'Enter'], act: startRenaming },
+  { id: 'rename', label: 'Rename', keys: ['F2', 'Enter'], act: startRenaming, actOnLine: editLineText },
   {
     id: 'add-to',
     label: 'Add element…',
@@ -43,30 +49,37 @@ const COMMANDS: readonly ElementCommand[] = [
     id: 'link-to',
     label: 'Link to…',
     words: 'connect',
-    keys: ['L'],
+    keys: ['Alt+L'],
     act: (id, place) => openTargets(id, 'link', place),
   },
   {
     id: 'arrow-to',
     label: 'Draw arrow to…',
     words: 'line connector plain',
-    keys: ['A'],
+    keys: ['Alt+A'],
     act: (id, place) => openTargets(id, 'arrow', place),
   },
   {
     id: 'follow-link',
     label: 'Go to linked element',
     words: 'follow walk',
-    keys: ['Shift+L'],
+    keys: ['Alt+Shift+L'],
     act: followLink,
   },
-  { id: 'move-to', label: 'Move to…', keys: ['Shift+M'], act: (id, place) => openTargets(id, 'move', place) },
+  { id: 'move-to', label: 'Move to…', keys: ['Alt+Shift+M'], act: (id, place) => openTargets(id, 'move', place) },
   {
     id: 'surround',
     label: 'Group into…',
     words: 'group surround',
     keys: ['Ctrl+G'],
     act: (id, place) => openTargets(id, 'surround', place),
+  },
+  {
+    id: 'change-storage',
+    label: 'Change storage to…',
+    words: 'convert switch dual-primary single-primary SAN NAS GlusterFS',
+    keys: [],
+    act: openStorageChange,
   },
   { id: 'take-apart', label: 'Ungroup', words: 'ungroup', isDestructive: true, keys: ['Ctrl+Shift+G'], act: ungroup },
   {
@@ -122,17 +135,25 @@ const COMMANDS: readonly ElementCommand[] = [
     keys: [],
     act: isolateOrReconnect,
   },
-  { id: 'menu-of', label: 'Show context menu', keys: ['M', 'Shift+F10', 'Menu'], act: openMenuOf },
+  {
+    id: 'menu-of',
+    label: 'Show context menu',
+    keys: ['Alt+M', 'Shift+F10', 'Menu'],
+    act: openMenuOf,
+    actOnLine: () => openMenuOf(selectedElement(), 'diagram'),
+  },
 ];
 
 /** The commands for the selected element. Their shortcuts work only in the diagram and the outline. */
-export const elementCommands: readonly Command[] = COMMANDS.map(({ act, ...about }) => ({
+export const elementCommands: readonly Command[] = COMMANDS.map(({ act, actOnLine, ...about }) => ({
   ...about,
   group: 'Selected element',
   run: () => {
     const place = focusedViewOf(document.activeElement);
     const id = selectedElement();
-    if (id === undefined) notify('Select an element first.', 'bad');
+    const line = place === 'diagram' ? selectedLine() : undefined;
+    if (line && actOnLine) actOnLine(line);
+    else if (id === undefined) notify('Select an element first.', 'bad');
     else act(id, place);
   },
 }));
@@ -149,12 +170,14 @@ export const deleteCommand: Command = {
   run: deleteByKey,
 };
 
-function openMenuOf(id: ElementId, place: Place): void {
+function openMenuOf(elementId: ElementId | undefined, place: Place): void {
+  const line = selectedLine();
+  const id = elementId ?? line?.elementIds[0] ?? '';
   const focused = document.activeElement?.closest(`[data-element="${CSS.escape(id)}"]`);
   const shown = focused ?? (place === 'outline' ? rowElement(id) : boxElement(id)) ?? document.activeElement;
   const box = (shown ?? document.body).getBoundingClientRect();
   openMenu(
-    { elementId: id, x: box.left + Math.min(24, box.width / 2), y: box.top + Math.min(box.height, 30) },
+    { elementId, line, x: box.left + Math.min(24, box.width / 2), y: box.top + Math.min(box.height, 30) },
     useEditor.getState().selection,
   );
 }
@@ -180,4 +203,13 @@ export function failOrRecover(id: ElementId): void {
 
 function move(id: ElementId, verdict: Verdict): void {
   if (applyVerdict(verdict)) select([id]);
+}
+
+export function canChangeStorage(design: Design, elementId: ElementId): boolean {
+  return mountedStorageAt(engine.analyze(design), elementId).length > 0;
+}
+
+export function openStorageChange(elementId: ElementId): void {
+  if (canChangeStorage(currentDesign(), elementId)) openDialog({ name: 'change-storage', elementId });
+  else notify('Select a mount, or a cluster with mounted storage, first.', 'bad');
 }

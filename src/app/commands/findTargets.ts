@@ -6,6 +6,7 @@ import { DROP_NOT_SUPPORTED } from '#engine/createGestures.ts';
 import { engine } from '#engine/editorEngine.ts';
 import type { TargetList } from '../state/elementUi.ts';
 import { qualifiedName, targetsOf } from '../state/referenceTargets.ts';
+import { isLabel } from '../state/validateName.ts';
 import { wrapInContainer } from './wrapInContainer.ts';
 
 /** A row in the dialog that lists what an element can be linked to or moved into, or what can be added to it. */
@@ -62,7 +63,7 @@ function places(design: Design, elementId: ElementId, purpose: 'link' | 'arrow' 
   const isListed = (element: ElementBase): boolean =>
     tree.node(element.id) !== undefined || !('serverId' in element) || element.type === index.get(elementId)?.type;
   const others = index.elements
-    .filter((element) => element.id !== elementId && element.type !== 'arrow' && isListed(element))
+    .filter((element) => element.id !== elementId && (tree.node(element.id) || !isLabel(element)) && isListed(element))
     .map((element) => ({
       key: element.id,
       targetId: element.id,

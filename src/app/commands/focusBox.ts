@@ -1,6 +1,7 @@
 import type { ElementId } from '#core/model/element.ts';
-import { testIds } from '../ui/testIds.ts';
+import type { LineRef } from '#kinds/contract/line.ts';
 import { createStore } from '../ui/createStore.ts';
+import { testIds } from '../ui/testIds.ts';
 
 interface FocusRequest {
   readonly id: ElementId;
@@ -21,4 +22,8 @@ export function focusBox(id: ElementId, isWanted = (): boolean => true): void {
 /** The SVG node of an element in the diagram, if it is rendered. */
 export function boxElement(id: ElementId): SVGElement | null {
   return document.querySelector(`[data-test="${testIds.diagram}"] [data-element="${CSS.escape(id)}"]`);
+}
+
+export function lineElement({ elementIds: [id = ''], key }: LineRef): SVGElement | null {
+  return document.querySelector(`[data-owners~="${CSS.escape(id)}"][data-line="${CSS.escape(key)}"]`);
 }

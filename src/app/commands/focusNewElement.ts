@@ -2,7 +2,8 @@ import type { ElementId } from '#core/model/element.ts';
 import type { Place } from '../state/elementUi.ts';
 import { hasFocusedElement } from '../state/selection.ts';
 import { useEditor } from '../state/store.ts';
-import { focusBox } from './focusBox.ts';
+import { isInElementPane } from '../ui/isInElementPane.ts';
+import { focusBox, boxElement } from './focusBox.ts';
 import { focusRow } from './focusRow.ts';
 
 /** Moves the focus to the newly added element, so that keyboard input continues from the selection. */
@@ -26,4 +27,14 @@ export function focusIfLost(): void {
     const [id] = useEditor.getState().selection;
     if (document.activeElement === document.body && id !== undefined) focusRow(id);
   });
+}
+
+/** After a drop or a click in the palette, keys go to the selection at once, although it gets the focus only when it is drawn. */
+export function focusDropped(): void {
+  const { selection } = useEditor.getState();
+  const [id] = selection;
+  if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
+  const isWanted = (): boolean =>
+    useEditor.getState().selection === selection && isInElementPane(document.activeElement);
+  if (id !== undefined) focusBox(id, () => isWanted() && boxElement(id) !== null);
 }

@@ -1,7 +1,9 @@
 import { useLayoutEffect } from 'react';
 import { isInElementPane } from '../ui/isInElementPane.ts';
 import { isDialogOpen, isTyping } from '../ui/isTyping.ts';
+import { typeOverSelection } from './editText.ts';
 import { runElementKey } from './elementKeys.ts';
+import { focusedViewOf } from './focusNewElement.ts';
 
 /** Handles selection shortcuts when the focus is in the diagram or nowhere. The outline has its own handler. */
 export function useElementKeys(): void {
@@ -9,10 +11,12 @@ export function useElementKeys(): void {
     const listen = (event: KeyboardEvent): void => {
       if (event.defaultPrevented || event.isComposing || isDialogOpen() || isTyping(event.target)) return;
       if (!isInElementPane(event.target) || isOwnedElsewhere(event)) return;
-      if (runElementKey(event)) event.preventDefault();
+      const isInDiagram = focusedViewOf(document.activeElement) === 'diagram';
+      if (runElementKey(event) || (isInDiagram && typeOverSelection(event))) event.preventDefault();
     };
-    addEventListener('keydown', listen);
-    return () => removeEventListener('keydown', listen);
+    // On the document, so that typing comes before the shortcuts of the window.
+    document.addEventListener('keydown', listen);
+    return () => document.removeEventListener('keydown', listen);
   }, []);
 }
 

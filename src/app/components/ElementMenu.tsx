@@ -7,14 +7,17 @@ import { applyAddition } from '../commands/applyAddition.ts';
 import { copyToClipboard, pasteFromClipboard } from '../commands/clipboardCommands.ts';
 import { duplicateSelected } from '../commands/copyElements.ts';
 import { deleteSelected } from '../commands/deleteSelected.ts';
-import { failOrRecover, isolateOrReconnect } from '../commands/elementCommands.ts';
+import { editSelectedText } from '../commands/editText.ts';
+import { failOrRecover, isolateOrReconnect, canChangeStorage, openStorageChange } from '../commands/elementCommands.ts';
 import { focusNewElement, focusedViewOf } from '../commands/focusNewElement.ts';
+import { lineCommands } from '../commands/lineCommands.ts';
 import { followLink } from '../commands/pickTarget.ts';
 import { shiftElement } from '../commands/shiftElement.ts';
 import { showFindingsOf } from '../commands/showFindingsOf.ts';
 import { closeMenu, openTargets, startRenaming, type MenuAt } from '../state/elementUi.ts';
 import { findingsWithin, useFindingCount } from '../state/findings/findingCounts.ts';
 import { isFailed, isIsolated } from '../state/scenario.ts';
+import { selectedLine } from '../state/selectedLine.ts';
 import { applyVerdict, useEditor } from '../state/store.ts';
 import { ElementIcon } from '../ui/ElementIcon.tsx';
 import { MenuItem } from '../ui/Menu.tsx';
@@ -47,7 +50,7 @@ export function ElementMenu({ at }: { readonly at: MenuAt }) {
         <DropdownMenu.Content
           ref={content}
           data-test={testIds.menu}
-          aria-label={element ? `Actions for ${name}` : 'Add'}
+          aria-label={element ? `Actions for ${name}` : at.line ? 'Actions for the line' : 'Add'}
           // Opening to the side lets a long menu use the whole height of the page.
           side="right"
           align="start"
@@ -65,6 +68,10 @@ export function ElementMenu({ at }: { readonly at: MenuAt }) {
               place={focusedViewOf(before.element)}
               onClosed={(run) => (next.current = run)}
             />
+          ) : at.line ? (
+            lineCommands(at.line).map(({ run, ...item }) => (
+              <MenuItem key={item.label} {...item} onSelect={() => (next.current = run)} />
+            ))
           ) : (
             <BackgroundItems />
           )}
@@ -97,6 +104,9 @@ function ElementItems({
   return (
     <>
       <MenuLabel>{name}</MenuLabel>
+      {canChangeStorage(design, elementId) && (
+        <MenuItem label="Change storage to…" onSelect={closed(() => openStorageChange(elementId))} />
+      )}
       {actions.map((action) => (
         <MenuItem
           key={action.id}
@@ -105,12 +115,18 @@ function ElementItems({
         />
       ))}
       {actions.length > 0 && <MenuLine />}
-      <MenuItem label="Rename" keys="F2" onSelect={closed(() => startRenaming(elementId, place))} />
+      <MenuItem
+        label="Rename"
+        keys="F2"
+        onSelect={closed(() =>
+          place === 'diagram' && selectedLine() ? editSelectedText() : startRenaming(elementId, place),
+        )}
+      />
       <MenuItem label="Add element…" keys="Ctrl+arrow" onSelect={closed(() => openTargets(elementId, 'add', place))} />
-      <MenuItem label="Link to…" keys="L" onSelect={closed(() => openTargets(elementId, 'link'))} />
-      <MenuItem label="Draw arrow to…" keys="A" onSelect={closed(() => openTargets(elementId, 'arrow'))} />
-      <MenuItem label="Go to linked element" keys="Shift+L" onSelect={closed(() => followLink(elementId, place))} />
-      <MenuItem label="Move to…" keys="Shift+M" onSelect={closed(() => openTargets(elementId, 'move'))} />
+      <MenuItem label="Link to…" keys="Alt+L" onSelect={closed(() => openTargets(elementId, 'link'))} />
+      <MenuItem label="Draw arrow to…" keys="Alt+A" onSelect={closed(() => openTargets(elementId, 'arrow'))} />
+      <MenuItem label="Go to linked element" keys="Alt+Shift+L" onSelect={closed(() => followLink(elementId, place))} />
+      <MenuItem label="Move to…" keys="Alt+Shift+M" onSelect={closed(() => openTargets(elementId, 'move'))} />
       <MenuItem label="Group into…" keys="Ctrl+G" onSelect={closed(() => openTargets(elementId, 'surround', place))} />
       <ShiftItem elementId={elementId} label="Move earlier" keys="Alt+↑" by={-1} />
       <ShiftItem elementId={elementId} label="Move later" keys="Alt+↓" by={1} />
@@ -164,7 +180,7 @@ function BackgroundItems() {
   const design = useEditor((state) => state.history.present);
   const possible = engine.palette.flatMap((item) => {
     const verdict = engine.dropVerdict(design, { new: item.id }, undefined);
-    return verdict.ok ? [{ item, verdict }] : [];
+    return verdict.ok && (!verdict.addsMissing || verdict.choices) ? [{ item, verdict }] : [];
   });
   return (
     <>
@@ -177,7 +193,7 @@ function BackgroundItems() {
             key={item.id}
             icon={<ElementIcon name={item.icon} />}
             label={item.label}
-            onSelect={() => applyAddition(verdict)}
+            onSelect={() => applyAddition(verdict, item.id)}
           />
         );
       })}

@@ -1,8 +1,7 @@
 import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import type { ElementBase } from '#core/model/element.ts';
-import { endRenaming } from '../state/elementUi.ts';
-import { validateName } from '../state/validateName.ts';
+import { editedText, useElementUi } from '../state/elementUi.ts';
 import { isMenuFocused } from '../ui/isTyping.ts';
 
 /** The height of the message including its gap, in pixels. */
@@ -39,15 +38,17 @@ function ValidationError({
  */
 export function RenameBox({ element, onDone }: { readonly element: ElementBase; readonly onDone: () => void }) {
   const box = useRef<HTMLInputElement>(null);
+  const [{ line, typed } = { line: undefined, typed: undefined }] = useState(() => useElementUi.getState().renaming);
+  const text = editedText(element, line);
   const isOver = useRef(false);
   const refusalId = useId();
   const [refused, setRefused] = useState<{ readonly why: string; readonly box: DOMRect }>();
   useEffect(() => {
     const take = (): void => {
       box.current?.focus();
-      box.current?.select();
+      box.current?.setSelectionRange(typed?.length ?? 0, box.current.value.length);
     };
-    // Focus the box at once, because letters typed outside it are shortcuts.
+    // Focus the box at once, so that it gets the next letter.
     if (!isMenuFocused()) {
       take();
       return undefined;
@@ -55,11 +56,11 @@ export function RenameBox({ element, onDone }: { readonly element: ElementBase; 
     // The menu that opened the text box restores the focus when it closes, so focus the text box again afterward.
     const frame = requestAnimationFrame(take);
     return () => cancelAnimationFrame(frame);
-  }, []);
+  }, [typed]);
   const end = (name: string | undefined, goesTo: EventTarget | null = null): void => {
     if (isOver.current) return;
     isOver.current = true;
-    endRenaming(element.id, name);
+    text.end(name);
     if (goesTo === null) onDone();
   };
   useEffect(() => {
@@ -76,15 +77,15 @@ export function RenameBox({ element, onDone }: { readonly element: ElementBase; 
     <>
       <input
         ref={box}
-        aria-label={`New name for ${element.name || element.type}`}
+        aria-label={text.label}
         aria-invalid={refused !== undefined || undefined}
         aria-describedby={refused && refusalId}
-        defaultValue={element.name}
+        defaultValue={typed ?? text.value}
         autoComplete="off"
         spellCheck={false}
         className="min-h-6 w-full min-w-0 rounded-sm border border-accent bg-surface px-1 text-sm text-ink aria-invalid:border-bad"
         onChange={({ currentTarget }) => {
-          const why = validateName(currentTarget.value, element);
+          const why = text.validate(currentTarget.value);
           setRefused(why === undefined ? undefined : { why, box: currentTarget.getBoundingClientRect() });
         }}
         onBlur={(event) => end(event.currentTarget.value, event.relatedTarget)}

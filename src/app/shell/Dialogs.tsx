@@ -22,6 +22,9 @@ const DiffDialog = lazyWithPreload(() =>
 const WizardDialog = lazyWithPreload(() =>
   import('../features/wizards/WizardDialog.tsx').then((module) => module.WizardDialog),
 );
+const ChangeStorageDialog = lazyWithPreload(() =>
+  import('../features/wizards/ChangeStorageDialog.tsx').then((module) => module.ChangeStorageDialog),
+);
 const HostsDialog = lazyWithPreload(() =>
   import('../features/hosts/HostsDialog.tsx').then((module) => module.HostsDialog),
 );
@@ -84,6 +87,8 @@ export function Dialogs() {
       return <DiffDialog onClose={closeDialog} />;
     case 'wizard':
       return <WizardDialog target={dialog.target} onClose={closeDialog} />;
+    case 'change-storage':
+      return <ChangeStorageDialog elementId={dialog.elementId} onClose={closeDialog} />;
     case 'hosts':
       return <HostsDialog cellKey={dialog.cellKey} onClose={closeDialog} />;
     case 'bundle':

@@ -1,15 +1,17 @@
 import type { Allowed } from '#core/edits/verdict.ts';
-import type { ElementId } from '#core/model/element.ts';
+import type { ElementId, ElementBase } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { engine } from '#engine/editorEngine.ts';
+import type { LineRef } from '#kinds/contract/line.ts';
+import { createStore } from '../ui/createStore.ts';
 import { showEditingPane } from './shellState.ts';
 import { commit, currentDesign, refuseIfReadOnly, notify, select } from './store.ts';
 import { validateName } from './validateName.ts';
-import { createStore } from '../ui/createStore.ts';
 
-/** A context menu at a window position, for an element or, without an id, for the background. */
+/** A context menu at a window position, for an element, a line that is none, or the background. */
 export interface MenuAt {
   readonly elementId: ElementId | undefined;
+  readonly line?: LineRef | undefined;
   readonly x: number;
   readonly y: number;
 }
@@ -29,13 +31,22 @@ export interface ChoiceMenuAt {
   choose(choice: Allowed): void;
 }
 
+interface Renaming {
+  readonly elementId: ElementId;
+  readonly place: Place;
+  /** The line on which the text is. */
+  readonly line?: LineRef;
+  /** The first character of a text that replaces the old one. */
+  readonly typed?: string | undefined;
+}
+
 /** The menu, list or rename box that is open for an element. Only one is open at a time. */
 interface ElementUi {
   readonly menu: MenuAt | undefined;
   readonly choiceMenu: ChoiceMenuAt | undefined;
   /** The open target list: for linking, moving, adding, wrapping or following links. */
   readonly targets: TargetList | undefined;
-  readonly renaming: { readonly elementId: ElementId; readonly place: Place } | undefined;
+  readonly renaming: Renaming | undefined;
 }
 
 export const useElementUi = createStore<ElementUi>(() => ({
@@ -69,10 +80,42 @@ export function closeTargets(): void {
 }
 
 /** Opens a text box over the element's name, and brings the diagram or the outline to the front for it. */
-export function startRenaming(elementId: ElementId, place: Place): void {
+export function startRenaming(elementId: ElementId, place: Place, more: Pick<Renaming, 'line' | 'typed'> = {}): void {
   if (refuseIfReadOnly()) return;
   showEditingPane(place);
-  useElementUi.setState({ renaming: { elementId, place } });
+  useElementUi.setState({ renaming: { elementId, place, ...more } });
+}
+
+/** A text that is edited in place. */
+export interface EditedText {
+  readonly label: string;
+  readonly value: string;
+  validate(text: string): string | undefined;
+  /** Applies the text, if any, and closes the text box. */
+  end(text: string | undefined): void;
+}
+
+/** The label of a line if it has its own, and otherwise the name of the element. */
+export function editedText(element: ElementBase, ref: LineRef | undefined): EditedText {
+  const line = ref && engine.line(currentDesign(), ref);
+  if (typeof line?.text !== 'object') {
+    const label = `New name for ${element.name || element.type}`;
+    return {
+      label,
+      value: element.name,
+      validate: (text) => validateName(text, element),
+      end: (text) => endRenaming(element.id, text),
+    };
+  }
+  const { value, set } = line.text;
+  const validate = (text: string): string | undefined => (text.trim() === '' ? undefined : validateName(text, element));
+  const end = (text = value): void => {
+    useElementUi.setState({ renaming: undefined });
+    const why = validate(text);
+    if (why !== undefined) notify(why, 'bad');
+    else if (text.trim() !== value) commit(`Label ${line.title}`, set(text.trim()));
+  };
+  return { label: `Label of ${line.title}`, value, validate, end };
 }
 
 /** Applies the new name, if any, and closes the text box. An invalid name is reported and the old one is kept. */

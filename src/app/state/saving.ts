@@ -1,20 +1,28 @@
 import { shownTitle, titleWithSuffix, type Design } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { newId } from '#platform/newId.ts';
-import { lastOpenId, rememberOpen } from '#platform/persistence/lastOpen.ts';
+import { lastOpenId, rememberOpen, lastView, rememberView } from '#platform/persistence/lastOpen.ts';
 import { dropParked, park } from '#platform/persistence/parked.ts';
 import type { SavedDesign } from '#platform/persistence/savedDesign.ts';
 import { readBase, readSaved, saveBase, writeSaved, type SavedRecord } from '#platform/persistence/savedStore.ts';
 import { dropOrphans } from '#platform/persistence/versions.ts';
+import { createStore, onReset } from '../ui/createStore.ts';
 import { afterEdit } from './afterEdit.ts';
 import { elementCount } from './elementCount.ts';
 import { rememberSave, useLastSave } from './lastSave.ts';
 import { loadEngine } from './loadEngine.ts';
 import { hasUnsavedChanges, pendingWrites } from './pendingWrites.ts';
 import { broadcastSaved, lockDesign, startTabCoordination } from './sharing.ts';
-import { continueUnderNewId, followDesign, notify, openDesign, useEditor, type EditorState } from './store.ts';
+import {
+  continueUnderNewId,
+  followDesign,
+  notify,
+  openDesign,
+  useEditor,
+  showView,
+  type EditorState,
+} from './store.ts';
 import { saveVersion } from './versions.ts';
-import { createStore, onReset } from '../ui/createStore.ts';
 
 /** The state of the autosave. It is `restoring` until the design of the last visit has been looked up. */
 export type SavePhase = 'restoring' | 'saved' | 'pending' | 'failed';
@@ -73,6 +81,9 @@ export async function startAutosave(onBroken: (text: string, id: string) => void
 /** Saves the open design after every change from now on. */
 function watch(): void {
   useEditor.subscribe(follow);
+  useEditor.subscribe(({ designId, viewPosition }, before) => {
+    if (viewPosition !== before.viewPosition) rememberView(designId, viewPosition);
+  });
   onReset(() => useSaving.setState({ phase: 'saved' }));
   useLastSave.subscribe(({ save }) => {
     // If the browser refuses this write, the baseline is lost on reload. The autosave already reports such failures.
@@ -125,7 +136,9 @@ export async function reopen(
   if (!isWanted()) return false;
   const { at } = found.design;
   noteCopy(id, found, loaded.value);
+  const position = lastView(id);
   openDesign(loaded.value, id);
+  showView(position);
   void saveVersion(id, { text: found.design.text, at, label: OPENED }, 'at once');
   useSaving.setState({ at });
   return true;

@@ -1,9 +1,10 @@
 import { useEffect } from 'react';
 import type { ElementId } from '#core/model/element.ts';
+import { onReset } from '../ui/createStore.ts';
 import { isProgrammaticFocus } from '../ui/moveFocus.ts';
+import { elementAt } from './selectedLine.ts';
 import { shownAs } from './shownDrawing.ts';
 import { currentDesign, notify, select, useEditor } from './store.ts';
-import { onReset } from '../ui/createStore.ts';
 
 /** The element that the user has focused since the selection last changed. */
 let reachedId: ElementId | undefined;
@@ -81,9 +82,4 @@ export function isFocusedElement(id: ElementId): boolean {
 export function hasFocusedElement(): boolean {
   const id = elementAt(document.activeElement);
   return id !== undefined && id === reachedId;
-}
-
-function elementAt(target: EventTarget | null): ElementId | undefined {
-  const shown = target instanceof Element ? target.closest('[data-element]') : null;
-  return shown?.getAttribute('data-element') ?? undefined;
 }

@@ -1,10 +1,11 @@
 import type { Design } from '#core/model/design.ts';
+import type { ElementId } from '#core/model/element.ts';
 import type { LoadProblem } from '#core/model/integrity.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import type { ConfigImport } from '#engine/importConfig.ts';
 import type { ImportChoice } from '#import/draft.ts';
-import type { FixPlan } from './findings/planFix.ts';
 import { createStore } from '../ui/createStore.ts';
+import type { FixPlan } from './findings/planFix.ts';
 
 export type DetailTab = 'inspector' | 'findings' | 'failure' | 'resilience' | 'dot' | 'files';
 export type NarrowTab = 'diagram' | 'details';
@@ -26,6 +27,7 @@ export type OpenDialog =
   | { readonly name: 'wizard'; readonly target: 'new design' | 'open design' }
   /** `cellKey`: the cell of the host table that gets the focus. */
   | { readonly name: 'hosts'; readonly cellKey?: string }
+  | { readonly name: 'change-storage'; readonly elementId: ElementId }
   | { readonly name: 'bundle' }
   | { readonly name: 'versions' }
   /** `versionAt`: the time of the saved version that the plan starts from. The default is the imported version. */

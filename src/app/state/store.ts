@@ -6,19 +6,23 @@ import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { NO_EVENTS, type ScenarioEvent } from '#core/model/simulationState.ts';
 import { stripBidiControls } from '#core/model/stripBidiControls.ts';
+import { viewsOf } from '#core/model/views.ts';
+import type { LineRef } from '#kinds/contract/line.ts';
 import { newId } from '#platform/newId.ts';
-import { blankAppDesign } from './appDefaults.ts';
+import { createStore } from '../ui/createStore.ts';
 import { toPastTense } from '../ui/toPastTense.ts';
+import { blankAppDesign } from './appDefaults.ts';
 import { rememberFile } from './fileOnDisk.ts';
 import { firstView, followViews, goToView } from './followViews.ts';
 import { rememberSave } from './lastSave.ts';
 import { sessionAfterEdit, sessionAfterUndo, pruneSession, type Session } from './sessionHistory.ts';
-import { createStore } from '../ui/createStore.ts';
 
 /** The document with its undo history, plus the selection and the scenario. Edits are defined elsewhere. */
 export interface EditorState {
   readonly history: History;
   readonly selection: readonly ElementId[];
+  /** The line that was selected last. `selectedLine` says whether it still is. */
+  readonly line: SelectedLine | undefined;
   /** The simulated failure scenario. It is not part of the document or the undo history. */
   readonly events: readonly ScenarioEvent[];
   /** The position of the view on the screen among the design's views. */
@@ -29,6 +33,11 @@ export interface EditorState {
   readonly readOnly: false | 'other tab' | 'viewer';
   /** The latest notice. Screen readers announce it too. */
   readonly notice: Notice | undefined;
+}
+
+export interface SelectedLine extends LineRef {
+  /** It was just drawn. It then has no handles, which would cover the one that draws the next line. */
+  readonly isNew?: true;
 }
 
 export interface Notice {
@@ -48,6 +57,7 @@ export const useEditor = createStore<EditorState>(() => ({
   designId: newId('design'),
   readOnly: false,
   selection: NOTHING,
+  line: undefined,
   events: NO_EVENTS,
   viewPosition: 0,
   notice: undefined,
@@ -103,9 +113,9 @@ function withShownView(next: Design, designId: string, session: Session): Sessio
   return { selection: session.selection, ...(isOther ? firstView(next) : { viewPosition, events }) };
 }
 
-/** Shows the view at a position, with its scenario. */
+/** Shows the view at a position, with its scenario. A position without a view is ignored. */
 export function showView(position: number): void {
-  set(goToView(currentDesign(), currentDesign(), get(), position));
+  if (viewsOf(currentDesign())[position]) set(goToView(currentDesign(), currentDesign(), get(), position));
 }
 
 /** The position of the view on the screen, to which diagram settings and arrangements apply. */
@@ -149,7 +159,14 @@ export function resetCoalescing(history: History): boolean {
 
 /** Opens a design saved in this browser, with an empty history. */
 export function openDesign(design: Design, designId: string): void {
-  set({ history: startHistory(design), designId, readOnly: false, selection: NOTHING, ...firstView(design) });
+  set({
+    history: startHistory(design),
+    designId,
+    readOnly: false,
+    selection: NOTHING,
+    line: undefined,
+    ...firstView(design),
+  });
 }
 
 /** Shows the design as another tab saved it, and keeps the selection. */
@@ -179,7 +196,7 @@ export function replaceDesign(label: string, design: Design): void {
   if (isFree) rememberFile(designId, undefined);
   advance(label, design, isFree ? designId : newId('design'));
   rememberSave(design, `“${label}”`);
-  set({ selection: NOTHING, ...firstView(design) });
+  set({ selection: NOTHING, line: undefined, ...firstView(design) });
 }
 
 /** Continues under a new id, so that the design saved under the current id stays unchanged. */
@@ -196,8 +213,8 @@ export function redoStep(): void {
 }
 
 /** Selects exactly these elements. */
-export function select(ids: readonly ElementId[]): void {
-  set({ selection: ids.length === 0 ? NOTHING : ids });
+export function select(ids: readonly ElementId[], line?: SelectedLine): void {
+  set({ selection: ids.length === 0 ? NOTHING : ids, line });
 }
 
 /** Sets the simulated scenario. An empty list means no failures. */

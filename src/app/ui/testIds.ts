@@ -25,6 +25,7 @@ export const testIds = {
   downtime: 'downtime',
   singlePointMark: 'single-point-mark',
   changeMark: 'change-mark',
+  hostsInput: 'hosts-input',
   comparisonInput: 'comparison-input',
   dotText: 'dot-text',
   files: 'files',

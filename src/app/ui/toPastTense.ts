@@ -1,7 +1,7 @@
 const REGULAR_VERBS =
   `add align allow assign attach change clear colocate configure connect convert correct create decrease
   delete detach disable duplicate enable encrypt enlarge export fix group grow increase insert join limit link lower manage mount
-  move number paste prevent probe raise reduce remove rename renumber reorder replace replicate require resize restrict schedule start store switch turn
+  move number paste prevent probe raise reduce remove rename renumber reorder replace replicate require resize restrict reverse schedule start store switch turn
   ungroup unmount use waive`.split(/\s+/);
 
 const PAST_TENSE = new Map([
@@ -28,7 +28,7 @@ export function toPastTense(label: string): string {
   const rest = label
     .slice(verb.length)
     .replace(
-      /(?<= and )(?:add|connect|delete|disable|enable|export|link|mount|move|remove|use)(?= )/g,
+      /(?<= and )(?:add|connect|delete|disable|enable|export|link|mount|move|remove|replicate|use)(?= )/g,
       (next) => PAST_TENSE.get(next) ?? next,
     );
   return `${past.charAt(0).toUpperCase()}${past.slice(1)}${rest}.`;

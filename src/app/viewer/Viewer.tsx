@@ -5,6 +5,7 @@ import { Notices } from '../components/Notices.tsx';
 import { DiagramPane } from '../features/diagram/DiagramPane.tsx';
 import { Announcer } from '../features/findings/Announcer.tsx';
 import { FindingsPanel } from '../features/findings/FindingsPanel.tsx';
+import { viewQuery } from '../features/links/linkedView.ts';
 import { FailurePanel } from '../features/simulation/FailurePanel.tsx';
 import { Details, type DetailPanel } from '../shell/Details.tsx';
 import { Dialogs } from '../shell/Dialogs.tsx';
@@ -50,6 +51,15 @@ export function Viewer({ isDiagramOnly }: { readonly isDiagramOnly: boolean }) {
 function ViewerHead() {
   const design = useEditor((state) => state.history.present);
   const title = shownTitle(design);
+  const position = useEditor((state) => state.viewPosition);
+  // The address follows the view, for a reload.
+  useEffect(() => {
+    const others = location.search
+      .slice(1)
+      .split('&')
+      .filter((part) => !/^$|^view=/.test(part));
+    history.replaceState(history.state, '', location.pathname + viewQuery(position, ...others) + location.hash);
+  }, [position]);
   useEffect(() => {
     document.title = `${title} – Quorate`;
   }, [title]);
@@ -60,7 +70,7 @@ function ViewerHead() {
         <bdi>{title}</bdi>
       </h1>
       <a
-        href={`./${location.hash}`}
+        href={`./${viewQuery(position)}${location.hash}`}
         target="_blank"
         rel="noopener"
         className="inline-flex min-h-7 shrink-0 items-center gap-1.5 rounded-md border border-line px-2.5 py-1 text-sm font-medium hover:bg-hover max-lg:min-h-9"

@@ -3,8 +3,9 @@ import type { LoadProblem } from '#core/model/integrity.ts';
 import type { Result } from '#core/result.ts';
 import { isDesignLink } from '#formats/link/linkPrefix.ts';
 import { ProblemList } from '../features/import/ProblemList.tsx';
+import { linkedView } from '../features/links/linkedView.ts';
 import { readLink } from '../features/links/readLink.ts';
-import { viewDesign } from '../state/store.ts';
+import { viewDesign, showView } from '../state/store.ts';
 import { Viewer } from './Viewer.tsx';
 
 /** The read-only page for a design that is encoded in the URL. It does not change the browser's storage. */
@@ -25,6 +26,7 @@ function show(fragment: string): Result<undefined, readonly LoadProblem[]> {
   const read = readLink(fragment);
   if (!read.ok) return read;
   viewDesign(read.value);
+  showView(linkedView());
   return { ok: true, value: undefined };
 }
 

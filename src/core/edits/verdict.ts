@@ -17,6 +17,8 @@ export interface Allowed {
   readonly isFallback?: true;
   /** True if the edit only adds an arrow or a dependency. Drawing a line means that, but dragging one box over another does not. */
   readonly isLine?: true;
+  /** True if the edit also adds what the dropped item needs. A drop means that, but it is not suggested. */
+  readonly addsMissing?: true;
   /** A sentence about effects that the label does not mention, to show after the edit. */
   readonly note?: string;
 }

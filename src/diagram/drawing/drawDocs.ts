@@ -44,7 +44,17 @@ export function drawDocs(layout: Layout, diagram: Diagram, palette: Palette): Dr
     const { points } = place;
     const connector = { fromKey: keyOf(from), toKey: keyOf(toBorderOf ?? to), points, heads };
     const shapes = drawPlainArrow(arrow, place, look(elementId, arrow.label ?? ''));
-    return [{ key: `arrow ${arrow.id}`, elementId, kind: 'arrow', label: label(arrow), shapes, connector }];
+    return [
+      {
+        key: `arrow ${arrow.id}`,
+        elementId,
+        alsoIds: arrow.alsoIds ?? [],
+        kind: 'arrow',
+        label: label(arrow),
+        shapes,
+        connector,
+      },
+    ];
   });
   const boxes = diagram.boxes.flatMap((box): DrawingItem[] => {
     const place = layout.rects.get(box.elementId);

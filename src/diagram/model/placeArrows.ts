@@ -32,7 +32,7 @@ export function placeArrows(
     const isNested = surrounds(parents, from.id, to.id) || surrounds(parents, to.id, from.id);
     if (isNested && !isPlain) continue;
     const sight = isPlain
-      ? arrow.elementId
+      ? `${arrow.elementId} ${arrow.key}`
       : [from.id, to.id, arrow.heads, arrow.meaning, arrow.label ?? ''].join('\n');
     const alike = drawn.get(sight);
     if (alike) {

@@ -63,3 +63,11 @@ function powerSuppliesOf(
   const feeds = [...new Set(element.domainIds)].filter((id) => index.find(FailureDomain, id)?.sort === 'power-feed');
   return feeds.length > 1 ? [{ item: 'Redundant power supply', quantity: feeds.length - 1, users: [element] }] : [];
 }
+
+/** The items whose quantities differ between two designs, each with both quantities. */
+export function changedMaterials(before: DesignIndex, after: DesignIndex): string[][] {
+  const bills = [before, after].map(billOfMaterials);
+  return [...new Set(bills.flat().map(({ item }) => item))]
+    .map((item) => [item, ...bills.map((bill) => String(bill.find((one) => one.item === item)?.quantity ?? 0))])
+    .filter(([, old, now]) => old !== now);
+}

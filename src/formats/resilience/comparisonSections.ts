@@ -106,3 +106,10 @@ function sumOf(capacity: readonly Capacity[], key: 'rawBytes' | 'usableBytes'): 
     ? null
     : values.reduce((sum: number, value) => sum + (value ?? 0), 0);
 }
+
+/** The figures that decide between types of storage, a row each. */
+export function storageFigures(reports: readonly (ResilienceReport | undefined)[]): string[][] {
+  return DESIGN_ROWS.filter(([label]) => /downtime|: RTO|Single points|capacity/.test(label)).map(
+    ([label, valueOf]) => [label, ...reports.map((report) => (report ? valueOf(report) : '…'))],
+  );
+}

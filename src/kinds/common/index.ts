@@ -158,7 +158,14 @@ export {
   addMountStandby,
   setPreferredServer,
 } from './edits/mounts.ts';
-export { addressParts, COLUMN_RANK, hostNameCell, hostRow } from './edits/hostTableParts.ts';
+export {
+  addressParts,
+  COLUMN_RANK,
+  hostNameCell,
+  hostRow,
+  HOST_NAME_COLUMN,
+  numberedColumn,
+} from './edits/hostTableParts.ts';
 export {
   addNetwork,
   assignAddress,
@@ -170,7 +177,7 @@ export {
 } from './edits/networks.ts';
 export { putInOwnSite } from './edits/failureDomains.ts';
 export { offerAddresses } from './edits/offerAddresses.ts';
-export { addServer } from './edits/servers.ts';
+export { addServer, addServerAmong, continueHostNames, hostNamePattern } from './edits/servers.ts';
 export { canonicalAddress } from './generate/config/canonicalAddress.ts';
 export { FSTAB_ORDER, fstabLine, isMountedAtBoot } from './generate/config/fstabLines.ts';
 export { LVM_FILE, LVM_ORDER } from './generate/config/lvmLocalConf.ts';
@@ -224,3 +231,8 @@ export { addressGestures } from './edits/addressGestures.ts';
 export { SAME_SETTINGS } from './generate/runbook/runningDataSteps.ts';
 export { volumeOf } from './model/volumeOf.ts';
 export { boundDirectories, namesItsData } from './model/dataBinds.ts';
+export { type Located, locatedPartsOf } from './edits/sites.ts';
+export { clusterPeersOf } from './edits/failoverServers.ts';
+export { serversAt, mountOnAnyServer, provideStorage, dropSharedStorage } from './edits/provideStorage.ts';
+export { addedLine } from './edits/line.ts';
+export { addableColumns } from './edits/hostCells.ts';

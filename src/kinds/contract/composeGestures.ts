@@ -1,7 +1,9 @@
-import type { Edit } from '#core/edits/edit.ts';
+import { inSequence, type Edit } from '#core/edits/edit.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
-import { allow, type Verdict } from '#core/edits/verdict.ts';
-import type { ElementBase } from '#core/model/element.ts';
+import { allow, type Verdict, type Allowed } from '#core/edits/verdict.ts';
+import { changedElements } from '#core/model/changedElements.ts';
+import { bySiblingOrder } from '#core/model/designIndex.ts';
+import type { ElementBase, ElementId } from '#core/model/element.ts';
 import type { EditContext } from './kind.ts';
 
 /** A later step of an edit. It is decided on the design that the earlier steps leave, and skipped if it is refused there. */
@@ -30,4 +32,35 @@ export function linkThroughNew(
   return allow(`${addition.label} and link it to ${other.name}`, (current, newId) =>
     laterStep(context, link)(addition.edit(current, newId), newId),
   );
+}
+
+/** A gesture that first drops a palette item that is missing. `next` gets the first element which that drop has added. */
+export function afterAdding(
+  context: EditContext,
+  { label, item, into }: { readonly label: string; readonly item: string; readonly into?: ElementBase | undefined },
+  next: (later: EditContext, addedId: ElementId) => Verdict | undefined,
+): Verdict {
+  const addition = context.drop({ new: item }, into?.id);
+  if (!addition.ok) return addition;
+  return addingMissing(label, (design, newId) => {
+    const prepared = addition.edit(design, newId);
+    const added = changedElements(design.elements, prepared.elements).added.filter(({ id }) => !design.elements[id]);
+    const [first] = added.toSorted(bySiblingOrder);
+    return laterStep(context, (later) => first && next(later, first.id))(prepared, newId);
+  });
+}
+
+export function addingMissing(label: string, edit: Edit): Allowed {
+  return { ...allow(label, edit), addsMissing: true };
+}
+
+/** Applies a gesture to each element that allows it. If none does, the result is the first refusal. */
+export function forEachOf<T>(
+  items: readonly T[],
+  label: string,
+  context: EditContext,
+  decide: (item: T, context: EditContext) => Verdict,
+): Verdict | undefined {
+  if (!items.some((item) => decide(item, context).ok)) return (items[0] && decide(items[0], context)) || undefined;
+  return allow(label, inSequence(items.map((item) => laterStep(context, (later) => decide(item, later)))));
 }

@@ -1,4 +1,8 @@
+import type { Edit } from '#core/edits/edit.ts';
+import type { EditBuilder } from '#core/edits/editBuilder.ts';
+import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
+import type { Result } from '#core/result.ts';
 
 /** A row or a column of the host table. Cells with the same key share it. */
 export interface HostAxis {
@@ -20,6 +24,19 @@ export interface CellSyntax {
   test(text: string): boolean;
 }
 
+/** Reads and writes a cell whose text is not stored as it is, such as a size or the name of a rack. */
+export interface CellCodec {
+  read(design: Design): string;
+  /** The edit that stores a text, or why the text is invalid. */
+  write(text: string): Result<Edit, string>;
+}
+
+/** A column that a spreadsheet can have before the design does. */
+export interface AddableColumn extends HostColumn {
+  /** Adds what a server needs for a cell in this column. Returns the column's key, if that changes. */
+  add(builder: EditBuilder, serverId: ElementId): string | void;
+}
+
 /**
  * How a cell relates to a network: it holds the `subnet`, the address of a `host`, a `shared` address such as a virtual IP, or
  * a `routed` address, which is in the subnet now but does not have to be.
@@ -34,7 +51,7 @@ export interface HostCell {
   readonly entry?: number;
   readonly row: HostAxis;
   readonly column: HostColumn;
-  readonly syntax: CellSyntax;
+  readonly syntax: CellSyntax | CellCodec;
   readonly network?: { readonly id: ElementId; readonly role: NetworkRole } | undefined;
   /** True if the value looks like a default of new elements. It applies only if the origin of the value is not recorded. */
   readonly isDefault: boolean;

@@ -7,13 +7,14 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementId, ElementType } from '#core/model/element.ts';
 import type { ImportedOption } from '#core/model/imported.ts';
 import type { SimulationState } from '#core/model/simulationState.ts';
+import type { Unlisted } from '#core/model/unlisted.ts';
 import type { ManagedResource, ResourceManager } from '#core/resources/managedResource.ts';
 import type { SimulationBehavior } from '#core/simulation/behavior.ts';
-import type { Unlisted } from '#core/model/unlisted.ts';
 import type { Caveat } from '#core/simulation/caveat.ts';
 import type { Offer, PathContext, StorageLayers } from '#core/storage/offer.ts';
 import type { DiagramLayer, DiagramPart } from '#diagram/model/diagram.ts';
 import type { HostCell } from './hostCell.ts';
+import type { Line } from './line.ts';
 
 /** A design, and which cluster manager controls each of its resources. */
 export interface ManagerInfo {
@@ -57,6 +58,8 @@ export interface KindEdits {
   represents?(element: ElementBase, index: DesignIndex): readonly ElementBase[];
   /** For each element type, a sentence that says what it can be linked to. It completes the refusal of other links. */
   readonly linkAdvice?: Readonly<Record<string, string>>;
+  /** What the line of an element's part with this key stands for. Undefined for a line that only follows from other settings. */
+  line?(element: ElementBase, key: string, context: EditContext): Line | undefined;
   /** Prepares the deletion of elements, so that what can outlive them does. */
   beforeRemoval?(ids: ReadonlySet<ElementId>, context: EditContext): Edit;
   actions?(element: ElementBase, context: EditContext): readonly Action[];

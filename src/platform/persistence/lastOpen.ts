@@ -18,3 +18,20 @@ export function rememberOpen(id: string): void {
     // Without storage there is no design to restore.
   }
 }
+
+/** The position of the view that this tab showed of a design. */
+export function lastView(id: string): number {
+  try {
+    return Number(sessionStorage.getItem(`${KEY}-view-${id}`));
+  } catch {
+    return 0;
+  }
+}
+
+export function rememberView(id: string, position: number): void {
+  try {
+    sessionStorage.setItem(`${KEY}-view-${id}`, String(position));
+  } catch {
+    // The design then opens with its first view.
+  }
+}

@@ -2,10 +2,12 @@ import { isA, type ElementId } from '#core/model/element.ts';
 import { field } from '#core/model/field.ts';
 import { z } from '#core/schema.ts';
 import { Cluster } from '#kinds/cluster/index.ts';
+import { freeDataDisks } from '#kinds/common/index.ts';
 import { Resource } from '#kinds/drbd/index.ts';
-import type { Builder } from '../builder.ts';
+import { BuildError, type Builder } from '../builder.ts';
 import { diskSize, hostNames, serverCount, subnet } from './parameters.ts';
 import { addClusterOf, addDataDisk, addServers, ensureNetwork } from './steps.ts';
+import type { StorageType } from './storageType.ts';
 import { defineWizard } from './wizard.ts';
 
 /** A cluster whose members replicate their data disks to each other. */
@@ -40,9 +42,10 @@ export const drbdCluster = defineWizard({
     const [third] = needsThird ? all.slice(-1) : [];
     const storing = all.filter((id) => id !== third);
     for (let made = 0; made < wanted.resources; made += 1) {
-      const [first, ...others] = storing.map((id) => addDataDisk(builder, id, wanted.size));
-      for (const disk of others) if (first !== undefined) builder.link(first, disk);
-      const resource = builder.newest('drbd-resource');
+      const resource = replicate(
+        builder,
+        storing.map((id) => addDataDisk(builder, id, wanted.size)),
+      );
       if (third !== undefined) builder.act(resource, `add-tie-breaker-${third}`);
       if (count > 2) addRingPath(builder, resource, clusterId);
       builder.act(resource, 'mount');
@@ -56,3 +59,36 @@ function addRingPath(builder: Builder, resourceId: ElementId, clusterId: Element
   if (!isA(Resource, resource) || !isA(Cluster, cluster)) return;
   builder.set(resourceId, 'networkIds', [...new Set([...resource.networkIds, ...cluster.ringNetworkIds.slice(0, 1)])]);
 }
+
+function replicate(builder: Builder, [first = '', ...others]: readonly ElementId[]): ElementId {
+  for (const disk of others) builder.link(first, disk);
+  return builder.newest('drbd-resource');
+}
+
+export const singlePrimary: StorageType = {
+  id: 'drbd-single-primary',
+  title: 'DRBD single-primary',
+  summary: 'Each server has a copy. One mounts it at a time.',
+  elementType: 'drbd-volume',
+  mode: 'single-primary',
+  needsCluster: true,
+  fsType: () => 'xfs',
+  add: (builder, { serverIds, size }) => {
+    const diskOn = (id: ElementId): ElementId =>
+      freeDataDisks(builder.index, id).find((disk) => disk.size === size)?.id ?? addDataDisk(builder, id, size);
+    replicate(builder, serverIds.map(diskOn));
+    return builder.newest('drbd-volume');
+  },
+};
+
+export const dualPrimary: StorageType = {
+  ...singlePrimary,
+  id: 'drbd-dual-primary',
+  title: 'DRBD dual-primary',
+  summary: 'Two servers have a copy. Both mount it, with GFS2.',
+  mode: 'dual-primary',
+  fsType: ({ serverIds: { length } }) => {
+    if (length !== 2) throw new BuildError(`Dual-primary is for two servers, but ${length} use this data.`);
+    return 'gfs2';
+  },
+};

@@ -1,7 +1,14 @@
+import { removeElements } from '#core/edits/edit.ts';
+import { firstUnusedName } from '#core/edits/unused.ts';
+import type { ElementId } from '#core/model/element.ts';
 import { field } from '#core/model/field.ts';
 import { z } from '#core/schema.ts';
+import { HOST_NAMES, Address } from '#kinds/common/index.ts';
+import { Peer } from '#kinds/gluster/index.ts';
+import type { Builder } from '../builder.ts';
 import { diskSize, hostNames, subnet } from './parameters.ts';
 import { addDataDisk, addServers, ensureNetwork } from './steps.ts';
+import type { StorageType } from './storageType.ts';
 import { defineWizard } from './wizard.ts';
 
 /** The volume types that the wizard offers. Each has three bricks per set. */
@@ -33,16 +40,52 @@ export const glusterVolume = defineWizard({
   build: (builder, wanted) => {
     ensureNetwork(builder, 'storageSubnet', wanted.storageSubnet, BRICKS_OF_A_SET);
     const servers = addServers(builder, BRICKS_OF_A_SET, wanted.hostNames);
-    builder.drop('gluster-volume');
-    const id = builder.newest('gluster-volume');
-    for (let set = 0; set < wanted.sets; set += 1) {
-      for (const [at, server] of servers.entries()) {
-        const isThirdOfFirst = set === 0 && at === BRICKS_OF_A_SET - 1;
-        const disk = addDataDisk(builder, server, wanted.size);
-        if (isThirdOfFirst && wanted.form === 'add-arbiter') builder.act(id, `add-arbiter-${server}`);
-        else builder.act(disk, `brick-${id}`);
-        if (isThirdOfFirst && wanted.form === 'make-2-plus-1') builder.act(id, wanted.form);
-      }
-    }
+    addVolume(builder, servers, wanted);
   },
 });
+
+function addVolume(
+  builder: Builder,
+  servers: readonly ElementId[],
+  wanted: { readonly form: keyof typeof FORMS; readonly sets: number; readonly size: number | undefined },
+  poolId?: ElementId,
+): ElementId {
+  builder.drop('gluster-volume', poolId);
+  const id = builder.newest('gluster-volume');
+  for (let set = 0; set < wanted.sets; set += 1) {
+    for (const [at, server] of servers.entries()) {
+      const isThirdOfFirst = set === 0 && at === BRICKS_OF_A_SET - 1;
+      const disk = addDataDisk(builder, server, wanted.size);
+      if (isThirdOfFirst && wanted.form === 'add-arbiter') builder.act(id, `add-arbiter-${server}`);
+      else builder.act(disk, `brick-${id}`);
+      if (isThirdOfFirst && wanted.form === 'make-2-plus-1') builder.act(id, wanted.form);
+    }
+  }
+  return id;
+}
+
+export const glusterStorage: StorageType = {
+  id: 'glusterfs',
+  title: 'GlusterFS',
+  summary: 'A replica 3 volume on three further servers.',
+  elementType: 'gluster-volume',
+  needsCluster: false,
+  fsType: () => undefined,
+  add: (builder, { size }, poolId) => {
+    const first = firstUnusedName(builder.index, (at) => `gluster${at + 1}`, HOST_NAMES);
+    const servers =
+      poolId === undefined
+        ? addServers(builder, BRICKS_OF_A_SET, [first])
+        : builder.index.by(Peer, 'poolId', poolId).map(({ serverId }) => serverId);
+    // Storage servers have no use for the addresses that new servers get in the client networks.
+    const unneeded = poolId === undefined ? servers.flatMap((id) => builder.index.by(Address, 'serverId', id)) : [];
+    builder.apply((design) =>
+      removeElements(
+        builder.index.catalog,
+        design,
+        unneeded.map(({ id }) => id),
+      ),
+    );
+    return addVolume(builder, servers, { form: 'make-replica-3', sets: 1, size }, poolId);
+  },
+};

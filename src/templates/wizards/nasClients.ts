@@ -1,7 +1,9 @@
 import { field } from '#core/model/field.ts';
 import { z } from '#core/schema.ts';
+import { Filer } from '#kinds/nas/index.ts';
 import { hostNames, serverCount, subnet } from './parameters.ts';
-import { addClusterOf, addServers, ensureNetwork } from './steps.ts';
+import { addClusterOf, addServers, ensureNetwork, withSize } from './steps.ts';
+import type { StorageType } from './storageType.ts';
 import { defineWizard } from './wizard.ts';
 
 /** A filer with exports that all servers mount. */
@@ -33,3 +35,14 @@ export const nasClients = defineWizard({
     }
   },
 });
+
+export const nasStorage: StorageType = {
+  id: 'nas',
+  title: 'NAS',
+  summary: 'An NFS export of a filer with two heads.',
+  elementType: 'export',
+  needsCluster: false,
+  fsType: () => undefined,
+  add: (builder, { size }, filer = builder.index.all(Filer)[0]?.id ?? builder.drop('filer')) =>
+    withSize(builder, builder.drop('export', filer), size),
+};

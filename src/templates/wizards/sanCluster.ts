@@ -1,7 +1,9 @@
 import { field } from '#core/model/field.ts';
 import { z } from '#core/schema.ts';
+import { SanArray } from '#kinds/san/index.ts';
 import { hostNames, serverCount, subnet } from './parameters.ts';
-import { addClusterOf, addServers, ensureNetwork } from './steps.ts';
+import { addClusterOf, addServers, ensureNetwork, withSize } from './steps.ts';
+import type { StorageType } from './storageType.ts';
 import { defineWizard } from './wizard.ts';
 
 /** An array in two fabrics, and a cluster that reaches its LUNs over each of them. */
@@ -28,3 +30,14 @@ export const sanCluster = defineWizard({
     }
   },
 });
+
+export const sanStorage: StorageType = {
+  id: 'san',
+  title: 'SAN',
+  summary: 'A LUN on a dual-controller array, over two fabrics.',
+  elementType: 'lun',
+  needsCluster: true,
+  fsType: ({ isConcurrent }) => (isConcurrent ? 'gfs2' : 'xfs'),
+  add: (builder, { size }, array = builder.index.all(SanArray)[0]?.id ?? builder.drop('san-array')) =>
+    withSize(builder, builder.drop('lun', array), size),
+};

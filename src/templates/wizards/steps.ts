@@ -73,9 +73,13 @@ function nextInRow(names: readonly string[], builder: Builder): string | undefin
 }
 
 /** Adds a data disk of this size, in bytes, to a server. */
-export function addDataDisk(builder: Builder, serverId: ElementId, size: number): ElementId {
+export function addDataDisk(builder: Builder, serverId: ElementId, size: number | undefined): ElementId {
   const id = builder.drop('disk-data', serverId);
-  builder.set(id, 'size', size);
+  return withSize(builder, id, size);
+}
+
+export function withSize(builder: Builder, id: ElementId, size: number | undefined): ElementId {
+  if (size !== undefined) builder.set(id, 'size', size);
   return id;
 }
 

@@ -1,6 +1,7 @@
 // The plans for random changes, applied by their apply.sh with the real tools of Pacemaker and DRBD.
 import * as fc from 'fast-check';
 import { describe, test } from 'vitest';
+import { engine } from '../../../src/engine/engine.ts';
 import { describeDifference, findDifferences } from '../../../src/engine/findDifferences.ts';
 import { PLAN_LAB_TOOLS } from '../../lab/planLab.ts';
 import { everyNth, isFull, sample } from '../../support/full.ts';
@@ -75,7 +76,8 @@ describe.skipIf(!hasTools(...PLAN_LAB_TOOLS))(
           hosts.load(plan.value);
           if (plan.value.warning || manual.length === steps.length) {
             const stopped = await hosts.apply(['--yes']);
-            expect(stopped.code, `${outline}\n${stopped.output}`).not.toBe(0);
+            expect(stopped.output, outline).toContain('(manual)');
+            if (plan.value.warning) expect(stopped.code, outline).not.toBe(0);
             expect(interruptedByStep(hosts.takeLog()), outline).toEqual({});
             return expect(comparable(hosts.files()), outline).toEqual(comparable(before));
           }
@@ -87,10 +89,24 @@ describe.skipIf(!hasTools(...PLAN_LAB_TOOLS))(
             isConfig: true,
           });
           const result = imported(hosts.files());
-          expect.soft(describeAll(findDifferences(result, { design: target, isConfig: false })), outline).toEqual([]);
+          // Files do not keep a preferred server that a constraint overrides, before or after.
+          const lost =
+            setup.imports === 'neither' && !target.imported
+              ? describeAll(findDifferences(imported(files), { design, isConfig: false }))
+              : [];
+          const left = describeAll(findDifferences(result, { design: target, isConfig: false }));
+          expect
+            .soft(
+              left.filter((one) => !lost.includes(one)),
+              outline,
+            )
+            .toEqual([]);
+          // The hosts keep the identifiers that the plan records in this file.
+          const next = plan.value.files.find(({ path }) => path === 'design.quorate.json');
+          const reached = next ? engine.load(next.content).value : target;
           // Two imports are also compared in the statements that no field holds.
           if (setup.imports === 'neither' && !target.imported)
-            expect.soft(describeAll(findDifferences(result, imported(deployedFiles(target)))), outline).toEqual([]);
+            expect.soft(describeAll(findDifferences(result, imported(deployedFiles(reached)))), outline).toEqual([]);
 
           const interrupted = interruptedByStep(hosts.takeLog());
           // A step that lists both sides of a new colocation says so. Any other one lists exactly what is interrupted.

@@ -142,7 +142,7 @@ export const EDITS = {
     { verifyAlg: 'none' },
     { verifyAlg: 'crc32c' },
     { verifySchedule: 'weekly' },
-    { cMaxRate: 50 * 1024 ** 2 },
+    { cMaxRate: 50 * 1024 },
     { mdFlushes: 'no' },
     { extraOptions: plus(extraOptions, { section: 'net', ...option('max-buffers', '9000') }) },
     { extraOptions: undefined },

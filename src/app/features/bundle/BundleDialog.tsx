@@ -8,7 +8,7 @@ import { useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { ExampleValueList } from '../hosts/ExampleValueList.tsx';
-import { hasPendingChanges, usePendingChanges } from '../hosts/pendingChanges.ts';
+import { usePendingChanges } from '../hosts/pendingChanges.ts';
 import { WaivedFindings } from '../inspector/WaivedFindings.tsx';
 import { BuildProgress } from './BuildProgress.tsx';
 import { downloadBundle } from './downloadBundle.ts';
@@ -20,7 +20,7 @@ import { useBlockers } from './useBlockers.ts';
 export function BundleDialog({ onClose }: { readonly onClose: () => void }) {
   const design = useEditor((state) => state.history.present);
   const packing = usePacking((state) => state.progress);
-  const isPending = hasPendingChanges(usePendingChanges());
+  const isPending = usePendingChanges().entry.length > 0;
   const isChecked = useFindingsOf(design) !== undefined;
   const findings = useFindings();
   const blockers = useBlockers(design, 'dialog');

@@ -11,6 +11,7 @@ import {
 } from 'react';
 import { drawSample, SAMPLE } from '#diagram/legend/drawSample.ts';
 import { paletteOf, type DiagramAppearance, type DrawingTheme } from '#diagram/model/theme.ts';
+import { frameOf } from '#diagram/tiles/frameOf.ts';
 import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
 import { showFindingsOf } from '../../commands/showFindingsOf.ts';
 import { lazyWithPreload } from '../../components/lazyWithPreload.tsx';
@@ -18,11 +19,12 @@ import { reportDiagramBusy } from '../../state/afterDiagram.ts';
 import { useDiagramStyle } from '../../state/diagramStyle.ts';
 import { closeMenu, openMenu, useElementUi } from '../../state/elementUi.ts';
 import { reportFirstDiagram } from '../../state/firstDiagram.ts';
+import { elementAt, lineAt, selectAt, selectLine } from '../../state/selectedLine.ts';
 import { toggleSelected } from '../../state/selection.ts';
 import { openDialog } from '../../state/shellState.ts';
 import { setShownDrawing } from '../../state/shownDrawing.ts';
 import { useShownView } from '../../state/shownView.ts';
-import { select, useEditor } from '../../state/store.ts';
+import { useEditor } from '../../state/store.ts';
 import { activeTool } from '../../state/tool.ts';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
@@ -34,12 +36,11 @@ import { useLongPress } from '../../ui/useLongPress.ts';
 import { badgesOf } from './badgesOf.ts';
 import { DiagramTools } from './DiagramTools.tsx';
 import { DiagramView } from './DiagramView.tsx';
-import { frameOf } from '#diagram/tiles/frameOf.ts';
 import { FullScreenNotices } from './FullScreenNotices.tsx';
 import { Shapes } from './Shapes.tsx';
 import { useDrawing } from './useDrawing.ts';
-import { useViewRegistration } from './useViewRegistration.ts';
 import { useViewport, type ViewportControls } from './useViewport.ts';
+import { useViewRegistration } from './useViewRegistration.ts';
 
 /** Padding for the frame of a legend sample, whose stroke is centered on the sample's edge. */
 const EDGE = 2;
@@ -140,8 +141,8 @@ export function DiagramPane({
     if (detail === 0 || useElementUi.getState().menu || target instanceof HTMLInputElement) return;
     const isAdding = shiftKey || ctrlKey || metaKey || activeTool() === 'several';
     if (drawing && showClickedFindings(target, drawing)) return;
-    const id = elementAt(target)?.getAttribute('data-element');
-    if (!isAdding) select(id ? [id] : []);
+    const id = elementAt(target);
+    if (!isAdding) selectAt(target);
     else if (id) toggleSelected(id);
   };
   const isFull = useFullScreen();
@@ -228,11 +229,6 @@ function showClickedFindings(target: EventTarget, drawing: TiledDrawing): boolea
   return true;
 }
 
-/** The id of the element that a DOM node of the diagram belongs to. */
-function elementAt(target: EventTarget): Element | undefined {
-  return (target instanceof Element && target.closest('[data-element]')) || undefined;
-}
-
 function openDiagramMenu(event: MouseEvent): void {
   if (event.target instanceof HTMLInputElement) return;
   event.preventDefault();
@@ -241,8 +237,9 @@ function openDiagramMenu(event: MouseEvent): void {
 
 /** Opens the menu of the element under the pointer, or that of the background. */
 function openMenuAt(target: EventTarget, at: { readonly x: number; readonly y: number }): void {
-  const elementId = elementAt(target)?.getAttribute('data-element') ?? undefined;
-  openMenu({ elementId, ...at }, useEditor.getState().selection);
+  const [elementId, line] = [elementAt(target), lineAt(target)];
+  if (line && !useEditor.getState().selection.includes(elementId ?? '')) selectLine(line);
+  openMenu({ elementId, line, ...at }, useEditor.getState().selection);
 }
 
 /** Scrolls a newly selected element, or the box that represents it, into view. For a new element, waits until it is drawn. */

@@ -17,17 +17,18 @@ import type { TiledDrawing, TileItem } from '#diagram/tiles/tiledDrawing.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { useFocusRequest } from '../../commands/focusBox.ts';
 import { focusRow } from '../../commands/focusRow.ts';
+import { elementAt, lineOf, selectAt, selectLine, selectedLine, showsLine } from '../../state/selectedLine.ts';
 import { isFocusedElement, selectedElements, toggleSelected } from '../../state/selection.ts';
 import { showEditingPane } from '../../state/shellState.ts';
-import { select } from '../../state/store.ts';
+import { select, useEditor } from '../../state/store.ts';
 import { isDialogOpen, isMenuFocused, isTyping } from '../../ui/isTyping.ts';
 import { moveFocus } from '../../ui/moveFocus.ts';
+import { adjacentItem } from './adjacentItem.ts';
 import { DiagramBadges } from './DiagramBadges.tsx';
 import { DrawnItem } from './DrawnItem.tsx';
 import { itemsInView, renderedArea } from './itemsInView.ts';
 import { originOf } from './localShapes.ts';
 import { SinglePointMarks } from './SinglePointMarks.tsx';
-import { adjacentItem } from './adjacentItem.ts';
 import { useLayoutTransition } from './useLayoutTransition.ts';
 import type { ViewportControls } from './useViewport.ts';
 
@@ -65,6 +66,7 @@ export function DiagramView({
   // The selection frame may lag by one frame, so that the marquee stays responsive.
   const followed = useDeferredValue(selection);
   const selected = useMemo(() => new Set(followed), [followed]);
+  const line = useEditor(selectedLine);
   const [stop, setStop] = useState<Stop>();
   const request = useFocusRequest((state) => state.request);
   const firstSelected = selection[0] === undefined ? undefined : drawing.locate(selection[0]);
@@ -126,7 +128,7 @@ export function DiagramView({
   // Holding Space pans the view, so Space selects an item only on release.
   const spaceTarget = useRef<EventTarget>(undefined);
   const onKeyUp = ({ key, target }: KeyboardEvent<SVGGElement>): void => {
-    const id = key === ' ' && target === spaceTarget.current ? itemAt(target)?.item.elementId : undefined;
+    const id = key === ' ' && target === spaceTarget.current ? elementAt(target) : undefined;
     if (id !== undefined) toggleSelected(id);
     if (key === ' ') spaceTarget.current = undefined;
   };
@@ -136,13 +138,16 @@ export function DiagramView({
     if (!from || event.altKey || event.ctrlKey || event.metaKey) return;
     const next = itemAfter(drawing, from, key);
     if (next) {
-      select([...new Set([next.item.elementId, ...(shiftKey ? selectedElements() : [])])]);
+      const nextLine = shiftKey ? undefined : lineOf(next.item);
+      if (nextLine) selectLine(nextLine);
+      else select([...new Set([next.item.elementId, ...(shiftKey ? selectedElements() : [])])]);
       flushSync(() => setStop(stopAt(next)));
       parts.current?.querySelector<SVGGElement>('[tabindex="0"]')?.focus({ preventScroll: true });
     } else if (key === ' ') spaceTarget.current = target;
     else if (key === 'Enter' && shiftKey) toggleSelected(from.item.elementId);
     // On a selected element, Enter renames.
-    else if (key === 'Enter' && !selection.includes(from.item.elementId)) select([from.item.elementId]);
+    else if (key === 'Enter' && !selection.includes(elementAt(target) ?? '') && !showsLine(from.item, line))
+      selectAt(target);
     else return;
     event.preventDefault();
   };
@@ -171,6 +176,7 @@ export function DiagramView({
             {...originOf(tile, item)}
             isSelected={
               selected.has(item.elementId) ||
+              showsLine(item, line) ||
               (item.kind !== 'arrow' && item.alsoIds?.some((id) => selected.has(id)) === true)
             }
             isTabStop={item === tabStop?.item}

@@ -1,5 +1,6 @@
 import { memo } from 'react';
 import type { DrawingItem } from '#diagram/drawing/drawing.ts';
+import { lineOf } from '../../state/selectedLine.ts';
 import { localShapes } from './localShapes.ts';
 import { sameItem } from './sameItem.ts';
 import { Shapes } from './Shapes.tsx';
@@ -36,7 +37,8 @@ export const DrawnItem = memo(
         tabIndex={isTabStop ? 0 : -1}
         data-element={item.elementId}
         data-kind={item.kind}
-        data-line={/~(needs-[^~]+)/.exec(item.key)?.[1]}
+        data-line={lineOf(item)?.key}
+        data-owners={lineOf(item)?.elementIds.join(' ')}
         className="group cursor-pointer outline-none"
         pointerEvents={item.kind === 'arrow' ? undefined : 'all'}
       >
@@ -52,6 +54,7 @@ export const DrawnItem = memo(
     before.isSelected === after.isSelected &&
     before.isTabStop === after.isTabStop &&
     before.description === after.description &&
+    before.item.alsoIds?.join() === after.item.alsoIds?.join() &&
     sameItem(before.item, after.item),
 );
 

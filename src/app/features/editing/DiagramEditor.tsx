@@ -3,7 +3,7 @@ import { changedElements } from '#core/model/changedElements.ts';
 import type { Position } from '#core/model/design.ts';
 import { findBox, type Box } from '#diagram/tiles/boxes.ts';
 import { frameOf } from '#diagram/tiles/frameOf.ts';
-import { boxElement, focusBox } from '../../commands/focusBox.ts';
+import { boxElement, focusBox, lineElement } from '../../commands/focusBox.ts';
 import { RenameBox } from '../../components/RenameBox.tsx';
 import { useElementUi } from '../../state/elementUi.ts';
 import { currentDesign, useEditor } from '../../state/store.ts';
@@ -13,8 +13,8 @@ import { edgePan, frameAround, viewAfterDrop } from '../diagram/viewport.ts';
 import { attachPointer } from './attachPointer.ts';
 import { createDropZone, type Surface } from './createDropZone.ts';
 import { registerDropZone } from './dropZone.ts';
-import { GestureHint, GestureMarks, LinkHandle } from './GestureMarks.tsx';
-import { hitBoxes } from './hitBoxes.ts';
+import { GestureHint, GestureMarks, LinkHandle, LineEndHandles } from './GestureMarks.tsx';
+import { hitBoxes, pointsOfLine } from './hitBoxes.ts';
 import type { Pointer } from './placeArrivals.ts';
 import { useSpaceHeld } from './useSpaceHeld.ts';
 
@@ -25,10 +25,15 @@ const [MIN_WIDTH, MAX_WIDTH, HEIGHT, EDGE] = [160, 320, 48, 4];
 function RenameOverlay({ drawing, controls }: Pick<EditorProps, 'drawing' | 'controls'>) {
   const id = useElementUi(({ renaming }) => (renaming?.place === 'diagram' ? renaming.elementId : undefined));
   const element = useEditor(({ history }) => (id === undefined ? undefined : history.present.elements[id]));
+  const line = useElementUi(({ renaming }) => renaming?.line);
   if (!element) return null;
   const { viewport, paneSize } = controls;
   const item = drawing?.locate(element.id);
-  const frame = (item && frameOf(item)) ?? { x: 0, y: 0, width: 0 };
+  const points = line && drawing ? pointsOfLine(drawing, line) : [];
+  const [a, b] = points.slice((points.length >> 1) - 1);
+  const onLine = a &&
+    b && { x: (a.x + b.x - MIN_WIDTH / viewport.scale) / 2, y: (a.y + b.y) / 2 - 14 / viewport.scale, width: 0 };
+  const frame = onLine ?? (item && frameOf(item)) ?? { x: 0, y: 0, width: 0 };
   const width = Math.max(MIN_WIDTH, Math.min(MAX_WIDTH, frame.width * viewport.scale));
   const clamp = (value: number, most: number): number => Math.max(EDGE, Math.min(value, most - EDGE));
   const left = clamp(viewport.x + frame.x * viewport.scale, paneSize.width - width);
@@ -42,7 +47,11 @@ function RenameOverlay({ drawing, controls }: Pick<EditorProps, 'drawing' | 'con
         if (key === 'Tab') boxElement(element.id)?.focus({ preventScroll: true });
       }}
     >
-      <RenameBox key={element.id} element={element} onDone={() => focusBox(element.id)} />
+      <RenameBox
+        key={element.id}
+        element={element}
+        onDone={() => (line ? lineElement(line)?.focus({ preventScroll: true }) : focusBox(element.id))}
+      />
     </div>
   );
 }
@@ -148,6 +157,7 @@ export function DiagramEditor({ pane, drawing, isStale, controls }: EditorProps)
           <g transform={`translate(${x} ${y}) scale(${scale})`}>
             <GestureMarks drawing={drawing} controls={controls} />
             {handleBox && <LinkHandle box={handleBox} scale={scale} />}
+            {!isHand && <LineEndHandles drawing={drawing} scale={scale} />}
           </g>
         </svg>
       )}

@@ -7,12 +7,13 @@ import type { Rect } from '#diagram/layout/layout.ts';
 import { boxesIn, findBox, type Box } from '#diagram/tiles/boxes.ts';
 import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
 import { engine } from '#engine/editorEngine.ts';
-import { currentDesign } from '../../state/store.ts';
+import { selectedLine } from '../../state/selectedLine.ts';
+import { currentDesign, useEditor } from '../../state/store.ts';
 import { testIds } from '../../ui/testIds.ts';
 import { renderedArea, touches } from '../diagram/itemsInView.ts';
 import type { ViewportControls } from '../diagram/useViewport.ts';
 import { useGesture, type Gesture } from './gesture.ts';
-import { boxesWithin, rectBetween } from './hitBoxes.ts';
+import { boxesWithin, rectBetween, pointsOfLine } from './hitBoxes.ts';
 
 const coarse = matchMedia('(pointer: coarse)');
 
@@ -45,6 +46,7 @@ export function GestureMarks({
       </>
     );
   }
+  const from = gesture.kind === 'link' ? handleOf(gesture.box) : gesture.kind === 'reconnect' && gesture.start;
   const target = findBox(drawing, over?.targetId);
   return (
     <>
@@ -58,9 +60,9 @@ export function GestureMarks({
       )}
       {over?.landing && <rect {...over.landing} data-mark="landing" className="fill-accent" />}
       {gesture.kind === 'move' && point && <Ghost box={gesture.box} from={gesture.start} to={point} />}
-      {gesture.kind === 'link' && point && (
+      {from && point && (
         <path
-          d={`M${handleOf(gesture.box).x} ${handleOf(gesture.box).y}L${point.x} ${point.y}`}
+          d={`M${from.x} ${from.y}L${point.x} ${point.y}`}
           strokeWidth={2}
           strokeDasharray="6 4"
           vectorEffect="non-scaling-stroke"
@@ -78,6 +80,9 @@ const knownAnswers = memoize((_gesture: Targeted) => new Map<ElementId, boolean>
 function accepts(gesture: Targeted, id: ElementId): boolean {
   const known = knownAnswers(gesture);
   const ask = (): boolean => {
+    const target = currentDesign().elements[id];
+    if (gesture.kind === 'reconnect')
+      return (target && engine.line(currentDesign(), gesture.line)?.moveEnd?.(gesture.end, target).ok) === true;
     if (gesture.kind === 'link') return engine.connectVerdict(currentDesign(), gesture.box.id, id).ok;
     return engine.dropVerdict(currentDesign(), gesture.kind === 'add' ? gesture.payload : { move: gesture.box.id }, id)
       .ok;
@@ -147,6 +152,24 @@ export function LinkHandle({ box, scale }: { readonly box: Box; readonly scale: 
       <circle r={5.5} strokeWidth={1.5} className="fill-accent stroke-surface" />
     </g>
   );
+}
+
+/** The dots by which the ends of the selected line are dragged to other elements. */
+export function LineEndHandles({ drawing, scale }: { readonly drawing: TiledDrawing; readonly scale: number }) {
+  const line = useEditor(selectedLine);
+  const points = line && !line.isNew && engine.line(currentDesign(), line)?.moveEnd ? pointsOfLine(drawing, line) : [];
+  return [...points.slice(0, 1), ...points.slice(-1)].map(({ x, y }, end) => (
+    <g
+      key={end}
+      data-line-end={end}
+      transform={`translate(${x} ${y}) scale(${1 / scale})`}
+      className="pointer-events-auto cursor-move"
+    >
+      <title>Drag to attach the line to another element</title>
+      <circle r={hasCoarsePointer() ? 22 : 8} className="fill-transparent" />
+      <circle r={4.5} strokeWidth={2} className="fill-surface stroke-accent" />
+    </g>
+  ));
 }
 
 /** Says what releasing the pointer would do, or why it would do nothing. */

@@ -1,14 +1,15 @@
 import type { Position } from '#core/model/design.ts';
 import { boxesAround, findBox, type Box } from '#diagram/tiles/boxes.ts';
+import { editSelectedText } from '../../commands/editText.ts';
 import { closeMenu, startRenaming, useElementUi } from '../../state/elementUi.ts';
+import { elementAt, lineAt, selectAt, selectedLine } from '../../state/selectedLine.ts';
 import { currentDesign, useEditor } from '../../state/store.ts';
 import { activeTool } from '../../state/tool.ts';
 import type { Surface } from './createDropZone.ts';
 import type { DropZone } from './dropZone.ts';
 import { currentGesture, setGesture, type Gesture } from './gesture.ts';
-import { hitBoxes } from './hitBoxes.ts';
+import { hitBoxes, pointsOfLine } from './hitBoxes.ts';
 import { ignoreClick, onEscape } from './onEscape.ts';
-import { openLineMenu } from './openLineMenu.ts';
 import type { Pointer } from './placeArrivals.ts';
 
 export interface PointerSurface extends Surface {
@@ -110,7 +111,7 @@ export function attachPointer(surface: PointerSurface): () => void {
     (event) => {
       if (currentGesture()?.kind !== 'link') return;
       event.stopPropagation();
-      if (elementAt(event.target) === undefined) cancel();
+      if ((elementAt(event.target) ?? lineAt(event.target)) === undefined) cancel();
       else zone.drop(positionOf(event), event.altKey);
     },
     options,
@@ -119,24 +120,11 @@ export function attachPointer(surface: PointerSurface): () => void {
     'dblclick',
     (event) => {
       if (isAdding(event) || isControl(event.target)) return;
-      const id = elementAt(event.target);
-      if (id === undefined) addBoxAt(positionOf(event), surface);
-      else startRenaming(id, 'diagram');
+      if (selectAt(event.target)) editSelectedText();
+      else addBoxAt(positionOf(event), surface);
     },
     options,
   );
-  for (const type of ['click', 'contextmenu'] as const) {
-    pane.addEventListener(
-      type,
-      (event) => {
-        const line = event.target instanceof Element ? event.target.closest('[data-kind=arrow]') : null;
-        if (!line || event.cancelBubble || !openLineMenu(line, positionOf(event))) return;
-        event.stopPropagation();
-        event.preventDefault();
-      },
-      options,
-    );
-  }
   for (const type of ['mousedown', 'touchstart', 'touchmove', 'contextmenu'] as const) {
     pane.addEventListener(
       type,
@@ -185,6 +173,14 @@ function pressOf(event: PointerEvent, surface: PointerSurface): Press | undefine
   const pointer = surface.pointerAt(from);
   if (!pointer || activeTool() === 'hand' || surface.isPanning()) return undefined;
   const press = { pointerId: event.pointerId, from, needsHold: false, isDrag: false };
+  const [line, end] = [
+    selectedLine(),
+    event.target instanceof Element && event.target.closest('[data-line-end]')?.getAttribute('data-line-end'),
+  ];
+  if (line && end) {
+    const start = pointsOfLine(pointer.drawing, line).at(end === '0' ? -1 : 0) ?? pointer.point;
+    return { ...press, gesture: { kind: 'reconnect', line, end: end === '0' ? 0 : 1, start } };
+  }
   const source = event.target instanceof Element && event.target.closest('[data-handle]') && surface.handleBox();
   if (source) return { ...press, gesture: { kind: 'link', box: source } };
 
@@ -219,10 +215,6 @@ function isMenuOpen(): boolean {
 
 function isControl(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest('input, button') !== null;
-}
-
-function elementAt(target: EventTarget | null): string | undefined {
-  return (target instanceof Element && target.closest('[data-element]')?.getAttribute('data-element')) || undefined;
 }
 
 function positionOf({ clientX, clientY }: MouseEvent): Position {

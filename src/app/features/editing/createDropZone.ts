@@ -4,16 +4,19 @@ import type { Design, Position } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { findBox, type Box } from '#diagram/tiles/boxes.ts';
 import { engine } from '#engine/editorEngine.ts';
+import { addedLine } from '#kinds/common/index.ts';
 import { applyAddition, applyGesture, applyLink } from '../../commands/applyAddition.ts';
 import { duplicate } from '../../commands/copyElements.ts';
 import { findTargets } from '../../commands/findTargets.ts';
+import { focusDropped } from '../../commands/focusNewElement.ts';
 import { openTargets, setChoiceMenu } from '../../state/elementUi.ts';
+import { selectLine } from '../../state/selectedLine.ts';
 import { currentDesign, select, whyReadOnly } from '../../state/store.ts';
 import type { DropZone } from './dropZone.ts';
 import { currentGesture, setGesture, useGesture, type Gesture, type DropPreview } from './gesture.ts';
 import { boxesWithin, distanceFrom, hitBoxes, rectBetween } from './hitBoxes.ts';
 import { withPlacement, type Pointer } from './placeArrivals.ts';
-import { copyTarget, planAddition, planLinkEnd, planMove, type GesturePlan } from './planGesture.ts';
+import { copyTarget, planAddition, planLinkEnd, planMove, planLineEnd, type GesturePlan } from './planGesture.ts';
 
 export interface Surface {
   /** Converts a window position in pixels to a pointer in the diagram. Undefined until there is a drawing. */
@@ -71,6 +74,8 @@ function planOf(gesture: Gesture, pointer: Pointer, hasAltKey: boolean): Gesture
       return planMove(pointer, gesture.box, gesture.along);
     case 'link':
       return planLine(pointer, gesture.box.id, hasAltKey);
+    case 'reconnect':
+      return planLineEnd(pointer, gesture);
     case 'marquee':
       return undefined;
   }
@@ -98,8 +103,19 @@ function carryOut(gesture: Gesture, pointer: Pointer, { at, isCopy }: Release): 
     return;
   }
   if (gesture.kind === 'add') {
-    applyOrAsk(planAddition(pointer, gesture.payload).verdict, at, applyAddition);
-    return;
+    const item = 'new' in gesture.payload ? gesture.payload.new : undefined;
+    return applyOrAsk(
+      planAddition(pointer, gesture.payload).verdict,
+      at,
+      (verdict) => applyAddition(verdict, item) && focusDropped(),
+    );
+  }
+  if (gesture.kind === 'reconnect') {
+    return applyOrAsk(
+      planLineEnd(pointer, gesture).verdict,
+      at,
+      (verdict) => applyGesture(verdict) && selectLine(addedLine(pointer.design, currentDesign()) ?? gesture.line),
+    );
   }
   const ids = [gesture.box.id, ...(gesture.kind === 'move' ? gesture.along : [])];
   if (gesture.kind === 'move' && isCopy) {
@@ -109,6 +125,7 @@ function carryOut(gesture: Gesture, pointer: Pointer, { at, isCopy }: Release): 
   }
   const plan = planOf(gesture, pointer, isCopy);
   if (!plan) return offerAdditions(gesture.box, pointer);
+  if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
   applyOrAsk(plan.verdict, at, (verdict) => {
     if (gesture.kind === 'link') applyLink(verdict, gesture.box.id);
     else if (applyGesture(verdict)) select(ids.filter((id) => currentDesign().elements[id]));

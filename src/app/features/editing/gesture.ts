@@ -3,6 +3,7 @@ import type { Position } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { Rect } from '#diagram/layout/layout.ts';
 import type { Box } from '#diagram/tiles/boxes.ts';
+import type { LineRef } from '#kinds/contract/line.ts';
 import { createStore } from '../../ui/createStore.ts';
 
 /** The gesture in progress on the diagram. `start` is where the pointer went down, in diagram points. */
@@ -10,6 +11,7 @@ export type Gesture =
   | { readonly kind: 'add'; readonly payload: Payload }
   | { readonly kind: 'move'; readonly box: Box; readonly along: readonly ElementId[]; readonly start: Position }
   | { readonly kind: 'link'; readonly box: Box }
+  | { readonly kind: 'reconnect'; readonly line: LineRef; readonly end: 0 | 1; readonly start: Position }
   | { readonly kind: 'marquee'; readonly start: Position; readonly kept: readonly ElementId[] };
 
 /** What releasing the pointer would do, for the drag feedback. */

@@ -3,6 +3,8 @@ import type { ElementId } from '#core/model/element.ts';
 import type { Point, Rect } from '#diagram/layout/layout.ts';
 import { boxesAround, boxesIn, boxesOf, tileBounds, type Box } from '#diagram/tiles/boxes.ts';
 import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
+import type { LineRef } from '#kinds/contract/line.ts';
+import { showsLine } from '../../state/selectedLine.ts';
 
 /** In points: the hit tolerance around a line, and the thickness of the insertion line. */
 const LINE_REACH = 6;
@@ -70,4 +72,11 @@ export function edgeOf({ x, y, width, height }: Rect, isVertical: boolean, isEnd
   return isVertical
     ? { x: isEnd ? x + width + THICKNESS : x - 2 * THICKNESS, y, width: THICKNESS, height }
     : { x, y: (isEnd ? y + height : y) - THICKNESS / 2, width, height: THICKNESS };
+}
+
+/** The corners of a line, from its start to its end. Empty if it is not drawn. */
+export function pointsOfLine(drawing: TiledDrawing, line: LineRef): readonly Position[] {
+  const tile = drawing.locate(line.elementIds[0] ?? '')?.tile;
+  const points = tile?.items().find((item) => showsLine(item, line))?.connector?.points;
+  return tile && points ? points.map(([x, y]) => ({ x: tile.x + x, y: tile.y + y })) : [];
 }

@@ -1,5 +1,5 @@
 import { orderSiblings, putBefore } from '#core/edits/reorder.ts';
-import { allow, mapEdit, type Payload, type Verdict } from '#core/edits/verdict.ts';
+import { allow, mapEdit, refuse, type Payload, type Verdict } from '#core/edits/verdict.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { containersOf, type Nesting } from '#core/model/nesting.ts';
@@ -38,6 +38,16 @@ export function planDrop(design: Design, at: DropRequest): DropPlan {
   for (const targetId of [...at.chain, undefined]) {
     if (movedId !== undefined && isHome(targetId)) return reorderPlan(design, movedId, at);
     const verdict = engine.dropVerdict(design, at.payload, targetId);
+    // A disk that is dropped on a filer does not mean a new server beside it.
+    const missed =
+      targetId === undefined
+        ? at.chain.map((id) => tree.node(id)).find((node) => node && node.form !== 'chip')
+        : undefined;
+    if (missed && verdict.ok && verdict.addsMissing)
+      return {
+        targetId: missed.id,
+        verdict: refuse(`${missed.element.name} cannot take this. Drop it onto a server or the background.`),
+      };
     const isAround = movedId !== undefined && targetId !== undefined && around.includes(targetId);
     if (verdict.ok && isAround && !leavesContainer(design, movedId, verdict)) continue;
     if (verdict.ok) return { targetId, verdict: inOrder(verdict, movedId, at.beforeIn(targetId)) };

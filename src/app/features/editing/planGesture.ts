@@ -8,6 +8,7 @@ import { siblingsOf } from '#diagram/placement/siblings.ts';
 import { markerOf, moveToSlot, slotAt } from '#diagram/placement/slots.ts';
 import { boxesAround, boxesOf, findBox, nodeIdOf, type Box } from '#diagram/tiles/boxes.ts';
 import { engine } from '#engine/editorEngine.ts';
+import type { LineRef } from '#kinds/contract/line.ts';
 import { deletedBy, addDeletionsToLabel } from '../../commands/addDeletionsToLabel.ts';
 import { storeSiblings } from '../../commands/arrangeBoxes.ts';
 import { moveTogether } from '../../commands/moveTogether.ts';
@@ -43,6 +44,18 @@ export function planLinkEnd({ design, drawing, point }: Pointer, fromId: Element
   const onLine = lineId === undefined || !design.elements[lineId] ? undefined : planLink(design, fromId, lineId);
   const plan = onLine?.verdict.ok === true ? onLine : (onBox ?? onLine);
   return plan && withHint(plan);
+}
+
+/** Plans the drop of the end of a line on the box under the pointer. */
+export function planLineEnd(
+  { design, drawing, point }: Pointer,
+  { line, end }: { readonly line: LineRef; readonly end: 0 | 1 },
+): GesturePlan {
+  const moveEnd = engine.line(design, line)?.moveEnd;
+  const [target] = hitBoxes(drawing, point).flatMap(({ id }) => design.elements[id] ?? []);
+  return target && moveEnd
+    ? withHint({ targetId: target.id, verdict: moveEnd(end, target) })
+    : refusal('Drop the end of the line on an element.');
 }
 
 /** The container that a copy of a box would go into. */

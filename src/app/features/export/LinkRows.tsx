@@ -3,6 +3,8 @@ import { shownTitle, type Design } from '#core/model/design.ts';
 import { MAX_LINK_LENGTH, MAX_LINKED_ELEMENTS, printDesignLink } from '#formats/link/designLink.ts';
 import { quoteXml } from '#formats/xml.ts';
 import { CopyButton, Row } from '../../components/ExportRow.tsx';
+import { useEditor } from '../../state/store.ts';
+import { viewQuery } from '../links/linkedView.ts';
 
 /** The longest link, in characters, that is safe to share. Some mail and chat programs cut off longer ones. */
 const SAFE_LENGTH = 2_000;
@@ -10,9 +12,13 @@ const SAFE_LENGTH = 2_000;
 /** The share and embed links, which contain the design. Their length is shown, with a warning if they may be truncated. */
 export function LinkRows({ design, isWanted }: { readonly design: Design; readonly isWanted: boolean }) {
   const fragment = useMemo(() => printDesignLink(design), [design]);
-  const link = new URL(`./#${fragment}`, location.href).href;
-  const viewer = new URL(`view.html#${fragment}`, location.href).href;
-  const embed = embedCode(new URL(`view.html?figure#${fragment}`, location.href).href, shownTitle(design));
+  const position = useEditor((state) => state.viewPosition);
+  const link = new URL(`./${viewQuery(position)}#${fragment}`, location.href).href;
+  const viewer = new URL(`view.html${viewQuery(position)}#${fragment}`, location.href).href;
+  const embed = embedCode(
+    new URL(`view.html${viewQuery(position, 'figure')}#${fragment}`, location.href).href,
+    shownTitle(design),
+  );
   const isTooLarge = link.length > MAX_LINK_LENGTH || Object.keys(design.elements).length > MAX_LINKED_ELEMENTS;
   return (
     <>

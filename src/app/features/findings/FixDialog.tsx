@@ -68,7 +68,7 @@ export function FixDialog({ plan, onClose }: { readonly plan: FixPlan; readonly 
 
 const MAX_NAMES = 12;
 
-function FindingNames({ title, findings }: { readonly title: string; readonly findings: readonly Finding[] }) {
+export function FindingNames({ title, findings }: { readonly title: string; readonly findings: readonly Finding[] }) {
   return (
     <section>
       <Heading>{title}</Heading>

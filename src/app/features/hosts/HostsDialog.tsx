@@ -1,21 +1,21 @@
 import { CircleDashed, Copy, FlaskConical, PackageCheck, Undo2 } from 'lucide-react';
-import { useMemo, useState } from 'react';
+import { useMemo, useState, useRef, type ClipboardEvent } from 'react';
 import { formatExampleCount } from '#core/model/exampleValue.ts';
-import { engine } from '#engine/editorEngine.ts';
-import type { CellChanges, TableCell } from '#hosts/hostTable.ts';
-import { planHostChanges } from '#hosts/planHostChanges.ts';
+import type { TableCell } from '#hosts/hostTable.ts';
 import { printHostTable } from '#hosts/printHostTable.ts';
-import { readPaste } from '#hosts/readPaste.ts';
+import { decodeBlob } from '#platform/decodeFile.ts';
 import { copyAndNotify } from '../../commands/copyAndNotify.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { openDialog } from '../../state/shellState.ts';
-import { undoStep, useEditor } from '../../state/store.ts';
+import { undoStep, useEditor, notify } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
+import { HiddenFileInput } from '../../ui/HiddenFileInput.tsx';
+import { testIds } from '../../ui/testIds.ts';
 import { focusCell, verticalNeighbor } from './cellFocus.ts';
 import { CellInput, type CellHandlers, type CellStatus } from './CellInput.tsx';
 import { HostGrid } from './HostGrid.tsx';
-import { discardPendingChanges, enterChanges, hasPendingChanges, usePendingChanges } from './pendingChanges.ts';
+import { discardPendingChanges, enterChanges, usePendingChanges, planPending } from './pendingChanges.ts';
 import { PendingProblems, problemId } from './PendingProblems.tsx';
 import { useHostTable } from './useHostTable.ts';
 
@@ -32,27 +32,34 @@ export function HostsDialog({
   const design = useEditor((state) => state.history.present);
   const [designAtOpen] = useState(design);
   const [followedKeys, setFollowedKeys] = useState<readonly string[]>([]);
-  const { table, examples } = useHostTable(design);
   const pending = usePendingChanges();
-  const isPending = hasPendingChanges(pending);
-  const plan = useMemo(() => planHostChanges(engine, design, pending.changes), [design, pending]);
+  const isPending = pending.entry.length > 0;
+  const plan = useMemo(() => planPending(design, pending), [design, pending]);
+  const { table, examples } = useHostTable(plan.design);
+  const fileInput = useRef<HTMLInputElement>(null);
   const initial = table.cells.find(({ key }) => key === cellKey) ?? table.cells[0];
   const followed = table.cells.filter(({ key }) => followedKeys.includes(key));
   const canUndo = isPending || design !== designAtOpen;
 
-  const enter = (changes: CellChanges, unplaced?: readonly string[]): void =>
-    setFollowedKeys(enterChanges(changes, unplaced));
+  const enter = (...entered: Parameters<typeof enterChanges>): void => setFollowedKeys(enterChanges(...entered));
+  const open = async (file: File): Promise<void> => {
+    const decoded = await decodeBlob(file);
+    if (decoded.ok) enter({ text: decoded.value.text }, false);
+    else notify(`${file.name}: ${decoded.error} Save the sheet as a CSV file.`, 'bad');
+  };
+  const pasteSheet = (event: ClipboardEvent): void => {
+    if (event.defaultPrevented || event.target instanceof HTMLInputElement) return;
+    event.preventDefault();
+    enter({ text: event.clipboardData.getData('text/plain') }, false);
+  };
   const handlers: CellHandlers = {
     onEnter: (cell, text) => enter(new Map([[cell.key, text]])),
-    onPaste: (cell, text) => {
-      const { changes, unplaced } = readPaste(table, text, cell);
-      enter(changes, unplaced);
-    },
+    onPaste: (start, text) => enter({ text, start }, false),
     onMove: (cell, step) => focusCell(verticalNeighbor(table, cell, step) ?? cell),
     onUndo: () => {
       setFollowedKeys([]);
-      if (isPending) discardPendingChanges();
-      else if (canUndo) undoStep();
+      discardPendingChanges();
+      if (!isPending && canUndo) undoStep();
     },
   };
   /** Runs an action, then focuses a cell. Needed for buttons that are removed or disabled once clicked. */
@@ -65,7 +72,7 @@ export function HostsDialog({
   const exampleCells = new Set(examples.flatMap(({ cells }) => cells));
   const statusOf = (cell: TableCell): CellStatus => {
     if (invalidKeys.has(cell.key)) return 'invalid';
-    if ((pending.changes.get(cell.key) ?? cell.value) !== cell.value) return 'pending';
+    if ((plan.changes.get(cell.key) ?? cell.value) !== cell.value) return 'pending';
     if (cell.imported === 'unknown') return 'unknown';
     if (exampleCells.has(cell)) return 'example';
     return followedKeys.includes(cell.key) ? 'followed' : 'normal';
@@ -75,7 +82,7 @@ export function HostsDialog({
     return (
       <CellInput
         cell={cell}
-        text={pending.changes.get(cell.key) ?? cell.value}
+        text={plan.changes.get(cell.key) ?? cell.value}
         status={status}
         describedBy={status === 'invalid' ? problemId(cell) : status === 'example' ? EXAMPLE_HINT_ID : undefined}
         hasInitialFocus={cell === initial}
@@ -86,12 +93,12 @@ export function HostsDialog({
 
   return (
     <Dialog title="Hosts and addresses" wide="table" isSteady onClose={onClose}>
-      <div className="flex flex-col gap-3">
+      <div className="flex min-h-[calc(min(86vh,54rem)-5rem)] flex-col gap-3" onPaste={pasteSheet}>
         {initial ? (
           <>
             <p className="text-sm text-muted">
-              Type in a cell, or paste rows from a spreadsheet, with or without a header row. Subnets follow pasted
-              addresses.
+              Type in a cell, or paste rows from a spreadsheet, with or without a header row. Missing servers are added,
+              and subnets follow pasted addresses.
             </p>
             <HostGrid table={table} isCompact={isPending} renderCell={renderCell} />
             <span id={EXAMPLE_HINT_ID} hidden>
@@ -107,21 +114,40 @@ export function HostsDialog({
             )}
           </>
         ) : (
-          <p className="text-sm text-muted">This design has no hosts yet. Add a server from the palette.</p>
+          <label className="flex flex-col gap-2 text-sm text-muted">
+            This design has no hosts yet. Paste rows from a spreadsheet, with titles such as Hostname, Site, Rack,
+            Client IP, Storage IP, Data disk and Size.
+            <textarea
+              data-autofocus
+              rows={3}
+              value=""
+              onChange={() => undefined}
+              placeholder="Paste here"
+              className="rounded-lg border border-dashed border-line-strong bg-surface p-2"
+            />
+          </label>
         )}
         {isPending && (
           <PendingProblems
             plan={plan}
-            unplaced={pending.unplaced}
+
             onEnter={(cell, text) => thenFocus(cell, () => handlers.onEnter(cell, text))}
-            onApplyRest={() => thenFocus(initial, () => enter(new Map(), []))}
+            onApplyRest={() => thenFocus(initial, () => enter(new Map(), plan.unplaced.length > 0 || undefined))}
             onDiscard={() => thenFocus(initial, discardPendingChanges)}
           />
         )}
+        <HiddenFileInput
+          box={fileInput}
+          label="CSV file with hosts"
+          mark={testIds.hostsInput}
+          accept=".csv,.tsv,.txt"
+          onFile={(file) => void open(file)}
+        />
         <DialogActions>
+          <Button onClick={() => fileInput.current?.click()}>Open CSV…</Button>
           <Button
             disabled={!initial}
-            onClick={() => void copyAndNotify(printHostTable(table, pending.changes), 'the table')}
+            onClick={() => void copyAndNotify(printHostTable(table, plan.changes), 'the table')}
           >
             <Copy aria-hidden="true" size={14} /> Copy table
           </Button>

@@ -1,7 +1,10 @@
 import { describePlace, type TableCell } from '#hosts/hostTable.ts';
-import type { HostPlan } from '#hosts/planHostChanges.ts';
+import type { EntryPlan } from '#hosts/planEntry.ts';
+import { IGNORED } from '#hosts/readSheet.ts';
 import { Button } from '../../ui/Button.tsx';
+import { INPUT_CLASSES } from '../inspector/TextBox.tsx';
 import { cellId, focusCell } from './cellFocus.ts';
+import { chooseColumn } from './pendingChanges.ts';
 
 /** The DOM id of the message about a cell. */
 export function problemId(cell: TableCell): string {
@@ -10,23 +13,29 @@ export function problemId(cell: TableCell): string {
 
 /** Why the entered values are not applied yet, and the ways to resolve that. */
 export function PendingProblems({
-  plan: { problems, proposals },
-  unplaced,
+  plan: { problems, proposals, unplaced, unknown },
   onEnter,
   onApplyRest,
   onDiscard,
 }: {
-  readonly plan: HostPlan;
-  readonly unplaced: readonly string[];
+  readonly plan: EntryPlan;
   readonly onEnter: (cell: TableCell, text: string) => void;
   readonly onApplyRest: () => void;
   readonly onDiscard: () => void;
 }) {
+  const open = unknown.filter(({ choice }) => choice === undefined);
+  const applyRest = (): void => {
+    for (const { title } of open) chooseColumn(title, IGNORED);
+    onApplyRest();
+  };
   return (
-    <div className="flex flex-col gap-2 rounded-lg bg-bad-soft p-3 text-sm">
+    <div
+      className={`flex flex-col gap-2 rounded-lg p-3 text-sm ${problems.length + unplaced.length > 0 ? 'bg-bad-soft' : 'bg-info-soft'}`}
+    >
       <div role="alert">
         <p className="font-semibold">
           Your changes are not applied yet.{problems.length > 0 && ' Correct the marked cells to apply all of them.'}
+          {open.length > 0 && ' Choose what these columns hold.'}
         </p>
         <ul className="mt-1 flex flex-col break-words">
           {problems.map(({ cell, message }) => (
@@ -42,6 +51,24 @@ export function PendingProblems({
           ))}
         </ul>
       </div>
+      {unknown.map(({ title, example, options, choice = IGNORED }) => (
+        <label key={title} className="grid items-center gap-x-3 sm:grid-cols-[minmax(0,24rem)_16rem]">
+          <span className="truncate">
+            Column “{title}”, as in {example}
+          </span>
+          <select
+            className={INPUT_CLASSES}
+            value={choice}
+            onChange={(event) => chooseColumn(title, event.target.value)}
+          >
+            {options.map((one) => (
+              <option key={one.key} value={one.key}>
+                {one.title}
+              </option>
+            ))}
+          </select>
+        </label>
+      ))}
       <div className="flex flex-wrap gap-2">
         {proposals.map(({ cell, cidr }) => (
           <Button key={cell.key} look="accent" onClick={() => onEnter(cell, cidr)}>
@@ -49,7 +76,7 @@ export function PendingProblems({
           </Button>
         ))}
         {(unplaced.length > 0 || problems.length === 0) && (
-          <Button onClick={onApplyRest}>{unplaced.length > 0 ? 'Skip values without a cell' : 'Apply changes'}</Button>
+          <Button onClick={applyRest}>{unplaced.length > 0 ? 'Skip values without a cell' : 'Apply changes'}</Button>
         )}
         <Button onClick={onDiscard}>Discard changes</Button>
       </div>

@@ -10,6 +10,7 @@ import { applyAddition } from '../../commands/applyAddition.ts';
 import { applyNextStep } from '../../commands/applyNextStep.ts';
 import { deleteSelected } from '../../commands/deleteSelected.ts';
 import { editField } from '../../commands/editField.ts';
+import { canChangeStorage, openStorageChange } from '../../commands/elementCommands.ts';
 import { openTargets } from '../../state/elementUi.ts';
 import { useFindings } from '../../state/findings/checkedAnalysis.ts';
 import { isFailed, toggleFailure } from '../../state/scenario.ts';
@@ -72,7 +73,14 @@ export function ElementPage({ element, analysis }: { readonly element: ElementBa
   return (
     <div className="flex flex-col gap-4">
       <header>
-        <h2 className="text-sm font-semibold">{type.label}</h2>
+        {/* Delete has one place for all elements, so that no other button moves it under the pointer. */}
+        <div className="flex items-start justify-between gap-2">
+          <h2 className="text-sm font-semibold">{type.label}</h2>
+          <Button size="small" look="danger" onClick={deleteSelected}>
+            <Trash2 aria-hidden="true" size={14} />
+            Delete
+          </Button>
+        </div>
         <p className="text-xs text-muted">{type.summary}</p>
       </header>
       {above}
@@ -97,13 +105,21 @@ function surroundingsOf(
   return {
     above: (
       <>
+        <div className="-mt-1.5 flex flex-col gap-1 empty:hidden">
+          {canFail && <FailureButton elementId={id} />}
+          {canChangeStorage(design, id) && (
+            <Button size="small" onClick={() => openStorageChange(id)}>
+              Change storage to…
+            </Button>
+          )}
+        </div>
         <NextStepButtons design={design} elementId={id} {...next} />
         <ElementFindings elementId={id} />
       </>
     ),
     below: (
       <>
-        <ElementActions element={element} canFail={canFail} offered={next.steps} />
+        <ElementActions element={element} offered={next.steps} />
         <Relations element={element} index={index} />
       </>
     ),
@@ -171,20 +187,22 @@ function ElementFindings({ elementId }: { readonly elementId: ElementId }) {
   );
 }
 
-/** The element's actions that are not already `offered` as next steps, then buttons to simulate its failure and to delete it. */
-function ElementActions({
-  element,
-  canFail,
-  offered,
-}: {
-  readonly element: ElementBase;
-  readonly canFail: boolean;
-  readonly offered: readonly Action[];
-}) {
-  const broken = useEditor((state) => isFailed(state.events, element.id));
+function FailureButton({ elementId }: { readonly elementId: ElementId }) {
+  const broken = useEditor((state) => isFailed(state.events, elementId));
+  return (
+    <Button size="small" onClick={() => toggleFailure(elementId)}>
+      {broken ? <HeartPulse aria-hidden="true" size={14} /> : <Zap aria-hidden="true" size={14} />}
+      {broken ? 'Recover' : 'Simulate failure'}
+    </Button>
+  );
+}
+
+/** The element's actions that are not already `offered` as next steps. */
+function ElementActions({ element, offered }: { readonly element: ElementBase; readonly offered: readonly Action[] }) {
   const actions = engine
     .actions(currentDesign(), element.id)
     .filter(({ id }) => offered.every((step) => step.id !== id));
+  if (actions.length === 0) return null;
   return (
     <section aria-label="Actions" className="flex flex-wrap gap-1.5 border-t border-line pt-3">
       {actions.map((action) => (
@@ -192,15 +210,6 @@ function ElementActions({
           {action.label}
         </Button>
       ))}
-      {canFail && (
-        <Button onClick={() => toggleFailure(element.id)}>
-          {broken ? <HeartPulse aria-hidden="true" size={14} /> : <Zap aria-hidden="true" size={14} />}
-          {broken ? 'Recover' : 'Simulate failure'}
-        </Button>
-      )}
-      <Button look="danger" onClick={deleteSelected}>
-        <Trash2 aria-hidden="true" size={14} /> Delete
-      </Button>
     </section>
   );
 }

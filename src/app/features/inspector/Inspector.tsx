@@ -1,9 +1,11 @@
 import { memo, useLayoutEffect, useRef } from 'react';
+import { selectedLine } from '../../state/selectedLine.ts';
 import { useEditor } from '../../state/store.ts';
 import { useShownState, type ShownState } from '../../state/useShownState.ts';
 import { testIds } from '../../ui/testIds.ts';
 import { DesignSettings } from './DesignSettings.tsx';
 import { ElementPage } from './ElementPage.tsx';
+import { LinePage } from './LinePage.tsx';
 import { MultiSelection } from './MultiSelection.tsx';
 
 /** Shows what is selected: the design itself, one element, or several. */
@@ -32,6 +34,8 @@ export function Inspector() {
 const InspectorPage = memo(function InspectorPage({ analysis, selection }: ShownState) {
   const elements = selection.flatMap((id) => analysis.index.get(id) ?? []);
   const [only] = elements;
+  const line = useEditor(selectedLine);
+  if (only === undefined && line) return <LinePage design={analysis.design} line={line} />;
   if (only === undefined) return <DesignSettings design={analysis.design} />;
   if (elements.length === 1) return <ElementPage key={only.id} element={only} analysis={analysis} />;
   return <MultiSelection elements={elements} index={analysis.index} />;

@@ -78,5 +78,7 @@ function findLinks(design: Design, id: ElementId): Action[] {
 
 /** A line is no next step, because one can be drawn to almost anything. */
 function toStep(id: string, verdict: Verdict): Action[] {
-  return verdict.ok && !verdict.isLine ? [{ id, label: verdict.label, edit: verdict.edit }] : [];
+  return verdict.ok && !verdict.isLine && !verdict.addsMissing
+    ? [{ id, label: verdict.label, edit: verdict.edit }]
+    : [];
 }

@@ -1,12 +1,13 @@
 import { useMemo } from 'react';
 import { shownTitle } from '#core/model/design.ts';
 import { Dialog } from '../../components/Dialog.tsx';
-import { notify, replaceDesign } from '../../state/store.ts';
+import { notify, replaceDesign, showView } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { formatTypes } from '../../ui/formatTypes.ts';
 import { ProblemsDialog } from '../import/ProblemsDialog.tsx';
 import { clearIncomingLink } from './incomingLink.ts';
+import { linkedView } from './linkedView.ts';
 import { readLink } from './readLink.ts';
 
 /** Previews the design in a share link before it is opened, or shows why it is invalid. Nothing is downloaded or run. */
@@ -34,8 +35,9 @@ export function LinkDialog({ fragment }: { readonly fragment: string }) {
             look="accent"
             data-autofocus
             onClick={() => {
-              clearIncomingLink();
               replaceDesign('Open link', design);
+              showView(linkedView());
+              clearIncomingLink();
               notify(`Opened “${shownTitle(design)}” from the link. Use Undo to restore the previous design.`);
             }}
           >

@@ -15,6 +15,8 @@ export function watchForLinks(): void {
 
 /** Removes the handled link from the URL, so that a reload does not ask again. */
 export function clearIncomingLink(): void {
-  history.replaceState(history.state, '', location.pathname + location.search);
+  const url = new URL(location.href);
+  url.searchParams.delete('view');
+  history.replaceState(history.state, '', url.pathname + url.search);
   useIncomingLink.setState({ fragment: undefined });
 }

@@ -29,7 +29,7 @@ export function handleOutlineKey(event: KeyboardEvent<HTMLElement>, keys: Outlin
   const within = isPlain ? continueTypeAhead(event, names, at) : undefined;
   if (within === undefined && runElementKey(event)) {
     event.preventDefault();
-    if (event.altKey) focusRow(row.element.id);
+    if (event.altKey && event.key.startsWith('Arrow')) focusRow(row.element.id);
     if (!currentDesign().elements[row.element.id]) {
       focusRow(
         previousRemainingRow(

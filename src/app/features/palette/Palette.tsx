@@ -4,6 +4,7 @@ import { createPortal } from 'react-dom';
 import type { PaletteItem } from '#core/edits/verdict.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { applyAddition } from '../../commands/applyAddition.ts';
+import { focusDropped } from '../../commands/focusNewElement.ts';
 import { currentDesign, useEditor } from '../../state/store.ts';
 import { ElementIcon } from '../../ui/ElementIcon.tsx';
 import { paletteTestId } from '../../ui/testIds.ts';
@@ -37,7 +38,7 @@ export function Palette() {
   };
   return (
     <Tooltip.Provider delayDuration={600} skipDelayDuration={200}>
-      <div className="sticky top-0 bg-surface p-1.5 max-sm:hidden">
+      <div className="sticky top-0 z-10 bg-surface p-1.5 max-sm:hidden">
         <input
           ref={input}
           type="search"
@@ -97,9 +98,11 @@ function PaletteButton({
 }) {
   const drag = usePaletteDrag(item);
   const isDragging = useGhost((state) => state.ghost !== undefined);
-  const add = (): void => {
+  const add = ({ detail }: { readonly detail: number }): void => {
     if (drag.wasDragged()) return;
-    applyAddition(defaultDropTarget(currentDesign(), item.id, useEditor.getState().selection));
+    const isAdded = applyAddition(defaultDropTarget(currentDesign(), item.id, useEditor.getState().selection), item.id);
+    // The keyboard stays in the palette, for the next item.
+    if (isAdded && detail > 0) focusDropped();
   };
   return (
     <Tooltip.Root>

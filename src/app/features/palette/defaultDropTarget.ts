@@ -19,10 +19,10 @@ export function defaultDropTarget(design: Design, itemId: string, selection: rea
   const tree = engine.nesting(design);
   const { index } = engine.analyze(design);
   const near = selection.flatMap((id) => containersOf(index, tree, id)).map(ask);
-  const chosen = near.find((verdict) => verdict.ok);
+  const chosen = near.find(isDirect);
   if (chosen) return chosen;
   const atTopLevel = ask(undefined);
-  if (atTopLevel.ok) return atTopLevel;
+  if (isDirect(atTopLevel) || (atTopLevel.ok && atTopLevel.choices)) return atTopLevel;
   const answers = index.elements.flatMap((element) => {
     const node = tree.node(element.id);
     const verdict = node?.form === 'container' ? ask(element.id) : undefined;
@@ -30,5 +30,15 @@ export function defaultDropTarget(design: Design, itemId: string, selection: rea
   });
   const byRoom = answers.toSorted((a, b) => a.count - b.count).map(({ verdict }) => verdict);
   const reason = [...near, ...byRoom].find((verdict) => !verdict.ok && verdict.why !== DROP_NOT_SUPPORTED);
-  return byRoom.find((verdict) => verdict.ok) ?? reason ?? atTopLevel;
+  return (
+    near.find(({ ok }) => ok) ??
+    byRoom.find(isDirect) ??
+    [atTopLevel, ...byRoom].find(({ ok }) => ok) ??
+    reason ??
+    atTopLevel
+  );
+}
+
+function isDirect(verdict: Verdict): boolean {
+  return verdict.ok && !verdict.addsMissing;
 }

@@ -66,7 +66,7 @@ export function FailurePanel() {
           value={chosen}
           onChange={(event) => setPicked(event.target.value)}
         />
-        <Button look={broken ? 'plain' : 'accent'} onClick={() => toggleFailure(chosen)}>
+        <Button className="min-w-36" look={broken ? 'plain' : 'accent'} onClick={() => toggleFailure(chosen)}>
           <Zap aria-hidden="true" size={14} />
           {broken ? 'Recover' : 'Simulate failure'}
         </Button>

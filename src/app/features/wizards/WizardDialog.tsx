@@ -1,16 +1,17 @@
 import { CircleAlert, Plus } from 'lucide-react';
-import { useId, useRef, useState, type FormEvent } from 'react';
+import { useRef, useState, type FormEvent } from 'react';
 import { engine } from '#engine/editorEngine.ts';
 import { newId } from '#platform/newId.ts';
 import { wizards } from '#templates/wizards/index.ts';
 import { wizardVerdict, type WizardRequest } from '#templates/wizards/wizard.ts';
-import { blankAppDesign } from '../../state/appDefaults.ts';
 import { Dialog } from '../../components/Dialog.tsx';
+import { blankAppDesign } from '../../state/appDefaults.ts';
 import { applyVerdict, currentDesign, notify, replaceDesign, select, useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { testIds } from '../../ui/testIds.ts';
 import { usePreview, type Preview } from './usePreview.ts';
+import { WizardChoice } from './WizardChoice.tsx';
 import { parameterId, WizardFields } from './WizardFields.tsx';
 
 const TARGETS = {
@@ -78,46 +79,6 @@ export function WizardDialog({
         </DialogActions>
       </form>
     </Dialog>
-  );
-}
-
-function WizardChoice({
-  title,
-  summary,
-  isChosen,
-  onChoose,
-}: {
-  readonly title: string;
-  readonly summary: string;
-  readonly isChosen: boolean;
-  readonly onChoose: () => void;
-}) {
-  const id = useId();
-  return (
-    <label
-      htmlFor={id}
-      className="relative cursor-pointer rounded-lg border border-line px-3 py-2 hover:bg-hover has-checked:border-accent has-checked:bg-accent-soft has-focus-visible:outline-2 has-focus-visible:outline-accent"
-    >
-      <input
-        id={id}
-        type="radio"
-        name="stamp"
-        checked={isChosen}
-        onChange={onChoose}
-        aria-labelledby={`${id}-title`}
-        aria-describedby={`${id}-summary`}
-        {...(isChosen ? { 'data-autofocus': true } : {})}
-        className="sr-only"
-      />
-      <span className="block">
-        <span id={`${id}-title`} className="block text-sm font-semibold">
-          {title}
-        </span>
-        <span id={`${id}-summary`} className="block text-xs text-muted">
-          {summary}
-        </span>
-      </span>
-    </label>
   );
 }
 

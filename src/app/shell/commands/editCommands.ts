@@ -80,8 +80,8 @@ export const editCommands: readonly Command[] = [
   },
 ];
 
-/** Single-key shortcuts for the most frequently added palette items. */
-const ADD_KEYS: Readonly<Record<string, readonly string[]>> = { server: ['S'], 'disk-data': ['D'] };
+/** Shortcuts for the most frequently added palette items. Browsers use Alt+D. */
+const ADD_KEYS: Readonly<Record<string, readonly string[]>> = { server: ['Alt+S'], 'disk-data': ['Alt+K'] };
 
 /** One command for each palette item. It adds the item at its default location, as a click does. */
 export const addCommands: readonly Command[] = engine.palette.map((item) => ({
@@ -90,13 +90,12 @@ export const addCommands: readonly Command[] = engine.palette.map((item) => ({
   label: `Add ${item.label}`,
   words: `${item.section} ${item.hint}`,
   keys: ADD_KEYS[item.id] ?? [],
-  keysWork: 'outside lists',
   run: () => add(item.id),
 }));
 
 function add(itemId: string): void {
   const place = focusedViewOf(document.activeElement);
-  const isAdded = applyAddition(defaultDropTarget(currentDesign(), itemId, useEditor.getState().selection));
+  const isAdded = applyAddition(defaultDropTarget(currentDesign(), itemId, useEditor.getState().selection), itemId);
   if (isAdded) focusNewElement(undefined, place);
 }
 

@@ -16,9 +16,6 @@ export function useShortcuts(commands: readonly Command[]): void {
   }, [commands]);
 }
 
-/** In these widgets, letters are local shortcuts or type-ahead. */
-const LISTS = '[role="list"], [role="tablist"], [role="toolbar"], [role="tree"]';
-
 function runCommand(commands: readonly Command[], event: KeyboardEvent): void {
   if (event.defaultPrevented || event.isComposing || isDialogOpen()) return;
   if (useShell.getState().dialog) {
@@ -32,7 +29,7 @@ function runCommand(commands: readonly Command[], event: KeyboardEvent): void {
   if (command.byBrowser === true && event.isTrusted && !isOver) return;
   event.preventDefault();
   if (isOver) return;
-  if (isPlaceOf(command, event.target)) command.run();
+  if (command.keysWork === undefined || isInElementPane(event.target)) command.run();
   else
     notify(`The shortcut for “${command.label}” does not work here. Press ${command.keys[0]} on the diagram.`, 'bad');
 }
@@ -58,9 +55,4 @@ function isFree(command: Command, { target, key, ctrlKey, metaKey }: KeyboardEve
 /** True for fields that store their value on each keystroke or choice. */
 function isLive(target: Element): boolean {
   return target.closest('[data-live], select') !== null;
-}
-
-function isPlaceOf({ keysWork }: Command, target: EventTarget | null): boolean {
-  if (keysWork === undefined || isInElementPane(target)) return true;
-  return keysWork === 'outside lists' && target instanceof Element && target.closest(LISTS) === null;
 }

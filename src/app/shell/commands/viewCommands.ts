@@ -87,7 +87,7 @@ export const viewCommands: readonly Command[] = [
     id: 'zoom-actual',
     group: 'View',
     label: 'Zoom to 100%',
-    keys: ['0'],
+    keys: ['Shift+0', '0'],
     run: () => activeView()?.zoomToActualSize(),
   },
   {
@@ -95,7 +95,7 @@ export const viewCommands: readonly Command[] = [
     group: 'View',
     label: 'Zoom to fit',
     words: 'fit diagram whole all',
-    keys: ['1', 'Shift+1', 'Ctrl+Shift+H'],
+    keys: ['Shift+1', '1', 'Ctrl+Shift+H'],
     run: () => activeView()?.fitAll(),
   },
   {
@@ -103,7 +103,7 @@ export const viewCommands: readonly Command[] = [
     group: 'View',
     label: 'Zoom to selection',
     words: 'diagram fit',
-    keys: ['2', 'Shift+2'],
+    keys: ['Shift+2', '2'],
     run: () => activeView()?.fit(useEditor.getState().selection),
   },
   {
@@ -135,7 +135,7 @@ export const viewCommands: readonly Command[] = [
     group: 'View',
     label: 'Pan tool: drag to move the view',
     words: 'hand',
-    keys: ['H'],
+    keys: ['Alt+Shift+H'],
     run: () => setTool('hand'),
   },
   {
@@ -151,7 +151,7 @@ export const viewCommands: readonly Command[] = [
     group: 'View',
     label: 'Select tool: drag to select and move elements',
     words: 'pointer tool',
-    keys: ['V'],
+    keys: ['Alt+Shift+V'],
     run: () => setTool('select'),
   },
   ...PRESET_NAMES.map((view): Command => ({
@@ -184,7 +184,7 @@ export const viewCommands: readonly Command[] = [
     group: 'View',
     label: 'Toggle full-screen diagram',
     words: 'present fullscreen',
-    keys: ['F'],
+    keys: ['Alt+Shift+F'],
     keysWork: 'on elements',
     run: presentDiagram,
   },

@@ -45,7 +45,7 @@ export function planFixes(
   return planOf(engine, label, before, design);
 }
 
-function planOf(engine: Engine, label: string, before: Design, after: Design): FixPlan {
+export function planOf(engine: Engine, label: string, before: Design, after: Design): FixPlan {
   const [old, now] = [engine.analyze(before), engine.analyze(after)];
   return {
     label,

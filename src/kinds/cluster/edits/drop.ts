@@ -1,11 +1,25 @@
 import { buildEdit } from '#core/edits/editBuilder.ts';
-import { allow, refuse, type Verdict } from '#core/edits/verdict.ts';
+import { allow, refuse, choiceOf, type Verdict } from '#core/edits/verdict.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
 import { formatNames, joinNames } from '#core/rules/formatNames.ts';
-import { addServer, FloatingAddress, Mount, Server, Service, Site } from '#kinds/common/index.ts';
+import {
+  addServer,
+  FloatingAddress,
+  Mount,
+  Server,
+  Service,
+  Site,
+  MAX_TARGETS,
+  Tier,
+  addServerAmong,
+  serversAt,
+  mountsOf,
+} from '#kinds/common/index.ts';
+import { addingMissing, afterAdding } from '#kinds/contract/composeGestures.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
-import { Cluster, FenceDevice, Member } from '../model/elements.ts';
+import { Cluster, FenceDevice, Member, QuorumDevice } from '../model/elements.ts';
 import { isInsideTarget } from '../model/fenceMethod.ts';
+import { isReactor } from '../model/managers.ts';
 import { memberServers } from '../model/memberServers.ts';
 import { addClusterFencing, addFloatingAddress, addQuorumDevice, addServerFencing } from './guards.ts';
 import { addCluster, clusterOf, joinCluster, leaveCluster, ownFenceDevices } from './members.ts';
@@ -30,10 +44,24 @@ export function dropNew(item: string, target: ElementBase | undefined, context: 
   }
 }
 
-/** A service goes onto the first node that accepts it. */
+/** A service goes onto the first node that accepts it, and a mount onto the storage of the nodes. */
 function dropOnCluster(item: string, cluster: Cluster, context: EditContext): Verdict | undefined {
   const nodes = memberServers(context.index, cluster.id);
+  if (item === 'mount') {
+    const { index, paths } = context;
+    const shared = index.elements.filter(
+      (one) =>
+        context.isStorage(one) &&
+        mountsOf(index, one.id).length === 0 &&
+        nodes.filter(({ id }) => paths.reaches(one.id).includes(id)).length > 1,
+    );
+    return choiceOf(shared.map(({ id }) => context.drop({ new: item }, id)));
+  }
   if (!item.startsWith('service-')) return undefined;
+  if (nodes.length === 0) {
+    const label = `Add a server with this service to ${cluster.name}`;
+    return afterAdding(context, { label, item: 'server', into: cluster }, (later, id) => later.drop({ new: item }, id));
+  }
   const verdicts = nodes.map(({ id }) => context.drop({ new: item }, id));
   return verdicts.find(({ ok }) => ok) ?? verdicts[0];
 }
@@ -45,10 +73,20 @@ function dropCluster(target: ElementBase | undefined, context: EditContext): Ver
       'Add a cluster',
       buildEdit(index.catalog, (builder) => addCluster(builder)),
     );
-  if (!isA(Server, target)) return undefined;
+  if (!isA(Server, target) && !isA(Site, target) && !isA(Tier, target)) return undefined;
   const own = clusterOf(index, target.id);
   if (own) return refuse(`${target.name} is already a node of ${own.name}.`);
-  const nodes = withPartners(target, context);
+  const candidates = isA(Server, target)
+    ? withPartners(target, context)
+    : isA(Tier, target)
+      ? serversAt(target, context)
+      : index
+          .by(Server, 'siteId', target.id)
+          .filter(
+            ({ id }) => context.containerOf(id) === target.id && index.by(QuorumDevice, 'serverId', id).length === 0,
+          );
+  const nodes = candidates.filter(({ id }) => !clusterOf(index, id));
+  if (nodes.length === 0) return isA(Site, target) ? addPairIn(target, context) : undefined;
   return allow(
     `Add a cluster with ${formatNames(nodes)}`,
     buildEdit(index.catalog, (builder) => {
@@ -58,27 +96,60 @@ function dropCluster(target: ElementBase | undefined, context: EditContext): Ver
   );
 }
 
+/** A cluster is where its nodes are. */
+function addPairIn(site: Site, { index }: EditContext): Verdict {
+  return addingMissing(
+    `Add a cluster of two new servers in ${site.name}`,
+    buildEdit(index.catalog, (builder) => {
+      const { id } = addCluster(builder);
+      for (let count = 0; count < 2; count += 1) joinCluster(builder, id, addServer(builder, { siteId: site.id }).id);
+    }),
+  );
+}
+
+/** For an item that is dropped outside any cluster: the only cluster, or a choice. */
+function inAnyCluster(what: string, { index }: EditContext, add: (cluster: Cluster) => Verdict): Verdict {
+  return (
+    choiceOf(index.all(Cluster).slice(0, MAX_TARGETS).map(add)) ??
+    refuse(`${what} must belong to a cluster, and the design has none.`)
+  );
+}
+
 function addMember(cluster: Cluster, { index }: EditContext): Verdict {
   return allow(
     `Add a server to ${cluster.name}`,
-    buildEdit(index.catalog, (builder) => joinCluster(builder, cluster.id, addServer(builder).id)),
+    buildEdit(index.catalog, (builder) =>
+      joinCluster(
+        builder,
+        cluster.id,
+        addServerAmong(
+          builder,
+          memberServers(index, cluster.id).map(({ id }) => id),
+        ).id,
+      ),
+    ),
   );
 }
 
 function dropFenceDevice(target: ElementBase | undefined, context: EditContext): Verdict | undefined {
   const { index } = context;
-  const only = onlyCluster(context);
+  if (isA(Cluster, target) && !isReactor(target) && memberServers(index, target.id).length === 0)
+    return afterAdding(
+      context,
+      { label: `Add a server with a fence device to ${target.name}`, item: 'server', into: target },
+      () => undefined,
+    );
   if (isA(Cluster, target)) return addClusterFencing(target, context);
-  if (!target)
-    return only
-      ? addClusterFencing(only, context)
-      : refuse('A fence device must belong to a cluster. Drop it onto a cluster.');
+  if (!target) return inAnyCluster('A fence device', context, (one) => addClusterFencing(one, context));
   const server = isA(Member, target) ? index.find(Server, target.serverId) : target;
   if (!isA(Server, server)) return dropOnSharedDisk(target, context);
   const cluster = clusterOf(index, server.id);
+  // Each node of a new cluster gets a fence device.
   if (!cluster)
-    return refuse(
-      `${server.name} is not in a cluster. Only cluster nodes can be fenced, so drop a cluster onto it first.`,
+    return afterAdding(
+      context,
+      { label: `Add a cluster with fencing for ${server.name}`, item: 'cluster', into: server },
+      () => undefined,
     );
   return addServerFencing(cluster, server, index);
 }
@@ -87,10 +158,9 @@ function dropQuorumDevice(target: ElementBase | undefined, context: EditContext)
   if (isA(Cluster, target)) return addQuorumDevice(target, {}, context);
   if (target && !isA(Server, target) && !isA(Site, target)) return undefined;
   const own = isA(Server, target) ? clusterOf(context.index, target.id) : undefined;
-  const cluster = own ?? onlyCluster(context);
-  if (!cluster) return refuse('A quorum device must belong to a cluster. Drop it onto a cluster.');
   const place = isA(Server, target) ? { host: target } : isA(Site, target) ? { site: target } : {};
-  return addQuorumDevice(cluster, place, context);
+  const add = (cluster: Cluster): Verdict => addQuorumDevice(cluster, place, context);
+  return own ? add(own) : inAnyCluster('A quorum device', context, add);
 }
 
 function dropFloatingAddress(target: ElementBase | undefined, context: EditContext): Verdict | undefined {
@@ -99,19 +169,17 @@ function dropFloatingAddress(target: ElementBase | undefined, context: EditConte
   if (isA(Mount, target) || isA(Service, target) || isA(Server, target)) {
     const server = isA(Server, target) ? target : index.find(Server, target.serverId);
     const cluster = server && clusterOf(index, server.id);
-    if (!cluster) return refuse(`${server?.name ?? 'The server'} is not in a cluster. Drop a cluster onto it first.`);
+    if (!cluster) {
+      const label = `Add a cluster with a virtual IP address for ${target.name}`;
+      return (
+        server &&
+        afterAdding(context, { label, item: 'cluster', into: server }, (later) => dropFloatingAddress(target, later))
+      );
+    }
     return addFloatingAddress(cluster, isA(Server, target) ? undefined : target, context);
   }
   if (target) return undefined;
-  const only = onlyCluster(context);
-  return only
-    ? addFloatingAddress(only, undefined, context)
-    : refuse('A virtual IP address must belong to a cluster. Drop it onto a cluster.');
-}
-
-function onlyCluster({ index }: EditContext): Cluster | undefined {
-  const [first, second] = index.all(Cluster);
-  return second ? undefined : first;
+  return inAnyCluster('A virtual IP address', context, (one) => addFloatingAddress(one, undefined, context));
 }
 
 /** Decides what moving an existing element does, including the updates to memberships, fence devices and virtual IP addresses. */

@@ -1,4 +1,7 @@
+import { isA } from '#core/model/element.ts';
 import { editsOf } from '#kinds/contract/editsOf.ts';
+import { referenceLine } from '#kinds/contract/line.ts';
+import { FenceDevice } from '../model/fenceDevice.ts';
 import { actions } from './actions.ts';
 import { connectPair, linkAdvice, represents } from './connect.ts';
 import { dropMoved, dropNew } from './drop.ts';
@@ -14,6 +17,10 @@ export const edits = editsOf({
   connectPair,
   represents,
   linkAdvice,
+  line: (element, key, { index }) =>
+    isA(FenceDevice, element)
+      ? referenceLine(element, index.get(key), { targetIds: element.targetIds.filter((id) => id !== key) })
+      : undefined,
   actions,
   fitCopies,
   hostCells,

@@ -17,7 +17,7 @@ export function dependencyParts(context: DrawContext): DiagramPart[] {
   if (linked.length === 0) return [];
   const outages = outagesOf(context);
   return [
-    ...index.all(Tier).flatMap((tier) => tierParts(tier, context)),
+    ...index.all(Tier).flatMap((tier) => [...tierParts(tier, context), ...replicationParts(tier, context)]),
     ...linked.flatMap((one) =>
       statedDependenciesOf(one, index).map(({ id: to }): DiagramPart => ({
         part: 'link',
@@ -70,4 +70,12 @@ function tierParts(tier: Tier, context: DrawContext): DiagramPart[] {
       layer,
     })),
   ];
+}
+
+function replicationParts(tier: Tier, { index }: DrawContext): DiagramPart[] {
+  const { id: elementId, replication } = tier;
+  if (replication === undefined) return [];
+  const ids = containerMembers(index).get(elementId) ?? tier.memberIds;
+  const look = { part: 'link', meaning: 'plain', heads: 'both', line: 'solid', ...labelOf(replication) } as const;
+  return ids.slice(1).map((to, at) => ({ ...look, elementId, key: `replica-${at}`, from: ids[at] ?? to, to }));
 }

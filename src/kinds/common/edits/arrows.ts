@@ -1,3 +1,4 @@
+import { patchElement } from '#core/edits/edit.ts';
 import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
 import { allow, refuse, type Action, type Verdict } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
@@ -29,4 +30,12 @@ export function reverseArrow(arrow: Arrow, index: DesignIndex): Action {
 export function moveArrowEnds(builder: EditBuilder, oldId: ElementId, newId: ElementId): void {
   for (const arrow of builder.index.by(Arrow, 'fromId', oldId)) builder.patch(arrow, { fromId: newId });
   for (const arrow of builder.index.by(Arrow, 'toId', oldId)) builder.patch(arrow, { toId: newId });
+}
+
+export function moveArrowEnd(arrow: Arrow, end: 0 | 1, target: ElementBase, index: DesignIndex): Verdict {
+  if (isA(Arrow, target)) return refuse('An arrow cannot start or end at another arrow.');
+  if ([arrow.fromId, arrow.toId].includes(target.id)) return refuse(`The arrow is already attached to ${target.name}.`);
+  return allow(`Attach the arrow to ${displayName(target, index)}`, (design) =>
+    patchElement(design, arrow.id, { [end === 0 ? 'fromId' : 'toId']: target.id }),
+  );
 }

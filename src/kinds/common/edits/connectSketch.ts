@@ -1,18 +1,19 @@
 import { inSequence } from '#core/edits/edit.ts';
 import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
-import { allow, choiceOf, type Verdict } from '#core/edits/verdict.ts';
+import { allow, choiceOf, refuse, type Verdict } from '#core/edits/verdict.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import { laterStep } from '#kinds/contract/composeGestures.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
 import { dataMountOf } from '../model/dataMount.ts';
-import { isDependent, membersOf, tiersOf } from '../model/dependencies.ts';
+import { isDependent, membersOf, tiersOf, type Dependent } from '../model/dependencies.ts';
 import { Disk, FailureDomain, Network, Server, Service, Tier } from '../model/elements/index.ts';
 import { FloatingAddress } from '../model/floatingAddresses.ts';
 import { presetOf } from '../model/servicePresets.ts';
-import { clusterPeersOf } from './failoverServers.ts';
-import { separateData } from './fitCopies.ts';
 import { drawArrow } from './arrows.ts';
 import { addDependency, dependentsAt, suggestsDependency } from './dependencies.ts';
+import { clusterPeersOf } from './failoverServers.ts';
+import { separateData } from './fitCopies.ts';
 import { addToTier, formTier } from './tiers.ts';
 
 /** The meanings of a line between services, tiers, boxes and servers. Undefined if it has none but a plain arrow or a link of storage. */
@@ -20,6 +21,8 @@ export function connectSketch(from: ElementBase, to: ElementBase, context: EditC
   const { index } = context;
   const [tier, other] = isA(Tier, from) ? [from, to] : [to, from];
   if (isA(Tier, tier) && dependentsAt(other, index).length === 0) return linkMembers(tier, other, context);
+  const replicating = replicateMembers(from, to, index);
+  if (replicating) return replicating;
   if (!suggestsDependency(from, to, index) || isFailoverLink(from, to, context)) return undefined;
   const pairs = dependentsAt(from, index).flatMap((a) => dependentsAt(to, index).map((b) => [a, b] as const));
   const dependencies = pairs.flatMap(([a, b]) =>
@@ -84,4 +87,15 @@ function shareData(builder: EditBuilder, ids: readonly ElementId[]): void {
   });
   for (const service of sharing) builder.patch(service, { dataPath: first.dataPath });
   separateData(builder, new Set(sharing.map(({ id }) => id)));
+}
+
+/** A line between two members of a tier, or between their servers, says that all members replicate. */
+function replicateMembers(from: ElementBase, to: ElementBase, index: DesignIndex): Verdict | undefined {
+  const [froms = [], tos = []] = [from, to].map((end) => dependentsAt(end, index));
+  const tiersAt = (ends: readonly Dependent[]): Tier[] => ends.flatMap((one) => tiersOf(one, index));
+  const tier = tiersAt(froms).find((one) => tiersAt(tos).includes(one));
+  if (!tier || froms.some((one) => tos.includes(one))) return undefined;
+  if (tier.replication !== undefined) return refuse(`The members of ${tier.name} already replicate.`);
+  const edit = buildEdit(index.catalog, (builder) => builder.patch(tier, { replication: 'replication' }));
+  return { ...allow(`Make the members of ${tier.name} replicate`, edit), isLine: true };
 }

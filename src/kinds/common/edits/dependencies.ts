@@ -1,20 +1,23 @@
+import { inSequence, type Edit } from '#core/edits/edit.ts';
 import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
-import { allow, choiceOf, refuse, type Action, type Verdict } from '#core/edits/verdict.ts';
+import { allow, choiceOf, refuse, mapEdit, type Action, type Verdict } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
+import { displayName } from '#core/rules/formatNames.ts';
+import type { Line } from '#kinds/contract/line.ts';
 import {
   dependenciesOf,
   dependencyLabel,
   directUsersOf,
   isDependent,
   membersOf,
-  statedDependenciesOf,
   tiersOf,
   type Dependent,
 } from '../model/dependencies.ts';
 import { Arrow, Box, Server, Service, type BoxIcon } from '../model/elements/index.ts';
 import { FloatingAddress } from '../model/floatingAddresses.ts';
 import { groupOf } from '../model/serviceGroups.ts';
+import { actionOf } from './actions.ts';
 import { addArrow } from './arrows.ts';
 
 /** Changes the list of what an element depends on. */
@@ -98,26 +101,38 @@ export function suggestsDependency(from: ElementBase, to: ElementBase, index: De
   );
 }
 
-/** The actions for each dependency of an element. Their ids end with the key of the dependency's line. */
-export function dependencyActions(element: Dependent, index: DesignIndex): Action[] {
-  return statedDependenciesOf(element, index).flatMap(({ id, name }) => {
-    const remove = (builder: EditBuilder): void =>
-      changeDependencies(builder, element.id, (ids) => ids.filter((one) => one !== id));
-    const label = dependencyLabel(element, id);
-    const addLabel = buildEdit(index.catalog, (builder) => putDependency(builder, [element.id, id], label || 'uses'));
-    return [
-      { id: `label-needs-${id}`, label: `Label the dependency on ${name}`, edit: addLabel },
-      { id: `remove-needs-${id}`, label: `Remove the dependency on ${name}`, edit: buildEdit(index.catalog, remove) },
-      {
-        id: `plain-needs-${id}`,
-        label: `Change the dependency on ${name} to a plain arrow`,
-        edit: buildEdit(index.catalog, (builder) => {
-          remove(builder);
-          addArrow(builder, element.id, id, label);
-        }),
-      },
-    ];
-  });
+export function dependencyLine(from: Dependent, to: Dependent, index: DesignIndex): Line | undefined {
+  if (!from.callsIds?.includes(to.id)) return undefined;
+  const [ends, value] = [[from.id, to.id] as const, dependencyLabel(from, to.id)];
+  const remove = buildEdit(index.catalog, (builder) =>
+    changeDependencies(builder, from.id, (ids) => ids.filter((id) => id !== to.id)),
+  );
+  const set = (label: string): Edit =>
+    buildEdit(index.catalog, (builder) => {
+      builder.patch<Dependent>(from, { callLabels: from.callLabels?.filter(({ targetId }) => targetId !== to.id) });
+      putDependency(builder, ends, label);
+    });
+  const moveTo = (a: Dependent, b: Dependent): Verdict => {
+    if (a === b) return refuse('An element cannot depend on itself.');
+    const verdict = addDependency(a, b, index);
+    if (verdict?.ok === false) return verdict;
+    return mapEdit(exactDependency(a, b, index), () =>
+      buildEdit(index.catalog, (builder) => moveDependency(builder, ends, [a.id, b.id])),
+    );
+  };
+  const toArrow = inSequence([remove, buildEdit(index.catalog, (builder) => addArrow(builder, ...ends, value))]);
+  return {
+    title: `the dependency of ${from.name} on ${to.name}`,
+    text: { value, set },
+    remove,
+    moveEnd: (end, target) =>
+      choiceOf(dependentsAt(target, index).map((one) => (end === 0 ? moveTo(one, to) : moveTo(from, one)))) ??
+      refuse(`A dependency joins services, tiers and boxes, and ${displayName(target, index)} is none of these.`),
+    actions: [
+      ...actionOf(`reverse-needs-${to.id}`, moveTo(to, from), 'Reverse the dependency'),
+      { id: `plain-needs-${to.id}`, label: `Change the dependency on ${to.name} to a plain arrow`, edit: toArrow },
+    ],
+  };
 }
 
 /** The dependencies that a plain arrow can stand for. An end at a member most likely means its tier, and one within a tier means replication. */

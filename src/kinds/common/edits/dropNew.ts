@@ -1,6 +1,7 @@
 import { buildEdit } from '#core/edits/editBuilder.ts';
 import { allow, choiceOf, refuse, type Verdict } from '#core/edits/verdict.ts';
-import { isA, type ElementBase } from '#core/model/element.ts';
+import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
+import { addingMissing, afterAdding, forEachOf } from '#kinds/contract/composeGestures.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
 import { candidateServersOf } from '../model/dataMount.ts';
 import { Disk, Filesystem, Mount, Server, Site } from '../model/elements/index.ts';
@@ -12,9 +13,10 @@ import { mountDisk } from './mountDisk.ts';
 import { addMount } from './mounts.ts';
 import { addNetwork, assignAddress } from './networks.ts';
 import { SERVICE_ITEMS } from './palette.ts';
+import { serversAt } from './provideStorage.ts';
 import { refuseSecondService } from './refuseSecondService.ts';
 import { addServer } from './servers.ts';
-import { addService, newServiceName } from './services.ts';
+import { addService, newServiceName, addServerWith } from './services.ts';
 import { addSite, locatedPartsOf, surroundWithSite } from './sites.ts';
 import { addServiceOn, storageBehind } from './storeData.ts';
 import { addOnRawVolume } from './volumeActions.ts';
@@ -84,10 +86,22 @@ function dropServer(target: ElementBase | undefined, { index }: EditContext): Ve
 function dropDisk(
   purpose: Disk['purpose'],
   target: ElementBase | undefined,
-  { index }: EditContext,
+  context: EditContext,
 ): Verdict | undefined {
-  if (!target) return refuse('A disk must belong to a server. Drop it onto a server.');
-  if (!isA(Server, target)) return undefined;
+  const { index } = context;
+  const dropOn = (later: EditContext, id: ElementId): Verdict => later.drop({ new: `disk-${purpose}` }, id);
+  if (!target || isA(Site, target)) {
+    const label = `Add a server with ${purpose === 'os' ? 'an OS' : 'a data'} disk`;
+    return afterAdding(context, { label, item: 'server', into: target }, (later, id) =>
+      purpose === 'os' ? undefined : dropOn(later, id),
+    );
+  }
+  if (!isA(Server, target)) {
+    const members = purpose === 'os' || 'serverId' in target ? [] : serversAt(target, context);
+    return forEachOf(members, `Add a data disk to each server of ${target.name}`, context, ({ id }, later) =>
+      dropOn(later, id),
+    );
+  }
   const words = purpose === 'os' ? 'an OS disk' : 'a data disk';
   return allow(
     `Add ${words} to ${target.name}`,
@@ -131,7 +145,11 @@ function dropService(role: Role, target: ElementBase | undefined, context: EditC
   const { index, managers } = context;
   const { name } = presetOf({ role });
   const program = { role, name: newServiceName(role, index) };
-  if (!target) return refuse(`${name} must run on a server. Drop it onto a server, or onto the storage for its data.`);
+  if (!target || isA(Site, target))
+    return addingMissing(
+      `Add a server with ${name}`,
+      buildEdit(index.catalog, (builder) => addServerWith(builder, role, target?.id)),
+    );
   if (isA(Mount, target)) {
     return (
       refuseSecondService(program, candidateServersOf(target), index) ??

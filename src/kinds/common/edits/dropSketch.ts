@@ -1,13 +1,19 @@
 import { buildEdit } from '#core/edits/editBuilder.ts';
-import { allow, choiceOf, refuse, type Verdict } from '#core/edits/verdict.ts';
-import { isA, type ElementBase } from '#core/model/element.ts';
+import { unusedName } from '#core/edits/unused.ts';
+import { allow, choiceOf, type Verdict } from '#core/edits/verdict.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
+import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
+import { addingMissing, afterAdding, forEachOf } from '#kinds/contract/composeGestures.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
-import { membersOf } from '../model/dependencies.ts';
+import { membersOf, directUsersOf } from '../model/dependencies.ts';
 import { Box, Frame, Server, Service, Site, Tier } from '../model/elements/index.ts';
-import { SERVICE_ITEMS } from './palette.ts';
 import { addBox, dropBox } from './boxes.ts';
+import { moveDependency } from './dependencies.ts';
+import { freeDataDisks } from './disks.ts';
 import { dropFrame, dropIntoFrame, moveIntoFrame, moveToPlace } from './frames.ts';
-import { addFirstMember, addMemberLike, addServerToTier } from './growTier.ts';
+import { addFirstMember, addMemberLike, addServerToTier, addToEachMember } from './growTier.ts';
+import { SERVICE_ITEMS } from './palette.ts';
+import { serversAt } from './provideStorage.ts';
 import { BOX_ITEMS } from './sketchPalette.ts';
 import { addTier, addToTier, formTier, joinTier, leaveTier } from './tiers.ts';
 
@@ -25,7 +31,8 @@ export function dropNewSketch(
   return icon && (!target || isA(Site, target)) ? dropBox(icon, target, context.index) : undefined;
 }
 
-function dropTier(target: ElementBase | undefined, { index }: EditContext): Verdict | undefined {
+function dropTier(target: ElementBase | undefined, context: EditContext): Verdict | undefined {
+  const { index } = context;
   if (!target)
     return allow(
       'Add a tier',
@@ -35,7 +42,11 @@ function dropTier(target: ElementBase | undefined, { index }: EditContext): Verd
   if (!isA(Server, target)) return undefined;
   return (
     choiceOf(index.by(Service, 'serverId', target.id).map((service) => formTier([service], index))) ??
-    refuse(`A tier consists of services. Add one to ${target.name} first.`)
+    afterAdding(
+      context,
+      { label: `Make a tier of a new service on ${target.name}`, item: 'service-custom', into: target },
+      (later, id) => later.drop({ new: 'tier' }, id),
+    )
   );
 }
 
@@ -43,14 +54,41 @@ function dropIntoTier(item: string, tier: Tier, context: EditContext): Verdict |
   const members = membersOf(tier, context.index);
   const [role, icon] = [SERVICE_ITEMS.get(item), BOX_ITEMS.get(item)];
   const model = members.findLast((one) =>
-    isA(Service, one) ? item === 'server' || one.role === role : one.icon === icon,
+    isA(Service, one) ? item === 'server' || (one.role === role && role !== 'custom') : one.icon === icon,
   );
   if (model) return addMemberLike(model, context);
+  if (item === 'floating-address') return addTierAddress(tier, context.index);
+  if (members.length > 0 && role) return addToEachMember(role, tier, context);
+  if (members.length > 0 && item === 'mount') return mountOnEachMember(tier, context);
   if (members.length > 0) return undefined;
   if (role) return addFirstMember(role, tier, context);
-  if (item === 'server') return refuse(`Drop a service, such as Web, onto ${tier.name}. It comes with a server.`);
+  if (item === 'server') return addFirstMember('custom', tier, context);
   const edit = icon && buildEdit(context.index.catalog, (builder) => joinTier(builder, tier.id, addBox(builder, icon)));
   return edit && allow(`Add a box to ${tier.name}`, edit);
+}
+
+/** No cluster manager runs the address of a tier, so it is a box through which the tier is reached. */
+function addTierAddress(tier: Tier, index: DesignIndex): Verdict {
+  const edit = buildEdit(index.catalog, (builder) => {
+    const { id } = builder.add(Box, unusedName(index.all(Box), 'Virtual IP address'), {
+      icon: 'none',
+      callsIds: [tier.id],
+    });
+    for (const user of directUsersOf(tier, index)) moveDependency(builder, [user.id, tier.id], [user.id, id]);
+  });
+  return {
+    ...addingMissing(`Add a virtual IP address in front of ${tier.name}`, edit),
+    note: 'It is drawn, and not configured.',
+  };
+}
+
+function mountOnEachMember(tier: Tier, context: EditContext): Verdict | undefined {
+  const label = `Mount a data disk on each server of ${tier.name}`;
+  const mount = (later: EditContext, id: ElementId): Verdict => later.drop({ new: 'mount' }, id);
+  return forEachOf(serversAt(tier, context), label, context, (into, later) => {
+    const [free] = freeDataDisks(later.index, into.id);
+    return free ? mount(later, free.id) : afterAdding(later, { label, item: 'disk-data', into }, mount);
+  });
 }
 
 /** The edit for moving an element into or out of a frame or a tier, or for moving a frame. */

@@ -8,6 +8,7 @@ import { FailureDomain, Network, Server, Site } from '../model/elements/index.ts
 import { locationsOf } from '../model/failureDomains.ts';
 import { switchesOf } from '../model/switchesOf.ts';
 import { bondLinks, unbondedLinks } from './bondLinks.ts';
+import { locatedPartsOf } from './sites.ts';
 
 type Sort = FailureDomain['sort'];
 
@@ -40,10 +41,16 @@ export function isDomainItem(item: string): item is Sort {
 /** The edit for dropping a new failure domain. On a location it is placed there; a machine or network becomes dependent on it. */
 export function dropDomain(sort: Sort, target: ElementBase | undefined, { index }: EditContext): Verdict | undefined {
   const { label } = NEW_NAMES[sort];
-  if (canDependOnDomain(target, index)) {
+  const dependents = (target ? [...new Set([target, ...locatedPartsOf(target, index)])] : []).filter((one) =>
+    canDependOnDomain(one, index),
+  );
+  if (target && dependents.length > 0) {
     return allow(
       `Attach ${target.name} to a new ${label}`,
-      buildEdit(index.catalog, (builder) => hang(builder, target, addDomain(builder, sort))),
+      buildEdit(index.catalog, (builder) => {
+        const domain = addDomain(builder, sort);
+        for (const one of dependents) hang(builder, one, domain);
+      }),
     );
   }
   if (target && !isA(Site, target)) return undefined;

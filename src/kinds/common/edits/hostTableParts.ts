@@ -13,6 +13,8 @@ export const COLUMN_RANK = {
   device: 3,
   storageName: 4,
   informational: 5,
+  size: 6,
+  location: 7,
 } as const;
 
 /** The row of an element in the host table. Servers come first, so that a list of hosts can be pasted at the top. */
@@ -24,12 +26,12 @@ const NETWORK_ALIASES: Readonly<Record<Network['purpose'], readonly string[]>> =
   client: ['LAN', 'Public', 'Prod', 'Production', 'Frontend'],
   replication: ['DRBD', 'Sync'],
   cluster: ['Corosync', 'Heartbeat', 'Ring'],
-  storage: [],
+  storage: ['Gluster', 'NFS'],
   management: ['Mgmt'],
 };
 
 /** The column with the subnet and the addresses of a network. */
-export function networkColumn({ id, name, purpose }: Network): HostColumn {
+export function networkColumn({ id, name, purpose }: Pick<Network, 'id' | 'name' | 'purpose'>): HostColumn {
   return {
     key: id,
     title: `${name} network`,
@@ -38,18 +40,20 @@ export function networkColumn({ id, name, purpose }: Network): HostColumn {
   };
 }
 
+export const HOST_NAME_COLUMN: HostColumn = {
+  key: 'hostName',
+  title: 'Hostname',
+  rank: COLUMN_RANK.hostName,
+  aliases: ['Host', 'Name', 'Server', 'Server name', 'Node', 'Node name', 'Machine', 'FQDN'],
+};
+
 /** The cell for the `hostName` field of an element. `defaults` matches the names that new elements get. */
 export function hostNameCell(element: ElementBase & { readonly hostName: string }, defaults: RegExp): HostCell {
   return {
     elementId: element.id,
     field: 'hostName',
     row: hostRow(element),
-    column: {
-      key: 'hostName',
-      title: 'Hostname',
-      rank: COLUMN_RANK.hostName,
-      aliases: ['Host', 'Name', 'Server', 'Server name', 'Node', 'Node name', 'Machine', 'FQDN'],
-    },
+    column: HOST_NAME_COLUMN,
     syntax: { expected: 'a hostname (letters, digits, inner hyphens and dots)', test: isHostName },
     isDefault: defaults.test(element.hostName),
   };
@@ -67,4 +71,11 @@ export function addressParts(
     syntax: { expected: 'an IP address', test: isIpAddress },
     network: network && { id: network.id, role },
   };
+}
+
+/** The column for a row's second or later cell of one sort, such as "Data disk 2". */
+export function numberedColumn(column: HostColumn, number: number): HostColumn {
+  const { key, title, rank, aliases = [] } = column;
+  const numbered = (text: string): string => `${text} ${number}`;
+  return number === 1 ? column : { key: numbered(key), title: numbered(title), rank, aliases: aliases.map(numbered) };
 }

@@ -7,21 +7,23 @@ import type { GroupedState } from '#kinds/contract/kind.ts';
 import { Mount, type Service } from '../model/elements/index.ts';
 import { actions } from './actions.ts';
 import { connectPair, linkAdvice, represents } from './connect.ts';
+import { connectSketch } from './connectSketch.ts';
 import { dropMoved } from './dropMoved.ts';
 import { dropNew } from './dropNew.ts';
+import { dropMovedSketch, dropNewSketch } from './dropSketch.ts';
 import { fitCopies } from './fitCopies.ts';
 import { followFailover } from './followFailover.ts';
 import { followMounts } from './followMounts.ts';
 import { followSubnets } from './followSubnets.ts';
+import { keepInOuterFrames, passFramesOn } from './frames.ts';
+import { followInstanceNames } from './growTier.ts';
 import { handOver } from './handOver.ts';
 import { hostCells } from './hostCells.ts';
 import { keepRawVolumes } from './keepRawVolumes.ts';
+import { line } from './line.ts';
 import { servicesOf } from './mounts.ts';
 import { palette } from './palette.ts';
 import { sketchActions } from './sketchActions.ts';
-import { connectSketch } from './connectSketch.ts';
-import { dropMovedSketch, dropNewSketch } from './dropSketch.ts';
-import { keepInOuterFrames, passFramesOn } from './frames.ts';
 import { sketchPalette } from './sketchPalette.ts';
 import { dissolveTiers } from './tiers.ts';
 
@@ -37,6 +39,7 @@ export const edits = editsOf({
   linkAdvice,
   beforeRemoval: (ids, context) =>
     inSequence([keepInOuterFrames(ids, context), dissolveTiers(ids, context.index), handOver(ids, context)]),
+  line,
   fitCopies,
   hostCells,
 });
@@ -44,8 +47,8 @@ export const edits = editsOf({
 /** Applies follow-up edits after a mount's server or path, a subnet, the raw volumes or the possible standbys have changed. */
 function settle(before: GroupedState, after: GroupedState): Edit {
   return inSequence([
-    ...[followPreferredServers, followMounts, followSubnets, keepRawVolumes, passFramesOn].map((follow) =>
-      follow(before.index, after.index),
+    ...[followPreferredServers, followMounts, followSubnets, keepRawVolumes, passFramesOn, followInstanceNames].map(
+      (follow) => follow(before.index, after.index),
     ),
     followFailover(before, after),
   ]);

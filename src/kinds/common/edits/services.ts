@@ -7,8 +7,10 @@ import type { ResourceManager } from '#core/resources/managedResource.ts';
 import type { ManagerInfo } from '#kinds/contract/kind.ts';
 import { candidateServersOf, isBelow } from '../model/dataMount.ts';
 import { Mount, Service } from '../model/elements/index.ts';
+import { Server } from '../model/elements/server.ts';
 import { presetOf, type Role } from '../model/servicePresets.ts';
 import { possibleStandbysOf, standbysIn } from './failoverServers.ts';
+import { addServerAmong } from './servers.ts';
 
 export function newServiceName(role: Role, index: DesignIndex): string {
   return unusedName(index.all(Service), presetOf({ role }).name);
@@ -78,4 +80,15 @@ export function freeDataPath(index: DesignIndex, mount: Mount, directory: string
     const path = `${root}/${directory}${at === 1 ? '' : at}`;
     if (!taken.includes(path)) return path;
   }
+}
+
+/** Adds a service on a new server that is named after it, and returns the server. */
+export function addServerWith(builder: EditBuilder, role: Role, siteId?: ElementId): Server {
+  const peerIds = builder.index
+    .all(Service)
+    .flatMap((one) => (one.role === role && role !== 'custom' ? one.serverId : []));
+  const server = addServerAmong(builder, peerIds, role === 'custom' ? 'app' : role);
+  builder.patch(server, { siteId });
+  addService(builder, role, { serverId: server.id, managers: [] });
+  return server;
 }

@@ -6,11 +6,11 @@ import { Arrow, Box, Server, Service, Tier } from '../model/elements/index.ts';
 import { actionOf, MAX_TARGETS } from './actions.ts';
 import { reverseArrow } from './arrows.ts';
 import { turnIntoServer } from './boxes.ts';
-import { arrowsToDependencies, arrowToDependency, dependencyActions } from './dependencies.ts';
+import { arrowsToDependencies, arrowToDependency } from './dependencies.ts';
 import { addMemberLike } from './growTier.ts';
 import { leaveTier } from './tiers.ts';
 
-/** The menu actions for boxes, arrows, tiers and dependencies. */
+/** The menu actions for boxes, arrows and tiers. */
 export function sketchActions(element: ElementBase, context: EditContext): readonly Action[] {
   const { index } = context;
   if (isA(Arrow, element))
@@ -22,7 +22,7 @@ export function sketchActions(element: ElementBase, context: EditContext): reado
   if (!isDependent(element)) return [];
   if (isA(Tier, element)) {
     const last = membersOf(element, index).at(-1);
-    return [...(last ? growActions(last, context) : []), ...dependencyActions(element, index)];
+    return last ? growActions(last, context) : [];
   }
   return [
     ...growActions(element, context),
@@ -33,7 +33,6 @@ export function sketchActions(element: ElementBase, context: EditContext): reado
           ...arrowsToDependencies(element, index),
         ]
       : []),
-    ...dependencyActions(element, index),
   ];
 }
 

@@ -4,10 +4,10 @@ import { allow, choiceOf, refuse, type Verdict } from '#core/edits/verdict.ts';
 import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { formatName } from '#core/rules/formatNames.ts';
-import { laterStep } from '#kinds/contract/composeGestures.ts';
+import { laterStep, afterAdding } from '#kinds/contract/composeGestures.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
 import { candidateServersOf, dataMountOf } from '../model/dataMount.ts';
-import { Disk, type Mount, type Service } from '../model/elements/index.ts';
+import { Disk, Service, type Mount } from '../model/elements/index.ts';
 import { mountsOf } from '../model/mountsOf.ts';
 import { presetOf, type Role } from '../model/servicePresets.ts';
 import { nameWithServer } from './disks.ts';
@@ -30,7 +30,12 @@ export function addServiceOn(role: Role, target: ElementBase, context: EditConte
   const program = { role, name: newServiceName(role, index) };
   const verdicts = storageBehind(target, context).flatMap((storage) => {
     const serverIds = serversFor(target, storage, context);
-    if (serverIds.length === 0) return refuse(`No server uses ${storage.name}. Link it to a server first.`);
+    if (serverIds.length === 0) {
+      const label = `Add a server with ${name} that keeps its data on ${storage.name}`;
+      return afterAdding(context, { label, item: `service-${role}` }, (later, serverId) =>
+        later.link(later.index.by(Service, 'serverId', serverId)[0]?.id ?? '', storage.id),
+      );
+    }
     return serverIds.map((serverId) => {
       const known = mountOn(serverId, storage, context);
       const others = known

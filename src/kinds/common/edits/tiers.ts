@@ -2,7 +2,7 @@ import type { Edit } from '#core/edits/edit.ts';
 import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
 import { withArrangementOf } from '#core/edits/patchView.ts';
 import { unusedName } from '#core/edits/unused.ts';
-import { allow, refuse, type Verdict } from '#core/edits/verdict.ts';
+import { allow, refuse, type Verdict, type Allowed } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
@@ -79,7 +79,7 @@ export function addToTier(member: Member, tier: Tier, index: DesignIndex): Verdi
 }
 
 /** Takes members out of a tier. They keep the dependencies that they had through it. */
-export function leaveTier(members: readonly Member[], tier: Tier, index: DesignIndex): Verdict {
+export function leaveTier(members: readonly Member[], tier: Tier, index: DesignIndex): Allowed {
   return allow(
     `Remove ${formatNames(members)} from ${tier.name}`,
     buildEdit(index.catalog, (builder) => {

@@ -76,3 +76,12 @@ export function isDlmMount(mount: Mount, index: DesignIndex): boolean {
 export function isFloating(element: Mount | Service): boolean {
   return element.standbyIds.length > 0;
 }
+
+/** The mounts of a cluster filesystem at one path are one cloned resource, which has the options of all. Only the first decides on `ro`. */
+export function mountOptionsOf(mount: Mount, index: DesignIndex): readonly string[] {
+  if (isFloating(mount) || !isClusterMount(mount, index)) return mount.options;
+  const twins = index
+    .by(Mount, 'sourceId', mount.sourceId ?? '')
+    .filter((one) => one.path === mount.path && !isFloating(one));
+  return [...new Set(twins.flatMap(({ options }, at) => options.filter((one) => at === 0 || !/^r[ow]$/.test(one))))];
+}

@@ -3,7 +3,7 @@ import { identify } from '#core/model/identifiers.ts';
 import type { ManagedOperation, ManagedResource } from '#core/resources/managedResource.ts';
 import type { Need, PathContext } from '#core/storage/offer.ts';
 import { areBindsInFstab, bindResource, dataBinds } from '../model/dataBinds.ts';
-import { dataMountOf, isClusterMount, isDlmMount } from '../model/dataMount.ts';
+import { dataMountOf, isClusterMount, isDlmMount, mountOptionsOf } from '../model/dataMount.ts';
 import type { Mount, Service } from '../model/elements/index.ts';
 import { isIscsiTarget } from '../model/iscsiTarget.ts';
 import { DLM_ID, GROUP_RANK } from '../model/managedIds.ts';
@@ -160,7 +160,9 @@ type FilesystemPart = Omit<ManagedResource, 'id' | 'operations' | 'form' | 'serv
 function filesystemOf(mount: Mount, index: DesignIndex, paths: PathContext): FilesystemPart {
   const source = paths.systemPath(mount.sourceId, mount.serverId);
   const onCluster = isClusterMount(mount, index);
-  const options = [...new Set([...(source?.options ?? []), ...mount.options, ...(onCluster ? ['noatime'] : [])])];
+  const options = [
+    ...new Set([...(source?.options ?? []), ...mountOptionsOf(mount, paths.index), ...(onCluster ? ['noatime'] : [])]),
+  ];
   const locks: readonly Need[] = isDlmMount(mount, index) ? [{ managedId: DLM_ID, action: 'start' }] : [];
   return {
     agent: { standard: 'ocf', provider: 'heartbeat', type: 'Filesystem' },

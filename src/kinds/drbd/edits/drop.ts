@@ -1,8 +1,22 @@
 import { buildEdit } from '#core/edits/editBuilder.ts';
 import { allow, refuse, type Verdict } from '#core/edits/verdict.ts';
+import { ancestorsOf } from '#core/model/ancestorsOf.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
-import { Disk, fittingDisk, freeDataDisks, nameWithServer, Server } from '#kinds/common/index.ts';
+import { managerOn } from '#core/resources/managerOn.ts';
+import {
+  Disk,
+  fittingDisk,
+  freeDataDisks,
+  nameWithServer,
+  Server,
+  Service,
+  Site,
+  Tier,
+  findOrAddMatchingDisk,
+  serversAt,
+} from '#kinds/common/index.ts';
+import { addingMissing, afterAdding } from '#kinds/contract/composeGestures.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
 import { Replica, Resource, Volume } from '../model/elements.ts';
 import { mountVolume } from './mountVolume.ts';
@@ -10,15 +24,23 @@ import { replicateToServer, whyNotSource } from './replicate.ts';
 import { addResource, resourceOn } from './resources.ts';
 
 /** Decides what dropping a new palette item on `target` does: the resulting edit, or the reason why it is refused. */
-export function dropNew(item: string, target: ElementBase | undefined, { index }: EditContext): Verdict | undefined {
+export function dropNew(item: string, target: ElementBase | undefined, context: EditContext): Verdict | undefined {
+  const { index } = context;
   if (item === 'mount') return target && mountDropped(target, index);
   if (item !== 'drbd-resource') return undefined;
-  if (isA(Disk, target)) return replicateSomewhere(target, index);
+  if (isA(Disk, target)) return replicateSomewhere(target, context);
   if (isA(Server, target)) {
     const [free] = freeDataDisks(index, target.id);
-    return free ? replicateSomewhere(free, index) : refuse(`${target.name} has no free data disk. Add one first.`);
+    if (free) return replicateSomewhere(free, context);
+    const label = `Add a data disk to ${target.name} and replicate it`;
+    return afterAdding(context, { label, item: 'disk-data', into: target }, (later, id) =>
+      later.drop({ new: item }, id),
+    );
   }
-  return pairAmong(serversIn(target, index), target?.name ?? 'the design', index);
+  const isCluster = context.managers.some(({ elementId }) => elementId === target?.id);
+  return !target || isCluster || isA(Site, target) || (isA(Tier, target) && serversAt(target, context).length > 0)
+    ? pairIn(target, context)
+    : undefined;
 }
 
 function mountDropped(target: ElementBase, index: DesignIndex): Verdict | undefined {
@@ -48,39 +70,59 @@ function isStoredOn(volume: Volume, disk: ElementBase, index: DesignIndex): bool
     .some((replica) => replica.disks.some((share) => share.volumeId === volume.id && share.backingId === disk.id));
 }
 
-/** The servers that are shown inside a container, whatever it is; all servers for the background. */
-function serversIn(target: ElementBase | undefined, index: DesignIndex): readonly Server[] {
-  if (!target) return index.all(Server);
-  const ids = new Set(
-    index
-      .referrers(target.id)
-      .flatMap(({ element }) => ('serverId' in element ? String(element.serverId) : element.id)),
-  );
-  return index.all(Server).filter((server) => ids.has(server.id));
-}
-
-function replicateSomewhere(disk: Disk, index: DesignIndex): Verdict {
-  const why = whyNotSource(disk, index);
+/** The partner is a node of the same cluster, or like the disk's server in none. */
+function replicateSomewhere(disk: Disk, context: EditContext): Verdict {
+  const { index, managers } = context;
+  const known = resourceOn(index, disk.id);
+  const why = known
+    ? `${nameWithServer(index, disk)} is already replicated by ${known.name}.`
+    : whyNotSource(disk, index);
   if (why !== undefined) return refuse(why);
-  const others = index.all(Server).filter((server) => server.id !== disk.serverId);
+  const manager = managerOn(disk.serverId, managers);
+  const others = index.all(Server).filter(({ id }) => id !== disk.serverId && managerOn(id, managers) === manager);
   const ready = others.find((server) => fittingDisk(index, disk, server.id)) ?? others[0];
-  if (!ready) return refuse(`Replicating ${nameWithServer(index, disk)} requires a second server. Add one first.`);
-  return replicateToServer(disk, ready, index);
+  if (ready) return replicateToServer(disk, ready, index);
+  const label = `Replicate ${nameWithServer(index, disk)} to a new server`;
+  return afterAdding(context, { label, item: 'server', into: index.get(manager?.elementId) }, (later) =>
+    replicateSomewhere(disk, later),
+  );
 }
 
-function pairAmong(servers: readonly Server[], place: string, index: DesignIndex): Verdict {
+/** Replicates between two servers of a container or of the design, and adds the servers and disks that are missing. */
+function pairIn(into: ElementBase | undefined, context: EditContext): Verdict {
+  const { index, managers } = context;
+  const isPlace = !into || isA(Site, into);
+  const servers = isPlace
+    ? index.all(Server).filter(({ id }) => !into || ancestorsOf(index, id).includes(into))
+    : serversAt(into, context);
   const partnerOf = (disk: Disk): Disk | undefined =>
     servers.flatMap(({ id }) => (id === disk.serverId ? [] : (fittingDisk(index, disk, id) ?? [])))[0];
   const from = servers.flatMap(({ id }) => freeDataDisks(index, id)).find(partnerOf);
   const to = from && partnerOf(from);
-  if (!from || !to)
-    return refuse(
-      `DRBD requires two servers that each have a free data disk, and ${place} has fewer than two. Add data disks first.`,
+  if (from && to) {
+    const label = `Replicate ${nameWithServer(index, from)} to ${nameWithServer(index, to)}`;
+    return allow(
+      label,
+      buildEdit(index.catalog, (builder) => addResource(builder, [from, to])),
     );
-  return allow(
-    `Replicate ${nameWithServer(index, from)} to ${nameWithServer(index, to)}`,
+  }
+  // A drop beside servers does not mean those that have other work.
+  const isIdle = ({ id }: Server): boolean =>
+    !managerOn(id, managers) && context.containerOf(id) === into?.id && index.by(Service, 'serverId', id).length === 0;
+  const pair = (isPlace ? servers.filter(isIdle) : servers).slice(0, 2);
+  const [first, second] = pair;
+  if (!first || !second) {
+    const label = `Replicate a data disk between ${first ? `${first.name} and a new server` : 'two new servers'}`;
+    return afterAdding(context, { label, item: 'server', into }, (later) => pairIn(into, later));
+  }
+  return addingMissing(
+    `Add data disks and replicate ${first.name} to ${second.name}`,
     buildEdit(index.catalog, (builder) => {
-      addResource(builder, [from, to]);
+      const model = pair.flatMap(({ id }) => freeDataDisks(index, id))[0];
+      addResource(
+        builder,
+        pair.map(({ id }) => findOrAddMatchingDisk(builder, model, id)),
+      );
     }),
   );
 }

@@ -1,4 +1,7 @@
+import { isA } from '#core/model/element.ts';
 import { editsOf } from '#kinds/contract/editsOf.ts';
+import { elementLine } from '#kinds/contract/line.ts';
+import { Replica, Resource } from '../model/elements.ts';
 import { actions } from './actions.ts';
 import { connectPair, linkAdvice, represents } from './connect.ts';
 import { dropMoved, dropNew } from './drop.ts';
@@ -15,6 +18,12 @@ export const edits = editsOf({
   represents,
   linkAdvice,
   beforeRemoval: promoteSurvivors,
+  line: (element) =>
+    isA(Replica, element)
+      ? elementLine(element, element.resourceId)
+      : isA(Resource, element)
+        ? elementLine(element)
+        : undefined,
   actions,
   settle,
 });

@@ -1,18 +1,17 @@
 import { buildEdit } from '#core/edits/editBuilder.ts';
-import { allow, firstAllowed, refuse, type Verdict } from '#core/edits/verdict.ts';
+import { allow, refuse, type Verdict } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
-import { addDisk, Disk, fittingDisk, freeDataDisks, Server } from '#kinds/common/index.ts';
+import { addDisk, Disk, fittingDisk, Server, mountOnAnyServer } from '#kinds/common/index.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
 import { bricksOf } from '../model/brickSets.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../model/elements.ts';
 import { brickVerdict, mountGluster } from './bricks.ts';
+import { dropFirstBrick, dropVolume } from './dropVolume.ts';
 import { dropBrick, missingBricks } from './newBricks.ts';
 import {
   addBrick,
-  addGlusterVolume,
   addPeer,
-  addPool,
   joinsFirstSet,
   joinPool,
   leavePool,
@@ -26,51 +25,18 @@ export function dropNew(item: string, target: ElementBase | undefined, context: 
   const { index } = context;
   switch (item) {
     case 'gluster-volume':
-      return dropVolume(target, index);
+      return dropVolume(target, context);
     case 'brick':
-      return dropBrick(target, index);
+      return index.all(GlusterVolume).length > 0 ? dropBrick(target, index) : dropFirstBrick(target, context);
     case 'server':
       return isA(Pool, target) ? addServerTo(target, index) : undefined;
     case 'disk-data':
-      return isA(GlusterVolume, target)
-        ? refuse(`Drop the disk onto a server, then link it to ${target.name}.`)
-        : undefined;
+      return isA(GlusterVolume, target) ? dropBrick(target, index) : undefined;
     case 'mount':
-      return isA(GlusterVolume, target) ? mountSomewhere(target, index) : undefined;
+      return isA(GlusterVolume, target) ? mountSomewhere(target, context) : undefined;
     default:
       return undefined;
   }
-}
-
-function dropVolume(target: ElementBase | undefined, index: DesignIndex): Verdict | undefined {
-  if (isA(Pool, target)) {
-    return allow(
-      `Add a volume to ${target.name}`,
-      buildEdit(index.catalog, (builder) => addGlusterVolume(builder, target.id)),
-    );
-  }
-  if (isA(Server, target)) return dropVolumeOnServer(target, index);
-  if (target) return undefined;
-  return allow(
-    'Add a GlusterFS pool with a volume',
-    buildEdit(index.catalog, (builder) => {
-      addGlusterVolume(builder, addPool(builder).id);
-    }),
-  );
-}
-
-/** A peer's pool gets another volume. A server with a free data disk starts a pool. Other servers are more likely clients. */
-function dropVolumeOnServer(server: Server, index: DesignIndex): Verdict | undefined {
-  const pool = index.find(Pool, index.by(Peer, 'serverId', server.id)[0]?.poolId);
-  if (pool) return dropVolume(pool, index);
-  const [disk] = freeDataDisks(index, server.id);
-  return (
-    disk &&
-    allow(
-      `Add a GlusterFS pool with a brick on ${server.name}`,
-      buildEdit(index.catalog, (builder) => addBrick(builder, addGlusterVolume(builder, addPool(builder).id).id, disk)),
-    )
-  );
 }
 
 /** The volume that gets a new brick when a server joins the pool: its only one, while that is a single small set or has an incomplete one. */
@@ -95,15 +61,15 @@ export function addServerTo(pool: Pool, index: DesignIndex): Verdict {
   );
 }
 
-function mountSomewhere(volume: GlusterVolume, index: DesignIndex): Verdict {
+function mountSomewhere(volume: GlusterVolume, context: EditContext): Verdict {
+  const { index } = context;
   const peers = new Set(index.by(Peer, 'poolId', volume.poolId).map((peer) => peer.serverId));
   const servers = index.all(Server);
   const clientsFirst = [
     ...servers.filter((server) => !peers.has(server.id)),
     ...servers.filter((server) => peers.has(server.id)),
   ];
-  const verdicts = clientsFirst.map((server) => mountGluster(volume, server, index));
-  return firstAllowed(verdicts, `No other server can mount ${volume.name}. Add a server first.`);
+  return mountOnAnyServer(volume, clientsFirst, context);
 }
 
 /** The edit for dropping an existing element on `target`. */

@@ -4,14 +4,14 @@ import { firstUnusedName } from '#core/edits/unused.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import {
-  addServer,
   assignAddress,
   Disk,
   findOrAddMatchingDisk,
   joinNetwork,
-  nextFreeHostName,
   PATHS,
   Server,
+  Network,
+  addServerAmong,
 } from '#kinds/common/index.ts';
 import { bricksOf, bricksPerSet } from '../model/brickSets.ts';
 import { VOLUME_NAME } from '../model/claims.ts';
@@ -24,10 +24,10 @@ const LARGEST_SINGLE_SET = 3;
 const LEAST_MAJORITY = 3;
 
 /** Adds a pool on the storage network, and creates that network if necessary. */
-export function addPool(builder: EditBuilder): Pool {
+export function addPool(builder: EditBuilder, network?: Network): Pool {
   const count = builder.index.all(Pool).length;
   const pool = builder.add(Pool, count === 0 ? 'GlusterFS' : `GlusterFS ${count + 1}`, {});
-  builder.patch(pool, { networkId: joinNetwork(builder, 'storage', []).id });
+  builder.patch(pool, { networkId: (network ?? joinNetwork(builder, 'storage', [])).id });
   return pool;
 }
 
@@ -170,8 +170,8 @@ function idlePeers(index: DesignIndex, volume: GlusterVolume): ElementId[] {
 
 /** Adds a server to the pool: gluster1, gluster2 … */
 export function addPeer(builder: EditBuilder, poolId: ElementId): ElementId {
-  const hostName = nextFreeHostName(builder.index, ['gluster1', 'gluster2', 'gluster3'], 'gluster');
-  const server = addServer(builder, { hostName });
+  const peerIds = builder.index.by(Peer, 'poolId', poolId).map(({ serverId }) => serverId);
+  const server = addServerAmong(builder, peerIds, 'gluster');
   joinPool(builder, poolId, server.id);
   return server.id;
 }

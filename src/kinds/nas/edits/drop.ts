@@ -2,15 +2,26 @@ import { firstUnclaimed } from '#core/claims/allocate.ts';
 import { inSequence } from '#core/edits/edit.ts';
 import { buildEdit } from '#core/edits/editBuilder.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
-import { allow, firstAllowed, refuse, type Verdict, mapEdit } from '#core/edits/verdict.ts';
+import { allow, refuse, mapEdit, type Verdict } from '#core/edits/verdict.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
-import { Mount, Server, Site, groupOf, floatingAddressesOf, mountsOf } from '#kinds/common/index.ts';
+import {
+  Mount,
+  Server,
+  Site,
+  groupOf,
+  floatingAddressesOf,
+  mountsOf,
+  dropSharedStorage,
+  mountOnAnyServer,
+  serversAt,
+} from '#kinds/common/index.ts';
 import { laterStep } from '#kinds/contract/composeGestures.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
 import { daemonOf, EXPORT_FSID } from '../model/claims.ts';
 import { Export, Filer, NfsServer } from '../model/elements.ts';
 import { exportRootOf } from '../model/exportRoot.ts';
 import { nfsHosts, type NfsHost } from '../model/nfsHosts.ts';
+import { nfsServersOn } from '../model/nfsServersOn.ts';
 import { addExport, addFiler, mountExport } from './exports.ts';
 import { addNfsService, pathOn, addNfsServerForMount } from './nfsServers.ts';
 
@@ -27,18 +38,18 @@ export function dropNew(item: string, target: ElementBase | undefined, context: 
   }
   if (item === 'nfs-server') return dropNfsServer(target, context);
   if (item === 'export') return dropExport(target, context);
-  return item === 'mount' && isA(Export, target) ? mountSomewhere(target, context) : undefined;
+  return item === 'mount' && isA(Export, target) ? mountOnAnyServer(target, index.all(Server), context) : undefined;
 }
 
-function dropExport(target: ElementBase | undefined, { index }: EditContext): Verdict | undefined {
-  const [first, second] = nfsHosts(index);
-  const host = isNfsHost(target) ? target : target || second ? undefined : first;
-  if (!host) {
-    if (target && !isA(Server, target)) return undefined;
-    return refuse(
-      first
-        ? 'An export must belong to a NAS filer or an NFS server. Drop it onto one.'
-        : 'An export requires a NAS filer or an NFS server. Add one first.',
+function dropExport(host: ElementBase | undefined, context: EditContext): Verdict | undefined {
+  const { index } = context;
+  if (!isNfsHost(host)) {
+    const own = host && serversAt(host, context).flatMap(({ id }) => nfsServersOn(id, index))[0];
+    if (own) return dropExport(own, context);
+    return dropSharedStorage(
+      { storage: ['export', 'an export'], device: ['filer', 'a NAS filer'], devices: nfsHosts(index) },
+      host,
+      context,
     );
   }
   return allow(
@@ -81,11 +92,6 @@ function serveFrom(target: ElementBase | undefined, context: EditContext): Verdi
 
 function isNfsHost(element: ElementBase | undefined): element is NfsHost {
   return isA(Filer, element) || isA(NfsServer, element);
-}
-
-function mountSomewhere(share: Export, { index }: EditContext): Verdict {
-  const verdicts = index.all(Server).map((server) => mountExport(share, server, index));
-  return firstAllowed(verdicts, `No other server can mount ${share.name}. Add a server first.`);
 }
 
 /** The edit for dropping an existing element. An NFS export that is dropped on a server is mounted there. */

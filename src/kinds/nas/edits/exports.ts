@@ -1,5 +1,6 @@
 import { firstUnclaimed } from '#core/claims/allocate.ts';
 import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
+import { firstUnusedName } from '#core/edits/unused.ts';
 import { allow, refuse, type Verdict } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
@@ -10,7 +11,8 @@ import {
   mountsOf,
   Server,
   nextFreeAddress,
-  nextFreeHostName,
+  HOST_NAMES,
+  continueHostNames,
   type Mount,
 } from '#kinds/common/index.ts';
 import { EXPORT_FSID, EXPORT_PATH } from '../model/claims.ts';
@@ -24,7 +26,9 @@ const TIB = 1024 ** 4;
 
 /** Adds a filer with two heads and an address in the storage network, and creates that network if necessary. */
 export function addFiler(builder: EditBuilder, siteId?: ElementId): Filer {
-  const hostName = nextFreeHostName(builder.index, ['nas1', 'nas2', 'nas3'], 'nas');
+  const hostName =
+    continueHostNames(builder.index.all(Filer), builder.index) ??
+    firstUnusedName(builder.index, (at) => `nas${at + 1}`, HOST_NAMES);
   const count = builder.index.all(Filer).length;
   const filer = builder.add(Filer, count === 0 ? 'NAS' : `NAS ${count + 1}`, {
     hostName,

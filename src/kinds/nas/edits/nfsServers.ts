@@ -1,6 +1,6 @@
 import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
 import { unusedName } from '#core/edits/unused.ts';
-import { allow, firstAllowed, refuse, type Verdict } from '#core/edits/verdict.ts';
+import { allow, refuse, choiceOf, type Verdict } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isFloating, Mount, Server, nextFreeHostName, groupOf, candidateServersOf } from '#kinds/common/index.ts';
 import { NfsServer, type Export } from '../model/elements.ts';
@@ -25,11 +25,10 @@ export function addNfsServerForMount(mount: Mount, index: DesignIndex): Verdict 
 export function addNfsService(server: Server | undefined, index: DesignIndex): Verdict {
   const mounts = server ? index.by(Mount, 'serverId', server.id) : index.all(Mount);
   const floating = mounts.filter(isFloating);
-  const [first, second] = floating;
-  if (!first)
-    return refuse('An NFS server requires a mount that can fail over. Drop it onto a replicated disk or a LUN.');
-  if (second) return refuse('Drop the NFS server onto the mount to export.');
-  return firstAllowed([addNfsServerForMount(first, index)], '');
+  return (
+    choiceOf(floating.map((mount) => addNfsServerForMount(mount, index))) ??
+    refuse('An NFS server requires a mount that can fail over. Drop it onto a replicated disk or a LUN.')
+  );
 }
 
 function whyNotServed(mount: Mount, index: DesignIndex): string | undefined {

@@ -1,8 +1,8 @@
 import { firstUnclaimed } from '#core/claims/allocate.ts';
 import { buildEdit } from '#core/edits/editBuilder.ts';
-import { allow, firstAllowed, refuse, type Verdict } from '#core/edits/verdict.ts';
+import { allow, refuse, type Verdict } from '#core/edits/verdict.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
-import { Server, Site } from '#kinds/common/index.ts';
+import { Server, Site, dropSharedStorage, mountOnAnyServer } from '#kinds/common/index.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
 import { LUN_NUMBER } from '../model/claims.ts';
 import { Lun, SanArray, SanSwitch } from '../model/elements.ts';
@@ -11,7 +11,8 @@ import { serversOf, usualTransport } from './fabrics.ts';
 import { addPaths, mountLun } from './mapping.ts';
 
 /** Decides what dropping a new palette item on `target` does: the resulting edit, or the reason why it is refused. */
-export function dropNew(item: string, target: ElementBase | undefined, { index }: EditContext): Verdict | undefined {
+export function dropNew(item: string, target: ElementBase | undefined, context: EditContext): Verdict | undefined {
+  const { index } = context;
   const site = isA(Site, target) ? target : undefined;
   const where = site ? ` in ${site.name}` : '';
   switch (item) {
@@ -28,27 +29,24 @@ export function dropNew(item: string, target: ElementBase | undefined, { index }
         buildEdit(index.catalog, (builder) => addSwitch(builder, usualTransport(index), site?.id)),
       );
     case 'lun':
-      return dropLun(target, { index });
+      return dropLun(target, context);
     case 'san-controller':
       return dropController(target, { index });
     case 'mount':
-      return isA(Lun, target) ? mountSomewhere(target, { index }) : undefined;
+      return isA(Lun, target) ? mountOnAnyServer(target, index.all(Server), context) : undefined;
     default:
       return undefined;
   }
 }
 
-function dropLun(target: ElementBase | undefined, { index }: Pick<EditContext, 'index'>): Verdict | undefined {
-  const [first, second] = index.all(SanArray);
-  const array = isA(SanArray, target) ? target : target || second ? undefined : first;
-  if (!array) {
-    if (target && !isA(Server, target)) return undefined;
-    return refuse(
-      first
-        ? 'A LUN must belong to a SAN array. Drop it onto an array.'
-        : 'A LUN requires a SAN array. Add an array first.',
+function dropLun(array: ElementBase | undefined, context: EditContext): Verdict | undefined {
+  const { index } = context;
+  if (!isA(SanArray, array))
+    return dropSharedStorage(
+      { storage: ['lun', 'a LUN'], device: ['san-array', 'a SAN array'], devices: index.all(SanArray) },
+      array,
+      context,
     );
-  }
   return allow(
     `Add a LUN to ${array.name}`,
     buildEdit(index.catalog, (builder) => {
@@ -67,11 +65,6 @@ function dropController(target: ElementBase | undefined, { index }: Pick<EditCon
       for (const serverId of serversOf(index, target)) addPaths(builder, target, serverId);
     }),
   );
-}
-
-function mountSomewhere(lun: Lun, { index }: Pick<EditContext, 'index'>): Verdict {
-  const verdicts = index.all(Server).map((server) => mountLun(lun, server, index));
-  return firstAllowed(verdicts, `No other server can mount ${lun.name}. Add a server first.`);
 }
 
 /** The edit for dropping an existing element. A LUN that is dropped on a server is mounted there. */

@@ -1,5 +1,8 @@
 import { inSequence } from '#core/edits/edit.ts';
+import { isA } from '#core/model/element.ts';
 import { editsOf } from '#kinds/contract/editsOf.ts';
+import { elementLine } from '#kinds/contract/line.ts';
+import { SanPath } from '../model/elements.ts';
 import { actions } from './actions.ts';
 import { connectPair, linkAdvice, represents } from './connect.ts';
 import { dropMoved, dropNew } from './drop.ts';
@@ -17,6 +20,7 @@ export const edits = editsOf({
   represents,
   linkAdvice,
   settle: (before, after) => inSequence([followTransport(before, after), followNewNodes(before, after)]),
+  line: (element) => (isA(SanPath, element) ? elementLine(element) : undefined),
   actions,
   hostCells,
 });

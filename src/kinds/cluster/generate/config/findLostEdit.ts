@@ -1,7 +1,6 @@
 import type { ElementBase } from '#core/model/element.ts';
 import { metadataOf } from '#core/model/field.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
-import { groupBy } from '#core/model/groupBy.ts';
 import { placeholderText } from '#core/model/unknownFields.ts';
 import { kindOf } from '#formats/pacemaker/agents.ts';
 import type { Cib } from '#formats/pacemaker/cib.ts';
@@ -33,8 +32,14 @@ export function findSplitGroup({ resources }: Cib, { cluster, units, ids }: Clus
   const now = new Map(units.flatMap((unit) => unit.resources.map(({ id }) => [ids.primitiveOf(id), unit])));
   for (const group of resources) {
     const linked = group.form === 'group' ? group.memberIds.filter((id) => before.get(id) !== undefined) : [];
-    for (const [first, ...rest] of groupBy(linked, (id) => before.get(id)).values()) {
-      const other = rest.find((id) => now.get(id) !== now.get(first));
+    const isApart = (a: string, b: string): boolean => {
+      const [one, other] = [now.get(a), now.get(b)];
+      return before.get(a) === before.get(b)
+        ? one !== other
+        : Boolean(one?.prefersFirst && other?.prefersFirst) && one?.serverIds[0] !== other?.serverIds[0];
+    };
+    for (const first of linked) {
+      const other = linked.find((id) => isApart(first, id));
       if (other !== undefined)
         return `The design now places ${first} and ${other} separately, but both are in the imported group ${group.id}. Undo that change, or split the group on the hosts and import the files again.`;
     }

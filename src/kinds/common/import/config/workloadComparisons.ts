@@ -15,7 +15,7 @@ import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { Option } from '#core/model/optionList.ts';
 import { isMountedAtBoot } from '../../generate/config/fstabLines.ts';
-import { candidateServersOf, isClusterMount, isFloating } from '../../model/dataMount.ts';
+import { candidateServersOf, isClusterMount, isFloating, mountOptionsOf } from '../../model/dataMount.ts';
 import { Filesystem, Mount, Network, Service } from '../../model/elements/index.ts';
 import { FloatingAddress } from '../../model/floatingAddresses.ts';
 import { isIscsiTarget, logicalUnitsOf } from '../../model/iscsiTarget.ts';
@@ -129,7 +129,8 @@ export const workloadComparisons: readonly Comparison[] = [
           sourceId: ({ sourceId }, side) =>
             isUnidentified(side.index.find(Filesystem, sourceId)?.backingId, side) ? UNKNOWN : side.nameOf(sourceId),
           options: (mount, { paths, index }) => {
-            const { sourceId, serverId, options } = mount;
+            const { sourceId, serverId } = mount;
+            const options = mountOptionsOf(mount, index);
             if (sourceId === undefined) return UNKNOWN;
             const ofSource = paths.systemPath(sourceId, serverId)?.options ?? [];
             const implied = [

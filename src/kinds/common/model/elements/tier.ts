@@ -1,5 +1,6 @@
 import { defineElement, type ElementOf } from '#core/model/element.ts';
 import { field } from '#core/model/field.ts';
+import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
 import { dependencyRef } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
 import { dependencyLabelsField, dependencyRefs } from './fieldSchemas.ts';
@@ -24,6 +25,10 @@ export const Tier = defineElement(
       label: 'Members needed',
       defaultOf: () => '1',
       when: { field: 'needs', is: ['count'] },
+    }),
+    replication: field(z.string().max(MAX_NAME_LENGTH).optional(), {
+      label: 'Replication',
+      help: 'If the members replicate to each other, the label of the lines between them, such as wsrep. It is drawn, and not configured.',
     }),
     callsIds: field(dependencyRefs(), { label: 'Depends on', help: 'Each member works only while all of these work.' }),
     callLabels: dependencyLabelsField(),

@@ -1,0 +1,119 @@
+import { useMemo, useState, type FormEvent } from 'react';
+import { changeStorage } from '#convert/changeStorage.ts';
+import { dataSetsAt, isOfType } from '#convert/dataSets.ts';
+import { allow } from '#core/edits/verdict.ts';
+import type { Design } from '#core/model/design.ts';
+import type { ElementId } from '#core/model/element.ts';
+import { joinNames } from '#core/rules/formatNames.ts';
+import { engine } from '#engine/engine.ts';
+import { changedMaterials } from '#engine/resilience/billOfMaterials.ts';
+import { makeComparable } from '#engine/resilience/makeComparable.ts';
+import { storageFigures } from '#formats/resilience/comparisonSections.ts';
+import { newId } from '#platform/newId.ts';
+import { storageTypes } from '#templates/wizards/index.ts';
+import { Dialog } from '../../components/Dialog.tsx';
+import { DocumentBlock } from '../../components/DocumentSections.tsx';
+import { planOf } from '../../state/findings/planFix.ts';
+import { applyVerdict, select, useEditor } from '../../state/store.ts';
+import { Button } from '../../ui/Button.tsx';
+import { ChangeItem } from '../../ui/ChangeItem.tsx';
+import { DialogActions } from '../../ui/DialogActions.tsx';
+import { formatTypes } from '../../ui/formatTypes.ts';
+import { FindingNames } from '../findings/FixDialog.tsx';
+import { ReportProgress } from '../resilience/ReportProgress.tsx';
+import { useReport } from '../resilience/useReport.ts';
+import { WizardChoice } from './WizardChoice.tsx';
+
+/** Puts the data of a mount or cluster on another type of storage, after a preview of what that gains and costs. */
+export function ChangeStorageDialog({
+  elementId,
+  onClose,
+}: {
+  readonly elementId: ElementId;
+  readonly onClose: () => void;
+}) {
+  const design = useEditor((state) => state.history.present);
+  const analysis = engine.analyze(design);
+  const sets = dataSetsAt(analysis, elementId);
+  const current = storageTypes.find((one) => sets.every((data) => isOfType(data, one, analysis.index)));
+  const [type = storageTypes[0], setType] = useState(storageTypes.find((one) => one !== current));
+  const result = useMemo(() => changeStorage(engine, design, { elementId, type }, newId), [design, elementId, type]);
+  const paths = joinNames(sets.map(({ mounts }) => mounts[0].path));
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    if (!result.ok || !applyVerdict(allow(`Change the storage of ${paths} to ${type.title}`, () => result.value)))
+      return;
+    select(
+      [elementId, ...sets.map(({ mounts }) => mounts[0].id)].filter((id) => result.value.elements[id]).slice(0, 1),
+    );
+    onClose();
+  };
+  return (
+    <Dialog title={`Change the storage of ${paths}`} wide isSteady onClose={onClose}>
+      <form onSubmit={submit} className="@container flex min-h-[calc(min(86vh,54rem)-5rem)] flex-col gap-4">
+        <div className="grid gap-4 @xl:grid-cols-[14rem_minmax(0,1fr)]">
+          <fieldset className="flex flex-col gap-1">
+            <legend className="sr-only">Type of storage</legend>
+            {storageTypes.map((one) => (
+              <WizardChoice
+                key={one.id}
+                title={one === current ? `${one.title} (current)` : one.title}
+                summary={one.summary}
+                isChosen={one === type}
+                onChoose={() => setType(one)}
+              />
+            ))}
+          </fieldset>
+          {result.ok ? (
+            <StoragePreview before={design} after={result.value} />
+          ) : (
+            <p role="alert" className="self-start rounded-lg bg-bad-soft px-3 py-2 text-sm text-bad">
+              {result.error}
+            </p>
+          )}
+        </div>
+        <DialogActions>
+          <Button onClick={onClose}>Cancel</Button>
+          <Button type="submit" look="accent" disabled={!result.ok}>
+            Apply
+          </Button>
+        </DialogActions>
+      </form>
+    </Dialog>
+  );
+}
+
+function StoragePreview({ before, after }: { readonly before: Design; readonly after: Design }) {
+  const { changes, come } = useMemo(() => planOf(engine, '', before, after), [before, after]);
+  const [old, now] = useMemo(
+    () => makeComparable([before, after], (one) => engine.analyze(one).index),
+    [before, after],
+  );
+  const reports = [useReport(old?.design, 2), useReport(now?.design, 2)];
+  const failed = reports.find(({ phase }) => phase === 'failed');
+  const figures = storageFigures(reports.map(({ phase, report }) => (phase === 'ready' ? report : undefined)));
+  const hardware = changedMaterials(engine.analyze(before).index, engine.analyze(after).index);
+  const missingIn = (design: Design, from: Design): string =>
+    formatTypes(Object.values(from.elements).filter(({ id }) => !design.elements[id])) || 'nothing';
+  return (
+    <div className="flex flex-col gap-3 text-sm [&_td]:border-t [&_td]:border-line [&_td]:py-1 [&_td]:pr-2 [&_th]:text-left">
+      <DocumentBlock
+        block={{ type: 'table', rows: [['Estimate or hardware', 'Before', 'After'], ...figures, ...hardware] }}
+      />
+      {failed && <ReportProgress live={failed} />}
+      <p>
+        Adds {missingIn(before, after)}. Removes {missingIn(after, before)}.
+      </p>
+      {come.length > 0 && <FindingNames title="New findings" findings={come} />}
+      <details>
+        <summary className="min-h-6 cursor-pointer">All {changes.length} changes</summary>
+        <ul className="flex flex-col gap-2">
+          {changes.map((change) => (
+            <ChangeItem key={change.elementId ?? change.name} change={change} />
+          ))}
+        </ul>
+      </details>
+      <p className="text-xs text-muted">This changes the design. It does not move the data of running servers.</p>
+    </div>
+  );
+}

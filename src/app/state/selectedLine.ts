@@ -1,0 +1,56 @@
+import type { ElementId } from '#core/model/element.ts';
+import type { DrawingItem } from '#diagram/drawing/drawing.ts';
+import { engine } from '#engine/editorEngine.ts';
+import type { LineRef } from '#kinds/contract/line.ts';
+import { currentDesign, select, useEditor, type EditorState, type SelectedLine } from './store.ts';
+
+/** The line that an item of the drawing shows. Undefined for a box or frame. */
+export function lineOf({ kind, key, elementId, alsoIds = [] }: DrawingItem): LineRef | undefined {
+  return kind === 'arrow'
+    ? { elementIds: [...new Set([elementId, ...alsoIds])], key: key.slice(key.indexOf('~') + 1) }
+    : undefined;
+}
+
+export function showsLine(item: DrawingItem, line: LineRef | undefined): boolean {
+  const own = line && lineOf(item);
+  return own !== undefined && own.key === line?.key && own.elementIds.includes(line.elementIds[0] ?? '');
+}
+
+/** The line of a DOM node of the diagram. A handle belongs to the selected line. */
+export function lineAt(target: EventTarget | null): LineRef | undefined {
+  if (!(target instanceof Element)) return undefined;
+  if (target.closest('[data-line-end]')) return selectedLine();
+  const { line: key, owners = '' } = target.closest<SVGElement>('[data-line]')?.dataset ?? {};
+  return key === undefined ? undefined : { elementIds: owners.split(' '), key };
+}
+
+/** The element of a DOM node in the diagram or the outline. A line such as a dependency is none, so that no key acts on its source. */
+export function elementAt(target: EventTarget | null): ElementId | undefined {
+  const line = lineAt(target);
+  if (line) return elementsOf(line)[0];
+  return (target instanceof Element && target.closest('[data-element]')?.getAttribute('data-element')) || undefined;
+}
+
+function elementsOf(line: LineRef): readonly ElementId[] {
+  return engine.line(currentDesign(), line)?.isElement ? line.elementIds : [];
+}
+
+export function selectLine(line: SelectedLine): void {
+  select(elementsOf(line), line);
+}
+
+/** Selects the box, row, frame or line of a DOM node. False for the background, which clears the selection. */
+export function selectAt(target: EventTarget | null): boolean {
+  const [line, id] = [lineAt(target), elementAt(target)];
+  if (line) selectLine(line);
+  else select(id === undefined ? [] : [id]);
+  return (line ?? id) !== undefined;
+}
+
+/** The selected line, unless an undo has since selected something else. */
+export function selectedLine(
+  { line, selection, history }: EditorState = useEditor.getState(),
+): SelectedLine | undefined {
+  const exists = line?.elementIds.some((id) => history.present.elements[id]);
+  return exists && (selection.length === 0 || selection === line?.elementIds) ? line : undefined;
+}

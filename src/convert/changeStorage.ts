@@ -1,0 +1,151 @@
+import { putElements, type NewId } from '#core/edits/edit.ts';
+import { buildEdit } from '#core/edits/editBuilder.ts';
+import { withExamples } from '#core/edits/valueOrigins.ts';
+import { ancestorsOf } from '#core/model/ancestorsOf.ts';
+import type { Design } from '#core/model/design.ts';
+import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
+import { managerOn } from '#core/resources/managerOn.ts';
+import { fail, succeed, type Result } from '#core/result.ts';
+import { fixDesign } from '#core/rules/fixDesign.ts';
+import type { Finding } from '#core/rules/rule.ts';
+import { isBlocking } from '#core/rules/runRules.ts';
+import type { Engine } from '#engine/addRules.ts';
+import {
+  Disk,
+  Filesystem,
+  Network,
+  Server,
+  ensureFilesystem,
+  isClusterFilesystem,
+  locatedPartsOf,
+  Address,
+  type Located,
+} from '#kinds/common/index.ts';
+import { BuildError, createBuilder, type Builder } from '#templates/builder.ts';
+import type { StorageType } from '#templates/wizards/storageType.ts';
+import { isOfType, dataSetsAt, type DataSet } from './dataSets.ts';
+import { keepSketch } from './keepSketch.ts';
+import { remount } from './remount.ts';
+import { removeReleased } from './removeReleased.ts';
+
+export interface StorageChange {
+  /** A mount, a cluster, or anything else that uses or holds mounted storage. */
+  readonly elementId: ElementId;
+  readonly type: StorageType;
+}
+
+/** Puts mounted data on another type of storage. Servers, services, addresses, views and the sketch stay, and what is left unused goes. */
+export function changeStorage(
+  engine: Engine,
+  design: Design,
+  { elementId, type }: StorageChange,
+  newId: NewId,
+): Result<Design, string> {
+  const before = engine.analyze(design);
+  const { index } = before;
+  const chosen = dataSetsAt(before, elementId).filter((data) => !isOfType(data, type, index));
+  if (chosen.length === 0) return fail(`The data is on ${type.title} already.`);
+  // All volumes of a resource have its mode.
+  const whole = chosen.flatMap((data) =>
+    data.storage.type === type.elementType
+      ? dataSetsAt(before, index.parentOf(data.storage)?.id ?? '').filter(
+          ({ storage }) => storage.type === type.elementType,
+        )
+      : data,
+  );
+  const sets = [...new Map(whole.map((data) => [data.source.id, data])).values()];
+  const builder = createBuilder(engine, design, newId);
+  try {
+    if (type.needsCluster) for (const data of sets) joinOneCluster(engine, builder, data, type);
+    replaceStorage(builder, sets, type);
+  } catch (error) {
+    if (error instanceof BuildError) return fail(error.message);
+    throw error;
+  }
+  // The rules know the settings that each type needs, such as the quorum policy under GFS2.
+  const keyOf = (finding: Finding): string => `${finding.ruleId} ${finding.elementId}`;
+  const known = new Set(before.findings.map(keyOf));
+  const wants = (finding: Finding): boolean => finding.severity !== 'info' && !known.has(keyOf(finding));
+  const { design: fixed, left } = fixDesign(builder.design, {
+    runChecks: (one) => engine.analyze(one).findings,
+    newId,
+    wants,
+  });
+  const error = left.find((finding) => wants(finding) && isBlocking(finding));
+  if (error) return fail(`This would cause an error: ${error.message}`);
+  const added = Object.values(fixed.elements).filter(({ id }) => !index.get(id));
+  return succeed(
+    putElements(
+      fixed,
+      added.map((element) => withExamples(engine.catalog, element)),
+    ),
+  );
+}
+
+function joinOneCluster(
+  engine: Engine,
+  builder: Builder,
+  { serverIds, mounts }: DataSet,
+  { title }: StorageType,
+): void {
+  const { managers } = engine.analyze(builder.design);
+  const [manager, other] = new Set(serverIds.flatMap((id) => managerOn(id, managers) ?? []));
+  if (other) throw new BuildError(`${title} needs one cluster, but nodes of several mount ${mounts[0].path}.`);
+  if (serverIds.length < 2) return;
+  const clusterId = manager?.elementId ?? builder.drop('cluster');
+  for (const id of serverIds) if (!manager?.serverIds.includes(id)) builder.move(id, clusterId);
+}
+
+function replaceStorage(builder: Builder, sets: readonly DataSet[], type: StorageType): void {
+  const before = builder.index;
+  const successors = new Map<ElementId, ElementId>();
+  // Disks and networks can serve the new storage, except the fabrics of a SAN.
+  const isReusable = (one: ElementBase): boolean =>
+    one.type === type.elementType ||
+    isA(Disk, one) ||
+    isA(Address, one) ||
+    isA(Server, one) ||
+    (isA(Network, one) && before.referrers(one.id).every(({ element }) => element.type !== 'san-switch'));
+  for (const { id } of sets.flatMap(({ mounts }) => mounts)) builder.patch({ [id]: { sourceId: undefined } });
+  builder.apply((design) => removeReleased(before, design, isReusable));
+  let deviceId: ElementId | undefined;
+  for (const data of sets) {
+    const fsType = filesystemFor(data, type);
+    const isShared = fsType === undefined || fsType === 'gfs2';
+    const storageId = data.storage.type === type.elementType ? data.storage.id : type.add(builder, data, deviceId);
+    deviceId = ancestorsOf(builder.index, storageId)[1]?.id ?? storageId;
+    if (type.mode !== undefined) builder.set(deviceId, 'mode', type.mode);
+    if (fsType) builder.apply(buildEdit(before.catalog, (edit) => ensureFilesystem(edit, storageId, fsType)));
+    remount(builder, data, storageId, isShared);
+    const former = before.parentOf(data.storage) ?? data.storage;
+    if (!before.get(deviceId))
+      locate(builder, deviceId, [former, ...data.serverIds.flatMap((id) => before.get(id) ?? [])]);
+    successors.set(former.id, deviceId).set(data.storage.id, storageId);
+    for (const { id } of data.mounts) successors.set(id, data.mounts[0].id);
+  }
+  builder.apply((design) => keepSketch(before, removeReleased(before, design), successors));
+}
+
+function filesystemFor(data: DataSet, type: StorageType): Filesystem['fsType'] | undefined {
+  const {
+    source,
+    mounts: [{ path }],
+    serverIds,
+    isConcurrent,
+  } = data;
+  if (type.mode !== undefined && serverIds.length < 2)
+    throw new BuildError(`Only one server uses ${path}. Put it in a cluster with a second one.`);
+  const fsType = type.fsType(data);
+  if (fsType !== 'xfs') return fsType;
+  if (isConcurrent) throw new BuildError(`Several servers use ${path} at the same time, but only one could mount it.`);
+  return isA(Filesystem, source) && !isClusterFilesystem(source) ? source.fsType : fsType;
+}
+
+/** A new array, filer or pool goes where the former one was, or else to the preferred server. */
+function locate(builder: Builder, deviceId: ElementId, models: readonly Located[]): void {
+  const device = builder.index.get(deviceId);
+  const parts = device ? locatedPartsOf(device, builder.index) : [];
+  const siteId = models.find((one) => one.siteId !== undefined)?.siteId;
+  for (const { id } of parts) builder.patch({ [id]: { siteId } });
+  if (parts.length > 0) builder.patch({ [deviceId]: { frameId: models[0]?.frameId } });
+}

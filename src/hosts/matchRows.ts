@@ -1,0 +1,55 @@
+import { HOST_NAME_COLUMN } from '#kinds/common/index.ts';
+import type { HostTable } from './hostTable.ts';
+import { ROW_TITLE, type Sheet } from './readSheet.ts';
+
+/** Where a row of a sheet goes: a row of the table by its position, which may be beyond the table, or a server that is missing. */
+export type RowTarget = number | 'new server' | 'no hostname';
+
+/**
+ * Matches the rows of a sheet to those of the table. Under a header, a row goes to the host that it names, or replaces one of the `exampleIds`, so a real
+ * host is never renamed. Other rows go by position.
+ */
+export function matchRows(
+  table: HostTable,
+  { titles, targets, rows }: Sheet,
+  start: number,
+  exampleIds: ReadonlySet<string>,
+): readonly RowTarget[] {
+  const hostColumn = table.columns.findIndex(({ key }) => key === HOST_NAME_COLUMN.key);
+  const hostNames = table.rows.map((_, at) => table.cellAt(at, hostColumn)?.value);
+  const valuesOf = (key: string): string[] => rows.map(({ values }) => values[targets.indexOf(key)] ?? '');
+  const [names, rowTitles] = [valuesOf(HOST_NAME_COLUMN.key), valuesOf(ROW_TITLE)];
+  const isServer = (at: number): boolean => table.rows[at]?.rank === 0;
+  const taken = new Set<number>();
+  const take = (isWanted: (at: number) => boolean): number | undefined => {
+    const found = table.rows.findIndex((_, at) => !taken.has(at) && isWanted(at));
+    taken.add(found);
+    return found < 0 ? undefined : found;
+  };
+  if (!titles || ![HOST_NAME_COLUMN.key, ROW_TITLE].some((key) => targets.includes(key))) {
+    // The addresses of a surplus host must not end up in the row of a virtual IP or a filer.
+    let listsServers = isServer(start) || !hostNames.some(Boolean);
+    return names.map((name, line) => {
+      const at = start + line;
+      if (name === '' && !isServer(at)) listsServers = false;
+      return name !== '' && (hostNames[at] === undefined || (listsServers && !isServer(at))) ? 'new server' : at;
+    });
+  }
+  return names
+    .map(
+      (name, line) =>
+        take((at) => table.rows[at]?.title === rowTitles[line]) ?? take((at) => isSameHost(name, hostNames[at])),
+    )
+    .map((named, line): RowTarget => {
+      if (named !== undefined) return named;
+      if (names[line] === '')
+        return take((at) => at === line && hostNames[at] === undefined && rowTitles[line] !== '') ?? 'no hostname';
+      return take((at) => at >= start && isServer(at) && exampleIds.has(table.rows[at]?.key ?? '')) ?? 'new server';
+    });
+}
+
+/** A short name matches its fully qualified one. */
+function isSameHost(name: string, other = ''): boolean {
+  const [a, b] = [`${name.toLowerCase()}.`, `${other.toLowerCase()}.`];
+  return name !== '' && (a.startsWith(b) || b.startsWith(a));
+}

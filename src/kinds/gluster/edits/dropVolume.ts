@@ -1,0 +1,119 @@
+import { inSequence, type Edit } from '#core/edits/edit.ts';
+import { buildEdit } from '#core/edits/editBuilder.ts';
+import { allow, choiceOf, refuse, type Verdict } from '#core/edits/verdict.ts';
+import { ancestorsOf } from '#core/model/ancestorsOf.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
+import { isA, type ElementBase } from '#core/model/element.ts';
+import { groupBy } from '#core/model/groupBy.ts';
+import { managerOn } from '#core/resources/managerOn.ts';
+import { formatNames } from '#core/rules/formatNames.ts';
+import {
+  Disk,
+  Network,
+  Server,
+  Service,
+  Site,
+  freeDataDisks,
+  hasAddress,
+  provideStorage,
+  serversAt,
+  whyDiskIsTaken,
+} from '#kinds/common/index.ts';
+import { addingMissing, laterStep } from '#kinds/contract/composeGestures.ts';
+import type { EditContext } from '#kinds/contract/kind.ts';
+import { Peer, Pool } from '../model/elements.ts';
+import { dropBrick } from './newBricks.ts';
+import { addBrick, addGlusterVolume, addPool, fillBrickSet } from './volumes.ts';
+
+const SET_SIZE = 3;
+
+/** A pool or its peer gets another volume. Idle servers with data disks become a pool, and other servers its clients. */
+export function dropVolume(target: ElementBase | undefined, context: EditContext): Verdict | undefined {
+  const { index } = context;
+  const pool = index.find(Pool, index.by(Peer, 'serverId', target?.id ?? '')[0]?.poolId ?? target?.id);
+  if (pool)
+    return allow(
+      `Add a volume to ${pool.name}`,
+      buildEdit(index.catalog, (builder) => addGlusterVolume(builder, pool.id)),
+    );
+  const [disk] = isA(Server, target) ? freeDataDisks(index, target.id) : [];
+  if (disk) return allow(`Add a GlusterFS pool with a brick on ${target?.name}`, poolOf([disk], index));
+  if (target && !isA(Site, target))
+    return serversAt(target, context).length > 0 ? addFilledPool(target, context) : undefined;
+  const disks = idleDisks(target, context);
+  const label = `Add a GlusterFS pool of ${formatNames(disks.flatMap(({ serverId }) => index.get(serverId) ?? []))}`;
+  return choiceOf([
+    disks.length > 0 ? addingMissing(label, poolOf(disks, index)) : undefined,
+    target ? addFilledPool(target, context) : allow('Add a GlusterFS pool with a volume', poolOf([], index)),
+  ]);
+}
+
+/** The first brick of a design comes with its pool and volume. */
+export function dropFirstBrick(target: ElementBase | undefined, context: EditContext): Verdict | undefined {
+  const { index } = context;
+  if (target && !isA(Server, target) && !isA(Disk, target) && !isA(Pool, target)) return undefined;
+  const why = isA(Disk, target) ? whyDiskIsTaken(index, target) : undefined;
+  if (why !== undefined) return refuse(why);
+  const pool = isA(Pool, target) ? target : index.all(Pool)[0];
+  return addingMissing(
+    'Add a GlusterFS volume with a brick',
+    inSequence([
+      buildEdit(index.catalog, (builder) => addGlusterVolume(builder, (pool ?? addPool(builder)).id)),
+      laterStep(context, (later) => dropBrick(target, later.index)),
+    ]),
+  );
+}
+
+function poolOf(disks: readonly Disk[], { catalog }: DesignIndex): Edit {
+  return buildEdit(catalog, (builder) => {
+    const { id } = addGlusterVolume(builder, addPool(builder, sharedNetworkOf(disks, builder.index)).id);
+    for (const disk of disks) addBrick(builder, id, disk);
+  });
+}
+
+/** A pool of several servers uses a network that they all have, rather than invented addresses. */
+function sharedNetworkOf(disks: readonly Disk[], index: DesignIndex): Network | undefined {
+  const shared = index
+    .all(Network)
+    .filter(({ id }) => disks.length > 1 && disks.every(({ serverId }) => hasAddress(index, serverId, id)));
+  return ['storage', 'replication', 'client'].flatMap((wanted) =>
+    shared.filter(({ purpose }) => purpose === wanted),
+  )[0];
+}
+
+/** A free disk of each idle server, in whole sets. Neighbors in the list are in different locations, so that a set spans them. */
+function idleDisks(site: Site | undefined, { index, managers }: EditContext): readonly Disk[] {
+  const idle = index
+    .all(Server)
+    .filter(
+      ({ id }) =>
+        !managerOn(id, managers) &&
+        index.by(Peer, 'serverId', id).length + index.by(Service, 'serverId', id).length === 0 &&
+        freeDataDisks(index, id).length > 0 &&
+        (!site || ancestorsOf(index, id).includes(site)),
+    );
+  return [...groupBy(idle, ({ siteId }) => siteId).values()]
+    .flatMap((servers) => [...servers.entries()])
+    .sort(([a], [b]) => a - b)
+    .flatMap(([, { id }]) => freeDataDisks(index, id).slice(0, 1))
+    .slice(0, idle.length - (idle.length % SET_SIZE));
+}
+
+function addFilledPool(target: ElementBase, context: EditContext): Verdict {
+  const isPlace = isA(Site, target);
+  return addingMissing(
+    `Add a GlusterFS pool of three new servers ${isPlace ? 'in' : 'for'} ${target.name}`,
+    (design, newId) => {
+      let [poolId, volumeId] = ['', ''];
+      const add = buildEdit(context.index.catalog, (builder) => {
+        poolId = addPool(builder).id;
+        volumeId = addGlusterVolume(builder, poolId).id;
+        fillBrickSet(builder, volumeId, { count: SET_SIZE });
+      });
+      const use = laterStep(context, (later) =>
+        isPlace ? later.drop({ move: poolId }, target.id) : provideStorage(volumeId, target, later),
+      );
+      return inSequence([add, use])(design, newId);
+    },
+  );
+}

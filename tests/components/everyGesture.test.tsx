@@ -1,0 +1,94 @@
+import { act, fireEvent, screen } from '@testing-library/react';
+import { expect, test } from 'vitest';
+import { editSelectedText } from '#app/commands/editText.ts';
+import { useElementKeys } from '#app/commands/useElementKeys.ts';
+import { ElementOverlays } from '#app/components/ElementOverlays.tsx';
+import { RenameBox } from '#app/components/RenameBox.tsx';
+import { DrawnItem } from '#app/features/diagram/DrawnItem.tsx';
+import { closeMenu, useElementUi } from '#app/state/elementUi.ts';
+import { lineOf, selectAt, selectedLine } from '#app/state/selectedLine.ts';
+import { currentDesign, undoStep, useEditor } from '#app/state/store.ts';
+import { engine } from '#engine/engine.ts';
+import { drawingOf } from '../diagrams/drawingOf.ts';
+import { EVERYTHING_DRAWN } from '../support/everythingDrawn.ts';
+import { addsFeature } from '../support/full.ts';
+import { renderEditor } from './renderEditor.tsx';
+
+const drawn = await Promise.all(
+  EVERYTHING_DRAWN.flatMap((design) =>
+    ['workbench', 'docs'].map(async (style) =>
+      (await drawingOf(design, [], style)).items
+        .filter(({ isCaption }) => !isCaption)
+        .map((item) => {
+          const key = /^(?:needs|replica|member|network|line)/.exec(lineOf(item)?.key ?? '') ?? '';
+          return {
+            design,
+            item,
+            what: `${item.kind === 'arrow' ? 'line' : 'shape'} of ${design.elements[item.elementId]?.type} ${key}`,
+          };
+        }),
+    ),
+  ),
+);
+
+const THINGS = drawn.flat().filter(addsFeature(({ what }) => [what]));
+
+function Surface({ item }) {
+  useElementKeys();
+  const renaming = useElementUi((state) => state.renaming);
+  return (
+    <main>
+      <svg>
+        <DrawnItem item={item} x={0} y={0} />
+      </svg>
+      {renaming && <RenameBox element={currentDesign().elements[renaming.elementId]} onDone={() => undefined} />}
+      <ElementOverlays />
+    </main>
+  );
+}
+
+const press = (key, more = {}) => fireEvent.keyDown(document.activeElement, { key, ...more });
+
+test.each(THINGS)('the $what answers each gesture, or says why not', async ({ design, item }) => {
+  const { container } = await renderEditor(design, <Surface item={item} />);
+  const [ref, { elementId }] = [lineOf(item), item];
+  const line = ref && engine.line(design, ref);
+  const isElement = !ref || line?.isElement === true;
+  const click = () => act(() => void selectAt(container.querySelector('g')));
+  const expectRefusal = () => {
+    expect(useEditor.getState().notice.text).toMatch(/^This line follows from/);
+    expect(currentDesign()).toBe(design);
+  };
+
+  click();
+  expect([useEditor.getState().selection[0], selectedLine()]).toEqual([isElement ? elementId : undefined, ref]);
+
+  const text = ref ? line?.text : elementId;
+  for (const start of [() => press('x'), () => press('F2'), () => act(() => void editSelectedText())]) {
+    click();
+    start();
+    if (text === undefined) expectRefusal();
+    else {
+      fireEvent.change(document.activeElement, { target: { value: 'x7' } });
+      press('Enter');
+      const isName = typeof text === 'string';
+      expect(isName ? currentDesign().elements[text].name : engine.line(currentDesign(), ref).text.value).toBe('x7');
+      if (!isName) expect(currentDesign().elements[elementId].name).toBe(design.elements[elementId].name);
+      act(undoStep);
+    }
+  }
+
+  click();
+  press('Delete');
+  if (!isElement && !line?.remove) expectRefusal();
+  else {
+    expect(elementId in currentDesign().elements).toBe(!isElement);
+    expect(currentDesign().elements).not.toEqual(design.elements);
+    act(undoStep);
+  }
+
+  click();
+  press('F10', { shiftKey: true });
+  expect(screen.queryByText(/^Delete(?: \d+ elements)?$/) !== null).toBe(isElement || line?.remove !== undefined);
+  act(closeMenu);
+});

@@ -27,11 +27,11 @@ function declarations(): Plugin {
   };
 }
 
-/** One file for Node.js with everything in it, except the package's `dependencies`, which only PNG output needs. */
-function singleFile(
+/** A build for Node.js with everything in it, except the package's `dependencies`, which only PNG output needs. */
+function forNode(
   input: string,
   outDir: string,
-  output: { entryFileNames: string; banner?: string },
+  output: { entryFileNames: string; banner?: string; codeSplitting?: boolean },
 ): EnvironmentOptions {
   return {
     consumer: 'server',
@@ -46,7 +46,7 @@ function singleFile(
       license: { fileName: 'third-party-licenses.md' },
       rolldownOptions: {
         external: [...builtinModules, /^node:/, ...Object.keys(manifest.dependencies)],
-        output: { format: 'es', codeSplitting: false, ...output },
+        output: { format: 'es', codeSplitting: false, chunkFileNames: '[name]-[hash].js', ...output },
       },
     },
   };
@@ -57,8 +57,12 @@ export default defineConfig({
   plugins: [executable(), declarations()],
   publicDir: false,
   environments: {
-    cli: singleFile('src/cli/main.ts', 'dist/cli', { entryFileNames: 'quorate.js', banner: '#!/usr/bin/env node' }),
-    api: singleFile('src/api/index.ts', 'dist/api', { entryFileNames: 'index.js' }),
+    cli: forNode('src/cli/main.ts', 'dist/cli', {
+      entryFileNames: 'quorate.js',
+      banner: '#!/usr/bin/env node',
+      codeSplitting: true,
+    }),
+    api: forNode('src/api/index.ts', 'dist/api', { entryFileNames: 'index.js' }),
   },
   builder: {
     buildApp: async (builder) => {

@@ -45,8 +45,9 @@ const editing: Workload = (page, start) => {
 
 const typing: Workload = (page) => async () => [{ name: NEXT_KEY, time: await nextKeyWait(page) }];
 
-/** The edit latency of this build relative to another one, from one run in one browser. */
-export async function compareBuilds(browser: Browser, builds: Builds): Promise<Report> {
+/** The edit latency of this build relative to another one, from one run in one browser. `word` selects designs by their titles. */
+export async function compareBuilds(browser: Browser, builds: Builds, word = ''): Promise<Report> {
+  const isWanted = ({ title }: Design): boolean => title.includes(word);
   const [small, large] = [designOfPairs(10), designOfPairs(1_000)];
   const groupware = productionExamples
     .filter(({ id }) => id === 'groupware')
@@ -57,10 +58,17 @@ export async function compareBuilds(browser: Browser, builds: Builds): Promise<R
     rows.push(cells);
     console.log(`  ${cells.join(' | ')}`);
   };
-  for (const design of [large, small, ...groupware]) {
+  for (const design of [large, small, ...groupware].filter(isWanted)) {
     addRow(design.title, NEXT_KEY, ...summarize(await measure(browser, builds, design, typing), [NEXT_KEY]));
   }
-  for (const design of [small, designOfPairs(100), large, designOfGlusterPool(), designOfSanCluster()]) {
+  for (const design of [
+    small,
+    designOfPairs(100),
+    large,
+    designOfDependencies(100),
+    designOfGlusterPool(),
+    designOfSanCluster(),
+  ].filter(isWanted)) {
     const pairs = await measure(browser, builds, design, editing);
     for (const name of EDITS) addRow(design.title, name, ...summarize(pairs, [name]));
     addRow(design.title, 'all four', ...summarize(pairs, EDITS));

@@ -29,12 +29,14 @@ export async function main(args: readonly string[], file: string): Promise<void>
   console.log(`Written to ${file}.`);
 }
 
-async function runComparison([folder, ...rest]: readonly string[]): Promise<void> {
+async function runComparison([folder, word, ...rest]: readonly string[]): Promise<void> {
   if (folder === undefined || rest.length > 0 || !existsSync(join(folder, 'index.html'))) {
-    return refuse('--against takes one argument: the dist folder of another build.');
+    return refuse(
+      '--against takes the dist folder of another build, and optionally a word from the title of a design.',
+    );
   }
   await withServer(folder, (other) =>
-    runParts([['both builds', (browser, own) => compareBuilds(browser, { own, other })]]),
+    runParts([['both builds', (browser, own) => compareBuilds(browser, { own, other }, word)]]),
   );
 }
 

@@ -78,6 +78,7 @@ test.describe('Kolab’s figures are drawn in the docs style', () => {
       ['charlie', 'server-4'],
     ];
     await drop('gluster-volume');
+    await workbench.page.getByRole('menuitem', { name: /^Add an empty/ }).click();
     for (const host of nodes) {
       await drop('server');
       await move(`${host}, Server`, 'GlusterFS, GlusterFS pool');

@@ -53,6 +53,9 @@ test('the storage of a cluster changes in one previewed step, and no button move
   await button('Simulate failure').click();
   expect([await button('Recover').boundingBox(), await button('Delete').boundingBox()]).toEqual(places);
   await button('Recover').click();
+  await workbench.figure().getByText('20 GiB').first().dblclick();
+  await page.keyboard.type('64 GiB\n');
+  await expect(workbench.drawn(/^OS Disk, 64 GiB/)).toBeVisible();
   await workbench.drawn(/^Data Disk, .*in alice/).click();
   await button('Change storage to…').click();
   const dialog = page.getByRole('dialog');

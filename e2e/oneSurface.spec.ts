@@ -1,8 +1,8 @@
 import { unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
+import { everyNth, sample } from '../tests/support/full.ts';
 import { dragTo, handleOf, reachInToolbar, restOf, tabTo, titleOf } from './gestures.ts';
 import { expect, test, Workbench } from './workbench.ts';
-import { everyNth, sample } from '../tests/support/full.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -116,16 +116,15 @@ test('a GlusterFS pool of three with two clients is dragged together and grown t
   const addPeers = async (hosts) => {
     for (const host of hosts) await build.add('server', pool, new RegExp(`^${host}, Server in GlusterFS`));
   };
-  await build.add('gluster-volume', 'middle', volume);
-  await addPeers(['gluster1', 'gluster2', 'gluster3']);
+  await build.click(workbench.palette('gluster-volume'));
   await expect(workbench.figure()).toContainText('replica 3');
   for (const host of ['alice', 'bob']) {
     await build.add('server', 'top', new RegExp(`^${host}, Server$`));
     await build.link(new RegExp(`^${host}, Server`), volume, workbench.box(new RegExp(`, Mount in ${host}`)));
   }
-  await addPeers(['gluster-4', 'gluster-5', 'gluster-6']);
+  await addPeers(['gluster4', 'gluster5', 'gluster6']);
   for (const at of [4, 5, 6]) {
-    const disk = new RegExp(`^Data Disk, Disk in gluster-${at}`);
+    const disk = new RegExp(`^Data Disk, Disk in gluster${at}`);
     await build.move(disk, volume, disk);
   }
   await expect(workbench.box(/, Server in GlusterFS/)).toHaveCount(6);

@@ -12,7 +12,6 @@ export const EXIT = {
 
 /** A subcommand of the CLI. */
 export interface Command {
-  readonly name: string;
   /** An earlier name that scripts may still use. */
   readonly alias?: string;
   readonly usage: string;

@@ -2,47 +2,35 @@ import manifest from '../../package.json' with { type: 'json' };
 import { QuorateError } from '#api/errors.ts';
 import { UsageError } from './arguments.ts';
 import { EXIT, Failure, printError, type Command } from './command.ts';
-import { analyze } from './commands/analyze.ts';
-import { bundle } from './commands/bundle.ts';
-import { check } from './commands/check.ts';
-import { simulate } from './commands/simulate.ts';
-import { diff } from './commands/diff.ts';
-import { explain } from './commands/explain.ts';
-import { importFiles } from './commands/import.ts';
-import { improve } from './commands/improve.ts';
-import { newDesign } from './commands/new.ts';
-import { plan } from './commands/plan.ts';
-import { render } from './commands/render.ts';
-import { rules } from './commands/rules.ts';
-import { serve } from './commands/serve.ts';
-import { templates } from './commands/templates.ts';
 import { writeOutput } from './io/output.ts';
 import { progress } from './progress.ts';
 import { streams, withStreams, type Streams } from './streams.ts';
 
-/** All commands, in the order of the help text. */
-const commands: readonly Command[] = [
-  templates,
-  newDesign,
-  render,
-  simulate,
-  analyze,
-  improve,
-  check,
-  rules,
-  explain,
-  bundle,
-  importFiles,
-  diff,
-  plan,
-  serve,
-];
+/** All commands, in the order of the help text. Each is loaded only when it is used. */
+const COMMANDS = new Map<string, () => Promise<Command>>([
+  ['templates', async () => (await import('./commands/templates.ts')).templates],
+  ['new', async () => (await import('./commands/new.ts')).newDesign],
+  ['render', async () => (await import('./commands/render.ts')).render],
+  ['simulate', async () => (await import('./commands/simulate.ts')).simulate],
+  ['analyze', async () => (await import('./commands/analyze.ts')).analyze],
+  ['improve', async () => (await import('./commands/improve.ts')).improve],
+  ['check', async () => (await import('./commands/check.ts')).check],
+  ['rules', async () => (await import('./commands/rules.ts')).rules],
+  ['explain', async () => (await import('./commands/explain.ts')).explain],
+  ['bundle', async () => (await import('./commands/bundle.ts')).bundle],
+  ['import', async () => (await import('./commands/import.ts')).importFiles],
+  ['diff', async () => (await import('./commands/diff.ts')).diff],
+  ['plan', async () => (await import('./commands/plan.ts')).plan],
+  ['serve', async () => (await import('./commands/serve.ts')).serve],
+]);
+
+const loadAll = (): Promise<Command[]> => Promise.all([...COMMANDS.values()].map((load) => load()));
 
 /** The line width of the help text, in characters. */
 const WIDTH = 100;
 
-function help(): string {
-  const lines = commands.flatMap(({ usage, summary }) => [
+async function help(): Promise<string> {
+  const lines = (await loadAll()).flatMap(({ usage, summary }) => [
     wrapText(`  quorate ${usage}`, WIDTH, '    '),
     wrapText(`      ${summary}`, WIDTH, '      '),
     '',
@@ -57,13 +45,15 @@ function help(): string {
   ].join('\n');
 }
 
-function commandNamed(word: string | undefined): Command | undefined {
-  return word === undefined ? undefined : commands.find(({ name, alias }) => word === name || word === alias);
+async function commandNamed(word = ''): Promise<Command | undefined> {
+  return COMMANDS.get(word)?.() ?? (await loadAll()).find(({ alias }) => word === alias);
 }
 
 /** Runs `quorate` with these arguments, and returns its exit code. */
 export function run(args: readonly string[], io: Streams): Promise<number> {
-  return withStreams(io, () => dispatch(args).catch((error: unknown) => report(error, commandNamed(args[0])?.usage)));
+  return withStreams(io, () =>
+    dispatch(args).catch(async (error: unknown) => report(error, (await commandNamed(args[0]))?.usage)),
+  );
 }
 
 async function dispatch([name, ...args]: readonly string[]): Promise<number> {
@@ -72,10 +62,10 @@ async function dispatch([name, ...args]: readonly string[]): Promise<number> {
     return EXIT.fine;
   }
   if (name === '--help' || name === '-h' || name === 'help') {
-    await writeOutput(undefined, help());
+    await writeOutput(undefined, await help());
     return EXIT.fine;
   }
-  const command = commandNamed(name);
+  const command = await commandNamed(name);
   if (!command) {
     printError(name === undefined ? 'no command specified. Try --help.' : `unknown command "${name}". Try --help.`);
     return EXIT.usageError;

@@ -4,12 +4,30 @@ export function once<T>(compute: () => T): () => T {
   return () => (cached ??= { value: compute() }).value;
 }
 
+const STATE = Symbol('lazy');
+
+interface Lazy {
+  readonly [STATE]: {
+    readonly properties: Readonly<Record<string, () => unknown>>;
+    readonly values: Map<string, unknown>;
+  };
+}
+
+/** Objects with the same keys share their getters. With getters of its own, each would be a slow dictionary in V8. */
+const descriptorOf = memoizeText((key): PropertyDescriptor => ({
+  enumerable: true,
+  get(this: Lazy): unknown {
+    const { properties, values } = this[STATE];
+    let value = values.get(key);
+    if (value === undefined && !values.has(key)) values.set(key, (value = properties[key]?.()));
+    return value;
+  },
+}));
+
 /** An object whose properties are each computed on first use and then cached. Spreading it computes all of them. */
 export function lazyObject<T extends object>(properties: { readonly [K in keyof T]: () => T[K] }): T {
-  const object = {};
-  for (const [key, compute] of Object.entries<() => unknown>(properties)) {
-    Object.defineProperty(object, key, { get: once(compute), enumerable: true });
-  }
+  const object = Object.defineProperty({}, STATE, { value: { properties, values: new Map() } });
+  for (const key of Object.keys(properties)) Object.defineProperty(object, key, descriptorOf(key));
   return object as T;
 }
 

@@ -15,7 +15,7 @@ export function resolveLine(
   const [first] = lines;
   if (!first) return undefined;
   const set = (value: string): Edit =>
-    inSequence(lines.flatMap(({ text }) => (typeof text === 'object' ? text.set(value) : [])));
+    settle(inSequence(lines.flatMap(({ text }) => (typeof text === 'object' ? text.set(value) : []))));
   return {
     ...first,
     ...(typeof first.text === 'object' && { text: { value: first.text.value, set } }),

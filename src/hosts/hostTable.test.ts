@@ -66,7 +66,7 @@ test('the table has a row per server and virtual IP, and a column per network', 
       .split('\n')
       .map((line) => line.replaceAll('\t', '|')),
   ).toEqual([
-    'Element|Hostname|client network|replication network|ring network|Fence address|Data disk|OS disk|Size|Site|Rack',
+    'Element|Hostname|client network|replication network|ring network|Fence address|Data disk|OS disk|Data size|Site|Rack',
     'alice|alice|192.0.2.31|10.1.1.31|10.2.1.31|10.3.1.31|/dev/vg0/kolab|/dev/sda|500 GiB||',
     'bob|bob|192.0.2.32|10.1.1.32|10.2.1.32|10.3.1.32|/dev/vg0/kolab|/dev/sda|500 GiB||',
     'Virtual IP for /srv/kolab||192.0.2.10||||||||',

@@ -33,13 +33,17 @@ function enter(text, design = engine.newDesign(''), choices = {}) {
 const rowsOf = (design) => printHostTable(hostTable(engine, design)).replaceAll('\t', '|').split('\n');
 
 test('a sheet starts a design, and a volume then spreads each set over the racks', () => {
-  const editor = startEditor(enter(sheet('\t')).after);
+  let editor = startEditor(enter(sheet('\t')).after);
   expect(rowsOf(editor.design).slice(6, 8)).toEqual([
     'gfs06.dc.internal|gfs06.dc.internal|172.20.12.76|/dev/sdb|/dev/vda|7.68 TB|Zürich|R3',
     'Subnet||172.20.12.64/26|||||',
   ]);
   expect(editor.all('site')).toHaveLength(4);
-  editor.drop('gluster-volume');
+  editor = startEditor(
+    engine
+      .dropVerdict(editor.design, { new: 'gluster-volume' })
+      .edit(editor.design, sequentialIds(editor.design.elements)),
+  );
   expect(
     editor
       .all('brick')
@@ -89,4 +93,10 @@ test('a second sheet changes nothing that it repeats, and renames no real host',
     ...rowsOf(after).slice(1, 7),
     'web1|web1|||/dev/vda||Zürich|R1',
   ]);
+});
+
+test('the values decide what a disk column holds, and a bare IP column is the only network', () => {
+  expect(rowsOf(enter('Host;IP address;Data disk\ndb1;172.20.1.11;2 TB').after)[1]).toBe(
+    'db1|db1|172.20.1.11|/dev/vdb|/dev/vda|2 TB||',
+  );
 });

@@ -1,6 +1,6 @@
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { parseSheet } from '#formats/parseSheet.ts';
-import { HOST_NAME_COLUMN } from '#kinds/common/index.ts';
+import { HOST_NAME_COLUMN, COLUMN_RANK } from '#kinds/common/index.ts';
 import type { HostColumn } from '#kinds/contract/hostCell.ts';
 import { ROW_TITLE_COLUMN } from './printHostTable.ts';
 
@@ -58,7 +58,21 @@ export function readSheet(text: string, columns: readonly HostColumn[], position
   const withUnit = (value: string, at: number): string =>
     /^[\d.,' ]+$/.test(value) ? `${value} ${UNIT.exec(titles[at] ?? '')?.[1] ?? ''}`.trim() : value;
   const rows = filled.slice(headerAt + 1).map(({ line, values }) => ({ line, values: values.map(withUnit) }));
-  return { titles, targets: matchTitles(columns, titles), rows };
+  const matched = matchTitles(columns, titles);
+  const networks = columns.filter(({ rank }) => rank === COLUMN_RANK.address);
+  const targets = matched.map((key, at) => {
+    const values = rows.flatMap((row) => row.values[at] || []);
+    const isOnlyAddress =
+      /^ip(?:v4)?(?:[ _-]address)?$/i.test(titles[at] ?? '') &&
+      networks.filter((one) => !one.key.startsWith('new ')).length < 2;
+    const meant = isOnlyAddress
+      ? networks[0]?.key
+      : values.every((value) => /^\d/.test(value))
+        ? key?.replace('data-disk', 'size')
+        : key;
+    return matched.includes(meant) ? key : meant;
+  });
+  return { titles, targets, rows };
 }
 
 /** The unit at the end of a title, as in "Size (TB)". */

@@ -1,5 +1,5 @@
 import { patchElement, type Edit, type NewId } from '#core/edits/edit.ts';
-import type { Action, Payload, Verdict } from '#core/edits/verdict.ts';
+import { plainMeaning, type Action, type Payload, type Verdict } from '#core/edits/verdict.ts';
 import { createWorkingCopy } from '#core/edits/workingCopy.ts';
 import type { Design } from '#core/model/design.ts';
 import { bySiblingOrder, indexDesign, type DesignIndex } from '#core/model/designIndex.ts';
@@ -148,7 +148,7 @@ export function createBuilder(editor: DesignEditor, start: Design, newId: NewId)
     },
     drop: (item, targetId) => {
       const verdict = editor.dropVerdict(copy.design, { new: item }, targetId);
-      const added = applyVerdict((verdict.ok && verdict.choices?.find(({ addsMissing }) => !addsMissing)) || verdict);
+      const added = applyVerdict(plainMeaning(verdict) ?? verdict);
       if (added === undefined) throw new Error(`Dropping ${item} added no element.`);
       return added;
     },

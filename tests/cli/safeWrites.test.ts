@@ -97,12 +97,13 @@ test('-o writes to descriptors, pipes, devices and dangling links, and overwrite
 
 test('without root, a read-only file is refused and a file in a read-only folder is written', ({ folder }) => {
   folder.write('d.json', fixable());
-  const run = folder.sh(`cp "$CLI" q.mjs; cp "$NODE" node; cp d.json locked.json; mkdir ro; cp d.json ro/
+  const run =
+    folder.sh(`cp -r "$(dirname "$CLI")" cli; echo '{"type":"module"}' > cli/package.json; cp "$NODE" node; cp d.json locked.json; mkdir ro; cp d.json ro/
     chmod 777 .; chmod 444 locked.json; chmod 666 ro/d.json; chmod 555 ro
     user() { if [ "$(id -u)" = 0 ]; then setpriv --reuid 65534 --regid 65534 --clear-groups "$@"; else "$@"; fi; }
-    user ./node q.mjs check locked.json --fix
-    (ulimit -f 4; user ./node q.mjs new san -o ro/d.json); cp ro/d.json after-failure.json
-    user ./node q.mjs check ro/d.json --fix; chmod 755 ro`);
+    user ./node cli/quorate.js check locked.json --fix
+    (ulimit -f 4; user ./node cli/quorate.js new san -o ro/d.json); cp ro/d.json after-failure.json
+    user ./node cli/quorate.js check ro/d.json --fix; chmod 755 ro`);
   expect(run.err).toContain('locked.json: permission denied.');
   expect(run.err).toContain('ro/d.json: the file size limit is exceeded.');
   expect([folder.read('locked.json'), folder.read('after-failure.json')]).toEqual([fixable(), fixable()]);

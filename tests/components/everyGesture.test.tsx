@@ -7,7 +7,9 @@ import { RenameBox } from '#app/components/RenameBox.tsx';
 import { DrawnItem } from '#app/features/diagram/DrawnItem.tsx';
 import { closeMenu, useElementUi } from '#app/state/elementUi.ts';
 import { lineOf, selectAt, selectedLine } from '#app/state/selectedLine.ts';
-import { currentDesign, undoStep, useEditor } from '#app/state/store.ts';
+import { useFocusTracking } from '#app/state/selection.ts';
+import { currentDesign, undoStep, useEditor, select } from '#app/state/store.ts';
+import { testIds } from '#app/ui/testIds.ts';
 import { engine } from '#engine/engine.ts';
 import { drawingOf } from '../diagrams/drawingOf.ts';
 import { EVERYTHING_DRAWN } from '../support/everythingDrawn.ts';
@@ -33,16 +35,20 @@ const drawn = await Promise.all(
 
 const THINGS = drawn.flat().filter(addsFeature(({ what }) => [what]));
 
-function Surface({ item }) {
+function Surface({ item, otherId }) {
   useElementKeys();
+  useFocusTracking();
   const renaming = useElementUi((state) => state.renaming);
   return (
-    <main>
+    <main data-test={testIds.diagram}>
       <svg>
         <DrawnItem item={item} x={0} y={0} />
       </svg>
       {renaming && <RenameBox element={currentDesign().elements[renaming.elementId]} onDone={() => undefined} />}
       <ElementOverlays />
+      <button type="button" data-element={otherId}>
+        other
+      </button>
     </main>
   );
 }
@@ -50,11 +56,18 @@ function Surface({ item }) {
 const press = (key, more = {}) => fireEvent.keyDown(document.activeElement, { key, ...more });
 
 test.each(THINGS)('the $what answers each gesture, or says why not', async ({ design, item }) => {
-  const { container } = await renderEditor(design, <Surface item={item} />);
+  const otherId = Object.keys(design.elements).find((id) => id !== item.elementId);
+  const { container } = await renderEditor(design, <Surface item={item} otherId={otherId} />);
   const [ref, { elementId }] = [lineOf(item), item];
   const line = ref && engine.line(design, ref);
   const isElement = !ref || line?.isElement === true;
-  const click = () => act(() => void selectAt(container.querySelector('g')));
+  const click = () =>
+    act(() => {
+      // Another element has the selection and the focus before.
+      container.querySelector('button').focus();
+      select([otherId]);
+      selectAt(container.querySelector('g'));
+    });
   const expectRefusal = () => {
     expect(useEditor.getState().notice.text).toMatch(/^This line follows from/);
     expect(currentDesign()).toBe(design);
@@ -71,9 +84,16 @@ test.each(THINGS)('the $what answers each gesture, or says why not', async ({ de
     else {
       fireEvent.change(document.activeElement, { target: { value: 'x7' } });
       press('Enter');
-      const isName = typeof text === 'string';
-      expect(isName ? currentDesign().elements[text].name : engine.line(currentDesign(), ref).text.value).toBe('x7');
-      if (!isName) expect(currentDesign().elements[elementId].name).toBe(design.elements[elementId].name);
+      const now = currentDesign().elements;
+      if (typeof text === 'string') expect(Object.values(now[text])).toContain('x7');
+      else
+        for (const id of ref.elementIds)
+          expect(engine.line(currentDesign(), { ...ref, elementIds: [id] }).text.value).toBe('x7');
+      expect(now[otherId].name).not.toBe('x7');
+      if (!ref)
+        expect(
+          JSON.stringify(engine.draw(engine.analyze(currentDesign()), []).cards) + useEditor.getState().notice?.text,
+        ).toContain('x7');
       act(undoStep);
     }
   }

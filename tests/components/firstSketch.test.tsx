@@ -17,8 +17,8 @@ import { currentFindings, field, fill, renderEditor, selectElements, user } from
 function sketch() {
   const editor = startEditor();
   for (const { name } of [editor.drop('server'), editor.drop('server')]) editor.drop('disk-data', name);
-  editor.link('vdb on alice', 'vdb on bob');
   editor.drop('service-postgresql', 'alice');
+  editor.link('vdb on alice', 'vdb on bob');
   return editor;
 }
 

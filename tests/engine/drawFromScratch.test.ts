@@ -386,9 +386,9 @@ test('a server that replaces a peer of a 2 × 2 volume takes its place in the fi
   const inOrder = editor.all('brick').toSorted((a, b) => a['position'] - b['position']);
   expect(inOrder.map(({ serverId }) => editor.design.elements[serverId]!.name)).toEqual([
     'gluster1',
-    'gluster2',
+    'gluster5',
     'gluster3',
-    'gluster-4',
+    'gluster4',
   ]);
 });
 

@@ -156,8 +156,8 @@ describe('tiers', () => {
     editor.link('Web', 'Database');
     editor.act('Web', 'grow-tier');
     editor.act('Web tier', 'grow-tier');
-    expect(editor.find('Web tier').memberIds.map((id) => nameOf(editor, id))).toEqual(['Web', 'Web 2', 'Web 3']);
-    expect(['HAProxy', 'Web tier', 'Web', 'Web 3'].map((name) => dependenciesOf(editor, name))).toEqual([
+    expect(editor.find('Web tier').memberIds.map((id) => nameOf(editor, id))).toEqual(['Web', 'Web #2', 'Web #3']);
+    expect(['HAProxy', 'Web tier', 'Web', 'Web #3'].map((name) => dependenciesOf(editor, name))).toEqual([
       ['Web tier'],
       ['Database'],
       [],
@@ -249,7 +249,7 @@ describe('tiers', () => {
   test('deleting a tier or leaving it loses no dependency', () => {
     const editor = startEditor(designOf('web-application'));
     editor.move('web3');
-    expect(dependenciesOf(editor, 'Web 3')).toEqual(['PostgreSQL']);
+    expect(dependenciesOf(editor, 'Web #3')).toEqual(['PostgreSQL']);
     editor.remove('Web tier');
     expect(dependenciesOf(editor, 'Load balancers')).toEqual(['Web 1', 'Web 2']);
     expect(dependenciesOf(editor, 'Web 1')).toEqual(['PostgreSQL']);

@@ -165,7 +165,7 @@ describe('a cut between two sites', () => {
     const sketch = twoSites('one');
     const { editor } = sketch;
     editor.drop('service-nginx', 'database1');
-    editor.fill('nginx', 'callsIds', [editor.find('Database 2').id]);
+    editor.fill('nginx', 'callsIds', [editor.find('Database #2').id]);
     editor.link('Users', 'nginx');
     expect(statusAfter(sketch)).toBe('unavailable');
   });

@@ -1,4 +1,4 @@
-import type { Action, Payload, Verdict } from '../../src/core/edits/verdict.ts';
+import { plainMeaning, type Action, type Payload, type Verdict } from '../../src/core/edits/verdict.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import type { ElementBase, ElementId } from '../../src/core/model/element.ts';
 import { engine } from '../../src/engine/engine.ts';
@@ -67,7 +67,8 @@ export function startEditor(design: Design = engine.newDesign('By hand')): TestE
       return current;
     },
     drop: (item, target) => {
-      const added = carryOut(dropping({ new: item }, target));
+      const verdict = dropping({ new: item }, target);
+      const added = carryOut(plainMeaning(verdict) ?? verdict);
       if (!added) throw new Error(`Dropping ${item} added nothing.`);
       return added;
     },
@@ -85,7 +86,9 @@ export function startEditor(design: Design = engine.newDesign('By hand')): TestE
       return verdict.ok ? (verdict.choices ?? []).map(({ label }) => label) : [];
     },
     act: (element, actionId) => {
-      const action = actionsOf(element).find((candidate) => candidate.id === actionId);
+      // The id of an action on a line ends with the line's key.
+      const line = engine.line(current, { elementIds: [find(element).id], key: actionId.replace(/^\w+-/, '') });
+      const action = [...actionsOf(element), ...(line?.actions ?? [])].find((candidate) => candidate.id === actionId);
       if (!action)
         throw new Error(
           `No "${actionId}" for ${element}; there is ${actionsOf(element)

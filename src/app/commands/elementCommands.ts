@@ -15,6 +15,7 @@ import { isWide } from '../ui/useWide.ts';
 import { nudgeSelected } from './arrangeBoxes.ts';
 import type { Command } from './command.ts';
 import { deleteByKey } from './deleteSelected.ts';
+import { editElementText } from './editText.ts';
 import { boxElement } from './focusBox.ts';
 import { focusedViewOf } from './focusNewElement.ts';
 import { rowElement } from './focusRow.ts';
@@ -37,7 +38,13 @@ const ARROWS = [
 ] as const;
 
 const COMMANDS: readonly ElementCommand[] = [
-  { id: 'rename', label: 'Rename', keys: ['F2', 'Enter'], act: startRenaming, actOnLine: editLineText },
+  {
+    id: 'rename',
+    label: 'Rename',
+    keys: ['F2', 'Enter'],
+    act: (id, place) => (place === 'diagram' ? editElementText(id) : startRenaming(id, place)),
+    actOnLine: editLineText,
+  },
   {
     id: 'add-to',
     label: 'Add element…',

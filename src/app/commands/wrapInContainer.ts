@@ -1,4 +1,4 @@
-import type { PaletteItem } from '#core/edits/verdict.ts';
+import { plainMeaning, type PaletteItem } from '#core/edits/verdict.ts';
 import type { Design } from '#core/model/design.ts';
 import { bySiblingOrder } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
@@ -18,22 +18,24 @@ interface Surrounded {
 export function wrapInContainer(design: Design, ids: readonly ElementId[], item: PaletteItem): Surrounded | undefined {
   // A selection rectangle also catches networks, which no container takes.
   const all = outermost(design, ids);
-  const boxes = all.filter((id) => design.elements[id]?.type !== 'network');
+  const boxes = all.filter((id) => engine.nesting(design).node(id)?.form !== 'chip');
   const [first, ...others] = boxes.length > 0 ? boxes : all;
   if (first === undefined) return undefined;
   const shared = containersOf(design, first).filter((at) =>
     others.every((id) => containersOf(design, id).includes(at)),
   );
   // A drop that rearranges the elements by itself, such as a rack on their cluster, would take more than the selection.
-  const places = [...shared, undefined].map((at) => engine.dropVerdict(design, { new: item.id }, at));
+  const places = [...shared, undefined].flatMap(
+    (at) => plainMeaning(engine.dropVerdict(design, { new: item.id }, at)) ?? [],
+  );
   const added = places
-    .flatMap((drop) => (drop.ok ? drop.edit(design, newId) : []))
+    .map((drop) => drop.edit(design, newId))
     .find(({ elements }) => elements[first] === design.elements[first]);
   if (!added) return undefined;
   for (const aroundId of Object.keys(added.elements)) {
     if (design.elements[aroundId]) continue;
     // A frame takes a whole server or cluster, and so surrounds the parts of it at once.
-    const label = places.find((drop) => drop.ok)?.label ?? item.label;
+    const label = places[0]?.label ?? item.label;
     if (
       [first, ...others].every((id) => containersOf(added, id).includes(aroundId)) &&
       added.elements[aroundId]?.type === 'frame'

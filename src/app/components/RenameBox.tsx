@@ -1,7 +1,8 @@
 import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
 import type { ElementBase } from '#core/model/element.ts';
-import { editedText, useElementUi } from '../state/elementUi.ts';
+import { editedText } from '../state/editedText.ts';
+import { useElementUi } from '../state/elementUi.ts';
 import { isMenuFocused } from '../ui/isTyping.ts';
 
 /** The height of the message including its gap, in pixels. */
@@ -38,8 +39,8 @@ function ValidationError({
  */
 export function RenameBox({ element, onDone }: { readonly element: ElementBase; readonly onDone: () => void }) {
   const box = useRef<HTMLInputElement>(null);
-  const [{ line, typed } = { line: undefined, typed: undefined }] = useState(() => useElementUi.getState().renaming);
-  const text = editedText(element, line);
+  const [renaming] = useState(() => useElementUi.getState().renaming);
+  const [text, typed] = [editedText(element, renaming), renaming?.typed];
   const isOver = useRef(false);
   const refusalId = useId();
   const [refused, setRefused] = useState<{ readonly why: string; readonly box: DOMRect }>();

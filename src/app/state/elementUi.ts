@@ -1,5 +1,5 @@
 import type { Allowed } from '#core/edits/verdict.ts';
-import type { ElementId, ElementBase } from '#core/model/element.ts';
+import type { ElementId } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { engine } from '#engine/editorEngine.ts';
 import type { LineRef } from '#kinds/contract/line.ts';
@@ -31,11 +31,13 @@ export interface ChoiceMenuAt {
   choose(choice: Allowed): void;
 }
 
-interface Renaming {
+export interface Renaming {
   readonly elementId: ElementId;
   readonly place: Place;
   /** The line on which the text is. */
   readonly line?: LineRef;
+  /** The text that the diagram shows there, which can be that of a field. */
+  readonly shown?: string | undefined;
   /** The first character of a text that replaces the old one. */
   readonly typed?: string | undefined;
 }
@@ -80,42 +82,14 @@ export function closeTargets(): void {
 }
 
 /** Opens a text box over the element's name, and brings the diagram or the outline to the front for it. */
-export function startRenaming(elementId: ElementId, place: Place, more: Pick<Renaming, 'line' | 'typed'> = {}): void {
+export function startRenaming(
+  elementId: ElementId,
+  place: Place,
+  more: Pick<Renaming, 'line' | 'shown' | 'typed'> = {},
+): void {
   if (refuseIfReadOnly()) return;
   showEditingPane(place);
   useElementUi.setState({ renaming: { elementId, place, ...more } });
-}
-
-/** A text that is edited in place. */
-export interface EditedText {
-  readonly label: string;
-  readonly value: string;
-  validate(text: string): string | undefined;
-  /** Applies the text, if any, and closes the text box. */
-  end(text: string | undefined): void;
-}
-
-/** The label of a line if it has its own, and otherwise the name of the element. */
-export function editedText(element: ElementBase, ref: LineRef | undefined): EditedText {
-  const line = ref && engine.line(currentDesign(), ref);
-  if (typeof line?.text !== 'object') {
-    const label = `New name for ${element.name || element.type}`;
-    return {
-      label,
-      value: element.name,
-      validate: (text) => validateName(text, element),
-      end: (text) => endRenaming(element.id, text),
-    };
-  }
-  const { value, set } = line.text;
-  const validate = (text: string): string | undefined => (text.trim() === '' ? undefined : validateName(text, element));
-  const end = (text = value): void => {
-    useElementUi.setState({ renaming: undefined });
-    const why = validate(text);
-    if (why !== undefined) notify(why, 'bad');
-    else if (text.trim() !== value) commit(`Label ${line.title}`, set(text.trim()));
-  };
-  return { label: `Label of ${line.title}`, value, validate, end };
 }
 
 /** Applies the new name, if any, and closes the text box. An invalid name is reported and the old one is kept. */

@@ -42,6 +42,8 @@ export function selectLine(line: SelectedLine): void {
 /** Selects the box, row, frame or line of a DOM node. False for the background, which clears the selection. */
 export function selectAt(target: EventTarget | null): boolean {
   const [line, id] = [lineAt(target), elementAt(target)];
+  // A press that may start a drag does not move the focus.
+  if (line && target instanceof Element) target.closest<SVGElement>('[data-line]')?.focus({ preventScroll: true });
   if (line) selectLine(line);
   else select(id === undefined ? [] : [id]);
   return (line ?? id) !== undefined;

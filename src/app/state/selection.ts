@@ -20,9 +20,9 @@ export function useFocusTracking(): void {
     };
     addEventListener('focusin', note);
     const unsubscribe = useEditor.subscribe((now, before) => {
-      if (now.selection === before.selection) return;
+      if (now.selection === before.selection && now.line === before.line) return;
       // Clearing the selection keeps the focused element as the target, unless an edit cleared it.
-      const isLetGo = now.selection.length === 0 && now.history === before.history;
+      const isLetGo = now.selection.length === 0 && !now.line && now.history === before.history;
       reachedId = isLetGo ? elementAt(document.activeElement) : undefined;
     });
     return () => {

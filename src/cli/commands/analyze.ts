@@ -1,5 +1,4 @@
 import { compareResilience } from '#api/compareResilience.ts';
-import { printReview } from '#api/printReview.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
 import { engine } from '#engine/engine.ts';
@@ -19,7 +18,6 @@ const FORMATS = ['text', 'json', 'html', 'open-psa'] as const;
 type Format = (typeof FORMATS)[number];
 
 export const analyze: Command = {
-  name: 'analyze',
   usage: 'analyze FILE… [--order 1|2|3] [--format text|json|html|open-psa] [-o FILE]',
   summary:
     'Find the single points of failure and the minimal cut sets of each service, up to --order failures (default: 2), and estimate availability, RTO, RPO and capacity. Several files are compared, with the assumptions of the first.',
@@ -60,7 +58,7 @@ export const analyze: Command = {
 
 async function printOne(design: Design, report: ResilienceReport, format: Format): Promise<string> {
   if (format === 'json') return `${JSON.stringify(report, null, 2)}\n`;
-  if (format === 'html') return printReview(design, report, today());
+  if (format === 'html') return (await import('#api/printReview.ts')).printReview(design, report, today());
   return format === 'open-psa' ? printOpenPsa(report) : printDocumentText(report.title, resilienceSections(report));
 }
 

@@ -12,7 +12,6 @@ import { progress } from '../progress.ts';
 import { streams } from '../streams.ts';
 
 export const bundle: Command = {
-  name: 'bundle',
   usage: 'bundle FILE -o FOLDER|FILE.zip',
   summary:
     'Generate the configuration for all hosts. "-o -" writes a ZIP archive to standard output. Errors in the design block the bundle.',

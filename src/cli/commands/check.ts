@@ -1,4 +1,5 @@
 import { isAbsolute, relative, resolve, sep } from 'node:path';
+import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import type { Design } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import type { FindingsReport } from '#core/rules/findingsReport.ts';
@@ -12,7 +13,6 @@ import { choiceOption, readArguments, textOption, UsageError, type Arguments } f
 import { EXIT, Failure, printError, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { isSameFile, requireDesignFileName, writeOutput } from '../io/output.ts';
-import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import { progress } from '../progress.ts';
 import { streams } from '../streams.ts';
 
@@ -32,7 +32,6 @@ interface CheckedFile extends FindingsReport {
 const findingsOf = (design: Design): readonly Finding[] => engine.analyze(design).findings;
 
 export const check: Command = {
-  name: 'check',
   usage: 'check FILE… [--format text|json|sarif] [--fix [--dry-run] [-o FILE]]',
   summary:
     'Check one or more designs and report each finding with its remedy. --fix applies the safe fixes. With --dry-run, it writes nothing and reports the findings that would remain.',

@@ -5,7 +5,6 @@ import { readDesignOrConfig } from '../io/givenFiles.ts';
 import { writeOutput } from '../io/output.ts';
 
 export const diff: Command = {
-  name: 'diff',
   usage: 'diff A B [--format text|json] [--caveats]',
   summary:
     'List the differences between two designs, or between a design and a configuration file, folder or ZIP archive. Elements are matched by name. Of configuration, only the facts that it holds are compared. Statements that could not be compared are listed on standard error; with --caveats, the JSON is an object that has them beside the differences. Exits with 0 if there is no difference, and with 1 if there is one.',

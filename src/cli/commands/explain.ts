@@ -10,7 +10,6 @@ const MAX_OFFERS = 8;
 const BEGINNING = 4;
 
 export const explain: Command = {
-  name: 'explain',
   usage: 'explain RULE',
   summary: 'Show the documentation for a rule: description, impact, examples, remedy and references.',
   run: async (args) => {

@@ -20,7 +20,6 @@ import { refuseToReplaceInput, requireDesignFileName, writeOutput } from '../io/
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
 
 export const importFiles: Command = {
-  name: 'import',
   usage: 'import PATH… [--target-os OS] [--lines] [--graph N] [-o FILE] | --collect-script',
   summary:
     'Convert configuration files, folders or ZIP archives into one design: DRBD, drbd-reactor, Pacemaker, Corosync, GlusterFS, fstab, exports, multipath and lsblk. Or convert DOT graphs, including graphs embedded in reST, Markdown or plain text. What is not recognized as storage becomes boxes, frames and arrows. Lists what was assumed or skipped, the secrets that were removed, and the free-text values that were kept. --target-os sets the OS, if the files do not specify it. --lines also prints each line of the files as used, prose or left out. --graph imports only the Nth graph of a file. For an SVG or PNG image exported by Quorate, extract the embedded design. --collect-script prints a read-only script that collects the configuration on a host.',

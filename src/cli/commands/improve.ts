@@ -2,9 +2,9 @@ import { oneOf } from '#api/options.ts';
 import { shownTitle } from '#core/model/design.ts';
 import { changeGoal, describeGoal, MAX_GOAL_VALUE, SURVIVABLE, type Goal } from '#core/model/goal.ts';
 import { printDesign } from '#core/model/printDesign.ts';
-import { improveDesign } from '#improve/improveDesign.ts';
 import { printDocumentText } from '#formats/document.ts';
 import { improvementBlocks } from '#formats/resilience/improvementBlocks.ts';
+import { improveDesign } from '#improve/improveDesign.ts';
 import { encodeLike } from '#platform/decodeFile.ts';
 import {
   choiceOption,
@@ -21,7 +21,6 @@ import { isSameFile, requireDesignFileName, writeOutput } from '../io/output.ts'
 import { progress } from '../progress.ts';
 
 export const improve: Command = {
-  name: 'improve',
   usage:
     'improve FILE [--max-downtime MINUTES] [--max-rto SECONDS] [--max-rpo SECONDS] [--survive server,switch,site] [--format text|json] [-o FILE]',
   summary:

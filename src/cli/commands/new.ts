@@ -7,7 +7,6 @@ import { EXIT, type Command } from '../command.ts';
 import { requireDesignFileName, writeOutput } from '../io/output.ts';
 
 export const newDesign: Command = {
-  name: 'new',
   usage: 'new TEMPLATE [--target-os OS] [-o FILE]',
   summary: 'Create a design from a template or a production example.',
   run: async (args) => {

@@ -13,7 +13,6 @@ const PLAN_REFUSALS = {
 } as const;
 
 export const plan: Command = {
-  name: 'plan',
   usage: 'plan CURRENT TARGET [--replace HOST[:DEVICE]]... [--format text|json] [-o FOLDER]',
   summary:
     'List the steps that change a running cluster into the target design, each with its hosts, commands, check, undo and impact. CURRENT is a design, or a configuration file, folder or ZIP archive. --replace names a failed server or disk that was replaced with a blank one of the same name; TARGET may then equal CURRENT. -o also writes the script that applies the steps. Exits with 1 if the target has new errors or a step would be unsafe.',

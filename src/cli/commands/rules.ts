@@ -6,7 +6,6 @@ import { EXIT, printError, type Command } from '../command.ts';
 import { writeOutput } from '../io/output.ts';
 
 export const rules: Command = {
-  name: 'rules',
   usage: 'rules [WORD...] [--format text|json]',
   summary:
     'List the ID, severity and title of each rule. With WORD, list only the rules that contain every word in their ID, severity, title, remedy or documentation. Synonyms such as STONITH, VIP and SPOF are recognized.',

@@ -22,7 +22,6 @@ const LISTEN_ERRORS: Readonly<Record<string, string>> = {
 };
 
 export const serve: Command = {
-  name: 'serve',
   usage: 'serve [--port N] [--host H]',
   summary: `Serve the web app until you press Ctrl+C. The default is port ${DEFAULT_PORT} on ${LOOPBACK}, which is reachable only from this machine. Port 0 selects a free port.`,
   run: async (args) => {

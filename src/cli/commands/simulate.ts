@@ -7,7 +7,6 @@ import { writeOutput } from '../io/output.ts';
 import { progress } from '../progress.ts';
 
 export const simulate: Command = {
-  name: 'simulate',
   alias: 'tell',
   usage: 'simulate FILE [--fail NAME[,NAME]] [--isolate NAME[,NAME]] [--format text|json]',
   summary:

@@ -5,7 +5,6 @@ import { EXIT, type Command } from '../command.ts';
 import { writeOutput } from '../io/output.ts';
 
 export const templates: Command = {
-  name: 'templates',
   usage: 'templates',
   summary: 'List the IDs of the templates and production examples, one per line.',
   run: async (args) => {

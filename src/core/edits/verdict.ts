@@ -61,6 +61,11 @@ export function toConfirm(verdict: Verdict): Verdict {
   return verdict.ok ? { ...verdict, choices: [verdict] } : verdict;
 }
 
+/** The meaning of a drop that adds only the item, if it has one. */
+export function plainMeaning(verdict: Verdict): Allowed | undefined {
+  return verdict.ok ? (verdict.choices ?? [verdict]).find(({ addsMissing }) => !addsMissing) : undefined;
+}
+
 export function asFallback(verdict: Verdict): Verdict {
   return verdict.ok ? { ...verdict, isFallback: true } : verdict;
 }

@@ -47,6 +47,7 @@ export interface Font {
  * Text beyond `maxLines` is replaced by an ellipsis.
  */
 export function wrapText(text: string, width: number, { size, weight }: Font, maxLines: number): string[] {
+  if (text.trim() !== '' && measureText(text, size, weight) <= width) return [text.trim()];
   const lines: string[] = [];
   let rest = [...text.trim()];
   while (rest.length > 0) {

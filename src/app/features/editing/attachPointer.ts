@@ -120,7 +120,7 @@ export function attachPointer(surface: PointerSurface): () => void {
     'dblclick',
     (event) => {
       if (isAdding(event) || isControl(event.target)) return;
-      if (selectAt(event.target)) editSelectedText();
+      if (selectAt(event.target)) editSelectedText(undefined, event.target);
       else addBoxAt(positionOf(event), surface);
     },
     options,

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { startEditor, type TestEditor } from '#tests/support/editor.ts';
 import { engine } from '#engine/engine.ts';
 import { quorumThreeNodes } from '#templates/production/quorumThreeNodes.ts';
+import { startEditor, type TestEditor } from '#tests/support/editor.ts';
 import { planDrop } from './planDrop.ts';
 
 function pair(): TestEditor {
@@ -25,7 +25,7 @@ describe('a drop goes to the innermost box that accepts or refuses it', () => {
     [{ new: 'disk-data' }, ['vdb on alice', 'alice', 'Cluster 1'], 'Add a data disk to alice'],
     [{ new: 'server' }, ['vdb on alice', 'alice', 'Cluster 1'], 'Add a server to Cluster 1'],
     [{ new: 'server' }, [], 'Add a server'],
-    [{ new: 'disk-data' }, [], 'A disk must belong to a server. Drop it onto a server.'],
+    [{ new: 'disk-data' }, [], 'Add a server with a data disk'],
   ])('%j onto %j', (payload, chain, expected) => {
     const editor = pair();
     const { verdict } = planDrop(editor.design, { payload, ...at(editor, chain) });
@@ -88,12 +88,12 @@ test('a new server moves other servers only, not the chips at the foot of their 
   expect(moved.map(({ name }) => name)).toEqual(['alice', 'bob']);
 });
 
-test('the boxes that take a data disk are the servers', () => {
+test('the boxes that take a data disk are the servers and their cluster', () => {
   const editor = pair();
   const accepting = Object.keys(editor.design.elements).filter(
     (id) => engine.dropVerdict(editor.design, { new: 'disk-data' }, id).ok,
   );
-  expect(accepting).toEqual(idsOf(editor, ['alice', 'bob']));
+  expect(accepting).toEqual(idsOf(editor, ['Cluster 1', 'alice', 'bob']));
 });
 
 test('a member dragged out of its cluster leaves the cluster but not its rack, although their site contains both', () => {

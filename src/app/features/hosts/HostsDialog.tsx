@@ -68,6 +68,10 @@ export function HostsDialog({
     if (cell) focusCell(cell);
   };
 
+  const close = (): void => {
+    if (isPending) notify('Your changes in Hosts are not applied yet. They are kept until you reload.', 'bad');
+    onClose();
+  };
   const invalidKeys = new Set(plan.problems.map(({ cell }) => cell.key));
   const exampleCells = new Set(examples.flatMap(({ cells }) => cells));
   const statusOf = (cell: TableCell): CellStatus => {
@@ -92,7 +96,7 @@ export function HostsDialog({
   };
 
   return (
-    <Dialog title="Hosts and addresses" wide="table" isSteady onClose={onClose}>
+    <Dialog title="Hosts and addresses" wide="table" isSteady onClose={close}>
       <div className="flex min-h-[calc(min(86vh,54rem)-5rem)] flex-col gap-3" onPaste={pasteSheet}>
         {initial ? (
           <>
@@ -154,7 +158,7 @@ export function HostsDialog({
           <Button className="sm:mr-auto" disabled={!canUndo} onClick={() => thenFocus(initial, handlers.onUndo)}>
             <Undo2 aria-hidden="true" size={14} /> Undo
           </Button>
-          <Button onClick={onClose}>Done</Button>
+          <Button onClick={close}>Done</Button>
           <Button look="accent" disabled={isPending || !initial} onClick={() => openDialog({ name: 'bundle' })}>
             <PackageCheck aria-hidden="true" size={14} /> Download bundle…
           </Button>

@@ -54,16 +54,16 @@ test('disks go to the selected server, else to the emptiest', () => {
 });
 
 test('an item without a valid target gives the reason', () => {
-  expect(labelOf(defaultDropTarget(startEditor().design, 'disk-data', []))).toBe(
-    'A disk must belong to a server. Drop it onto a server.',
+  expect(labelOf(defaultDropTarget(startEditor().design, 'san-controller', []))).toBe(
+    'A controller must belong to a SAN array. Drop it onto an array.',
   );
 });
 
-test('if no server accepts a service, their reason is reported', () => {
+test('if no server accepts a service, it gets a new one', () => {
   const editor = startEditor();
   editor.drop('server');
   editor.drop('service-imap', 'alice');
-  expect(labelOf(defaultDropTarget(editor.design, 'service-imap', []))).toMatch(/^IMAP already runs on alice/);
+  expect(labelOf(defaultDropTarget(editor.design, 'service-imap', []))).toBe('Add a server with IMAP');
 });
 
 test.each(['frame', 'site', 'cluster'])('a %s goes around all selected servers', (item) => {

@@ -87,7 +87,7 @@ function dropCluster(target: ElementBase | undefined, context: EditContext): Ver
           );
   const nodes = candidates.filter(({ id }) => !clusterOf(index, id));
   if (nodes.length === 0) return isA(Site, target) ? addPairIn(target, context) : undefined;
-  return allow(
+  return (isA(Server, target) ? allow : addingMissing)(
     `Add a cluster with ${formatNames(nodes)}`,
     buildEdit(index.catalog, (builder) => {
       const { id } = addCluster(builder);

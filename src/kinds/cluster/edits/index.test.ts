@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { tieBreakerDesign } from '#tests/support/drbdVariants.ts';
-import { startEditor, type TestEditor } from '#tests/support/editor.ts';
-import { reactorCrossLinkDesign } from '#tests/support/reactorDesigns.ts';
 import { patchElement } from '#core/edits/edit.ts';
 import { FIXED_VIEW, type Design } from '#core/model/design.ts';
 import { engine } from '#engine/engine.ts';
+import { tieBreakerDesign } from '#tests/support/drbdVariants.ts';
+import { startEditor, type TestEditor } from '#tests/support/editor.ts';
+import { reactorCrossLinkDesign } from '#tests/support/reactorDesigns.ts';
 
 function pair(): TestEditor {
   const editor = startEditor();
@@ -86,30 +86,6 @@ describe('refusals give a reason', () => {
       'a quorum device on a member',
       (editor) => editor.whyNotDrop('quorum-device', 'alice'),
       'alice is a node of Cluster 1. The quorum device must run outside the cluster.',
-    ],
-    [
-      'a quorum device in a place, for one of two clusters',
-      (editor) => {
-        editor.drop('cluster');
-        return editor.whyNotDrop('quorum-device', editor.drop('site').name);
-      },
-      'A quorum device must belong to a cluster. Drop it onto a cluster.',
-    ],
-    [
-      'a fence device outside',
-      (editor) => {
-        editor.drop('server');
-        return editor.whyNotDrop('fence-device', 'charlie');
-      },
-      'charlie is not in a cluster. Only cluster nodes can be fenced, so drop a cluster onto it first.',
-    ],
-    [
-      'an address without a cluster',
-      (editor) => {
-        editor.drop('server');
-        return editor.whyNotDrop('floating-address', 'charlie');
-      },
-      'charlie is not in a cluster. Drop a cluster onto it first.',
     ],
   ])('%s', (_, ask, why) => {
     expect(ask(pair())).toBe(why);

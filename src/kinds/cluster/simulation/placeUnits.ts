@@ -11,7 +11,6 @@ import { importedCibOf } from '../model/importedCib.ts';
 import type { MergedCib } from '../model/mergeCib.ts';
 import type { Unit } from '../model/units.ts';
 import { clusterState } from './facts.ts';
-import { cachedSchedule } from './scheduler/cachedSchedule.ts';
 import { nodesOf } from './scheduler/nodesOf.ts';
 import { NOWHERE, schedule, type Assignment, type SchedulerInput } from './scheduler/schedule.ts';
 
@@ -44,8 +43,7 @@ export function placeUnits(task: PlacementTask): Placements {
   const linked = linkedResources(merged, units);
   const input = schedulerInput(task, merged, linked);
   // Unmanaged resources stay put. Without a CIB status, assume they run where Pacemaker would have started them.
-  const isReusable = task.isStart && !importedCibOf(cluster) && task.index.all(Cluster).length > 1;
-  const assignments = (isReusable ? cachedSchedule : schedule)(
+  const assignments = schedule(
     task.isStart && importedCibOf(cluster) && !merged.cib.status ? asManaged(merged).cib : merged.cib,
     input,
   );

@@ -5,6 +5,7 @@ import { addingMissing, afterAdding, forEachOf } from '#kinds/contract/composeGe
 import type { EditContext } from '#kinds/contract/kind.ts';
 import { candidateServersOf } from '../model/dataMount.ts';
 import { Disk, Filesystem, Mount, Server, Site } from '../model/elements/index.ts';
+import { storageUsersOf } from '../model/rawVolumes.ts';
 import { presetOf, type Role } from '../model/servicePresets.ts';
 import { addDisk } from './disks.ts';
 import { isExclusiveMount } from './failoverServers.ts';
@@ -16,7 +17,7 @@ import { SERVICE_ITEMS } from './palette.ts';
 import { serversAt } from './provideStorage.ts';
 import { refuseSecondService } from './refuseSecondService.ts';
 import { addServer } from './servers.ts';
-import { addService, newServiceName, addServerWith } from './services.ts';
+import { addService, newServiceName, addServerWith, mountForService } from './services.ts';
 import { addSite, locatedPartsOf, surroundWithSite } from './sites.ts';
 import { addServiceOn, storageBehind } from './storeData.ts';
 import { addOnRawVolume } from './volumeActions.ts';
@@ -165,6 +166,15 @@ function dropService(role: Role, target: ElementBase | undefined, context: EditC
     const raw = choiceOf(storageBehind(target, context).map((storage) => addOnRawVolume(role, storage, context)));
     return raw ?? (role === 'iscsi' ? undefined : addServiceOn(role, target, context));
   }
+  // A replicated disk that nothing uses yet is meant for the data.
+  const needsMount = presetOf({ role }).dataPath.local !== '' && !mountForService(index, target.id);
+  const isUnusedReplica = (disk: Disk): boolean =>
+    context
+      .representedBy(disk)
+      .some(({ id }) => context.paths.needs(id).length > 0 && storageUsersOf(index, id).length === 0);
+  const disk = needsMount ? index.by(Disk, 'serverId', target.id).find(isUnusedReplica) : undefined;
+  const onDisk = disk && addServiceOn(role, disk, context);
+  if (onDisk?.ok) return onDisk;
   return (
     refuseSecondService(program, [target.id], index) ??
     allow(

@@ -35,9 +35,9 @@ const DISK_COLUMNS: Readonly<Record<Disk['purpose'], HostColumn>> = {
 
 const SIZE_COLUMN: HostColumn = {
   key: 'size',
-  title: 'Size',
+  title: 'Data size',
   rank: COLUMN_RANK.size,
-  aliases: ['Disk size', 'Data size', 'Data disk size', 'Brick size', 'Capacity'],
+  aliases: ['Size', 'Disk size', 'Data disk size', 'Brick size', 'Capacity'],
 };
 
 /** The most data disks per server that a spreadsheet can add. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { startEditor, type TestEditor } from '#tests/support/editor.ts';
 import { FIXED_VIEW } from '#core/model/design.ts';
 import { engine } from '#engine/engine.ts';
+import { startEditor, type TestEditor } from '#tests/support/editor.ts';
 
 function twoServers(): TestEditor {
   const editor = startEditor();
@@ -47,16 +47,6 @@ describe('new things have names of their own', () => {
 
 describe('refusals give a reason', () => {
   test.each<[string, (editor: TestEditor) => string, string]>([
-    [
-      'a disk on the background',
-      (editor) => editor.whyNotDrop('disk-data'),
-      'A disk must belong to a server. Drop it onto a server.',
-    ],
-    [
-      'a service on the background',
-      (editor) => editor.whyNotDrop('service-imap'),
-      'IMAP must run on a server. Drop it onto a server, or onto the storage for its data.',
-    ],
     [
       'mounting the OS disk',
       (editor) => editor.whyNotDrop('mount', 'vda on alice'),

@@ -1,4 +1,5 @@
 import { patchElement, type Edit } from '#core/edits/edit.ts';
+import { nameAfterFieldChange, patchWithDerivedNames } from '#core/edits/rename.ts';
 import { changedElements } from '#core/model/changedElements.ts';
 import type { Design } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
@@ -39,7 +40,16 @@ export function line(element: ElementBase, key: string, { index }: EditContext):
   const source = isA(Mount, element)
     ? referenceLine(element, index.get(element.sourceId), { sourceId: undefined })
     : undefined;
-  return source && { ...source, text: element.id };
+  const set =
+    (path: string): Edit =>
+    (design) =>
+      path === ''
+        ? design
+        : patchWithDerivedNames(index.catalog, design, element.id, {
+            path,
+            ...nameAfterFieldChange(element, 'path', path),
+          });
+  return source && isA(Mount, element) ? { ...source, text: { value: element.path, set } } : undefined;
 }
 
 function replicationLine({ id, name, replication: value }: Tier): Line | undefined {

@@ -3,8 +3,8 @@ import type { EditBuilder } from '#core/edits/editBuilder.ts';
 import { firstFree, firstUnusedName } from '#core/edits/unused.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { defaultSubnet, FIRST_HOST, nextAddress } from '#core/network/addressAllocation.ts';
-import { parseSubnet } from '#core/network/subnet.ts';
+import { defaultSubnet, FIRST_HOST, nextAddress, nextAddressAfter } from '#core/network/addressAllocation.ts';
+import { parseSubnet, isInSubnet } from '#core/network/subnet.ts';
 import { NETWORK_SUBNET, SERVER_ADDRESS } from '../model/claims.ts';
 import { Address, Network } from '../model/elements/index.ts';
 import { HOST_NAMES } from '../model/namespaces.ts';
@@ -61,7 +61,12 @@ function freeSubnet(index: DesignIndex, series: (at: number) => string): string 
 export function assignAddress(builder: EditBuilder, serverId: ElementId, networkId: ElementId): void {
   const network = builder.index.find(Network, networkId);
   if (!network || hasAddress(builder.index, serverId, networkId)) return;
-  const ip = nextFreeAddress(builder.index, network);
+  const { index } = builder;
+  // The address continues that of the last server.
+  const last = index.by(Address, 'networkId', networkId).findLast((one) => isInSubnet(one.ip, network.cidr));
+  const ip = last
+    ? nextAddressAfter(last.ip, network.cidr, (one) => isUnclaimed(index, SERVER_ADDRESS, one))
+    : nextFreeAddress(index, network);
   if (ip !== undefined) builder.add(Address, ip, { serverId, networkId, ip });
 }
 

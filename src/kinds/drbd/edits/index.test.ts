@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { startEditor, type TestEditor } from '#tests/support/editor.ts';
 import { engine } from '#engine/engine.ts';
+import { startEditor, type TestEditor } from '#tests/support/editor.ts';
 
 function disks(): TestEditor {
   const editor = startEditor();
@@ -80,11 +80,11 @@ test('dual-primary and back leaves filesystem and protocol alone', () => {
   const editor = replicated();
   editor.act('r0', 'format-ext4');
   editor.act('r0', 'mount');
-  editor.act('r0', 'make-dual-primary');
+  editor.fill('r0', 'mode', 'dual-primary');
   expect(roles(editor)).toEqual(['r0 on alice: primary', 'r0 on bob: primary']);
   expect(editor.find('r0')).toMatchObject({ mode: 'dual-primary', protocol: 'C' });
   expect(editor.all('filesystem')).toMatchObject([{ fsType: 'ext4' }]);
-  editor.act('r0', 'make-single-primary');
+  editor.fill('r0', 'mode', 'single-primary');
   expect(roles(editor)).toEqual(['r0 on alice: primary', 'r0 on bob: secondary']);
 });
 
@@ -251,11 +251,6 @@ describe('refusals give a reason', () => {
         return editor.whyNotLink('/srv/volume', 'r0/1');
       },
       'bob is secondary for r0 and cannot open it. Make it the primary first.',
-    ],
-    [
-      'a resource without a pair',
-      () => startEditor().whyNotDrop('drbd-resource'),
-      'DRBD requires two servers that each have a free data disk, and the design has fewer than two. Add data disks first.',
     ],
   ])('%s', (_, ask, why) => {
     expect(ask(replicated())).toBe(why);

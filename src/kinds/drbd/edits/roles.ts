@@ -8,11 +8,10 @@ import type { EditContext } from '#kinds/contract/kind.ts';
 import { diskfulReplicas } from '../model/diskfulReplicas.ts';
 import { Replica, Resource, Volume } from '../model/elements.ts';
 
-/** The action that toggles dual-primary mode. A mounted resource has “Change storage to…” instead, which also changes its filesystem and mounts. */
+/** The action that toggles dual-primary mode. It leaves the filesystem and the protocol unchanged, for the rules to check. */
 export function modeAction(resource: Resource, index: DesignIndex): Action[] {
   const replicas = diskfulReplicas(resource.id, index);
-  const isMounted = index.by(Volume, 'resourceId', resource.id).some(({ id }) => mountsOf(index, id).length > 0);
-  if (replicas.length < 2 || isMounted) return [];
+  if (replicas.length < 2) return [];
   const toDual = resource.mode === 'single-primary';
   if (toDual && replicas.length > 2) return [];
   const edit = buildEdit(index.catalog, (builder) => {

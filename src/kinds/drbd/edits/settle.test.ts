@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { startEditor, type TestEditor } from '#tests/support/editor.ts';
 import { engine } from '#engine/engine.ts';
+import { startEditor, type TestEditor } from '#tests/support/editor.ts';
 
 /** The one-way template's cluster, with a third server. */
 function clusterOfThree(): TestEditor {
@@ -100,7 +100,7 @@ test.each(['alice', 'bob'])('single-primary keeps the server with the mount as t
   editor.fill('r0', 'mode', 'dual-primary');
   editor.fill('r0', 'mode', 'single-primary');
   expect(rolesOf(editor)).toEqual(before);
-  editor.act('r0', 'make-dual-primary');
-  editor.act('r0', 'make-single-primary');
+  editor.fill('r0', 'mode', 'dual-primary');
+  editor.fill('r0', 'mode', 'single-primary');
   expect(rolesOf(editor)).toEqual(before);
 });

@@ -44,7 +44,8 @@ export function dropVolume(target: ElementBase | undefined, context: EditContext
   const label = `Add a GlusterFS pool of ${formatNames(disks.flatMap(({ serverId }) => index.get(serverId) ?? []))}`;
   return choiceOf([
     disks.length > 0 ? addingMissing(label, poolOf(disks, index)) : undefined,
-    target ? addFilledPool(target, context) : allow('Add a GlusterFS pool with a volume', poolOf([], index)),
+    addFilledPool(target, context),
+    target ? undefined : allow('Add an empty GlusterFS pool with a volume', poolOf([], index)),
   ]);
 }
 
@@ -99,10 +100,10 @@ function idleDisks(site: Site | undefined, { index, managers }: EditContext): re
     .slice(0, idle.length - (idle.length % SET_SIZE));
 }
 
-function addFilledPool(target: ElementBase, context: EditContext): Verdict {
+function addFilledPool(target: ElementBase | undefined, context: EditContext): Verdict {
   const isPlace = isA(Site, target);
   return addingMissing(
-    `Add a GlusterFS pool of three new servers ${isPlace ? 'in' : 'for'} ${target.name}`,
+    `Add a GlusterFS pool of three new servers${target ? ` ${isPlace ? 'in' : 'for'} ${target.name}` : ''}`,
     (design, newId) => {
       let [poolId, volumeId] = ['', ''];
       const add = buildEdit(context.index.catalog, (builder) => {
@@ -111,7 +112,7 @@ function addFilledPool(target: ElementBase, context: EditContext): Verdict {
         fillBrickSet(builder, volumeId, { count: SET_SIZE });
       });
       const use = laterStep(context, (later) =>
-        isPlace ? later.drop({ move: poolId }, target.id) : provideStorage(volumeId, target, later),
+        isPlace ? later.drop({ move: poolId }, target.id) : target && provideStorage(volumeId, target, later),
       );
       return inSequence([add, use])(design, newId);
     },

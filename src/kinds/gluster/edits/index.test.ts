@@ -90,11 +90,6 @@ describe('refusals give a reason', () => {
       },
       'gv0 is already mounted on alice.',
     ],
-    [
-      'a disk dropped onto a volume',
-      (editor) => editor.whyNotDrop('disk-data', 'gv0'),
-      'Drop the disk onto a server, then link it to gv0.',
-    ],
   ])('%s', (_, ask, why) => {
     expect(ask(volume())).toBe(why);
   });

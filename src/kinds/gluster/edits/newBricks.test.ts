@@ -42,8 +42,7 @@ test('a brick uses a free data disk before a server is added', () => {
   expect(editor.all('server')).toHaveLength(1);
 });
 
-test('a brick is refused without a volume, on an OS disk, and twice on one server in a set', () => {
-  expect(startEditor().whyNotDrop('brick')).toBe('A brick requires a GlusterFS volume. Add one first.');
+test('a brick is refused on an OS disk, and twice on one server in a set', () => {
   const editor = emptyVolume();
   editor.drop('server');
   expect(editor.whyNotDrop('brick', 'vda on alice')).toContain('contains the operating system');

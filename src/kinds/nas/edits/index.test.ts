@@ -26,6 +26,6 @@ test('an export that moves to another filer gets an fsid that is free there', ()
   expect(new Set(fsids).size).toBe(2);
 });
 
-test('an export needs a filer or an NFS server', () => {
-  expect(startEditor().whyNotDrop('export')).toBe('An export requires a NAS filer or an NFS server. Add one first.');
+test('an export gets the filer that it lacks', () => {
+  expect(startEditor().whyNotDrop('export')).toBe('allowed: Add a NAS filer with an export');
 });

@@ -52,7 +52,7 @@ test('dropped on nothing or on the server, it serves the only mount that moves',
     expect(editor.find('NFS')).toMatchObject({ mountId: 'mount-alice-srv-kolab' });
   }
   expect(startEditor(templateDesign('drbd-cross-link')).whyNotDrop('nfs-server')).toBe(
-    'Drop the NFS server onto the mount to export.',
+    'allowed: Export /srv/ldap over NFS',
   );
 });
 

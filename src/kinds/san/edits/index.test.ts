@@ -50,6 +50,6 @@ test('a LUN with a cluster filesystem is mounted on each server', () => {
   expect(editor.all('mount')).toMatchObject([{ path: '/srv/data0' }, { path: '/srv/data0' }]);
 });
 
-test('a LUN needs an array', () => {
-  expect(startEditor().whyNotDrop('lun')).toBe('A LUN requires a SAN array. Add an array first.');
+test('a LUN gets the array that it lacks', () => {
+  expect(startEditor().whyNotDrop('lun')).toBe('allowed: Add a SAN array with a LUN');
 });

@@ -57,8 +57,8 @@ export async function editRound(page: Page, start: Design, round: number, addedI
     const known = ['[data-element$="-vdb"]', ...addedIds.map((one) => `[data-element="${one}"]`)];
     const selector = `${DIAGRAM} [aria-label^="Data Disk"]:not(${known.join(', ')})`;
     // Builds whose lines have no owners are older than the shortcuts with Alt.
-const isOlder = (await page.locator(`${DIAGRAM} [data-kind=arrow]:not([data-owners])`).count()) > 0;
-const timed = await timeEdit(page, isOlder ? 'd' : 'Alt+k', { selector, change: 1 });
+    const isOlder = (await page.locator(`${DIAGRAM} [data-kind=arrow]:not([data-owners])`).count()) > 0;
+    const timed = await timeEdit(page, isOlder ? 'd' : 'Alt+k', { selector, change: 1 });
     addedIds.push((await page.locator(selector).getAttribute('data-element')) ?? '');
     return timed;
   };

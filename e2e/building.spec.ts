@@ -44,7 +44,7 @@ test('a refused drop shows the reason during the drag and on release, and change
       { x: bob.x, y: bob.top + 8 },
       /Delete that element first/,
     ],
-    [await restOf(workbench.palette('disk-data')), { x: free.x, y: free.top + 4 }, /Drop it onto a server/],
+    [await restOf(workbench.palette('mount')), { x: free.x, y: free.top + 4 }, /Drop it onto a server/],
   ] as const;
   for (const [from, to, why] of drags) {
     await workbench.box(/^OS Disk, Disk in alice/).hover();

@@ -45,12 +45,12 @@ function command(words: string): Open {
 
 const OPENINGS: Readonly<Record<string, readonly Opening[]>> = {
   'an element': [
-    ['menu', 'Actions for bob', keys(bob, 'm')],
-    ['menu', 'Actions for kolab', keys((workbench) => workbench.box(/^kolab .*DRBD resource/), 'm')],
+    ['menu', 'Actions for bob', keys(bob, 'Alt+m')],
+    ['menu', 'Actions for kolab', keys((workbench) => workbench.box(/^kolab .*DRBD resource/), 'Alt+m')],
     ['textbox', 'New name for bob', keys(bob, 'F2')],
     ['textbox', 'New name for bob', keys((workbench) => row(workbench, /^bob, Server/), 'F2')],
-    ['dialog', 'Link Data Disk to', keys((workbench) => workbench.box(/^Data Disk, Disk in bob/), 'l')],
-    ['dialog', 'Move bob to', keys(bob, 'Shift+M')],
+    ['dialog', 'Link Data Disk to', keys((workbench) => workbench.box(/^Data Disk, Disk in bob/), 'Alt+l')],
+    ['dialog', 'Move bob to', keys(bob, 'Alt+Shift+M')],
     ['dialog', 'Add to bob', keys(bob, 'Insert')],
     [
       'dialog',

@@ -169,7 +169,7 @@ test('with hundreds of findings, only rows near the view are rendered, and the k
 test('F8 shows the finding over the full-screen diagram', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.box(/^bob, Server/).click({ position: { x: 40, y: 10 } });
-  await page.keyboard.press('f');
+  await page.keyboard.press('Alt+Shift+F');
   await expect.poll(() => page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
   const strip = workbench.part(testIds.findingStrip);
   await expect(strip).toHaveCount(0);
@@ -183,7 +183,7 @@ test('F8 shows the finding over the full-screen diagram', async ({ workbench, pa
   await page.keyboard.press('Control+c');
   const notice = workbench.part(testIds.diagram).getByRole('status').filter({ hasText: 'Copied' });
   await expect(notice, 'what the page says is seen there, too').toBeInViewport();
-  await page.keyboard.press('f');
+  await page.keyboard.press('Alt+Shift+F');
   await expect(strip).toHaveCount(0);
 });
 
@@ -191,7 +191,7 @@ test('the menu and the rename box of an element open over the full-screen diagra
   await workbench.startFrom('DRBD, single-primary');
   const isFull = (): Promise<boolean> => page.evaluate(() => document.fullscreenElement !== null);
   await workbench.box(/^bob, Server/).click({ position: { x: 40, y: 10 } });
-  await page.keyboard.press('f');
+  await page.keyboard.press('Alt+Shift+F');
   await expect.poll(isFull).toBe(true);
   await workbench.figure().locator(':focus').press('Alt+m');
   await workbench.part(testIds.menu).getByRole('menuitem', { name: 'Simulate failure' }).click();

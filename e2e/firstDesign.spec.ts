@@ -43,7 +43,7 @@ for (const [route, buttons] of [
     for (const name of buttons) await page.getByRole('button', { name }).click();
     await openHosts(workbench);
     await paste(page, SHEET);
-    await expect(hosts(page)).toContainText(/[34] example values left in this table/);
+    await expect(hosts(page)).toContainText(/[56] example values left in this table/);
     await hosts(page).getByRole('button', { name: 'Download bundle…' }).click();
     const dialog = page.getByRole('dialog', { name: 'Download bundle' });
     // The sheet has no subnets, sizes or usernames.

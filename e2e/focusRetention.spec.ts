@@ -81,7 +81,7 @@ test('what is chosen from the menu of an element leaves the focus where the elem
     await expect(page.locator('[role="menu"]:focus-within')).toBeVisible();
     await page.getByRole('menuitem', { name }).press('Enter');
   };
-  for (const entry of ['Link to… L', 'Move to… Shift+M']) {
+  for (const entry of ['Link to… Alt+L', 'Move to… Alt+Shift+M']) {
     await box.focus();
     await page.keyboard.press('Shift+F10');
     await choose(entry);

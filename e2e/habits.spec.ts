@@ -63,7 +63,6 @@ test('the storage of a cluster changes in one previewed step, and no button move
   await expect(dialog.getByRole('row', { name: /^Usable capacity/ })).toHaveText(/499.98 GiB500 GiB/);
   await expect(dialog.getByRole('row', { name: /^Data disk/ })).toHaveText(/20$/);
   await workbench.expectAccessible();
-  await page.screenshot({ path: '/tmp/p/s1.png' });
   await dialog.getByRole('button', { name: 'Apply' }).click();
   await expect(workbench.figure()).toContainText('SAN Array');
   await workbench.part(testIds.undo).click();
@@ -85,14 +84,11 @@ test('a pool of six goes from a sheet to the zip in at most 12 actions', async (
   await expect(page.getByPlaceholder('Paste here')).toBeFocused();
   await page.keyboard.press('ControlOrMeta+v');
   await expect(page.getByLabel(/^Column “BMC”/)).toBeVisible();
-  await page.screenshot({ path: '/tmp/p/s2.png' });
   await press('Apply changes');
-  await page.screenshot({ path: '/tmp/p/s3.png' });
   await press('Done');
   await workbench.palette('gluster-volume').click();
   await press('Download bundle…');
   const zip = await workbench.download(() => press('Download'));
-  console.log('ACTIONS', await actions());
   expect(await actions()).toBeLessThanOrEqual(12);
   const texts = Object.values(unzipSync(zip.bytes)).map((bytes) => strFromU8(bytes));
   expect(texts.join('')).toMatch(/volume create gv0 replica 3[^]{0,500}gfs06/);
@@ -119,10 +115,8 @@ test('Seafile takes at most 22 actions, names aside @full', async ({ workbench, 
   await link('HAProxy, Service', 'Seafile tier');
   for (const user of ['Seafile tier', 'Background tasks'])
     for (const store of Object.keys(stores)) await link(user, store);
-  await page.screenshot({ path: '/tmp/p/s4.png' });
   await expect(workbench.figure().locator('[data-line^="needs-"]')).toHaveCount(8);
   const svg = (await workbench.exportAs('SVG')).bytes.toString('utf8');
-  console.log('ACTIONS', (await actions()) - type.keys);
   expect((await actions()) - type.keys).toBeLessThanOrEqual(22);
   for (const text of ['Seafile #3', 'nginx #3', 'Memcached']) expect(svg).toContain(`>${text}`);
 });
@@ -149,10 +143,8 @@ test('Linode takes at most 32 actions, names aside @full', async ({ workbench, p
   await drop('floating-address', 'Database tier');
   await type('Floating IP (keepalived)');
   await drop('gluster-volume', 'Web tier');
-  await page.screenshot({ path: '/tmp/p/s5.png' });
   const svg = (await workbench.exportAs('SVG')).bytes.toString('utf8');
   // The choice from a list takes two clicks.
-  console.log('ACTIONS', (await actions()) - type.keys + 2);
   expect((await actions()) - type.keys + 2).toBeLessThanOrEqual(32);
   for (const text of ['HTTPS 443', 'wsrep', 'Floating IP', 'gluster3', 'web3', 'database3'])
     expect(svg).toContain(`>${text}`);

@@ -167,7 +167,7 @@ test('browser shortcuts are not intercepted, and single-key shortcuts can be tur
   await expect(page.getByRole('dialog').or(page.getByRole('menu'))).toHaveCount(0);
   await expect(workbench.part(testIds.undo)).toHaveAccessibleName(undo);
   await reach(workbench.part(testIds.outline).getByRole('treeitem'));
-  await page.keyboard.press('Alt+l');
+  await page.keyboard.press('l');
   await expect(workbench.part(testIds.outline).getByRole('treeitem', { name: /^LDAP/ })).toBeFocused();
   await page.keyboard.press('Shift+F10');
   await expect(page.getByRole('menu', { name: 'Actions for LDAP' })).toBeVisible();

@@ -50,7 +50,7 @@ test('keys that are pressed while the editor loads take effect in order', async 
   await workbench.open();
   await workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }).click();
   await expect(workbench.part(testIds.diagram)).toBeVisible();
-  for (const key of ['s', 'F2', 'd', 'b', 'Enter', 's', 's', 'Control+z']) await page.keyboard.press(key);
+  for (const key of ['Alt+s', 'F2', 'd', 'b', 'Enter', 'Alt+s', 'Alt+s', 'Control+z']) await page.keyboard.press(key);
   await expect(page.getByRole('img', { name: 'Loading the editor' })).toBeVisible();
   release();
   await expect(workbench.part(testIds.redo)).toHaveAccessibleName('Redo: Add a server');

@@ -98,7 +98,7 @@ test('a DRBD pair is built on the diagram and downloaded by keyboard alone', asy
     await choose('Insert', 'server', new RegExp(`^${host}, Server in Cluster 1`));
     await choose('Insert', 'data disk', new RegExp(`^Data Disk, Disk in ${host}`));
   }
-  await choose('l', 'Data Disk', /^Data Disk, Disk in bob/);
+  await choose('Alt+l', 'Data Disk', /^Data Disk, Disk in bob/);
   await choose('Insert', 'mount', /, Mount in bob/);
   await choose('Insert', 'imap', /^IMAP, Service in bob/);
   await tabTo(page.getByRole('button', { name: 'Download bundle…' }));

@@ -1,9 +1,9 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
+import { waitForFrames } from './frames.ts';
 import { restOf } from './gestures.ts';
 import { PHONE, show, smallTargets } from './phone.ts';
 import { Fingers } from './touchInput.ts';
-import { waitForFrames } from './frames.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
 test.use({ hasTouch: true, isMobile: true, viewport: { width: 1180, height: 820 } });
@@ -225,8 +225,8 @@ test('a finger scrolls the palette, and drags an item from it onto a server', as
   const first = await restOf(workbench.box(/^Kolab Server 1, Server/));
   await fingers.drag(item, { x: first.x, y: first.top + 8 });
   await expect(workbench.box(/^Data Disk, Disk in Kolab Server 1/)).toBeVisible();
-  await fingers.carry(item, await freePlace(workbench));
-  await expect(workbench.part(testIds.gesture)).toContainText('A disk must belong to a server. Drop it onto a server.');
+  await fingers.carry(await restOf(workbench.palette('mount')), await freePlace(workbench));
+  await expect(workbench.part(testIds.gesture)).toContainText('A mount must belong to a server.');
   await fingers.lift();
   await expect(workbench.box(/^Data Disk, /)).toHaveCount(2);
   await fingers.drag(item, { x: item.x, y: item.y - 90 });

@@ -165,7 +165,10 @@ test.describe('the open view', () => {
     await expect(page.getByRole('tab', { name: 'Failover', selected: true })).toBeVisible();
     await page.getByRole('button', { name: 'Export', exact: true }).click();
     await page.getByRole('button', { name: 'Copy view-only link' }).click();
-    await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
-    await expect(workbench.drawn(/^Data Disk, .*Primary, in bob/)).toBeVisible();
+    const link = await page.evaluate(() => navigator.clipboard.readText());
+    const viewer = await page.context().newPage();
+    await viewer.goto(link);
+    await expect(new Workbench(viewer).drawn(/^Data Disk, .*Primary, in bob/)).toBeVisible();
+    await viewer.close();
   });
 });

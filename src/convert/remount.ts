@@ -25,7 +25,12 @@ export function remount(builder: Builder, data: DataSet, storageId: ElementId, i
       }
       for (const mount of kept) {
         const name = NAMES_STORAGE.test(mount.name) ? mount.path : mount.name;
-        edit.patch(mount, { name, standbyIds, options: mount.options.filter((one) => GENERAL_OPTION.test(one)) });
+        edit.patch(mount, {
+          name,
+          standbyIds,
+          backup: mount.backup ?? mounts.find((one) => one.backup)?.backup,
+          options: mount.options.filter((one) => GENERAL_OPTION.test(one)),
+        });
       }
       // A shared mount does not move, so its address follows a service instead.
       const followsId = (isShared ? services[0]?.id : undefined) ?? first.id;
@@ -35,6 +40,8 @@ export function remount(builder: Builder, data: DataSet, storageId: ElementId, i
     }),
   );
   for (const { id } of kept) builder.link(id, storageId);
+  const sourceId = builder.index.find(Mount, first.id)?.sourceId ?? '';
+  builder.patch({ [sourceId]: { note: data.source.note } });
   const wasLocal = isA(Disk, data.storage);
   for (const service of services) {
     const place = isShared && !wasLocal ? service : { serverId: first.serverId, standbyIds: serverIds.slice(1) };

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { changeStorage } from '#convert/changeStorage.ts';
+import { patchElement } from '#core/edits/edit.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { engine } from '#engine/engine.ts';
@@ -15,7 +16,7 @@ import { startEditor } from '../support/editor.ts';
 const typesIn = (design) =>
   Object.values(design.elements)
     .map(({ type }) => type)
-    .sort();
+    .sort((a, b) => a.localeCompare(b));
 
 function expectConverts(design, from, to) {
   const after = converted(design, to);
@@ -31,7 +32,7 @@ function expectConverts(design, from, to) {
   expect(() => converted(after, to)).toThrow(/already/);
   // The template has two GlusterFS servers, and a new pool has three.
   const third = from === 'glusterfs' ? ['server', 'address', 'disk', 'disk', 'gluster-peer', 'brick'] : [];
-  expect(typesIn(converted(after, from))).toEqual([...typesIn(design), ...third].sort());
+  expect(typesIn(converted(after, from))).toEqual([...typesIn(design), ...third].sort((a, b) => a.localeCompare(b)));
 }
 
 test.each(CONVERSIONS)('%s becomes %s and back, and nothing unused is left', (from, to) =>
@@ -41,6 +42,15 @@ test.each(CONVERSIONS)('%s becomes %s and back, and nothing unused is left', (fr
 test('the mounts of a cluster share one new array', () => {
   const design = converted(designOf('drbd-cross-link'), 'san');
   expect(['san-array', 'lun', 'drbd-resource'].map((type) => elementsOf(design, type).length)).toEqual([1, 2, 0]);
+});
+
+test.each(['nas', 'glusterfs', 'san'])('the backup and the note of the data stay on %s', (to) => {
+  const design = designOf('postgresql-drbd');
+  const [{ id }] = elementsOf(design, 'filesystem');
+  const backedUp = patchElement(design, elementsOf(design, 'mount')[0].id, { backup: 'other-site' });
+  const after = converted(patchElement(backedUp, id, { note: 'Orders' }), to);
+  const { backup, sourceId } = elementsOf(after, 'mount').at(-1);
+  expect([backup, after.elements[sourceId].note]).toEqual(['other-site', 'Orders']);
 });
 
 test('an arrow and a view follow the storage that replaces theirs', () => {

@@ -39,20 +39,17 @@ const errorsOf = ({ design }: TestEditor): string[] =>
 const namesOf = (editor: TestEditor, type: string): string[] => editor.all(type).map(({ name }) => name);
 
 describe('a service gets the mount and the standby', () => {
+  const addLocal = (editor, server) => {
+    editor.drop('service-imap');
+    editor.move('IMAP', server);
+  };
+
   test.each<[string, (editor: TestEditor) => unknown]>([
+    ['when it is dropped on the server', (editor) => editor.drop('service-imap', 'alice')],
     ['when it is dropped on the replicated disk', (editor) => editor.drop('service-imap', 'vdb on alice')],
-    [
-      'when it is linked to the disk',
-      (editor) => (editor.drop('service-imap', 'alice'), editor.link('IMAP', 'vdb on alice')),
-    ],
-    [
-      'when the disk is linked to it',
-      (editor) => (editor.drop('service-imap', 'alice'), editor.link('vdb on bob', 'IMAP')),
-    ],
-    [
-      'when it is dragged onto the disk',
-      (editor) => (editor.drop('service-imap', 'bob'), editor.move('IMAP', 'vdb on alice')),
-    ],
+    ['when it is linked to the disk', (editor) => (addLocal(editor, 'alice'), editor.link('IMAP', 'vdb on alice'))],
+    ['when the disk is linked to it', (editor) => (addLocal(editor, 'alice'), editor.link('vdb on bob', 'IMAP'))],
+    ['when it is dragged onto the disk', (editor) => (addLocal(editor, 'bob'), editor.move('IMAP', 'vdb on alice'))],
   ])('%s', (_, gesture) => {
     const editor = drbdPair();
     gesture(editor);

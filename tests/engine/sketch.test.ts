@@ -249,7 +249,7 @@ describe('tiers', () => {
   test('deleting a tier or leaving it loses no dependency', () => {
     const editor = startEditor(designOf('web-application'));
     editor.move('web3');
-    expect(dependenciesOf(editor, 'Web #3')).toEqual(['PostgreSQL']);
+    expect(dependenciesOf(editor, 'Web 3')).toEqual(['PostgreSQL']);
     editor.remove('Web tier');
     expect(dependenciesOf(editor, 'Load balancers')).toEqual(['Web 1', 'Web 2']);
     expect(dependenciesOf(editor, 'Web 1')).toEqual(['PostgreSQL']);

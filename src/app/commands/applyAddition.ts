@@ -8,6 +8,7 @@ import { useDiagramStyle } from '../state/diagramStyle.ts';
 import { selectLine } from '../state/selectedLine.ts';
 import { patchShownView, shownView } from '../state/shownView.ts';
 import { applyVerdict, currentDesign, select, shownPosition, useEditor } from '../state/store.ts';
+import { isInElementPane } from '../ui/isInElementPane.ts';
 
 /** Applies an edit that adds elements, then reveals and selects the main new one. A mere move keeps the selection. Returns true if applied. */
 export function applyAddition(verdict: Verdict, item?: string): boolean {
@@ -24,6 +25,9 @@ export function applyLink(verdict: Verdict, fromId: ElementId): void {
   const before = currentDesign();
   if (!applyGesture(withVisibleDependencies(verdict))) return;
   const line = addedLine(before, currentDesign());
+  // The next keys are for the line.
+  if (line && !isInElementPane(document.activeElement) && document.activeElement instanceof HTMLElement)
+    document.activeElement.blur();
   if (line) selectLine({ ...line, isNew: true });
   else select([fromId].filter((id) => currentDesign().elements[id]));
 }

@@ -4,6 +4,7 @@ import { selectedLine } from '../state/selectedLine.ts';
 import { selectedElement } from '../state/selection.ts';
 import { currentDesign, useEditor } from '../state/store.ts';
 import type { KeyPress } from '../ui/formatShortcut.ts';
+import { areSingleKeysEnabled } from '../ui/singleKeys.ts';
 import { boxElement } from './focusBox.ts';
 import { editLineText } from './lineCommands.ts';
 
@@ -18,7 +19,8 @@ export function editSelectedText(typed?: string, pointedAt?: EventTarget | null)
 /** A letter or digit starts a new text for the one selected thing, and so does the slash of a path. True if the key did. */
 export function typeOverSelection({ key, shiftKey, ctrlKey, metaKey, altKey }: KeyPress): boolean {
   const { selection } = useEditor.getState();
-  if (ctrlKey || metaKey || altKey || (selection.length !== 1 && !selectedLine())) return false;
+  if (ctrlKey || metaKey || altKey || !areSingleKeysEnabled() || (selection.length !== 1 && !selectedLine()))
+    return false;
   const isPath = key === '/' && currentDesign().elements[selection[0] ?? '']?.name.startsWith('/');
   return (/^\p{L}$/u.test(key) || (/^\d$/.test(key) && !shiftKey) || isPath === true) && editSelectedText(key);
 }

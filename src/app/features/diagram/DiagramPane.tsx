@@ -13,6 +13,7 @@ import { drawSample, SAMPLE } from '#diagram/legend/drawSample.ts';
 import { paletteOf, type DiagramAppearance, type DrawingTheme } from '#diagram/model/theme.ts';
 import { frameOf } from '#diagram/tiles/frameOf.ts';
 import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
+import { lineElement } from '../../commands/focusBox.ts';
 import { showFindingsOf } from '../../commands/showFindingsOf.ts';
 import { lazyWithPreload } from '../../components/lazyWithPreload.tsx';
 import { reportDiagramBusy } from '../../state/afterDiagram.ts';
@@ -239,6 +240,7 @@ function openDiagramMenu(event: MouseEvent): void {
 function openMenuAt(target: EventTarget, at: { readonly x: number; readonly y: number }): void {
   const [elementId, line] = [elementAt(target), lineAt(target)];
   if (line && !useEditor.getState().selection.includes(elementId ?? '')) selectLine(line);
+  if (line) lineElement(line)?.focus({ preventScroll: true });
   openMenu({ elementId, line, ...at }, useEditor.getState().selection);
 }
 

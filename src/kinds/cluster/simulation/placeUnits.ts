@@ -6,7 +6,7 @@ import { placementOf, type Placement, type SimulationState } from '#core/model/s
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import { INFINITY, readScore } from '#formats/pacemaker/cib.ts';
 import { effectiveCib } from '../model/effectiveCib.ts';
-import { Cluster } from '../model/elements.ts';
+import type { Cluster } from '../model/elements.ts';
 import { importedCibOf } from '../model/importedCib.ts';
 import type { MergedCib } from '../model/mergeCib.ts';
 import type { Unit } from '../model/units.ts';

@@ -6,7 +6,7 @@ import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
 import { fail, succeed } from '#core/result.ts';
 import type { CellCodec, HostCell, HostColumn } from '#kinds/contract/hostCell.ts';
 import { Site } from '../model/elements/places.ts';
-import { Server } from '../model/elements/server.ts';
+import type { Server } from '../model/elements/server.ts';
 import { COLUMN_RANK, hostRow } from './hostTableParts.ts';
 
 type Scale = 'site' | 'rack';

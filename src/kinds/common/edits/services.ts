@@ -7,7 +7,7 @@ import type { ResourceManager } from '#core/resources/managedResource.ts';
 import type { ManagerInfo } from '#kinds/contract/kind.ts';
 import { candidateServersOf, isBelow } from '../model/dataMount.ts';
 import { Mount, Service } from '../model/elements/index.ts';
-import { Server } from '../model/elements/server.ts';
+import type { Server } from '../model/elements/server.ts';
 import { presetOf, type Role } from '../model/servicePresets.ts';
 import { possibleStandbysOf, standbysIn } from './failoverServers.ts';
 import { addServerAmong } from './servers.ts';

@@ -10,8 +10,8 @@ import {
   joinNetwork,
   PATHS,
   Server,
-  Network,
   addServerAmong,
+  type Network,
 } from '#kinds/common/index.ts';
 import { bricksOf, bricksPerSet } from '../model/brickSets.ts';
 import { VOLUME_NAME } from '../model/claims.ts';

@@ -1,13 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { patchElement } from '../../src/core/edits/edit.ts';
+import { plainMeaning } from '../../src/core/edits/verdict.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import type { DrawingItem } from '../../src/diagram/drawing/drawing.ts';
 import type { DrawingStyle } from '../../src/diagram/model/theme.ts';
 import { engine } from '../../src/engine/engine.ts';
+import { everyNth, sample } from '../support/full.ts';
 import { templateNamed } from './drawingOf.ts';
 import { exportDot, hiding, importedDot } from './importedDot.ts';
 import { tiledDrawingOf } from './tiledDrawingOf.ts';
-import { everyNth, sample } from '../support/full.ts';
 
 const LAYERS = engine.kinds.flatMap((kind) => kind.layers.map(({ id }) => id));
 const EMPTY = hiding(engine.newDesign('Empty'), LAYERS);
@@ -21,7 +22,7 @@ interface Addition {
 function drop(design: Design, item: string, targetId?: string): Addition | undefined {
   const verdict = engine.dropVerdict(design, { new: item }, targetId);
   if (!verdict.ok) return undefined;
-  const after = verdict.edit(design, (type) => `${type}-new-${(count += 1)}`);
+  const after = (plainMeaning(verdict) ?? verdict).edit(design, (type) => `${type}-new-${(count += 1)}`);
   return { design: after, ids: Object.keys(after.elements).filter((id) => !Object.hasOwn(design.elements, id)) };
 }
 

@@ -156,3 +156,13 @@ export function designOfDependencies(servers: number): Design {
   const title = `${pairs.title} with dependencies`;
   return putElements({ ...pairs, title, view: { ...pairs.view, hiddenLayers } }, [users, ...services]);
 }
+
+/** DOT for a tree of boxes in frames of ten, with some lines between neighbors. */
+export function sketchOfBoxes(count: number): string {
+  const lines = Array.from({ length: count }, (_, at) => [
+    `subgraph cluster_${Math.floor(at / 10)} { label="Zone ${Math.floor(at / 10)}"; n${at} [label="System ${at}"] }`,
+    ...(at > 0 ? [`n${Math.floor((at - 1) / 3)} -> n${at}`] : []),
+    ...(at > 12 && at % 2 === 1 ? [`n${at - 1 - ((7 * at) % 11)} -> n${at}`] : []),
+  ]);
+  return `digraph {\n${lines.flat().join('\n')}\n}\n`;
+}

@@ -1,3 +1,4 @@
+import { Disk } from '#kinds/common/index.ts';
 import type { Browser, Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
 import type { Design } from '../src/core/model/design.ts';
@@ -54,7 +55,12 @@ export async function editRound(page: Page, start: Design, round: number, addedI
     await select();
     await page.locator(server).focus();
     // Other disks may come into view, so the new one is recognized by its unknown id.
-    const known = ['[data-element$="-vdb"]', ...addedIds.map((one) => `[data-element="${one}"]`)];
+    const known = [
+      '[data-element$="-vdb"]',
+      ...[...dataDisksOf(start).flatMap((disk) => (disk.id.endsWith('-vdb') ? [] : disk.id)), ...addedIds].map(
+        (one) => `[data-element="${one}"]`,
+      ),
+    ];
     const selector = `${DIAGRAM} [aria-label^="Data Disk"]:not(${known.join(', ')})`;
     // Builds whose lines have no owners are older than the shortcuts with Alt.
     const isOlder = (await page.locator(`${DIAGRAM} [data-kind=arrow]:not([data-owners])`).count()) > 0;
@@ -92,6 +98,7 @@ export async function editRound(page: Page, start: Design, round: number, addedI
 }
 
 async function timeEdit(page: Page, key: string, evidence: Evidence): Promise<TimedChange> {
+  await page.locator(`${PANE} [aria-busy="false"]`).waitFor();
   const before = await takeSnapshot(page, DIAGRAM);
   const time = await timeKey(page, key, evidence);
   return { time, before, after: await takeSnapshot(page, DIAGRAM) };
@@ -105,18 +112,19 @@ function withDisk(design: Design, serverId: string, diskId: string): Design {
 
 /** The id of a server with data disks that is in view. Separate pairs take turns. */
 async function serverInView(page: Page, design: Design, round: number): Promise<string> {
-  const ids = await page.locator(DIAGRAM).evaluate((svg) => {
+  const inView = await page.locator(DIAGRAM).evaluate((svg) => {
     const pane = svg.getBoundingClientRect();
-    return [...svg.querySelectorAll<SVGGElement>('[data-element^="server-alice"], [data-element^="server-node"]')]
+    return [...svg.querySelectorAll<SVGGElement>('[data-element^="server-"]')]
       .filter((card) => {
         const { left, right, top, bottom } = card.getBoundingClientRect();
         return left >= pane.left && right <= pane.right && bottom > pane.top + 40 && top < pane.bottom - 40;
       })
       .map((card) => card.dataset['element'] ?? '');
   });
+  const ids = inView.filter((id) => /^server-(alice|node)/.test(id));
   // The cards of one cluster have the same height, so only more disks on the same server change its layout.
   const edited = ids.find((id) => id.startsWith('server-node') && design.elements[id]?.name.endsWith('x'));
-  const id = edited ?? ids[round % ids.length];
+  const id = edited ?? ids[round % ids.length] ?? inView[0];
   if (id === undefined) throw new Error('No server is in view.');
   return id;
 }
@@ -126,4 +134,21 @@ async function findCommand(page: Page, words: string): Promise<void> {
   await page.keyboard.press('Control+k');
   await page.locator('dialog[open] input').fill(words);
   await page.locator('dialog[open] [role="option"][aria-selected="true"]', { hasText: words }).waitFor();
+}
+
+function dataDisksOf(design: Design): Disk[] {
+  return engine
+    .analyze(design)
+    .index.all(Disk)
+    .filter(({ purpose }) => purpose !== 'os');
+}
+
+/** Moves the selection from a server to the next item with the arrow key. */
+export async function timeSelection(page: Page, design: Design, round: number): Promise<number> {
+  const id = await serverInView(page, design, round);
+  const server = `${DIAGRAM} [data-element="${id}"]`;
+  await page.locator(server).dispatchEvent('click', { detail: 1 });
+  await page.locator(`[id="${id}-name"]`).waitFor();
+  await page.locator(server).focus();
+  return timeKey(page, 'ArrowDown', { selector: `${server}[aria-pressed="true"]`, change: -1 });
 }

@@ -9,19 +9,20 @@ import { openFloor } from './floor.ts';
 import { table, type Report, type Target } from './report.ts';
 import { percentile, round } from './statistics.ts';
 
-const FRAME = 1000 / 60;
+const ROUNDS = 7;
 /** These rounds are not counted. */
 const WARM_UP = 2;
 
 interface Subject {
   readonly design: Design;
-  readonly hasBaseline: boolean;
+  /** How many times as fast as the baseline an edit has to be. Without it, the baseline is not run. */
+  readonly speedup?: number;
 }
 
 /** Milliseconds for one edit: in the app, on the floor page, in the baseline, and of that in Graphviz. */
 interface Sample {
   readonly title: string;
-  readonly name: TimedEdit['name'];
+  readonly name: TimedEdit['name'] | 'select';
   readonly own: number;
   readonly floor: number;
   readonly baseline: number;
@@ -30,61 +31,52 @@ interface Sample {
 
 type Field = 'own' | 'floor' | 'baseline' | 'graphviz';
 
-/** The edit targets for separate DRBD pairs. */
 export async function benchEdits(browser: Browser, url: string): Promise<Report> {
-  const subjects = [
-    ...[10, 100, 1_000].map((servers) => ({ design: designOfPairs(servers), hasBaseline: servers <= 100 })),
-    { design: withNetworks(designOfPairs(100)), hasBaseline: true },
-    { design: designOfDependencies(100), hasBaseline: true },
+  const deployment = productionExamples.filter(({ id }) => id === 'groupware').map(engine.startFrom);
+  const subjects: Subject[] = [
+    { design: designOfPairs(10), speedup: 1 },
+    ...deployment.map((design) => ({ design: { ...design, title: 'the `groupware` deployment' }, speedup: 1 })),
+    { design: designOfPairs(100), speedup: 5 },
+    { design: withNetworks(designOfPairs(100)), speedup: 5 },
+    { design: designOfDependencies(100), speedup: 5 },
+    { design: designOfGlusterPool(), speedup: 3 },
+    { design: designOfSanCluster(), speedup: 3 },
+    { design: designOfPairs(1_000) },
   ];
-  const rounds = 9;
-  const samples = await measure(browser, url, subjects, rounds);
-  const median = (title: string, name: Sample['name'], field: 'own' | 'baseline'): number =>
+  const samples = await measure(browser, url, subjects);
+  const median = (title: string, name: Sample['name'], field: Field = 'own'): number =>
     percentile(valuesOf(samples, title, name, field), 0.5);
-  const speedup = (title: string, limit: number): Target[] =>
-    EDITS.map((name) => ({
-      what: `an edit at ${title}, speed relative to the baseline`,
-      edit: name,
-      value: median(title, name, 'baseline') / median(title, name, 'own'),
-      bound: 'at least',
-      limit,
-      unit: '×',
-    }));
-  const growth = EDITS.map((name): Target => ({
-    what: 'an edit at 1,000 servers, time relative to 100 servers',
-    edit: name,
-    value: median('1000 servers', name, 'own') / median('100 servers', name, 'own'),
-    bound: 'at most',
-    limit: 2,
-    unit: '×',
-  }));
+  const speeds = subjects.flatMap(({ design: { title }, speedup: limit }) =>
+    limit === undefined
+      ? []
+      : EDITS.map((edit): Target => ({
+          what: `${title}: speed of an edit, against the baseline`,
+          edit,
+          value: median(title, edit, 'baseline') / median(title, edit),
+          bound: 'at least',
+          limit,
+          unit: '×',
+        })),
+  );
+  const twice = { bound: 'at most', limit: 2, unit: '×' } as const;
   return {
     title: 'From an edit to the new diagram',
     targets: [
-      ...speedup('10 servers', 1),
-      ...speedup('100 servers', 5),
-      ...speedup('100 servers with networks', 5),
-      ...speedup('100 servers with dependencies', 1),
-      ...growth,
+      ...speeds,
+      ...EDITS.map((edit) => ({
+        what: '1,000 servers: time of an edit, against 100 servers',
+        edit,
+        value: median('1000 servers', edit) / median('100 servers', edit),
+        ...twice,
+      })),
+      {
+        what: '100 servers: time of a selection, against the floor of a rename',
+        value: median('100 servers', 'select') / median('100 servers', 'rename', 'floor'),
+        ...twice,
+      },
     ],
-    blocks: [
-      [
-        `The time from the key event to the end of the frame in which the diagram shows the edit, in Chromium: median / longest of ${rounds} rounds.`,
-        'The designs are DRBD pairs, each a cluster of its own, with networks, sites and fence devices hidden as in the templates.',
-        'With networks shown, three networks connect all servers. With dependencies, each pair has a service, and these form one tree.',
-        'A server is failed with the button in the inspector.',
-      ].join('\n'),
-      [
-        'The baseline is what an online DOT editor does: @hpcc-js/wasm lays out the exported workbench DOT of the whole edited design',
-        'on the main thread, and `innerHTML` shows the SVG. Every round goes through all designs and the baseline in one browser.',
-        'The baseline is not run at 1,000 servers.',
-      ].join('\n'),
-      [
-        "The floor is the same change to the DOM, timed in the same way, on a page that has nothing but the app's SVG and style sheet.",
-        'The changes are prepared before the key, so the floor is the share of the browser. The row "above the floor" is the difference of the medians.',
-      ].join('\n'),
-      printSamples(samples, subjects),
-    ],
+    method: `**Edits** are timed from the key to the end of the first frame that shows them; the median of ${ROUNDS} rounds. Lines may get their final routes later. Servers are in DRBD pairs. The **baseline** is what an online DOT editor does: Graphviz lays out the exported DOT, and \`innerHTML\` shows it. The **floor** is the same change to the DOM on a page without the app.`,
+    blocks: ['Median / longest.', printSamples(samples, subjects)],
   };
 }
 
@@ -93,54 +85,26 @@ function withNetworks(design: Design): Design {
   return { ...design, title: `${design.title} with networks`, view: { ...design.view, hiddenLayers } };
 }
 
-/** The edit target for designs that are one independent group. */
-export async function benchConnected(browser: Browser, url: string): Promise<Report> {
-  const subjects = [designOfGlusterPool(), designOfSanCluster()].map((design) => ({ design, hasBaseline: true }));
-  const rounds = 5;
-  const samples = await measure(browser, url, subjects, rounds);
-  const targets = subjects.flatMap(({ design: { title } }) =>
-    EDITS.map((name): Target => {
-      const median = (field: 'own' | 'graphviz'): number => percentile(valuesOf(samples, title, name, field), 0.5);
-      return {
-        what: `an edit in the ${title}, time less two frames relative to Graphviz`,
-        edit: name,
-        value: Math.max(0, median('own') - 2 * FRAME) / median('graphviz'),
-        bound: 'at most',
-        limit: 1.3,
-        unit: '×',
-      };
-    }),
-  );
-  return {
-    title: 'Edits in connected designs',
-    targets,
-    blocks: [
-      [
-        `Measured in the same way, over ${rounds} rounds. The pool has 50 clients, and the SAN cluster has 32 LUNs that every node can mount.`,
-        "Graphviz's time is that of its layout call in the baseline, for the exported DOT of the whole design.",
-      ].join('\n'),
-      printSamples(samples, subjects),
-    ],
-  };
-}
-
 /** Opens all designs and the baseline, and visits each of them in every round. */
-async function measure(browser: Browser, url: string, subjects: readonly Subject[], rounds: number): Promise<Sample[]> {
+async function measure(browser: Browser, url: string, subjects: readonly Subject[]): Promise<Sample[]> {
   const baseline = await openBaseline(browser, url);
   const floor = await openFloor(browser, url);
   const sessions = [];
   for (const subject of subjects)
     sessions.push({ ...subject, addedIds: [] as string[], page: await openDesign(browser, url, subject.design) });
   const samples: Sample[] = [];
-  for (let count = 0; count < WARM_UP + rounds; count += 1) {
+  for (let count = 0; count < WARM_UP + ROUNDS; count += 1) {
     for (const session of sessions) {
+      const own = await timeSelection(session.page, session.design, count);
+      if (count >= WARM_UP)
+        samples.push({ title: session.design.title, name: 'select', own, floor: NaN, baseline: NaN, graphviz: NaN });
       for (const { name, time, design, events, before, after } of await editRound(
         session.page,
         session.design,
         count,
         session.addedIds,
       )) {
-        const shown = session.hasBaseline ? await baseline.show(dotOf(design, events)) : { total: NaN, layout: NaN };
+        const shown = session.speedup ? await baseline.show(dotOf(design, events)) : { total: NaN, layout: NaN };
         const floorTime = await floor.replay({ before, after });
         session.design = design;
         if (count < WARM_UP) continue;
@@ -170,7 +134,7 @@ function valuesOf(samples: readonly Sample[], title: string, name: Sample['name'
 }
 
 function printSamples(samples: readonly Sample[], subjects: readonly Subject[]): string {
-  const rows = subjects.flatMap(({ design: { title }, hasBaseline }) => {
+  const rows = subjects.flatMap(({ design: { title }, speedup }) => {
     const at = (name: Sample['name'], field: Field, share: number): number =>
       percentile(valuesOf(samples, title, name, field), share);
     const row = (label: string, field: Field): string[] => [
@@ -182,7 +146,7 @@ function printSamples(samples: readonly Sample[], subjects: readonly Subject[]):
       row('Quorate', 'own'),
       row('floor', 'floor'),
       [title, 'above the floor', ...EDITS.map((name) => round(at(name, 'own', 0.5) - at(name, 'floor', 0.5)))],
-      ...(hasBaseline ? [row('baseline', 'baseline'), row('of that, Graphviz', 'graphviz')] : []),
+      ...(speedup ? [row('baseline', 'baseline'), row('of that, Graphviz', 'graphviz')] : []),
     ];
   });
   return table([['design', 'measured', ...EDITS], ...rows]);

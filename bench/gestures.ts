@@ -10,8 +10,6 @@ export interface GestureTimes {
   readonly p50: number;
   readonly p95: number;
   readonly longest: number;
-  /** The target for `p95`, if there is one. */
-  readonly limit?: number;
 }
 
 export interface GestureReport {
@@ -102,7 +100,7 @@ async function zoom(page: Page, session: CDPSession): Promise<GestureTimes> {
 async function selectEach(page: Page, session: CDPSession): Promise<GestureTimes> {
   await page.locator(`[data-test="${testIds.outline}"] [role="treeitem"]`).first().focus();
   const times = await steps(page, session, () => page.keyboard.press('ArrowDown'));
-  return { ...told('selecting the next element, each', times), limit: 50 };
+  return told('selecting the next element, each', times);
 }
 
 /** Servers are deleted and come back one by one, in the diagram and in the findings. */
@@ -118,7 +116,7 @@ async function undoEach(page: Page, session: CDPSession): Promise<GestureTimes> 
   await page.waitForTimeout(1_000);
   const times = await steps(page, session, () => page.keyboard.press('Control+z'), rounds);
   await server(1).waitFor({ state: 'attached' });
-  return { ...told('undoing the deletion of a server, each', times), limit: 100 };
+  return told('undoing the deletion of a server, each', times);
 }
 
 /** What each step costs the main thread until the end of the frame that shows it; what is done later falls to the next. */

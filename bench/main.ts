@@ -8,7 +8,7 @@ import { preview } from 'vite';
 import { findBrowser } from '../scripts/findBrowser.mjs';
 import { compareBuilds } from './compareBuilds.ts';
 import { PAGE_PARTS, PARTS, type Part } from './parts.ts';
-import { printReports, type Report } from './report.ts';
+import { type Report } from './report.ts';
 import { round } from './statistics.ts';
 
 /**
@@ -80,8 +80,9 @@ async function runParts(parts: readonly (readonly [name: string, run: Part])[]):
         console.log(`  ${what}${edit ? `, ${edit}` : ''}: ${round(value)} ${unit}`);
       console.log(`  ${Math.round((performance.now() - started) / 1000)} s`);
     }
-    const text = printReports(currentCommit(), machine(browser.version()), reports);
-    console.log(`\n${text}`);
+    await writeFile(RAW_RESULTS, printRawResults(reports));
+    const text = printPage(currentCommit(), machine(browser.version()), reports);
+    console.log(`\n${printRawResults(reports)}\n${text}`);
     return text;
   } finally {
     await browser.close();

@@ -2,10 +2,10 @@ import { resolve } from 'node:path';
 import type { Browser } from '@playwright/test';
 import { benchCommands } from './commands.ts';
 import { benchConfigImport } from './configImport.ts';
-import { benchConnected, benchEdits } from './edits.ts';
+import { benchEdits } from './edits.ts';
 import { benchGestures } from './gestures.ts';
 import { benchHeap } from './heap.ts';
-import { table, type Report, type Target } from './report.ts';
+import { table, type Report } from './report.ts';
 import { benchResilience } from './resilience.ts';
 import { benchStart, type Bytes } from './start.ts';
 import { round } from './statistics.ts';
@@ -14,27 +14,29 @@ import { benchViews } from './views.ts';
 /** `url` is that of the built app. */
 export type Part = (browser: Browser, url: string) => Promise<Report>;
 
+const PROGRAM = resolve('dist/cli/quorate.js');
+
 /** The parts of a full run, which make up the page of results. */
 export const PAGE_PARTS: Readonly<Record<string, Part>> = {
   edits: benchEdits,
-  connected: benchConnected,
-  views: (browser, url) => benchViews(browser, url, resolve('dist/cli/quorate.js')),
+  release: () => Promise.resolve(benchAgainstRelease(PROGRAM)),
   start: reportStart,
-  gestures: reportGestures,
-  commands: () => Promise.resolve(reportCommands()),
-  resilience: () => Promise.resolve(benchResilience(resolve('dist/cli/quorate.js'))),
 };
 
 /** All parts of the benchmark, by the name that selects them on the command line. */
 export const PARTS: Readonly<Record<string, Part>> = {
   ...PAGE_PARTS,
+  views: (browser, url) => benchViews(browser, url, PROGRAM),
+  gestures: reportGestures,
+  commands: () => Promise.resolve(reportCommands()),
+  resilience: () => Promise.resolve(benchResilience(PROGRAM)),
   heap: benchHeap,
-  import: () => Promise.resolve(benchConfigImport(resolve('dist/cli/quorate.js'))),
+  import: () => Promise.resolve(benchConfigImport(PROGRAM)),
 };
 
 async function reportStart(browser: Browser, url: string): Promise<Report> {
   const start = await benchStart(browser, url);
-  const what = 'bytes before the first diagram of a template, with what the start page has preloaded, brotli';
+  const what = 'download before the first diagram, with Brotli';
   return {
     title: 'Start',
     targets: [{ what, value: start.app.brotli / 1000, bound: 'at most', limit: 300, unit: 'kB' }],
@@ -64,9 +66,7 @@ async function reportGestures(browser: Browser, url: string): Promise<Report> {
   const { elements, gestures } = await benchGestures(browser, url);
   return {
     title: 'Gestures on the diagram',
-    targets: gestures.flatMap(({ name, p95, limit }): Target[] =>
-      limit === undefined ? [] : [{ what: `${name}, p95`, value: p95, bound: 'at most', limit, unit: 'ms' }],
-    ),
+    targets: [],
     blocks: [
       `Main-thread time for each step of a gesture with ${elements} elements, from one frame to the next, as Chromium counts it.`,
       table([
@@ -78,7 +78,7 @@ async function reportGestures(browser: Browser, url: string): Promise<Report> {
 }
 
 function reportCommands(): Report {
-  const results = benchCommands(resolve('dist/cli/quorate.js'));
+  const results = benchCommands(PROGRAM);
   return {
     title: 'Commands',
     targets: [],

@@ -16,21 +16,29 @@ export interface Target {
 export interface Report {
   readonly title: string;
   readonly targets: readonly Target[];
-  /** Markdown blocks: the method and the figures. */
+  /** A paragraph for the page of results. */
+  readonly method?: string;
+  /** The raw figures, as Markdown blocks. */
   readonly blocks: readonly string[];
 }
 
-/** The results as a Markdown page: the targets, then a section for each part with its method. */
-export function printReports(commit: string, machine: string, reports: readonly Report[]): string {
-  const targets = reports.flatMap((report) => report.targets);
+/** The page of results: the targets and the method. */
+export function printPage(commit: string, machine: string, reports: readonly Report[]): string {
   const blocks = [
     '# Performance',
-    'The benchmark measures how long an edit takes to reach the diagram, how fast the app loads, and how the commands scale with the size of a design. Each section gives its method and its figures.',
-    `One run of \`npm run bench\` at commit ${commit}, on ${machine}. Times are in milliseconds; one frame is 16.7 ms.`,
-    ...printTargets(targets),
-    ...reports.flatMap(({ title, blocks: own }) => [`## ${title}`, ...own]),
+    ...printTargets(reports.flatMap(({ targets }) => targets)),
+    '## Method',
+    `One run of \`npm run bench\` at commit ${commit}, on ${machine}. It writes the raw times to \`${RAW_RESULTS}\`.`,
+    ...reports.flatMap(({ method }) => method ?? []),
   ];
   return `${blocks.join('\n\n')}\n`;
+}
+
+/** Git ignores this file. */
+export const RAW_RESULTS = 'bench/results.md';
+
+export function printRawResults(reports: readonly Report[]): string {
+  return `${['Times are in milliseconds.', ...reports.flatMap(({ title, blocks }) => [`## ${title}`, ...blocks])].join('\n\n')}\n`;
 }
 
 function printTargets(targets: readonly Target[]): string[] {
@@ -39,8 +47,7 @@ function printTargets(targets: readonly Target[]): string[] {
     targets.filter((one) => one.what === what),
   );
   return [
-    '## Targets',
-    `${groups.filter((group) => group.every(isMet)).length} of ${groups.length} targets are met. A target for several edits is met only if each of them meets it.`,
+    `${groups.filter((group) => group.every(isMet)).length} of ${groups.length} targets are met. A row is met only if each of its figures is.`,
     table([['what', 'target', 'measured', 'result'], ...groups.map(targetRow)]),
   ];
 }
@@ -54,7 +61,7 @@ function targetRow(targets: readonly Target[]): string[] {
   const figures = targets.map(({ edit, value, limit, unit }) => {
     // Rounding must not make a missed target look met.
     const figure = Number(round(value)) === limit ? value.toPrecision(4) : round(value);
-    return `${edit === undefined ? '' : `${edit}: `}${figure} ${unit}`;
+    return `${edit === undefined ? '' : `${edit} `}${figure}${edit === undefined ? ` ${unit}` : ''}`;
   });
   return [
     ...targets.slice(0, 1).flatMap(({ what, bound, limit, unit }) => [what, `${bound} ${limit} ${unit}`]),

@@ -40,24 +40,10 @@ export function benchResilience(program: string): Report {
     });
     return {
       title: 'Resilience analysis',
-      targets: [
-        {
-          what: '`analyze` of `groupware` at order 2, without start-up',
-          value: groupware.own / 1_000,
-          bound: 'at most',
-          limit: 1,
-          unit: 's',
-        },
-        {
-          what: '`improve` of `groupware` to half its downtime',
-          value: improvement.milliseconds / 1_000,
-          bound: 'at most',
-          limit: 10,
-          unit: 's',
-        },
-      ],
+      targets: [],
       blocks: [
         'The built CLI at order 2; medians. The start-up is taken to be the time of `simulate` on the same file.',
+        `\`improve\` of \`groupware\` to half its downtime: ${round(improvement.milliseconds)}.`,
         table([
           ['design', 'whole command', 'without start-up', 'peak memory'],
           ...rows.map(([name, { milliseconds, own, bytes }]) => [

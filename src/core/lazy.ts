@@ -55,3 +55,16 @@ export function memoizeText<V>(parse: (text: string) => V): (text: string) => V 
     return value;
   };
 }
+
+/** Caches the results of a function for each owner object, held weakly, and each further argument. */
+export function memoizeFor<Owner extends object, Key, V>(
+  compute: (owner: Owner, key: Key) => V,
+): (owner: Owner, key: Key) => V {
+  const cacheOf = memoize((_owner: Owner) => new Map<Key, V>());
+  return (owner, key) => {
+    const cache = cacheOf(owner);
+    let value = cache.get(key);
+    if (value === undefined && !cache.has(key)) cache.set(key, (value = compute(owner, key)));
+    return value as V;
+  };
+}

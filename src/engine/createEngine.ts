@@ -122,7 +122,7 @@ export function createEngine(kinds: readonly Kind[], templates: readonly Templat
     draw,
     drawSections: (analysis, view = settingsOf(analysis.design.view)) => drawer.drawSections(analysis, view),
     drawThumbnail: (design) => drawDiagram(kinds, analyze(design).view, design, []),
-    reveal: (design, ids, style = 'workbench', at = 0) => reveal(kinds, analyze(design), ids, { style, at }),
+    reveal: (design, ids, style = 'workbench', at = 0) => reveal(kinds, analyze(design), ids, { style, at, drawer }),
     hiddenLayers: (design, style, at = 0) => {
       const view = viewAt(design, at);
       return (style === 'docs' ? docsViewOf(kinds, view, indexesOf(analyze(design))) : view).hiddenLayers;

@@ -25,6 +25,7 @@ import { createPositionFinder, type PositionFinder } from './findPositions.ts';
 /** What the element kinds draw for a design or one independent group, without findings. Each property is computed on first use. */
 export interface DiagramContent {
   readonly context: DrawContext;
+  readonly parts: readonly DiagramPart[];
   readonly name: string;
   readonly direction: Diagram['direction'];
   /** False if every part is in a hidden layer. */
@@ -77,6 +78,7 @@ export function drawContent(
     entry.kind.graphName !== undefined && entry.parts.some((part) => part.part !== 'mark');
   const content: DiagramContent = lazyObject<DiagramContent>({
     context: () => context,
+    parts,
     direction: () => docsView.direction,
     name: () => perKind().findLast(isNamed)?.kind.graphName ?? 'design',
     hasVisibleParts: () => parts().some(layerFilter(hiddenLayers)),

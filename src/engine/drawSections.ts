@@ -18,6 +18,7 @@ import { drawContent, type DiagramContent } from './drawContent.ts';
 import { drawContext, toDiagram, type DiagramSources } from './drawDiagram.ts';
 import { drawPart, emptyPart } from './drawPart.ts';
 import { coloredTypes, seriesColors, type SeriesColors } from './seriesColors.ts';
+import type { ElementId } from '#core/model/element.ts';
 
 type Positions = NonNullable<ViewSettings['positions']>;
 
@@ -27,6 +28,8 @@ export interface Drawer {
   draw(analysis: Analysis, findings: readonly Finding[], view: View): Diagram;
   /** One section per group. Groups that show the same shared element, such as a network or rack, are joined into one section. So is a view's selection. */
   drawSections(analysis: Analysis, view: View): SectionedDiagram;
+  /** What the kinds draw for the group of an element. */
+  partsAround(analysis: Analysis, view: View, id: ElementId): DiagramContent['parts'];
 }
 
 export function createDrawer(kinds: readonly Kind[]): Drawer {
@@ -109,7 +112,11 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
       sectionOf: (id) => byGroup.get(analysis.groupOf(id)) ?? empty,
     };
   });
-  return { draw, drawSections };
+  const partsAround: Drawer['partsAround'] = (analysis, view, id) => {
+    const { shared, own } = drawGroups(analysis, view);
+    return (own[analysis.groups.indexOf(analysis.groupOf(id)) - 1] ?? shared).parts;
+  };
+  return { draw, drawSections, partsAround };
 }
 
 /** Caches a result for each pair of an analysis and a view. */

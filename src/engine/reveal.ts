@@ -15,6 +15,9 @@ import type { DrawingStyle } from '#diagram/model/theme.ts';
 import type { Kind } from '#kinds/contract/kind.ts';
 import type { Analysis } from './analysis.ts';
 import { drawContext } from './drawDiagram.ts';
+import type { Drawer } from './drawSections.ts';
+
+const MAX_LOOKUPS = 10;
 
 /**
  * Unhides the layers that the view at a position needs to draw the elements, in either style. For the docs style, it also overrides that style's defaults. Returns the same design
@@ -24,13 +27,22 @@ export function reveal(
   kinds: readonly Kind[],
   analysis: Analysis,
   ids: readonly ElementId[],
-  { style, at }: { readonly style: DrawingStyle; readonly at: number },
+  { style, at, drawer }: { readonly style: DrawingStyle; readonly at: number; readonly drawer: Drawer },
 ): Design {
   const { design } = analysis;
   const view = viewAt(design, at);
   const { hiddenLayers, shownLayers } = view;
   const hasDefaults = style === 'docs' && shownLayers !== undefined;
   if (hiddenLayers.length === 0 && !hasDefaults) return design;
+  // Most new elements are in no layer. The parts that show this are needed for the next frame anyway.
+  const isAlwaysShown = (id: ElementId): boolean => {
+    const part = drawer
+      .partsAround(analysis, view, id)
+      .filter(isCardPart)
+      .find((one) => one.elementId === id && BOX_PARTS.has(one.part));
+    return part !== undefined && part.layer === undefined && !('docs' in part);
+  };
+  if (ids.length <= MAX_LOOKUPS && !hiddenLayers.includes(DETAILS_LAYER) && ids.every(isAlwaysShown)) return design;
   const needed = new Set(
     [...groupBy(ids, (id) => analysis.groupOf(id))].flatMap(([group, own]) => {
       const context = drawContext(group.view, { ...view, hiddenLayers: [] }, new Map());

@@ -20,7 +20,9 @@ import { sampleRuns } from '../support/full.ts';
 import { sideBySide } from '../support/sideBySide.ts';
 import { smallerDesign } from '../support/smallerDesign.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
-import { tiledDrawingOf } from './tiledDrawingOf.ts';
+import { drawTiles } from '#diagram/tiles/drawTiles.ts';
+import { planLayouts } from '#diagram/tiles/planLayouts.ts';
+import { rankingsFor, tiledDrawingOf } from './tiledDrawingOf.ts';
 
 const STYLES: readonly DrawingStyle[] = ['workbench', 'docs'];
 const LAYERS = engine.kinds.flatMap((kind) => kind.layers.map(({ id }) => id));
@@ -141,12 +143,22 @@ test('after any edits and failures, the incremental diagram equals that of the w
       async ([first, ...others], share, steps, style, hiddenLayers) => {
         const start = sideBySide([templateNamed(first), ...others.map(templateNamed).map(smallerDesign)], share);
         const history: State[] = [{ design: withView(start, { hiddenLayers }), events: [] }];
+        let shown;
         for (const next of [undefined, ...steps]) {
           if (next) history.push(applyStep(history, next));
           const { design, events } = history.at(-1)!;
           const analysis = engine.analyze(design, events);
           const incremental = engine.drawSections(analysis);
           if (incremental.sections.length > 2) sectioned += 1;
+          // As in the pane, drafts are drawn first. They must leave nothing in a cache.
+          const tiles = tilesOf(incremental, style);
+          shown = {
+            diagram: incremental,
+            tiles,
+            rankings: await rankingsFor(tiles),
+            drafts: planLayouts(tiles, shown).drafts,
+          };
+          contentOf(drawTiles(shown, analysis.findings, { style, theme: 'light' }), design);
 
           const fresh = addRules(createEngine(engine.kinds, []), []);
           const copy = fresh.analyze(structuredClone(design), structuredClone(events));

@@ -1,3 +1,4 @@
+import { MAX_RANKED_EDGES } from '#platform/layout/graphviz.ts';
 import { expect, test } from 'vitest';
 import { MAX_DESIGNS } from '../../src/app/features/saved-designs/backupFile.ts';
 import { MAX_JSON_DEPTH } from '../../src/core/model/jsonError.ts';
@@ -48,6 +49,7 @@ test('the reference page states the limits that the code enforces', () => {
     MAX_DESIGNS,
     MAX_VERSIONS,
     MAX_PNG_SIDE,
+    MAX_RANKED_EDGES,
     LAYOUT_TIMEOUT_MS / 1000,
   ]);
 });

@@ -8,40 +8,48 @@ import { atOrigin } from './packLayouts.ts';
 import { placeCells, type Gap } from './placeCells.ts';
 import { gapBetween } from './rects.ts';
 import { routeEdges, type Shortage } from './routes/routeEdges.ts';
+import { memoize } from '#core/lazy.ts';
 
 /** Most edits change text or state, and leave the graph as it is. */
-const known = createRecentCache<Layout>(32);
+const known = createRecentCache<{ layout?: Layout | undefined }>(32);
+
+/** The cache entry of a graph and of those equal to it. The page fills it with the answers of its worker. */
+export const cacheEntryOf = memoize((graph: LayoutGraph) => known(JSON.stringify(graph), () => ({})));
 
 /** The number of edges that are routed in all attempts at a graph, and the limits on the attempts. */
 const ATTEMPTS = { edges: 400, most: 10 };
 
 /** Arranges, places and routes a graph. `rankings` must answer all of its DOT texts. */
 export function layOutGraph(graph: LayoutGraph, rankings: Rankings): Layout {
-  return known(JSON.stringify(graph), () => {
-    const { maxWidth = Infinity } = graph;
-    let best = layOutContents(graph, arrangeContents(graph, rankings, 0));
-    for (const reserve of [40, 100, 180]) {
-      if (best.width <= maxWidth || graph.edges.length > ATTEMPTS.edges / ATTEMPTS.most) break;
-      const contents = arrangeContents(graph, rankings, reserve);
-      if (JSON.stringify(contents.get(PAGE)) === JSON.stringify(best.contents.get(PAGE))) continue;
-      const next = layOutContents(graph, contents);
-      if (next.width < best.width) best = next;
-    }
-    return best;
-  });
+  return (cacheEntryOf(graph).layout ??= narrowestLayout(graph, rankings));
+}
+
+function narrowestLayout(graph: LayoutGraph, rankings: Rankings): Layout {
+  const { maxWidth = Infinity } = graph;
+  let best = layOutContents(graph, arrangeContents(graph, rankings, 0));
+  for (const reserve of [40, 100, 180]) {
+    if (best.width <= maxWidth || graph.edges.length > ATTEMPTS.edges / ATTEMPTS.most) break;
+    const contents = arrangeContents(graph, rankings, reserve);
+    if (JSON.stringify(contents.get(PAGE)) === JSON.stringify(best.contents.get(PAGE))) continue;
+    const next = layOutContents(graph, contents);
+    if (next.width < best.width) best = next;
+  }
+  return best;
 }
 
 /** Where lines or labels lack room, the nearest gap is widened for another attempt. */
 function layOutContents(graph: LayoutGraph, contents: Layout['contents']): Layout {
   const [extras, urgent] = [new Map<string, number>(), new Set<string>()];
-  let best: (Pick<Layout, 'rects' | 'routes'> & { readonly faults: number }) | undefined;
+  let best: (Pick<Layout, 'rects' | 'routes' | 'widenedGaps'> & { readonly faults: number }) | undefined;
   let attempts = Math.min(ATTEMPTS.most, ATTEMPTS.edges / graph.edges.length);
   do {
     const root = createMeasurer(graph, contents, extras).ofGrid(PAGE, contents.get(PAGE)?.grid ?? EMPTY_GRID);
     const { rects, gaps } = placeCells(root, graph);
     const { routes, shortages, isRough } = routeEdges(graph, rects, urgent);
     const faults = shortages.reduce((sum, { isText }) => sum + (isText ? 100 : 1), 0);
-    if (!best || faults < best.faults) best = { rects, routes, faults };
+    if (!best || faults < best.faults) best = { rects, routes, faults, widenedGaps: new Map(extras) };
+    attempts -= isRough ? 4 : 1;
+    if (attempts < 1) break;
     // A label first gets the chance to be placed before the other lines.
     const pressing = shortages.filter(({ labelOf }) => labelOf === undefined || urgent.has(labelOf));
     for (const { labelOf } of shortages) if (labelOf !== undefined) urgent.add(labelOf);
@@ -49,9 +57,8 @@ function layOutContents(graph: LayoutGraph, contents: Layout['contents']): Layou
       const room = Math.max(...own.map(({ amount }) => amount), (TRACK * own.length) / 2);
       extras.set(key, (extras.get(key) ?? 0) + Math.ceil(room));
     }
-    attempts -= isRough ? 4 : 1;
-  } while (best.faults > 0 && attempts >= 1);
-  return atOrigin({ rects: best.rects, routes: best.routes, contents });
+  } while (best.faults > 0);
+  return { ...atOrigin({ rects: best.rects, routes: best.routes, contents }), widenedGaps: best.widenedGaps };
 }
 
 function nearestGap(gaps: readonly Gap[], { at: [x, y], axis }: Shortage): string {

@@ -23,6 +23,8 @@ export interface LaidOutTiles {
   readonly diagram: SectionedDiagram;
   readonly tiles: readonly Tile[];
   readonly rankings: Rankings;
+  /** Stand-ins for layouts that are not ready. */
+  readonly drafts?: ReadonlyMap<Tile, Layout> | undefined;
 }
 
 const itemLists = createKeyedCache<PlacedTile, readonly DrawingItem[]>();
@@ -30,12 +32,13 @@ const legends = createKeyedCache<DiagramSection, ReturnType<typeof legendOf>>();
 
 /** Puts the tiles together. This costs a few operations per tile; a tile's items are drawn when they are first read. */
 export function drawTiles(
-  { diagram, tiles, rankings }: LaidOutTiles,
+  { diagram, tiles, rankings, drafts }: LaidOutTiles,
   findings: readonly Finding[],
   { style, theme, contrast }: DiagramAppearance,
 ): TiledDrawing {
   const palette = paletteOf(style, theme, contrast);
-  const layouts = tiles.map((tile) => placeTile(tile, rankings).layout);
+  const layoutOf = (tile: Tile): Layout => drafts?.get(tile) ?? layOutGraph(tile.graph, rankings);
+  const layouts = tiles.map(layoutOf);
   const size = packParts(layouts, tiles, tiles[0]?.graph.maxWidth);
   let [boxCount, sumOfX] = [0, 0];
   const bySection = once(() => groupBy(findings, ({ elementId }) => diagram.sectionOf(elementId)));
@@ -48,7 +51,7 @@ export function drawTiles(
     };
   });
   const drawn = tiles.map((tile, at): DrawnTile => {
-    const [placed, [x, y]] = [placeTile(tile, rankings), size.origins[at] ?? [0, 0]];
+    const [placed, [x, y]] = [placeTile(tile, layoutOf(tile)), size.origins[at] ?? [0, 0]];
     boxCount += placed.count;
     sumOfX += placed.sumOfX + placed.count * x;
     const draw = (): readonly DrawingItem[] => {
@@ -126,9 +129,8 @@ interface PlacedTile {
 
 const placedTiles = createKeyedCache<Tile, PlacedTile>();
 
-function placeTile(tile: Tile, rankings: Rankings): PlacedTile {
-  return placedTiles(tile, [], () => {
-    const layout = layOutGraph(tile.graph, rankings);
+function placeTile(tile: Tile, layout: Layout): PlacedTile {
+  return placedTiles(tile, [layout], () => {
     const boxes = tile.boxesIn(layout);
     const sumOfX = boxes.reduce((sum, { x, width }) => sum + x + width / 2, 0);
     return { layout, bounds: { x: 0, y: 0, width: layout.width, height: layout.height }, count: boxes.length, sumOfX };

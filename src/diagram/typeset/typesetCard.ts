@@ -1,6 +1,7 @@
 import { singleLine } from '#formats/dot/dotText.ts';
 import type { Card, Row } from '../model/cardDiagram.ts';
 import { measureText, wrapText, type Font } from '../model/measureText.ts';
+import { memoizeText, memoize } from '#core/lazy.ts';
 
 /** The fonts of the workbench style. */
 export const FONTS = {
@@ -37,9 +38,12 @@ export interface TextBlock {
 }
 
 export function widthOf(text: string, font: keyof typeof FONTS): number {
-  const { size, weight }: Font = FONTS[font];
-  return measureText(singleLine(text), size, weight);
+  return measurerOf(FONTS[font])(text);
 }
+
+const measurerOf = memoize(({ size, weight }: Font) =>
+  memoizeText((text) => measureText(singleLine(text), size, weight)),
+);
 
 /** The width that a card needs. It grows in steps and includes room for any state, so that most changes move nothing. */
 export function cardWidth(card: Card): number {

@@ -45,8 +45,17 @@ async function loadListening(): Promise<Graphviz> {
   }
 }
 
+/** With more connections among the boxes of one frame, Graphviz can take minutes. */
+export const MAX_RANKED_EDGES = 2_000;
+
 /** Lets Graphviz rank and order a graph whose nodes are numbers. An instance that has failed is not reused. */
 export async function rankGraph(dot: string): Promise<Result<Ranking, string>> {
+  const edges = dot.split('->').length - 1;
+  if (edges > MAX_RANKED_EDGES) {
+    return fail(
+      `The diagram is too large to lay out: ${edges} connections join the boxes of one frame or page, and the limit is ${MAX_RANKED_EDGES}. Group the boxes into frames, or show a selection of them.`,
+    );
+  }
   try {
     const plain = (await loadGraphviz()).layout(dot, 'plain', 'dot');
     const nodes = [...plain.matchAll(/^node (\d+) (\S+) (\S+)/gm)].map(([, id, x, y]) => ({

@@ -1,10 +1,11 @@
 import { once } from '#core/lazy.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
-import type { Ranking, Rankings } from '#diagram/layout/layout.ts';
+import type { LayoutGraph, Ranking, Rankings } from '#diagram/layout/layout.ts';
 import type { DotGraph } from '#formats/dot/dotGraph.ts';
 import { createLatestQueue } from '../workers/latestQueue.ts';
 import { createWorkerPool, type WorkerPort } from '../workers/workerPool.ts';
 import type { LayoutRequest, LayoutResponse } from './layoutMessages.ts';
+import { cacheEntryOf } from '#diagram/layout/layOutGraph.ts';
 
 /** The time limit for a layout, in milliseconds. Past it, the worker is replaced. */
 export const LAYOUT_TIMEOUT_MS = 5000;
@@ -24,6 +25,12 @@ export interface LayoutClient {
   known(dots: readonly string[]): Rankings | undefined;
   /** Ranks graphs. On failure, the error is a message, or undefined if a newer request from the same `asker` superseded this one. */
   rank(dots: readonly string[], asker?: string): Promise<Result<Rankings, string | undefined>>;
+  /** Places and routes graphs, so that `layOutGraph` finds them in its cache. It fails like `rank`. */
+  place(
+    graphs: readonly LayoutGraph[],
+    rankings: Rankings,
+    asker?: string,
+  ): Promise<Result<Rankings, string | undefined>>;
   /** Parses untrusted DOT text. */
   readDot(dot: string): Promise<Result<DotGraph, string>>;
 }
@@ -59,6 +66,13 @@ export function createLayoutClient(spawn: () => LayoutPort, stored?: () => Ranki
         if (!ranking.ok) return ranking;
         for (const map of [rankings, cache()]) map.set(dot, ranking.value);
       }
+      return succeed(rankings);
+    },
+    place: async (graphs, rankings, asker) => {
+      if (graphs.length === 0) return succeed(rankings);
+      const { answer, problem } = await queue.submit({ ask: 'place', graphs, rankings }, { asker });
+      if (answer?.ask !== 'place') return fail(problem);
+      for (const [at, graph] of graphs.entries()) cacheEntryOf(graph).layout ??= answer.layouts[at];
       return succeed(rankings);
     },
     readDot: async (dot) => {

@@ -1,12 +1,14 @@
 import type { Result } from '#core/result.ts';
-import type { Ranking } from '#diagram/layout/layout.ts';
+import type { Layout, Rankings, LayoutGraph, Ranking } from '#diagram/layout/layout.ts';
 import type { DotGraph } from '#formats/dot/dotGraph.ts';
 
 /** A request from the page to the layout worker. */
 export type LayoutRequest =
   | { readonly ask: 'layout'; readonly dots: readonly string[] }
+  | { readonly ask: 'place'; readonly graphs: readonly LayoutGraph[]; readonly rankings: Rankings }
   | { readonly ask: 'read'; readonly dot: string };
 
 export type LayoutResponse =
   | { readonly ask: 'layout'; readonly rankings: readonly Result<Ranking, string>[] }
+  | { readonly ask: 'place'; readonly layouts: readonly Layout[] }
   | { readonly ask: 'read'; readonly graph: Result<DotGraph, string> };

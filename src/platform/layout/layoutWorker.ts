@@ -4,6 +4,7 @@ import { serveRequests } from '../workers/serveRequests.ts';
 import { rankGraph } from './graphviz.ts';
 import type { LayoutRequest, LayoutResponse } from './layoutMessages.ts';
 import { readDot } from './readDot.ts';
+import { layOutGraph } from '#diagram/layout/layOutGraph.ts';
 
 // Warm up Graphviz. Its functions are compiled on first use, so the first layout is many times slower than later ones.
 void rankGraph('digraph{splines=none;0->1;0->2}');
@@ -12,6 +13,8 @@ serveRequests<LayoutRequest, LayoutResponse>((question, reply) => void answer(qu
 
 async function answer(question: LayoutRequest): Promise<LayoutResponse> {
   if (question.ask === 'read') return { ask: 'read', graph: await readDot(question.dot) };
+  if (question.ask === 'place')
+    return { ask: 'place', layouts: question.graphs.map((graph) => layOutGraph(graph, question.rankings)) };
   const rankings: Result<Ranking, string>[] = [];
   for (const dot of question.dots) rankings.push(await rankGraph(dot));
   return { ask: 'layout', rankings };

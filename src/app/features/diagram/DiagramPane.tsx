@@ -117,7 +117,7 @@ export function DiagramPane({
 }) {
   const isFixed = editing === undefined;
   const { style, hasLegend } = useDiagramStyle();
-  const { drawing, design, isStale, problem, retry } = useDrawing({ style, theme, contrast }, !isFixed);
+  const { drawing, design, isStale, isDraft, problem, retry } = useDrawing({ style, theme, contrast }, !isFixed);
   const selection = useEditor((state) => state.selection);
   const isSimulating = useEditor((state) => state.events.length > 0);
   const hasViews = useEditor((state) => state.history.present.views !== undefined);
@@ -149,7 +149,7 @@ export function DiagramPane({
   const isFull = useFullScreen();
   const isEmpty = drawing !== undefined && drawing.tiles.length === 0 && !isStale;
   return (
-    <div className="flex h-full min-h-0 flex-col" aria-busy={isBusy}>
+    <div className="flex h-full min-h-0 flex-col" aria-busy={isBusy || (isDraft && problem === undefined)}>
       {hasViews && <ViewTabs isEditable={!isFixed} />}
       <DiagramTools
         style={style}
@@ -178,7 +178,7 @@ export function DiagramPane({
           />
         ) : null}
         {drawing && isSimulating && <OutageOverlay drawing={drawing} viewport={controls.viewport} />}
-        {drawing && isStale && <StaleOverlay />}
+        {drawing && isStale && <StaleOverlay isBusy={isBusy} />}
         {!drawing && problem === undefined ? <Skeleton label="Laying out the diagram" /> : null}
         {isEmpty ? (
           <div className="grid h-full place-items-center">
@@ -209,13 +209,17 @@ export function DiagramPane({
 }
 
 /** Dims an outdated diagram after a delay. Changing the diagram's own opacity would lay out and paint all of it again. */
-function StaleOverlay() {
+function StaleOverlay({ isBusy }: { readonly isBusy: boolean }) {
   const [isShown, setShown] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setShown(true), DIM_AFTER_MS);
     return () => clearTimeout(timer);
   }, []);
-  return isShown ? <div className="pointer-events-none absolute inset-0 bg-surface/50" /> : null;
+  return isShown ? (
+    <div className="pointer-events-none absolute inset-0 grid place-items-center bg-surface/50">
+      {isBusy && <progress aria-label="Laying out the diagram" />}
+    </div>
+  ) : null;
 }
 
 const ignore = (): void => {};

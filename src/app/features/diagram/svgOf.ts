@@ -11,6 +11,7 @@ import { engine } from '#engine/engine.ts';
 import { figureOf, type Figure, type FigureOptions } from '#figures/figure.ts';
 import { layOutFigure, type LaidOutFigure } from '#figures/layOutFigure.ts';
 import { layoutService } from '#platform/layout/layoutService.ts';
+import { needsWorker } from '#diagram/tiles/planLayouts.ts';
 
 /** What a figure shows. */
 export interface FigureChoice extends Pick<DiagramAppearance, 'style'>, Pick<FigureOptions, 'only' | 'hasBadges'> {
@@ -55,7 +56,9 @@ export async function svgOf(
 export function layOut(figure: Figure, asker?: string): Promise<Result<LaidOutFigure, string>> {
   return layOutFigure(figure, async (diagram, style) => {
     const parts = partsOf(diagram, style);
-    const rankings = await layoutService.rank(dotsFor(parts), asker);
+    const ranked = await layoutService.rank(dotsFor(parts), asker);
+    const large = parts.map(({ graph }) => graph).filter(needsWorker);
+    const rankings = ranked.ok ? await layoutService.place(large, ranked.value, asker) : ranked;
     return rankings.ok
       ? succeed(layOutParts(parts, rankings.value))
       : fail(rankings.error ?? 'Rendering was superseded by a newer diagram.');

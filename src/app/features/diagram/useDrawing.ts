@@ -12,6 +12,9 @@ import { layoutService, saveLayouts } from '#platform/layout/layoutService.ts';
 import { useFindings } from '../../state/findings/checkedAnalysis.ts';
 import { useShownView } from '../../state/shownView.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
+import type { Tile } from '#diagram/tiles/tilesOf.ts';
+import { planLayouts } from '#diagram/tiles/planLayouts.ts';
+import { afterDiagram } from '#app/state/afterDiagram.ts';
 
 /** The diagram of the design on the screen. */
 export interface LiveDrawing {
@@ -20,6 +23,8 @@ export interface LiveDrawing {
   readonly design: Design | undefined;
   /** True while the drawing shows an older state of the design. */
   readonly isStale: boolean;
+  /** True while the drawing shows the current state, but its lines are not routed exactly yet. */
+  readonly isDraft: boolean;
   /** Why the current state cannot be drawn. */
   readonly problem: string | undefined;
   /** Asks for the layout once more after a problem. */
@@ -27,7 +32,7 @@ export interface LiveDrawing {
 }
 
 interface Answer {
-  readonly dots: readonly string[];
+  readonly tiles: readonly Tile[];
   readonly rankings: Result<Rankings, string | undefined>;
 }
 
@@ -38,7 +43,7 @@ const LARGE_SECTION = 200;
 const SAVE_DELAY = 300;
 
 /**
- * Draws the design whenever it changes. If tile rankings are missing, the old drawing stays until a worker computes them. `savesLayouts` stores them
+ * Draws the design whenever it changes. While a worker computes the layout, it gives a draft or else the old drawing. `savesLayouts` stores them
  * for the next page load.
  */
 export function useDrawing(
@@ -59,21 +64,31 @@ export function useDrawing(
   const dots = useMemo(() => dotsFor(tiles), [tiles]);
   const [answer, setAnswer] = useState<Answer>();
 
-  const isAnswered = answer?.dots === dots;
-  const rankings = useMemo(
-    () => (isAnswered && answer.rankings.ok ? answer.rankings.value : layoutService.known(dots)),
-    [dots, isAnswered, answer],
-  );
+  const [plan, setPlan] = useState(() => ({ tiles, ...planLayouts(tiles, undefined) }));
+  const planned =
+    plan.tiles === tiles ? plan : { tiles, ...planLayouts(tiles, last?.style === style ? last : undefined) };
+  if (planned !== plan) setPlan(planned);
+  const { pending } = planned;
+
+  const answered = answer?.tiles === tiles ? answer.rankings : undefined;
+  const rankings = useMemo(() => (answered?.ok ? answered.value : layoutService.known(dots)), [dots, answered]);
+  const drafts = answered?.ok || pending.length === 0 ? undefined : planned.drafts;
+  const isWaiting = !answered && (!rankings || drafts !== undefined);
   useEffect(() => {
-    if (isAnswered || rankings) return undefined;
+    if (!isWaiting) return undefined;
     let isWanted = true;
-    void layoutService.rank(dots, 'figure').then((result) => {
-      if (isWanted) setAnswer({ dots, rankings: result });
-    });
+    const ask = async (): Promise<void> => {
+      const ranked = await layoutService.rank(dots, 'figure');
+      const placed = ranked.ok && isWanted ? await layoutService.place(pending, ranked.value, 'figure') : ranked;
+      if (isWanted) setAnswer({ tiles, rankings: placed });
+    };
+    // A draft is painted first.
+    const cancel = drafts?.size ? afterDiagram(() => void ask()) : void ask();
     return () => {
       isWanted = false;
+      cancel?.();
     };
-  }, [dots, isAnswered, rankings]);
+  }, [tiles, dots, pending, drafts, isWaiting]);
   useEffect(() => {
     // Only workbench rankings are saved, because the page always opens in that style.
     if (!savesLayouts || !rankings || style !== 'workbench') return undefined;
@@ -82,9 +97,10 @@ export function useDrawing(
   }, [savesLayouts, style, rankings]);
 
   const { design } = drawn.analysis;
+  const isComplete = !drafts || drafts.size === pending.length;
   const current = useMemo(
-    () => rankings && { diagram, tiles, rankings, style, design },
-    [diagram, tiles, rankings, style, design],
+    () => (rankings && isComplete ? { diagram, tiles, rankings, drafts, style, design } : undefined),
+    [diagram, tiles, rankings, isComplete, drafts, style, design],
   );
   if (current && current !== last) setLast(current);
   const shown = current ?? last;
@@ -95,7 +111,8 @@ export function useDrawing(
     ),
     design: shown?.design,
     isStale: current === undefined || drawn !== wanted,
-    problem: isAnswered && !answer.rankings.ok ? answer.rankings.error : undefined,
+    isDraft: drafts !== undefined,
+    problem: answered?.ok === false ? answered.error : undefined,
     retry: useCallback(() => setAnswer(undefined), []),
   };
 }

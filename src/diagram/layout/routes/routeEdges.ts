@@ -2,13 +2,14 @@ import { once } from '#core/lazy.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { graphTree } from '../graphTree.ts';
 import type { Axis, LayoutGraph, Point, Rect, Route, LayoutNode } from '../layout.ts';
-import { centerOf, segmentsOf, boundsAround, cornersOf } from '../rects.ts';
+import { grow, overlaps, centerOf, segmentsOf, boundsAround, cornersOf } from '../rects.ts';
 import { borderPoint, connectionsOf, type Connection } from './connections.ts';
 import { obstaclesOf, segmentObstacle, extensionTo } from './obstacles.ts';
 import { placeLabel } from './placeLabel.ts';
 import { createRouteSearch, type FoundRoute } from './searchRoute.ts';
 import { diagonalRoute, straightRoute } from './straightRoutes.ts';
 import { createTrackGrid, TOLL, type TrackGrid } from './trackGrid.ts';
+import { createLaneRouter } from './outerLanes.ts';
 
 /** A place that needs more room along an axis. */
 export interface Shortage {
@@ -34,7 +35,8 @@ const MOST_EXACT = { edges: 120, work: 2.5e8 };
 /** Routes and labels the edges between placed nodes: the `urgent` ones, then those that can be straight, and then the rest around them. */
 export function routeEdges(graph: LayoutGraph, rects: ReadonlyMap<string, Rect>, urgent: ReadonlySet<string>): Routing {
   const [routes, shortages] = [new Map<string, Route>(), [] as Shortage[]];
-  const { width, height } = boundsAround([...rects.values()].flatMap(cornersOf));
+  const bounds = boundsAround([...rects.values()].flatMap(cornersOf));
+  const { width, height } = bounds;
   const isRough = graph.edges.length > MOST_EXACT.edges || graph.edges.length * width * height > MOST_EXACT.work;
   if (graph.edges.length === 0) return { routes, shortages, isRough };
   const obstacles = obstaclesOf(graph, rects);
@@ -48,7 +50,11 @@ export function routeEdges(graph: LayoutGraph, rects: ReadonlyMap<string, Rect>,
     if (!route) return false;
     routes.set(id, route);
     if (bundle !== undefined && !bundles.get(bundle)?.push(route.points)) bundles.set(bundle, [route.points]);
-    for (const segment of segmentsOf(route.points)) obstacles.add(segmentObstacle('line', id, segment));
+    for (const segment of segmentsOf(route.points)) {
+      // A long line beside a large graph is in nobody's way.
+      if (graph.edges.length <= MOST_EXACT.edges || overlaps(grow(bounds, 30), boundsAround(segment)))
+        obstacles.add(segmentObstacle('line', id, segment));
+    }
     const extension = extensionTo(obstacles, ends[1], route.points.at(-1)?.[0] ?? 0);
     if (extension) obstacles.add(segmentObstacle('line', ends[1], extension));
     return true;
@@ -102,6 +108,10 @@ export function routeEdges(graph: LayoutGraph, rects: ReadonlyMap<string, Rect>,
   };
 
   for (const one of all.filter(({ edge }) => urgent.has(edge.id))) if (straight(one) || bent(one)) label(one);
+  if (graph.edges.length > MOST_EXACT.edges) {
+    const onLane = createLaneRouter(bounds, obstacles);
+    for (const one of open()) if (one.edge.bundle === undefined && take(one, onLane(one))) label(one);
+  }
   [
     ...open()
       .sort((a, b) => turnOf(a) - turnOf(b))

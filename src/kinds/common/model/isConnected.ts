@@ -3,6 +3,7 @@ import type { ElementId } from '#core/model/element.ts';
 import type { Isolation, SimulationState } from '#core/model/simulationState.ts';
 import { Address } from './elements/index.ts';
 import { ANY_CLIENT, isSeparated } from './isSeparated.ts';
+import { createKeyedCache } from '#core/keyedCache.ts';
 
 /** The state that decides whether two servers can communicate. */
 export interface ConnectivityState {
@@ -12,9 +13,12 @@ export interface ConnectivityState {
   readonly isolations?: readonly Isolation[];
 }
 
-export function wiringOf(index: DesignIndex, { failed, isolations }: SimulationState): ConnectivityState {
-  return { index, failed, isolations };
+/** The same arguments give the same object, so results can be cached for it. */
+export function wiringOf(index: DesignIndex, simulation: SimulationState): ConnectivityState {
+  return wirings(simulation, [index], () => ({ index, failed: simulation.failed, isolations: simulation.isolations }));
 }
+
+const wirings = createKeyedCache<SimulationState, ConnectivityState>();
 
 /** True if the server has a working address in the given network (default: any working network). A server without addresses counts as connected. */
 export function isOnNetwork(

@@ -1,6 +1,7 @@
 import type { ElementId } from '#core/model/element.ts';
 import { isConnected, type ConnectivityState } from '#kinds/common/index.ts';
 import { Peer, Pool, type GlusterVolume } from '../model/elements.ts';
+import { memoizeText, memoizeFor } from '#core/lazy.ts';
 
 /** The default server quorum ratio in percent. With it, half of a pool is not enough. */
 export const SERVER_QUORUM_RATIO = 51;
@@ -29,10 +30,16 @@ export function countPeers(
   serverId: ElementId,
   wiring: ConnectivityState,
 ): { readonly reached: number; readonly total: number } {
-  const networkId = wiring.index.find(Pool, volume.poolId)?.networkId;
-  const peers = wiring.index.by(Peer, 'poolId', volume.poolId);
-  const reached = peers.filter(
-    (peer) => !wiring.failed.has(peer.id) && isConnected(wiring, serverId, peer.serverId, networkId),
-  );
-  return { reached: reached.length, total: peers.length };
+  return peerCounter(wiring, volume.poolId)(serverId);
 }
+
+const peerCounter = memoizeFor((wiring: ConnectivityState, poolId: ElementId) =>
+  memoizeText((serverId) => {
+    const networkId = wiring.index.find(Pool, poolId)?.networkId;
+    const peers = wiring.index.by(Peer, 'poolId', poolId);
+    const reached = peers.filter(
+      (peer) => !wiring.failed.has(peer.id) && isConnected(wiring, serverId, peer.serverId, networkId),
+    );
+    return { reached: reached.length, total: peers.length };
+  }),
+);

@@ -1,3 +1,4 @@
+import type { ConnectivityState } from '#kinds/common/index.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import {
@@ -15,6 +16,7 @@ import { lunDevice } from '../model/lunDevice.ts';
 import { hasMultipath } from '../model/pathSettings.ts';
 import { arraysUsedBy, initiatorsOf, isAlive, pathsTo } from '../model/sanPaths.ts';
 import { failoverStall, longestWait } from './pathLoss.ts';
+import { memoizeText, memoizeFor } from '#core/lazy.ts';
 
 const lun: StorageLayer<Lun> = {
   restsOn: () => [],
@@ -47,13 +49,29 @@ export const noStorage: Readonly<Record<string, string>> = {
   'san-initiator': 'An initiator identifies a server and does not provide storage.',
 };
 
+/** The times are the same for all LUNs of an array. */
+const waitsFor = memoizeFor((index: DesignIndex, array: SanArray) =>
+  memoizeText((serverId) => {
+    const arrays = arraysUsedBy(index, serverId);
+    const canFailOver = hasMultipath(array) && pathsTo(index, array.id, serverId).length > 1;
+    return {
+      longestWait: longestWait(array, arrays),
+      failoverStall: canFailOver ? failoverStall(array, arrays) : undefined,
+      isEndless: hasMultipath(array) && array.whenNoPath === 'queue',
+    };
+  }),
+);
+
+const pathCounter = memoizeFor((wiring: ConnectivityState, arrayId: ElementId) =>
+  memoizeText((serverId) => {
+    const paths = pathsTo(wiring.index, arrayId, serverId);
+    return { total: paths.length, alive: paths.filter((path) => isAlive(path, wiring)).length };
+  }),
+);
+
 function lunLoss(element: Lun, array: SanArray, serverId: ElementId, index: DesignIndex): StorageLoss {
-  const arrays = arraysUsedBy(index, serverId);
-  const canFailOver = hasMultipath(array) && pathsTo(index, array.id, serverId).length > 1;
   return {
-    longestWait: longestWait(array, arrays),
-    failoverStall: canFailOver ? failoverStall(array, arrays) : undefined,
-    isEndless: hasMultipath(array) && array.whenNoPath === 'queue',
+    ...waitsFor(index, array)(serverId),
     whyLost: (simulation) => {
       const { access, why } = offerDevice(element, serverId, { index, simulation });
       return access === 'none' ? why : undefined;
@@ -87,12 +105,11 @@ function offerDevice(
   const mapped = mappedOn(element, serverId, index);
   if (mapped.length === 0) return noOffer('block', `${element.name} is not mapped to the server.`);
   if (mapped.every((initiator) => failed.has(initiator.id))) return noOffer('block', 'The initiator is down.');
-  const paths = pathsTo(index, element.arrayId, serverId);
-  const alive = paths.filter((path) => isAlive(path, wiringOf(index, simulation))).length;
-  if (alive === 0) return noOffer('block', `All paths to ${element.name} are down (${paths.length} configured).`);
+  const { total, alive } = pathCounter(wiringOf(index, simulation), element.arrayId)(serverId);
+  if (alive === 0) return noOffer('block', `All paths to ${element.name} are down (${total} configured).`);
   if (simulation.revoked.get(serverId)?.includes(element.id)) {
     return { medium: 'block', access: 'read-only', concurrent: true, why: 'A SCSI reservation rejects its writes.' };
   }
-  const why = `${alive} of ${paths.length} paths are up.`;
+  const why = `${alive} of ${total} paths are up.`;
   return { medium: 'block', access: 'read-write', concurrent: true, why };
 }

@@ -2,6 +2,7 @@ import { INFINITY, isPromotedRole, isYes, readScore, type Cib } from '#formats/p
 import { assignmentOrder } from './assignmentOrder.ts';
 import { compileCib, type Colocation, type Compiled, type Item, type Role, type Top } from './compileCib.ts';
 import { addScores, scoreOn, type SchedulerNode } from './scores.ts';
+import { memoize } from '#core/lazy.ts';
 
 /** The nodes on which a primitive is active, as indexes into the node list. */
 export interface Assignment {
@@ -96,10 +97,12 @@ function currentOf({ primitiveIds }: Item, input: SchedulerInput): Assignment {
 }
 
 function locationScores(item: Item, node: SchedulerNode, isPromoted: boolean): readonly number[] {
-  return item.locations.flatMap(({ location, counts }) => {
+  const scores: number[] = [];
+  for (const { location, counts } of item.locations) {
     const score = isPromotedRole(location.role) === isPromoted ? scoreOn(node, location) : undefined;
-    return score === undefined ? [] : counts ? score : 0;
-  });
+    if (score !== undefined) scores.push(counts ? score : 0);
+  }
+  return scores;
 }
 
 /** An item's score on each node from its own location constraints and stickiness, before colocations are applied. */
@@ -110,12 +113,21 @@ function ownScores(item: Item, { isOptIn }: Compiled, input: SchedulerInput): Sc
     const isClosed = !isOnline || isYes(attributes.get('standby')) || isYes(attributes.get('maintenance'));
     if (isClosed || (input.isFrozen && !started.includes(at))) return -INFINITY;
     const fails = (id: string): boolean =>
-      !input.canRun(id, at) || readScore(attributes.get(`fail-count-${id}`) ?? '') >= item.migrationThreshold;
+      !input.canRun(id, at) || (failCountsOf(attributes).get(id) ?? 0) >= item.migrationThreshold;
     const scores = locationScores(item, node, false);
     if ((isOptIn && scores.length === 0) || item.primitiveIds.slice(0, item.enabled).some(fails)) return -INFINITY;
     return scores.reduce(addScores, started.includes(at) && !item.clone ? item.stickiness : 0);
   });
 }
+
+const failCountsOf = memoize(
+  (attributes: SchedulerNode['attributes']) =>
+    new Map(
+      [...attributes].flatMap(([name, value]) =>
+        name.startsWith('fail-count-') ? [[name.slice('fail-count-'.length), readScore(value)] as const] : [],
+      ),
+    ),
+);
 
 /** The nodes on which Pacemaker leaves the item as it is. */
 function fixedNodes(item: Item, { input }: Run): readonly number[] {

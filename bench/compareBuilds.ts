@@ -3,7 +3,7 @@ import { putElements } from '../src/core/edits/edit.ts';
 import type { Design } from '../src/core/model/design.ts';
 import { engine } from '../src/engine/engine.ts';
 import { productionExamples } from '../src/templates/production/index.ts';
-import { designOfGlusterPool, designOfPairs, designOfSanCluster } from './designs.ts';
+import { designOfDependencies, designOfGlusterPool, designOfPairs, designOfSanCluster } from './designs.ts';
 import { editRound, EDITS, openDesign } from './editRound.ts';
 import { nextKeyWait } from './nextKeyWait.ts';
 import { table, type Report } from './report.ts';

@@ -1,10 +1,11 @@
+import { productionExamples } from '#templates/production/index.ts';
 import type { Browser } from '@playwright/test';
 import type { Design } from '../src/core/model/design.ts';
 import { printDiagramDot } from '../src/diagram/dot/printDiagramDot.ts';
 import { engine } from '../src/engine/engine.ts';
 import { openBaseline } from './baseline.ts';
 import { designOfDependencies, designOfGlusterPool, designOfPairs, designOfSanCluster } from './designs.ts';
-import { editRound, EDITS, openDesign, type TimedEdit } from './editRound.ts';
+import { timeSelection, editRound, EDITS, openDesign, type TimedEdit } from './editRound.ts';
 import { openFloor } from './floor.ts';
 import { table, type Report, type Target } from './report.ts';
 import { percentile, round } from './statistics.ts';

@@ -8,7 +8,7 @@ import { preview } from 'vite';
 import { findBrowser } from '../scripts/findBrowser.mjs';
 import { compareBuilds } from './compareBuilds.ts';
 import { PAGE_PARTS, PARTS, type Part } from './parts.ts';
-import { type Report } from './report.ts';
+import { printPage, printRawResults, RAW_RESULTS, type Report } from './report.ts';
 import { round } from './statistics.ts';
 
 /**

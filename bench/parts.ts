@@ -10,6 +10,7 @@ import { benchResilience } from './resilience.ts';
 import { benchStart, type Bytes } from './start.ts';
 import { round } from './statistics.ts';
 import { benchViews } from './views.ts';
+import { benchAgainstRelease } from './release.ts';
 
 /** `url` is that of the built app. */
 export type Part = (browser: Browser, url: string) => Promise<Report>;

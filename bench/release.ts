@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path';
 import { measure, summarize, type CommandCost } from './commands.ts';
 import { table, type Report, type Target } from './report.ts';
 import { round } from './statistics.ts';
+import { sketchOfBoxes } from './designs.ts';
 
 const RELEASE = '60c77e96';
 const RUNS = 5;

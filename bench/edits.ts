@@ -76,7 +76,7 @@ export async function benchEdits(browser: Browser, url: string): Promise<Report>
         ...twice,
       },
     ],
-    method: `**Edits** are timed from the key to the end of the first frame that shows them; the median of ${ROUNDS} rounds. Lines may get their final routes later. Servers are in DRBD pairs. The **baseline** is what an online DOT editor does: Graphviz lays out the exported DOT, and \`innerHTML\` shows it. The **floor** is the same change to the DOM on a page without the app.`,
+    method: `**Edits** are timed from the key to the end of the first frame that shows them; the median of ${ROUNDS} rounds. That frame can be a draft: a typed name in its old box, or stretched lines. The exact layout follows. Servers are in DRBD pairs. The **baseline** is what an online DOT editor does: Graphviz lays out the exported DOT, and \`innerHTML\` shows it. The **floor** is the same change to the DOM on a page without the app.`,
     blocks: ['Median / longest.', printSamples(samples, subjects)],
   };
 }

@@ -1,3 +1,4 @@
+import { renamesBetween, withRenames } from '#diagram/tiles/withRenames.ts';
 import { expect, test } from 'vitest';
 import { patchElement } from '#core/edits/edit.ts';
 import { cacheEntryOf, layOutGraph } from '#diagram/layout/layOutGraph.ts';
@@ -85,3 +86,17 @@ test('a frame with too many connections is refused before Graphviz runs', async 
     /2001 connections.*Group the boxes into frames/,
   );
 });
+
+test.each(['workbench', 'docs'])(
+  'a typed name is repainted in the %s style, and no other item changes',
+  async (style) => {
+    const design = sketch('typed', 3);
+    const drawing = drawTiles(await ranked(design, style), [], { style, theme: 'light' });
+    const typed = withRenames(drawing, renamesBetween(design, patchElement(design, 'typed-1', { name: 'Mail' })));
+    const changed = typed.tiles[0].items().filter((item) => !drawing.tiles[0].items().includes(item));
+    expect(changed.flatMap(({ shapes }) => shapes.flatMap(({ text }) => text ?? []))).toEqual(['Mail']);
+    expect(changed).toContain(typed.locate('typed-1').item);
+    expect(renamesBetween(design, patchElement(design, 'typed-1', { icon: 'cloud' }))).toBeUndefined();
+    expect(renamesBetween(design, engine.remove(design, ['typed-1']))).toBeUndefined();
+  },
+);

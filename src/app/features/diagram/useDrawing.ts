@@ -11,10 +11,11 @@ import { engine } from '#engine/editorEngine.ts';
 import { layoutService, saveLayouts } from '#platform/layout/layoutService.ts';
 import { useFindings } from '../../state/findings/checkedAnalysis.ts';
 import { useShownView } from '../../state/shownView.ts';
-import { useAnalysis } from '../../state/useAnalysis.ts';
 import type { Tile } from '#diagram/tiles/tilesOf.ts';
 import { planLayouts } from '#diagram/tiles/planLayouts.ts';
 import { afterDiagram } from '#app/state/afterDiagram.ts';
+import { useTypedNames } from './useTypedNames.ts';
+import { withRenames } from '#diagram/tiles/withRenames.ts';
 
 /** The diagram of the design on the screen. */
 export interface LiveDrawing {
@@ -23,7 +24,7 @@ export interface LiveDrawing {
   readonly design: Design | undefined;
   /** True while the drawing shows an older state of the design. */
   readonly isStale: boolean;
-  /** True while the drawing shows the current state, but its lines are not routed exactly yet. */
+  /** True while the drawing shows the current state, but not yet in its final layout. */
   readonly isDraft: boolean;
   /** Why the current state cannot be drawn. */
   readonly problem: string | undefined;
@@ -51,7 +52,7 @@ export function useDrawing(
   savesLayouts: boolean,
 ): LiveDrawing {
   const [last, setLast] = useState<LaidOutTiles & { readonly style: DrawingStyle; readonly design: Design }>();
-  const analysis = useAnalysis();
+  const { analysis, renames } = useTypedNames();
   const isSlow =
     last?.style === 'docs' && last.diagram.sections.some(({ index }) => index.elements.length > LARGE_SECTION);
   const view = useShownView();
@@ -104,14 +105,15 @@ export function useDrawing(
   );
   if (current && current !== last) setLast(current);
   const shown = current ?? last;
+  const drawing = useMemo(
+    () => shown && drawTiles(shown, findings, { style: shown.style, theme, contrast }),
+    [shown, findings, theme, contrast],
+  );
   return {
-    drawing: useMemo(
-      () => shown && drawTiles(shown, findings, { style: shown.style, theme, contrast }),
-      [shown, findings, theme, contrast],
-    ),
+    drawing: useMemo(() => (drawing && renames ? withRenames(drawing, renames) : drawing), [drawing, renames]),
     design: shown?.design,
     isStale: current === undefined || drawn !== wanted,
-    isDraft: drafts !== undefined,
+    isDraft: (drafts ?? renames) !== undefined,
     problem: answered?.ok === false ? answered.error : undefined,
     retry: useCallback(() => setAnswer(undefined), []),
   };

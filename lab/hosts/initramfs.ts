@@ -42,6 +42,7 @@ function initScript({ interfaces }: GuestPlan): string {
   const network = interfaces.flatMap(({ addresses, bridge }, at) => [
     `busybox ip link set eth${at} mtu ${bridge.mtu} up`,
     ...addresses.map((address) => `busybox ip address add ${address} dev eth${at}`),
+    ...bridge.routes.map((cidr) => `busybox ip route add ${cidr} via ${bridge.address.replace(/\/.*/, '')}`),
   ]);
   return `#!/bin/busybox sh
 busybox() { /bin/busybox "$@"; }

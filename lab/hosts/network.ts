@@ -4,6 +4,11 @@ import { run } from '../support/system.ts';
 
 /** Creates one bridge per network and one tap device per guest and network, in the current network namespace. */
 export async function createNetwork({ bridges, guests, deviceAddresses }: LabPlan): Promise<void> {
+  for (const {
+    routes: [cidr],
+  } of bridges)
+    if (cidr !== undefined)
+      await run(['sysctl', '-q', `net.${cidr.includes(':') ? 'ipv6' : 'ipv4'}.conf.all.forwarding=1`]);
   await ip([
     'link set lo up',
     ...deviceAddresses.map((address) => `address add ${address} dev lo`),
@@ -35,6 +40,24 @@ export async function setServerLinks({ guests }: LabPlan, serverId: ElementId, i
     own.filter(({ bridge }) => bridge.networkId !== undefined),
     isUp,
   );
+}
+
+/** Cuts or restores the link of a routed subnet. Packets vanish without an answer, and its own hosts still reach each other. */
+export async function setRoutedLink({ bridges }: LabPlan, subnetId: ElementId, isUp: boolean): Promise<void> {
+  for (const { address } of bridges.filter((bridge) => bridge.subnetId === subnetId)) {
+    for (const end of ['from', 'to'])
+      await run([
+        'ip',
+        address.includes(':') ? '-6' : '-4',
+        'rule',
+        isUp ? 'del' : 'add',
+        end,
+        address,
+        'priority',
+        '100',
+        'blackhole',
+      ]);
+  }
 }
 
 async function setPorts(ports: readonly Interface[], isUp: boolean): Promise<void> {

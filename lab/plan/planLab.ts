@@ -29,6 +29,8 @@ import { Filer } from '../../src/kinds/nas/index.ts';
 import { SanController } from '../../src/kinds/san/index.ts';
 import { LabError } from '../support/system.ts';
 import { GATEWAY, whyUnsupported } from './whyUnsupported.ts';
+import { subnetOf, subnetsOfNetwork, Subnet } from '#kinds/common/index.ts';
+import { isA } from '#core/model/element.ts';
 
 /** Everything that the lab sets up for a design. */
 export interface LabPlan {
@@ -47,6 +49,10 @@ export interface Bridge {
   readonly name: string;
   /** Undefined for the lab's own network. */
   readonly networkId: ElementId | undefined;
+  /** Set for the bridge of a routed subnet. The lab is its router. */
+  readonly subnetId?: ElementId;
+  /** The other subnets of its network. */
+  readonly routes: readonly string[];
   /** The lab's address, with its prefix length. */
   readonly address: string;
   readonly mtu: number;
@@ -100,7 +106,7 @@ export interface SwitchoverPlan {
   readonly mount: Mount;
 }
 
-const OWN_BRIDGE: Bridge = { name: 'lab', networkId: undefined, address: `${GATEWAY}/24`, mtu: 1500 };
+const OWN_BRIDGE: Bridge = { name: 'lab', networkId: undefined, routes: [], address: `${GATEWAY}/24`, mtu: 1500 };
 
 /**
  * Plans the lab. Throws if it cannot host the design.
@@ -127,7 +133,10 @@ export function planLab(design: Design, changed: Design = design): LabPlan {
     ...index.all(SanController).map(({ port }) => port),
   ];
   const taken = [...deviceAddresses, ...[...index.all(Address), ...index.all(FloatingAddress)].map(({ ip }) => ip)];
-  const bridges = [OWN_BRIDGE, ...index.all(Network).map((network, at) => planBridge(network, at, taken))];
+  const bridges = [
+    OWN_BRIDGE,
+    ...[...index.all(Network), ...index.all(Subnet)].map((subnet, at) => planBridge(subnet, at, taken, index)),
+  ];
   return {
     analysis,
     deployment,
@@ -145,10 +154,20 @@ export function logicalVolumeAt(device: string): { readonly group: string; reado
   return group && name ? { group, name } : undefined;
 }
 
-function planBridge({ id, name, cidr, mtu = 1500 }: Network, at: number, taken: readonly string[]): Bridge {
+function planBridge(subnet: Network | Subnet, at: number, taken: readonly string[], index: DesignIndex): Bridge {
+  const { id, name, cidr } = subnet;
+  const network = isA(Subnet, subnet) ? index.find(Network, subnet.networkId) : subnet;
+  const routes = (network ? subnetsOfNetwork(network, index) : []).flatMap((one) => (one === subnet ? [] : one.cidr));
   const ip = nextAddress(cidr, (candidate) => !taken.some((other) => canonicalIp(other) === canonicalIp(candidate)), 1);
   if (ip === undefined) throw new LabError(`The lab needs one free address in ${name} (${cidr}).`);
-  return { name: `net${at}`, networkId: id, address: cidr.replace(/^[^/]*/, ip), mtu };
+  return {
+    name: `net${at}`,
+    networkId: network?.id,
+    ...(network !== subnet && { subnetId: id }),
+    routes,
+    address: cidr.replace(/^[^/]*/, ip),
+    mtu: network?.mtu ?? 1500,
+  };
 }
 
 function planGuest(
@@ -160,7 +179,7 @@ function planGuest(
   const own = index.by(Address, 'serverId', id);
   const interfaces = bridges.flatMap((bridge): Interface[] => {
     const ips = bridge.networkId
-      ? own.filter((a) => a.networkId === bridge.networkId).map(({ ip }) => ip)
+      ? own.filter((a) => subnetOf(a, index)?.id === (bridge.subnetId ?? bridge.networkId)).map(({ ip }) => ip)
       : [sshAddress];
     const addresses = ips.map((ip) => bridge.address.replace(/^[^/]*/, ip));
     return ips.length > 0 ? [{ tap: `${bridge.name}-${at}`, bridge, addresses }] : [];

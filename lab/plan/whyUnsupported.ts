@@ -5,6 +5,7 @@ import { isReactor } from '../../src/kinds/cluster/model/managers.ts';
 import { Address, Disk, FloatingAddress, Network, Server } from '../../src/kinds/common/index.ts';
 import { Export, Filer } from '../../src/kinds/nas/index.ts';
 import { SanArray, SanController } from '../../src/kinds/san/index.ts';
+import { Subnet } from '#kinds/common/index.ts';
 
 const MAX_GUESTS = 6;
 
@@ -39,7 +40,7 @@ export function whyUnsupported(index: DesignIndex): readonly string[] {
       [
         ...index.all(SanController).filter(({ port }) => !parseIp(port)),
         ...[...index.all(Filer), ...index.all(Address), ...index.all(FloatingAddress)].filter(({ ip }) => !parseIp(ip)),
-        ...index.all(Network).filter(({ cidr }) => !parseSubnet(cidr)),
+        ...[...index.all(Network), ...index.all(Subnet)].filter(({ cidr }) => !parseSubnet(cidr)),
       ],
       'has no valid IP address.',
     ),
@@ -55,7 +56,7 @@ export function whyUnsupported(index: DesignIndex): readonly string[] {
       'is on /dev/vda, which is the system disk of each guest.',
     ),
     ...each(
-      index.all(Network).filter(({ cidr }) => isInSubnet(GATEWAY, cidr)),
+      [...index.all(Network), ...index.all(Subnet)].filter(({ cidr }) => isInSubnet(GATEWAY, cidr)),
       `contains ${GATEWAY}, which the lab uses itself.`,
     ),
   ];

@@ -1,7 +1,7 @@
 import { DRILL_SCRIPT } from '../../src/bundle/runbook/phases.ts';
 import type { ElementBase } from '../../src/core/model/element.ts';
 import type { Analysis } from '../../src/engine/analysis.ts';
-import { setNetwork, setServerLinks } from '../hosts/network.ts';
+import { setRoutedLink, setNetwork, setServerLinks } from '../hosts/network.ts';
 import { afterEvent, afterReboot, faultOf, fencedIn, outcomesOf, type Fault } from '../plan/faultPlan.ts';
 import type { UpdatePlan } from '../plan/updatePlan.ts';
 import type { FaultName } from '../support/faultNames.ts';
@@ -12,11 +12,13 @@ import { awaitVerification, runScript } from './runbook.ts';
 import { splitBrainEvents } from './splitBrain.ts';
 import { guestOf, type Check, type Lab } from './stage.ts';
 import { updateHost } from './update.ts';
+import { Subnet } from '#kinds/common/index.ts';
 
 /** The events that cause and end a fault. There are none if the design lacks the part that fails. */
 export function faultEvents(lab: Lab, name: FaultName): readonly NextEvent[] {
   if (name === 'full-drill') return fullDrillEvents(lab);
   if (name === 'split-brain') return splitBrainEvents(lab);
+  if (name === 'link') return [linkEvent(lab, false), ...faultEvents(lab, 'active'), linkEvent(lab, true)];
   const fault = faultOf(name, lab.plan, stateOf(lab));
   if (!fault) return [];
   if (name === 'drill') return [(before) => drill(lab, fault, before)];
@@ -60,6 +62,18 @@ function drill(lab: Lab, fault: Fault, before: Analysis): Event {
       return Promise.resolve([{ subject: 'The script reports a write', expected: hasMount ? 'yes' : 'no', observed }]);
     },
   };
+}
+
+/** Cuts or restores all routed links. */
+function linkEvent({ plan }: Lab, isUp: boolean): NextEvent {
+  const ids = plan.analysis.index.all(Subnet).map(({ id }) => id);
+  return (before) => ({
+    title: `${isUp ? 'Restore' : 'Cut'} the routed links`,
+    outcomes: [
+      ids.reduce((state, elementId) => afterEvent(state, { type: isUp ? 'recover' : 'fail', elementId }), before),
+    ],
+    cause: () => Promise.all(ids.map((id) => setRoutedLink(plan, id, isUp))),
+  });
 }
 
 const TITLES = {

@@ -12,6 +12,10 @@ import { initiatorsOf, isAlive, pathsTo } from '../../src/kinds/san/model/sanPat
 import { wwidOf } from '../../src/kinds/san/model/wwidOf.ts';
 import type { LabPlan } from '../plan/planLab.ts';
 import { attributesOf, CRM_MON, elementsOf } from './crmMon.ts';
+import { remoteCopiesOf } from '#kinds/drbd/model/remoteCopies.ts';
+import { Server } from '#kinds/common/index.ts';
+import { RemoteCopy } from '#kinds/drbd/model/elements.ts';
+import { isReceiving } from '#kinds/drbd/simulation/remoteStates.ts';
 
 /** One fact about a deployment, as the simulation predicts it and as a real tool reports it. */
 export interface Probe {
@@ -25,7 +29,13 @@ export interface Probe {
 
 /** The probes for the cluster and the storage of a design. */
 export function probesOf(plan: LabPlan): readonly Probe[] {
-  return [...clusterProbes(plan), ...drbdProbes(plan), ...sanProbes(plan), ...glusterProbes(plan)];
+  return [
+    ...clusterProbes(plan),
+    ...drbdProbes(plan),
+    ...remoteCopyProbes(plan),
+    ...sanProbes(plan),
+    ...glusterProbes(plan),
+  ];
 }
 
 export function list(names: readonly string[]): string {
@@ -83,6 +93,7 @@ function drbdProbes({ analysis: { index } }: LabPlan): readonly Probe[] {
     const serverIds = index
       .by(Replica, 'resourceId', id)
       .flatMap(({ role, serverId }) => (role === 'tie-breaker' ? [] : serverId));
+    const remote = remoteCopiesOf(id, index).map(({ serverId }) => index.find(Server, serverId)?.hostName);
     const disks = serverIds.length * index.by(Volume, 'resourceId', id).length;
     return {
       subject: `Replicas of ${name}`,
@@ -95,9 +106,28 @@ function drbdProbes({ analysis: { index } }: LabPlan): readonly Probe[] {
             serverIds.every((serverId) => replicas[serverId]?.disk === 'UpToDate'),
         );
       },
-      read: (output) => state(output.match(/UpToDate/g)?.length === disks),
+      read: (output) =>
+        state(
+          output
+            .split(/^  (?=\S+ (?:role|connection):)/m)
+            .filter((part) => !remote.includes(part.split(' ')[0]))
+            .join()
+            .match(/UpToDate/g)?.length === disks,
+        ),
     };
   });
+}
+
+function remoteCopyProbes({ analysis: { index } }: LabPlan): readonly Probe[] {
+  const state = (receives: boolean): string => (receives ? 'receives writes' : 'is behind');
+  return index.all(RemoteCopy).map((copy) => ({
+    subject: `Remote copy ${copy.name}`,
+    serverIds: [copy.serverId],
+    command: `drbdsetup status ${quoteShell(index.find(Resource, copy.resourceId)?.resourceName ?? '')}`,
+    predict: (simulation) =>
+      simulation.failed.has(copy.serverId) ? 'no answer' : state(isReceiving(copy, { index, simulation })),
+    read: (output) => state(output.includes('role:Primary') && !/ disk:(?!UpToDate)/.test(output)),
+  }));
 }
 
 function sanProbes({ analysis: { index } }: LabPlan): readonly Probe[] {

@@ -80,13 +80,18 @@ export class RecordWriter {
 
   /** How many acknowledged records the server does not have. Undefined if it cannot be asked. */
   async countLost(): Promise<number | undefined> {
-    const expected = [...this.#acknowledged.keys()];
+    return (await this.lostTimes())?.length;
+  }
+
+  /** When each of them was acknowledged. */
+  async lostTimes(): Promise<number[] | undefined> {
+    const expected = [...this.#acknowledged];
     const session = this.open(60_000);
     const stored = await session.list();
     session.close();
     if (stored === undefined) return undefined;
     const numbers = new Set(stored);
-    return expected.filter((number) => !numbers.has(number)).length;
+    return expected.flatMap(([number, time]) => (numbers.has(number) ? [] : time));
   }
 
   protected open(timeout: number): RecordSession {

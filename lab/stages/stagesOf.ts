@@ -17,6 +17,7 @@ import { phasesOf, runPhase } from './runbook.ts';
 import { storeData } from './serviceData.ts';
 import type { Check, Lab, Stage } from './stage.ts';
 import { switchOver } from './switchover.ts';
+import { loseSite } from './loseSite.ts';
 
 /** The stages of a run, after the guests have booted. */
 export function stagesOf(options: Options, { switchover, analysis }: LabPlan): readonly Stage[] {
@@ -104,6 +105,8 @@ function eventStages(
           .map((server) =>
             stage(`${faultStageName(name)} ${server.hostName}`, (lab) => serverEvents(lab, name, server)),
           )
-      : [stage(faultStageName(name), (lab) => faultEvents(lab, name))];
+      : name === 'site'
+        ? [{ name: faultStageName(name), run: loseSite }]
+        : [stage(faultStageName(name), (lab) => faultEvents(lab, name))];
   return [...updates, ...injected.flatMap(stagesFor)];
 }

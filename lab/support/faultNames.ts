@@ -9,6 +9,8 @@ export const FAULT_NAMES = [
   'drill',
   'full-drill',
   'split-brain',
+  'link',
+  'site',
 ] as const;
 
 export type FaultName = (typeof FAULT_NAMES)[number];

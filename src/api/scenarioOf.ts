@@ -5,10 +5,19 @@ import { engine } from '#engine/engine.ts';
 import { areDisjoint, canBeIsolated } from '#kinds/common/index.ts';
 import { elementsNamed, invalidOption } from './options.ts';
 import type { SimulateOptions } from './types.ts';
+import { listStandbys } from '#engine/standbyStates.ts';
+import { ancestorsOf } from '#core/model/ancestorsOf.ts';
 
-/** The events that partition the network, and then fail the named elements one after the other. */
-export function scenarioOf(design: Design, { fail = [], isolate = [] }: SimulateOptions): readonly ScenarioEvent[] {
-  return [...partitionOf(design, isolate), ...failuresOf(design, fail)];
+/** The events that partition the network, fail the named elements one after the other, and let standbys take over. */
+export function scenarioOf(
+  design: Design,
+  { fail = [], isolate = [], takeOver = [] }: SimulateOptions,
+): readonly ScenarioEvent[] {
+  return [
+    ...partitionOf(design, isolate),
+    ...failuresOf(design, fail),
+    ...takeOver.flatMap((name) => takeoversOf(design, name)),
+  ];
 }
 
 function failuresOf(design: Design, names: readonly string[]): readonly ScenarioEvent[] {
@@ -41,4 +50,14 @@ function partitionOf(design: Design, names: readonly string[]): readonly Scenari
     );
   }
   return [{ type: 'isolate', elementId: first.id, ...(second && { fromId: second.id }) }];
+}
+
+function takeoversOf(design: Design, name: string): readonly ScenarioEvent[] {
+  const { index } = engine.analyze(design);
+  const named = elementsNamed(design, 'take-over', [name], () => true).flat();
+  const pairs = listStandbys(engine.kinds, index).filter(({ element, standby }) =>
+    [element, ...ancestorsOf(index, standby.id)].some((one) => named.includes(one)),
+  );
+  if (pairs.length === 0) throw invalidOption('take-over', `${name} is not a standby.`);
+  return pairs.map(({ element }) => ({ type: 'take-over', elementId: element.id }));
 }

@@ -47,6 +47,8 @@ export interface CheckOptions {
 }
 
 export interface SimulateOptions {
+  /** The standbys, or their sites, that an operator starts after the failures. */
+  readonly takeOver?: readonly string[] | undefined;
   /** Names or ids of the elements that fail, in this order. Default: none. */
   readonly fail?: readonly string[] | undefined;
   /**

@@ -55,7 +55,7 @@ export interface BundleContents {
   readonly notes?: readonly ElementNote[];
   readonly connections?: readonly Connection[];
   readonly examples?: readonly ExampleValue[];
-  readonly tierNames?: readonly string[];
+  readonly assumptions?: readonly string[];
   /** The diagram in DOT format. */
   readonly dot: string;
   /** `later` for a preview: the README refers to images that are rendered only for the final bundle. */
@@ -90,7 +90,7 @@ export function assembleBundle(contents: BundleContents): BundleEntry[] {
     notes: contents.notes ?? [],
     connections: contents.connections ?? [],
     examples: contents.examples ?? [],
-    tierNames: contents.tierNames ?? [],
+    assumptions: contents.assumptions ?? [],
   });
   const entries: BundleEntry[] = [
     ...configs,

@@ -29,7 +29,7 @@ export interface BundleSource {
   readonly notes: readonly ElementNote[];
   readonly connections?: readonly Connection[];
   readonly examples?: readonly ExampleValue[];
-  readonly tierNames?: readonly string[];
+  readonly assumptions?: readonly string[];
   findings(): readonly Finding[];
   files(onDrill: OnDrill): readonly ConfigFile[];
   diagram(): Diagram;
@@ -93,7 +93,7 @@ export function printBundle(
       notes: source.notes,
       connections: source.connections ?? [],
       examples: source.examples ?? [],
-      tierNames: source.tierNames ?? [],
+      assumptions: source.assumptions ?? [],
       dot,
       images,
       onChecksum,

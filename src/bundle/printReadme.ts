@@ -2,7 +2,6 @@ import type { Connection } from '#core/model/connection.ts';
 import { formatExampleCount, type ExampleValue } from '#core/model/exampleValue.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { ElementNote } from '#core/model/listNotes.ts';
-import { joinNames } from '#core/rules/formatNames.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import { CONNECTION_HEADER, CONNECTION_NOTE, connectionRows } from '#formats/connectionTable.ts';
 import { escapeMarkdown, escapeMarkdownLines } from '#formats/markdown.ts';
@@ -20,7 +19,7 @@ export interface ReadmeFacts {
   readonly notes: readonly ElementNote[];
   readonly connections: readonly Connection[];
   readonly examples: readonly ExampleValue[];
-  readonly tierNames: readonly string[];
+  readonly assumptions: readonly string[];
 }
 
 /** The README of a bundle: target OS, contents and order of the steps. */
@@ -99,11 +98,10 @@ function exampleLines(examples: readonly ExampleValue[]): readonly string[] {
   ];
 }
 
-function connectionLines({ connections, tierNames }: ReadmeFacts): readonly string[] {
-  const tiers = `This bundle does not configure replication or load balancing within ${escapeMarkdown(joinNames(tierNames))}. Set them up yourself.`;
+function connectionLines({ connections, assumptions }: ReadmeFacts): readonly string[] {
   const table = [row(CONNECTION_HEADER), '|---|---|---|---|', ...connectionRows(connections).map(row), ''];
   return [
-    ...(tierNames.length === 0 ? [] : [tiers, '']),
+    ...assumptions.flatMap((text) => [escapeMarkdown(text), '']),
     ...(connections.length === 0 ? [] : ['## Connections', '', ...table, CONNECTION_NOTE, '']),
   ];
 }

@@ -18,6 +18,7 @@ const PAGES = {
   outside: { file: '01-outside-the-hosts.md', title: 'External prerequisites' },
   update: { file: '91-rolling-update.md', title: 'Rolling update' },
   switchover: { file: '92-manual-switchover.md', title: 'Manual switchover' },
+  takeover: { file: '93-site-takeover.md', title: 'Site takeover' },
   'split-brain': { file: '95-split-brain-recovery.md', title: 'Split-brain recovery' },
   teardown: { file: '99-teardown.md', title: 'Teardown' },
 } as const;

@@ -2,6 +2,7 @@ import { describeDiagram } from '#diagram/drawing/describeDiagram.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
 import type { Kind } from '#kinds/contract/kind.ts';
 import type { Analysis } from './analysis.ts';
+import { standbyStates } from './standbyStates.ts';
 
 /** The sentences about one aspect of a topology. */
 export interface DescriptionSection {
@@ -12,13 +13,14 @@ export interface DescriptionSection {
 /** Describes a design and its simulated state, as a text alternative to the diagram. Empty sections are omitted. */
 export function describeTopology(
   kinds: readonly Kind[],
-  { view, simulation }: Analysis,
+  analysis: Analysis,
   diagram: Diagram,
 ): readonly DescriptionSection[] {
+  const { view, simulation } = analysis;
   // Reversed, so that storage comes first, then quorum, then the servers and services that depend on both.
   const statuses = kinds.toReversed().flatMap((kind) => kind.describeState(view));
   return [
-    { title: 'Status', sentences: statuses },
+    { title: 'Status', sentences: [...statuses, ...standbyStates(kinds, analysis).map(({ sentence }) => sentence)] },
     { title: 'Events', sentences: simulation.steps.map(sentenceOf) },
     { title: 'Topology', sentences: describeDiagram(diagram) },
   ].filter(({ sentences }) => sentences.length > 0);

@@ -21,6 +21,7 @@ import type { DrawContext, Kind } from '#kinds/contract/kind.ts';
 import { collectNotes, type ElementNote } from './collectNotes.ts';
 import type { DocsView } from './docsView.ts';
 import { createPositionFinder, type PositionFinder } from './findPositions.ts';
+import { withIdleCards } from '#diagram/cards/withIdleCards.ts';
 
 /** What the element kinds draw for a design or one independent group, without findings. Each property is computed on first use. */
 export interface DiagramContent {
@@ -62,7 +63,7 @@ export function drawContent(
   );
   const withRelations = (cards: ResolvedCards): ResolvedCards => {
     const related = addRelations(
-      cards,
+      withIdleCards(cards, content.status),
       relations().filter(({ meaning }) => meaning !== 'plain'),
       () => context.index,
     );

@@ -15,6 +15,8 @@ import { designFiles } from './designFiles.ts';
 import { engine } from './engine.ts';
 import { listConnections } from './listConnections.ts';
 import { listExamples } from './listExamples.ts';
+import { describeAssumedStandbys } from './standbyStates.ts';
+import { joinNames } from '#core/rules/formatNames.ts';
 
 const MAX_LISTED = 5;
 
@@ -67,7 +69,7 @@ function createGenerator(engine: Engine, printing: readonly KindGenerator[]): Ge
         notes: listNotes(healthy.index),
         connections: listConnections(engine.kinds, healthy.index),
         examples: listExamples(engine, design),
-        tierNames: healthy.index.all(Tier).map(({ name }) => name),
+        assumptions: [...describeTiers(healthy.index), ...describeAssumedStandbys(engine.kinds, healthy.index)],
         findings: () => healthy.findings,
         files: (onDrill: OnDrill) => configs(healthy, onDrill),
         diagram: () => engine.draw(healthy),
@@ -75,4 +77,13 @@ function createGenerator(engine: Engine, printing: readonly KindGenerator[]): Ge
       return printBundle(source, options);
     },
   };
+}
+
+function describeTiers(index: DesignIndex): readonly string[] {
+  const names = index.all(Tier).map(({ name }) => name);
+  return names.length === 0
+    ? []
+    : [
+        `This bundle does not configure replication or load balancing within ${joinNames(names)}. Set them up yourself.`,
+      ];
 }

@@ -5,6 +5,8 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { reservedAddressType } from '#core/network/addressAllocation.ts';
 import { isInSubnet, parseSubnet } from '#core/network/subnet.ts';
 import { cellValue, type HostTable, type TableCell } from './hostTable.ts';
+import type { ElementId } from '#core/model/element.ts';
+import { subnetOf, Address } from '#kinds/common/index.ts';
 
 /** A cell that cannot be applied, and the cause as a sentence. */
 export interface CellProblem {
@@ -34,7 +36,9 @@ export function findCellProblems(table: HostTable, after: DesignIndex): CellProb
   };
   const misplaced = (cell: TableCell): string | undefined => {
     const subnet =
-      cell.network?.role === 'host' || cell.network?.role === 'shared' ? subnets.get(cell.network.id) : undefined;
+      cell.network?.role === 'host' || cell.network?.role === 'shared'
+        ? subnets.get(subnetIdOf(cell, after) ?? cell.network.id)
+        : undefined;
     if (!subnet || !parseSubnet(valueOf(subnet))) return undefined;
     const [address, cidr] = [valueOf(cell), valueOf(subnet)];
     if (isChanged(cell)) return whyNotInSubnet(address, cidr);
@@ -65,4 +69,10 @@ function whyNotInSubnet(address: string, cidr: string): string | undefined {
   if (!isInSubnet(address, cidr)) return `${address} is outside the subnet ${cidr}.`;
   const reserved = reservedAddressType(address, cidr);
   return reserved && `${address} is the ${reserved} address of ${cidr}.`;
+}
+
+/** The same edit can move a server to a location with another subnet. */
+function subnetIdOf({ elementId }: TableCell, index: DesignIndex): ElementId | undefined {
+  const address = index.find(Address, elementId);
+  return address && subnetOf(address, index)?.id;
 }

@@ -39,7 +39,7 @@ const KEPT =
   'The plan never deletes storage or takes a host out of a cluster. Do it by hand when nothing uses it any longer, and when its data is no longer needed.';
 
 /** The types whose changes are made outside the hosts' configuration, before anything builds on them. */
-const HARDWARE = /^(?:server|address|network|disk)$/;
+const HARDWARE = /^(?:server|address|network|subnet|disk)$/;
 
 type Family = readonly [ElementChange, ...ElementChange[]];
 

@@ -22,6 +22,7 @@ import { listConnections } from '#engine/listConnections.ts';
 import { billOfMaterials } from '#engine/resilience/billOfMaterials.ts';
 import { dependencyWarnings } from '#engine/resilience/dependencyWarnings.ts';
 import { hostSections } from './hostSections.ts';
+import { siteSections } from './siteSections.ts';
 
 /** The text of a design review. The app and the CLI insert the diagram between the first two parts. */
 export interface Review {
@@ -52,6 +53,7 @@ export function reviewOf(
   const system = design.imported?.targetOsUnknown ? 'Unknown OS' : TARGET_OS[design.targetOs];
   const size = index.elements.length === 1 ? '1 element' : `${index.elements.length} elements`;
   const [first, ...rest] = [
+    ...siteSections(engine, analysis, report),
     ...hostSections(engine, design),
     ...connectionSections(engine, analysis),
     materialSection(analysis),

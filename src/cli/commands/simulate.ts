@@ -8,19 +8,24 @@ import { progress } from '../progress.ts';
 
 export const simulate: Command = {
   alias: 'tell',
-  usage: 'simulate FILE [--fail NAME[,NAME]] [--isolate NAME[,NAME]] [--format text|json]',
+  usage: 'simulate FILE [--fail NAME[,NAME]] [--isolate NAME[,NAME]] [--take-over NAME[,NAME]] [--format text|json]',
   summary:
-    'Describe the status of a design: where the data is stored and where each service runs. With --fail, simulate the failure of the specified elements in order. With --isolate, first cut a server or location off from the network while it keeps running, or cut two off only from each other. Alias: tell.',
+    'Describe the status of a design: where the data is stored and where each service runs. With --fail, simulate the failure of the specified elements in order. With --isolate, first cut a server or location off from the network while it keeps running, or cut two off only from each other. With --take-over, then stop production and start these standbys. Alias: tell.',
   run: async (args) => {
     const read = readArguments(args, {
       fail: { type: 'string' },
       isolate: { type: 'string' },
+      'take-over': { type: 'string' },
       format: { type: 'string' },
     });
     const format = choiceOption(read, 'format', ['text', 'json']);
     const { design } = await readDesignFile(singleArgument(read, 'FILE'));
     progress.show('Simulating');
-    const simulation = simulateDesign(design, { fail: listOption(read, 'fail'), isolate: listOption(read, 'isolate') });
+    const simulation = simulateDesign(design, {
+      fail: listOption(read, 'fail'),
+      isolate: listOption(read, 'isolate'),
+      takeOver: listOption(read, 'take-over'),
+    });
     if (format === 'text') for (const caveat of simulation.caveats) printError(describeCaveat(caveat));
     await writeOutput(undefined, format === 'json' ? `${JSON.stringify(simulation, null, 2)}\n` : simulation.report);
     return EXIT.fine;

@@ -4,6 +4,7 @@ import type { ScenarioEvent } from './simulationState.ts';
 const WORDS = {
   fail: 'fails',
   recover: 'recovers',
+  'take-over': 'takes over',
   promote: 'is promoted manually',
   isolate: 'is cut off',
   reconnect: 'is reconnected',

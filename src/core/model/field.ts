@@ -7,7 +7,17 @@ export interface FieldMetadata {
   readonly label: string;
   readonly help?: string;
   /** The unit. `bytes` fields are edited as sizes; other units are shown as a suffix. */
-  readonly unit?: 'bytes' | 'seconds' | '0.1 s' | 'votes' | 'milliseconds' | 'MiB' | 'KiB/s' | 'Mbit/s' | '%';
+  readonly unit?:
+    | 'bytes'
+    | 'seconds'
+    | 'minutes'
+    | '0.1 s'
+    | 'votes'
+    | 'milliseconds'
+    | 'MiB'
+    | 'KiB/s'
+    | 'Mbit/s'
+    | '%';
   /** `color` edits a color in the form #rrggbb. `lines` edits text with line breaks. */
   readonly editor?: 'color' | 'lines';
   readonly source?: string;

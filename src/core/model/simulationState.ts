@@ -15,6 +15,8 @@ export type ScenarioEvent =
   | { readonly type: 'recover'; readonly elementId: ElementId }
   | (Isolation & { readonly type: 'isolate' })
   | (Isolation & { readonly type: 'reconnect' })
+  /** An operator stops production and starts its standby. Their relation counts as failed until it recovers, which is the way back. */
+  | { readonly type: 'take-over'; readonly elementId: ElementId }
   /** An operator (not the cluster manager) makes the storage element usable for writing on the server. */
   | { readonly type: 'promote'; readonly elementId: ElementId; readonly serverId: ElementId };
 
@@ -29,6 +31,8 @@ export interface Placement {
   readonly apart?: boolean;
   /** The servers on which the resource runs but is blocked, like a lock manager waiting for fencing or quorum. */
   readonly stalledOn?: readonly ElementId[];
+  /** The server outside the cluster on which an operator has started the resource. */
+  readonly takenOverBy?: ElementId;
 }
 
 /** An entry in the event log of a simulation. */

@@ -27,6 +27,7 @@ const position = z.strictObject({
 const event = z.discriminatedUnion('type', [
   z.strictObject({ type: z.enum(['fail', 'recover']), elementId: id }),
   z.strictObject({ type: z.enum(['isolate', 'reconnect']), elementId: id, fromId: id.exactOptional() }),
+  z.strictObject({ type: z.literal('take-over'), elementId: id }),
   z.strictObject({ type: z.literal('promote'), elementId: id, serverId: id }),
 ]);
 

@@ -47,7 +47,7 @@ export function applyEvent(simulation: SimulationState, event: ScenarioEvent): S
   }
   const broken = new Set(simulation.broken);
   const fenced = new Set(simulation.fenced);
-  if (event.type === 'fail') broken.add(event.elementId);
+  if (event.type === 'fail' || event.type === 'take-over') broken.add(event.elementId);
   else {
     broken.delete(event.elementId);
     fenced.delete(event.elementId);

@@ -18,7 +18,7 @@ export function withoutShared({ cards, frames, links }: ResolvedCards, isShared:
   return {
     cards: own,
     frames: frames.filter((frame) => !isShared(frame.elementId)),
-    links,
+    links: links.filter((link) => link.meaning !== 'network' || !isShared(link.elementId)),
     sharedIds: [...new Set(shown)],
   };
 }

@@ -33,6 +33,8 @@ export interface DiagramMark {
   readonly access?: 'read-write' | 'read-only' | 'none';
   /** True for a service, tier or box that has not failed itself, but lacks a dependency or members. */
   readonly isUnavailable?: boolean;
+  /** It belongs to a standby that has not taken over. */
+  readonly isIdle?: boolean;
   /** True if the element has no access only because it is a healthy secondary. */
   readonly isSecondary?: boolean;
   /** Describes a partial copy ("arbiter, names only"). Shown instead of the access unless the access is abnormal. */
@@ -63,6 +65,8 @@ export interface DiagramStatus {
   readonly roleTitle?: string;
   readonly access?: 'read-write' | 'read-only' | 'none';
   readonly isUnavailable?: boolean;
+  /** It belongs to a standby that has not taken over. */
+  readonly isIdle?: boolean;
   readonly isSecondary?: boolean;
   readonly partial?: string;
   readonly fillInDocs?: boolean;

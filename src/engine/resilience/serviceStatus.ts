@@ -3,6 +3,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { isOutage, worstOf, type ServiceStatus } from '#core/resilience/serviceStatus.ts';
 import {
+  isServedByStandby,
   directUsersOf,
   isDependent,
   membersOf,
@@ -65,6 +66,7 @@ function compositeStatusOf({ element }: CompositeSubject, view: ViewContext): Se
 }
 
 function ownStatusOf(subject: ServiceSubject | StorageSubject, view: ViewContext): ServiceStatus {
+  if (isServedByStandby(subject.element, view)) return 'degraded';
   const data = worstOf(subject.storageIds.map(dataStatusIn(view)));
   if (runsTwice(subject, view)) return 'split-brain';
   if (data === 'split-brain' || data === 'data-lost') return data;

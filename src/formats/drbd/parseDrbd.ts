@@ -49,6 +49,8 @@ export interface DrbdEndpoint extends Located {
 export interface DrbdConnection extends Located {
   readonly paths: readonly (readonly DrbdEndpoint[])[];
   readonly fencing?: Setting | undefined;
+  /** The other net options of a connection with protocol A. */
+  readonly asynchronous?: readonly Setting[];
 }
 
 export interface DrbdResource extends Located {
@@ -159,10 +161,12 @@ function withPeers(
   // DRBD keeps no bitmap for a peer that is diskless by design.
   const isToDiskless = (section: Statement): boolean =>
     inner(inner(inner([section], 'volume'), 'disk'), 'bitmap').some(({ values }) => values[0] === 'no');
-  // The connection to a diskless peer may have no fencing policy.
+  // The connection to a diskless or asynchronous peer may have no fencing policy.
   const leading = Math.max(
     0,
-    sections.findIndex((section) => !isToDiskless(section)),
+    sections.findIndex(
+      (section) => !isToDiskless(section) && !inner(inner([section], 'net'), 'protocol').some(isProtocolA),
+    ),
   );
   const peers = sections.map((section) => {
     const options = inner([section], 'net').flatMap((net) => readOptions(net, report) ?? []);
@@ -214,6 +218,7 @@ function withPeers(
         at: host.at,
         paths,
         fencing: options.find(({ name }) => name === 'fencing'),
+        ...(options.some(({ name, value }) => name === 'protocol' && value === 'A') && { asynchronous: [] }),
       })),
     ],
   };
@@ -291,7 +296,9 @@ function readConnection({ block = [], at }: Statement, report: Report): DrbdConn
   const nets = block.filter(({ keyword }) => keyword === 'net');
   const options = nets.flatMap((net) => net.block ?? []);
   const fencing = options.findLast(({ keyword }) => keyword === 'fencing');
-  for (const option of options.filter((one) => one !== fencing))
+  const others = options.filter((one) => one !== fencing);
+  const isAsynchronous = options.some(isProtocolA);
+  for (const option of isAsynchronous ? [] : others)
     leaveOut(report, option, `${quoted(option.keyword)} in a connection was not imported.`);
   const endpoints = (statements: readonly Statement[]): DrbdEndpoint[] =>
     statements.flatMap((statement): DrbdEndpoint[] => {
@@ -314,7 +321,12 @@ function readConnection({ block = [], at }: Statement, report: Report): DrbdConn
     at,
     paths: paths.map(endpoints).filter((path) => path.length > 0),
     ...(fencing && { fencing: readSetting(fencing) }),
+    ...(isAsynchronous && { asynchronous: others.map(readSetting) }),
   };
+}
+
+function isProtocolA({ keyword, values }: Statement): boolean {
+  return keyword === 'protocol' && values[0]?.toUpperCase() === 'A';
 }
 
 function readAddress(words: readonly string[], { at }: Statement): DrbdAddress {

@@ -6,6 +6,8 @@ import { edits } from './edits/index.ts';
 import { connections } from './generate/connections.ts';
 import { claims } from './model/claims.ts';
 import {
+  Standby,
+  Subnet,
   Address,
   Arrow,
   Box,
@@ -29,6 +31,7 @@ import { findCaveats } from './simulation/findCaveats.ts';
 import { simulation } from './simulation/index.ts';
 import { managed } from './simulation/managed.ts';
 import { noStorage, storage } from './simulation/storage.ts';
+import { standbyPairs } from './model/standbys.ts';
 
 export const common = defineKind({
   id: 'common',
@@ -49,6 +52,8 @@ export const common = defineKind({
     Box,
     Frame,
     Arrow,
+    Subnet,
+    Standby,
   ],
   claims,
   storage,
@@ -66,6 +71,7 @@ export const common = defineKind({
   unlistedElements,
   unsimulatedMistakes: ['common/copies-differ', 'common/file-omits-own-host', 'common/host-name-differs'],
   connections,
+  standbys: standbyPairs,
   migrations: [],
 });
 
@@ -73,6 +79,7 @@ export * from './model/elements/index.ts';
 export { raidDisksField, raidField, writeCacheField } from './model/elements/raidFields.ts';
 export { failedWith } from './simulation/failedWith.ts';
 export {
+  siteOf,
   domainsToSurvive,
   placeOf,
   locationsOf,
@@ -203,9 +210,10 @@ export { disableStep, verifyDisabledStep } from './generate/runbook/bootSteps.ts
 export { disableManagedUnitSteps } from './generate/runbook/serviceSteps.ts';
 export { systemFamily, TARGET_SYSTEMS, type PcsSyntax, type SystemFamily } from './model/targetSystems.ts';
 export { LVMLOCKD_ID } from './simulation/manageLvmLocks.ts';
-export { addressFormat, hostNameFormat, hostOrAddressFormat } from './model/addressFormats.ts';
+export { subnetFormat, addressFormat, hostNameFormat, hostOrAddressFormat } from './model/addressFormats.ts';
 export { pathFormat } from './model/pathFormat.ts';
 export {
+  isAvailable,
   worksByItself,
   runsInSeveralPartitions,
   separationTest,
@@ -221,7 +229,7 @@ export * from './model/dependencies.ts';
 export { drawArrow } from './edits/arrows.ts';
 export { spreadOutages } from './simulation/spreadOutages.ts';
 export { connectNewServers } from './edits/connectNewServers.ts';
-export { isBonded, physicalLinkOf } from './model/links.ts';
+export { serversOfAddress, isBonded, physicalLinkOf } from './model/links.ts';
 export { hasRedundantSwitches, switchesOf } from './model/switchesOf.ts';
 export * from './model/namespaces.ts';
 export { VIRTUAL_ADDRESS } from './model/claims.ts';
@@ -236,3 +244,16 @@ export { clusterPeersOf } from './edits/failoverServers.ts';
 export { serversAt, mountOnAnyServer, provideStorage, dropSharedStorage } from './edits/provideStorage.ts';
 export { addedLine } from './edits/line.ts';
 export { addableColumns } from './edits/hostCells.ts';
+export { networkBetween, linksBetween, subnetsOfNetwork } from './model/subnets.ts';
+export { subnetOf } from './model/subnetOf.ts';
+export { servicePorts } from './generate/runbook/ports.ts';
+export { belongsToEnd, machinesOf, takeoverLabels, isServedByStandby } from './model/standbys.ts';
+export { networksAt, addSubnet } from './edits/routedSubnets.ts';
+export { deployStandby } from './generate/runbook/deployStandby.ts';
+export { takeoverFields } from './model/elements/standby.ts';
+export {
+  externalClientFields,
+  isFirewallSource,
+  externalClientsOf,
+  externalClientDetails,
+} from './model/externalClients.ts';

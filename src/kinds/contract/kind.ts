@@ -15,6 +15,7 @@ import type { Offer, PathContext, StorageLayers } from '#core/storage/offer.ts';
 import type { DiagramLayer, DiagramPart } from '#diagram/model/diagram.ts';
 import type { HostCell } from './hostCell.ts';
 import type { Line } from './line.ts';
+import type { StandbyPair } from './standbyPair.ts';
 
 /** A design, and which cluster manager controls each of its resources. */
 export interface ManagerInfo {
@@ -149,6 +150,7 @@ export interface Kind {
   roleOf?(element: ElementBase, context: ViewContext): string | undefined;
   /** The network connections for the table in the review and in the bundle's README. */
   connections?(index: DesignIndex): readonly Connection[];
+  standbys?(index: DesignIndex): readonly StandbyPair[];
   managed?(index: DesignIndex, paths: PathContext): readonly ManagedResource[];
   /** The cluster managers that start and move the resources that all kinds list in `managed`. */
   managers?(index: DesignIndex): readonly ResourceManager[];

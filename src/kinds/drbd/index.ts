@@ -5,7 +5,7 @@ import { diagram } from './diagram/parts.ts';
 import { edits } from './edits/index.ts';
 import { claims } from './model/claims.ts';
 import { connections } from './model/connections.ts';
-import { Replica, Resource, Volume } from './model/elements.ts';
+import { RemoteCopy, Replica, Resource, Volume } from './model/elements.ts';
 import { placeholderCandidates } from './model/placeholderCandidates.ts';
 import { unlistedElements } from './model/unlistedElements.ts';
 import { version } from './model/version.ts';
@@ -14,12 +14,13 @@ import { simulation } from './simulation/index.ts';
 import { managed } from './simulation/managed.ts';
 import { primariesOf } from './simulation/primaries.ts';
 import { noStorage, storage } from './simulation/storage.ts';
+import { remoteStandbys } from './model/remoteCopies.ts';
 
 export const drbd = defineKind({
   id: 'drbd',
   title: 'DRBD',
   version,
-  elements: [Replica, Resource, Volume],
+  elements: [Replica, Resource, Volume, RemoteCopy],
   claims,
   storage,
   noStorage,
@@ -43,6 +44,7 @@ export const drbd = defineKind({
   placeholderCandidates,
   roleOf,
   connections,
+  standbys: remoteStandbys,
   migrations: [],
 });
 

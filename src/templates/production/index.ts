@@ -10,11 +10,13 @@ import { sanFabrics } from './sanFabrics.ts';
 import { sanGuests } from './sanGuests.ts';
 import { twoSites } from './twoSites.ts';
 import { webApplication } from './webApplication.ts';
+import { recoverySite } from './recoverySite.ts';
 
 /** The production examples. The page loads them on demand. */
 export const productionExamples: readonly Template[] = [
   quorumThreeNodes,
   twoSites,
+  recoverySite,
   glusterArbiters,
   haNfs,
   sanFabrics,

@@ -21,6 +21,13 @@ export const exampleInfo = {
       'One replica at each of two sites. If they lose contact, a quorum device at a third site without data decides which one continues.',
     servers: 3,
   },
+  recoverySite: {
+    id: 'drbd-recovery-site',
+    title: 'DRBD pair with a recovery site',
+    summary:
+      'A clustered database with an asynchronous third copy behind a routed link. If the site is lost, an operator takes over there.',
+    servers: 3,
+  },
   glusterArbiters: {
     id: 'gluster-arbiters',
     title: 'Distributed GlusterFS, 2 × (2 + 1)',

@@ -136,6 +136,7 @@ export function HostsDialog({
             plan={plan}
 
             onEnter={(cell, text) => thenFocus(cell, () => handlers.onEnter(cell, text))}
+            onSplit={() => thenFocus(initial, () => enter({ splitsNetworks: true }))}
             onApplyRest={() => thenFocus(initial, () => enter(new Map(), plan.unplaced.length > 0 || undefined))}
             onDiscard={() => thenFocus(initial, discardPendingChanges)}
           />

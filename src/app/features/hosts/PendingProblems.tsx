@@ -5,6 +5,7 @@ import { Button } from '../../ui/Button.tsx';
 import { INPUT_CLASSES } from '../inspector/TextBox.tsx';
 import { cellId, focusCell } from './cellFocus.ts';
 import { chooseColumn } from './pendingChanges.ts';
+import { formatNames } from '#core/rules/formatNames.ts';
 
 /** The DOM id of the message about a cell. */
 export function problemId(cell: TableCell): string {
@@ -13,13 +14,15 @@ export function problemId(cell: TableCell): string {
 
 /** Why the entered values are not applied yet, and the ways to resolve that. */
 export function PendingProblems({
-  plan: { problems, proposals, unplaced, unknown },
+  plan: { problems, proposals, splits, unplaced, unknown },
   onEnter,
+  onSplit,
   onApplyRest,
   onDiscard,
 }: {
   readonly plan: EntryPlan;
   readonly onEnter: (cell: TableCell, text: string) => void;
+  readonly onSplit: () => void;
   readonly onApplyRest: () => void;
   readonly onDiscard: () => void;
 }) {
@@ -70,6 +73,11 @@ export function PendingProblems({
         </label>
       ))}
       <div className="flex flex-wrap gap-2">
+        {splits.length > 0 && (
+          <Button look="accent" onClick={onSplit}>
+            Split {formatNames([...new Set(splits.map(({ network }) => network))])} into a subnet per site
+          </Button>
+        )}
         {proposals.map(({ cell, cidr }) => (
           <Button key={cell.key} look="accent" onClick={() => onEnter(cell, cidr)}>
             Change {cell.column.title} to {cidr}

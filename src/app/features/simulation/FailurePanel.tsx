@@ -17,6 +17,7 @@ import { INPUT_CLASSES } from '../inspector/TextBox.tsx';
 import { PartitionControls } from './PartitionControls.tsx';
 import { ScenarioList } from './ScenarioList.tsx';
 import { ServiceStateList } from './ServiceStateList.tsx';
+import { TakeoverControls } from './TakeoverControls.tsx';
 
 /** Simulates failures and network partitions one after the other, and lists their effects with the reasons. */
 export function FailurePanel() {
@@ -75,6 +76,7 @@ export function FailurePanel() {
         </Button>
       </div>
       <PartitionControls index={index} />
+      <TakeoverControls analysis={analysis} />
       {events.length === 0 && (
         <EmptyPanel icon={ShieldCheck}>
           No failures. Simulate a failure to see which server takes over, which services stop, and why.

@@ -3,6 +3,7 @@ import { isHostName } from '#core/network/isHostName.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { isInSubnet } from '#core/network/subnet.ts';
 import {
+  subnetOf,
   addressParts,
   COLUMN_RANK,
   FloatingAddress,
@@ -55,7 +56,7 @@ function virtualIpCell(address: FloatingAddress, index: DesignIndex): HostCell {
     elementId: address.id,
     field: 'ip',
     row: hostRow(address, followed ? `Virtual IP for ${followed.name}` : 'Virtual IP'),
-    ...addressParts(index, address.networkId, 'shared'),
+    ...addressParts(index, subnetOf(address, index)?.id, 'shared'),
     isDefault: isDefaultAddress(address.ip, index.all(FloatingAddress).length, FIRST_FLOATING),
   };
 }

@@ -33,6 +33,7 @@ import { rule as fencingOff } from './fencing-off/rule.ts';
 import { rule as fencingTimeoutTooShort } from './fencing-timeout-too-short/rule.ts';
 import { rule as ffsplitWithOddMembers } from './ffsplit-with-odd-members/rule.ts';
 import { rule as filesystemDeviceWrong } from './filesystem-device-wrong/rule.ts';
+import { rule as floatingAddressAcrossSubnets } from './floating-address-across-subnets/rule.ts';
 import { rule as floatingAddressCollision } from './floating-address-collision/rule.ts';
 import { rule as floatingAddressFollowsNothing } from './floating-address-follows-nothing/rule.ts';
 import { rule as floatingAddressForeignServer } from './floating-address-foreign-server/rule.ts';
@@ -143,6 +144,7 @@ export const rules: readonly Rule[] = [
   fencingTimeoutTooShort,
   ffsplitWithOddMembers,
   filesystemDeviceWrong,
+  floatingAddressAcrossSubnets,
   floatingAddressCollision,
   floatingAddressFollowsNothing,
   floatingAddressForeignServer,

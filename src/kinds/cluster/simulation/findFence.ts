@@ -7,6 +7,7 @@ import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { formatAllNames } from '#core/rules/formatNames.ts';
 import type { SimulationContext } from '#core/simulation/behavior.ts';
 import {
+  Subnet,
   FailureDomain,
   Network,
   locationsOf,
@@ -22,6 +23,7 @@ import { fenceAlternatives } from '../model/fenceAlternatives.ts';
 import { fencesStorage, isInsideTarget, reservedDisks } from '../model/fenceMethod.ts';
 import { AGENTS_NEEDING_LIVE_TARGET } from '../model/needsTarget.ts';
 import { isDiskless, isSpecified, shortFencingTimeout } from '../model/sbdTimings.ts';
+import { isA } from '#core/model/element.ts';
 
 /** How a lost server can be fenced, or why it cannot. */
 export type FencePath =
@@ -68,10 +70,14 @@ export function findFence(
 
 /** The networks that contain the address of a fence device. */
 export function networksTo(device: FenceDevice, index: DesignIndex): readonly Network[] {
-  return networkLookup(index)(fenceAddress(device));
+  return networkLookup(index)(fenceAddress(device)).flatMap((one) =>
+    isA(Subnet, one) ? (index.find(Network, one.networkId) ?? []) : one,
+  );
 }
 
-const networkLookup = memoizePerIndex((index) => subnetLookup(index.all(Network), ({ cidr }) => cidr));
+const networkLookup = memoizePerIndex((index) =>
+  subnetLookup([...index.all(Network), ...index.all(Subnet)], ({ cidr }) => cidr),
+);
 
 function problemOf(device: FenceDevice, target: ElementId, runner: ElementId, state: FenceState): string | undefined {
   const { index, simulation } = state;
@@ -107,6 +113,8 @@ function isBeyondPartition(
   { index, simulation }: FenceState,
 ): boolean {
   if (device.agent === 'fence_sbd' || fencesStorage(device)) return false;
+  // A device outside the design's networks is assumed to be behind the same routed links as its target.
+  if (isSeparated({ index, failed: simulation.failed }, runner, target, networksTo(device, index)[0]?.id)) return true;
   return isSeparated(wiringOf(index, simulation), runner, index.find(Server, target)?.siteId ?? ANY_CLIENT);
 }
 

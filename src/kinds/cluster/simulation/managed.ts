@@ -3,6 +3,7 @@ import { identify } from '#core/model/identifiers.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import type { PathContext } from '#core/storage/offer.ts';
 import {
+  subnetOf,
   candidateServersOf,
   clonedServiceNeeds,
   DLM_ID,
@@ -12,7 +13,6 @@ import {
   groupOf,
   groupServices,
   requireMonitoredLink,
-  Network,
   uniqueNames,
 } from '#kinds/common/index.ts';
 import { prefixLength } from '../model/prefixLength.ts';
@@ -54,7 +54,7 @@ function manageAddresses(index: DesignIndex): readonly ManagedResource[] {
     if (!group) return [];
     const count = (counts.get(group.name) ?? 0) + 1;
     counts.set(group.name, count);
-    const prefix = prefixLength(index.find(Network, address.networkId)?.cidr ?? '');
+    const prefix = prefixLength(subnetOf(address, index)?.cidr ?? '');
     return [
       {
         ...identify(index, [address], 'resource', count === 1 ? `p_ip_${group.name}` : unique(`p_ip_${group.name}`)),

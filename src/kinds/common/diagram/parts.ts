@@ -5,6 +5,8 @@ import type { DiagramPart } from '#diagram/model/diagram.ts';
 import type { DrawContext } from '#kinds/contract/kind.ts';
 import { candidateServersOf, dataMountOf } from '../model/dataMount.ts';
 import {
+  Box,
+  Subnet,
   Address,
   Disk,
   FailureDomain,
@@ -27,6 +29,9 @@ import { sourceOffer } from '../simulation/externalStorage.ts';
 import { hasStorage } from '../simulation/standby.ts';
 import { dependencyParts } from './dependencyParts.ts';
 import { sketchParts } from './sketchParts.ts';
+import { standbyParts } from './standbyParts.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
+import { storageServing } from '../model/externalClients.ts';
 
 /** Describes servers as cards with their addresses, services, mounts and disks, locations as frames, and networks as buses. */
 export function diagram(context: DrawContext): readonly DiagramPart[] {
@@ -52,6 +57,9 @@ export function diagram(context: DrawContext): readonly DiagramPart[] {
     ...index
       .all(Filesystem)
       .map(({ id, backingId }): DiagramPart => ({ part: 'stand-in', elementId: id, drawnAs: backingId })),
+    ...index.all(Subnet).flatMap(subnetParts),
+    ...standbyParts(context),
+    ...clientLinks(index),
     ...sketchParts(context),
     ...dependencyParts(context),
   ];
@@ -153,6 +161,57 @@ function networkBus({ id, name, cidr, order }: Network, { colorOf }: DrawContext
     color: colorOf(id),
     layer: 'networks',
   };
+}
+
+/** A routed subnet is drawn as a router on its network, with the figures of its link. */
+function subnetParts({ id: elementId, name, networkId, cidr, speed, roundTrip, order }: Subnet): DiagramPart[] {
+  const layer = 'networks';
+  const link = [
+    'routed',
+    ...(speed === undefined ? [] : [`${speed} Mbit/s`]),
+    ...(roundTrip === undefined ? [] : [`${roundTrip} ms`]),
+  ];
+  return [
+    {
+      part: 'card',
+      elementId,
+      role: 'box',
+      icon: 'router',
+      name,
+      title: name,
+      subtitles: [cidr, link.join(', ')],
+      order,
+      layer,
+    },
+    {
+      part: 'link',
+      elementId,
+      key: 'network',
+      from: elementId,
+      to: networkId,
+      meaning: 'network',
+      heads: 'none',
+      label: [],
+      layer,
+    },
+  ];
+}
+
+function clientLinks(index: DesignIndex): DiagramPart[] {
+  return index.all(Box).flatMap((box) =>
+    storageServing(box, index).map(({ id }): DiagramPart => ({
+      part: 'link',
+      elementId: id,
+      key: `client-${box.id}`,
+      from: box.id,
+      to: id,
+      meaning: 'plain',
+      heads: 'forward',
+      line: 'solid',
+      label: ['mounts'],
+      docs: { label: 'mounts' },
+    })),
+  );
 }
 
 const DOMAIN_LABELS: Readonly<Record<FailureDomain['sort'], string>> = {

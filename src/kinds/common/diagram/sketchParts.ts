@@ -12,9 +12,20 @@ function plainFrame({ id: elementId, name, siteId, color: tint }: Frame): Diagra
   return { part: 'frame', elementId, role: 'plain', name, title: name, memberIds: [], siteId, tint, docs };
 }
 
-function boxCard({ id, name, description = '', availabilityPercent, icon, color, order, siteId }: Box): DiagramPart {
+function boxCard({
+  id,
+  name,
+  description = '',
+  address = '',
+  availabilityPercent,
+  icon,
+  color,
+  order,
+  siteId,
+}: Box): DiagramPart {
   const subtitles = [
     ...linesOf(description),
+    ...linesOf(address),
     ...(availabilityPercent === undefined ? [] : [`${availabilityPercent} % available`]),
   ];
   return { part: 'card', elementId: id, role: 'box', icon, name, title: name, subtitles, order, siteId, tint: color };

@@ -2,7 +2,7 @@ import { buildEdit } from '#core/edits/editBuilder.ts';
 import type { Action, Verdict } from '#core/edits/verdict.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
-import { Disk, Filesystem, Mount, Network, Server, Service, Site } from '../model/elements/index.ts';
+import { Standby, Disk, Filesystem, Mount, Network, Server, Service, Site } from '../model/elements/index.ts';
 import { connectPair } from './connect.ts';
 import { dropMoved } from './dropMoved.ts';
 import { dropNew } from './dropNew.ts';
@@ -13,6 +13,8 @@ import { addStandbyToMount, addStandbyToService } from './linkStandby.ts';
 import { mountDisk } from './mountDisk.ts';
 import { SERVICE_ITEMS } from './palette.ts';
 import { volumeActions } from './volumeActions.ts';
+import { reverseStandby } from './standbyLinks.ts';
+import { splitNetwork, networksAt } from './routedSubnets.ts';
 
 /** The maximum number of servers or locations in a menu. "Link to…" and "Move to…" list them all. */
 export const MAX_TARGETS = 8;
@@ -33,6 +35,7 @@ export function actions(element: ElementBase, context: EditContext): readonly Ac
 
 function ownActions(element: ElementBase, context: EditContext): readonly Action[] {
   const { index } = context;
+  if (isA(Standby, element)) return [reverseStandby(element)];
   if (isA(Site, element)) return siteActions(element, context);
   if (isA(Server, element)) return serverActions(element, context);
   if (isA(Disk, element)) {
@@ -68,6 +71,9 @@ function siteActions(site: Site, context: EditContext): Action[] {
     ...actionOf('add-server', dropNew('server', site, context), 'Add a server here'),
     ...actionOf('add-site', dropNew('site', site, context), 'Add a room here'),
     ...actionOf('add-rack', dropNew('rack', site, context), 'Add a rack here'),
+    ...(site.scale === 'site' ? networksAt(site, context.index) : []).flatMap((network) =>
+      actionOf(`subnet-${network.id}`, splitNetwork(network, site, context.index)),
+    ),
   ];
 }
 

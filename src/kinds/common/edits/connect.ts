@@ -4,7 +4,18 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
-import { Address, Disk, FailureDomain, Filesystem, Mount, Network, Server, Service } from '../model/elements/index.ts';
+import {
+  Subnet,
+  Site,
+  Address,
+  Disk,
+  FailureDomain,
+  Filesystem,
+  Mount,
+  Network,
+  Server,
+  Service,
+} from '../model/elements/index.ts';
 import { mountsOf } from '../model/mountsOf.ts';
 import { nameWithServer, whyDiskIsTaken } from './disks.ts';
 import { isExclusiveMount } from './failoverServers.ts';
@@ -14,6 +25,7 @@ import { ensureFilesystem, removeMountStandby } from './mounts.ts';
 import { assignAddress, hasAddress, nextFreeAddress } from './networks.ts';
 import { linkServiceTo, storeInMount } from './storeData.ts';
 import { linkRawVolume } from './volumeActions.ts';
+import { splitNetwork } from './routedSubnets.ts';
 
 /** The edit for connecting two elements in the editor, in either direction. Returns undefined to let other kinds decide. */
 export function connectPair(a: ElementBase, b: ElementBase, context: EditContext): Verdict | undefined {
@@ -24,6 +36,7 @@ function connectOneWay(from: ElementBase, to: ElementBase, context: EditContext)
   if (isA(FailureDomain, from) && canDependOnDomain(to, context.index)) return addDomainDependency(to, from, context);
   if (isA(Service, from)) return linkService(from, to, context);
   if (isA(Mount, from)) return linkMount(from, to, context);
+  if (isA(Site, from) && isA(Network, to)) return splitNetwork(to, from, context.index);
   if (isA(Server, from) && isA(Network, to)) return joinSubnet(from, to, context);
   return undefined;
 }
@@ -58,9 +71,15 @@ function linkMount(mount: Mount, to: ElementBase, context: EditContext): Verdict
   return source && !isA(Mount, source) ? context.link(mount.id, source.id) : undefined;
 }
 
-/** The element that an address or a filesystem is drawn as part of. */
+/** The element that a subnet, an address or a filesystem is drawn as part of. */
 export function represents(element: ElementBase, index: DesignIndex): readonly ElementBase[] {
-  const id = isA(Address, element) ? element.serverId : isA(Filesystem, element) ? element.backingId : undefined;
+  const id = isA(Subnet, element)
+    ? element.networkId
+    : isA(Address, element)
+      ? element.serverId
+      : isA(Filesystem, element)
+        ? element.backingId
+        : undefined;
   const whole = index.get(id);
   return whole ? [whole] : [];
 }
@@ -73,6 +92,7 @@ export const linkAdvice: Readonly<Record<string, string>> = {
   network: 'Link a network to a server, a cluster or a filer.',
   'floating-address': 'Link a virtual IP address to a network, or to the mount or service that it follows.',
   'failure-domain': 'Link it to the servers and devices that depend on it.',
+  subnet: 'Drag servers into the location of a subnet.',
   site: 'Drag servers and devices into a location.',
 };
 

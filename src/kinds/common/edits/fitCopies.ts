@@ -5,7 +5,7 @@ import { laterStep } from '#kinds/contract/composeGestures.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
 import { candidateServersOf, dataMountOf } from '../model/dataMount.ts';
 import { ownersOf } from '../model/dataOwners.ts';
-import { Filesystem, Mount, Service } from '../model/elements/index.ts';
+import { Site, Filesystem, Mount, Service } from '../model/elements/index.ts';
 import { FloatingAddress } from '../model/floatingAddresses.ts';
 import { storageUsersOf } from '../model/rawVolumes.ts';
 import { presetOf } from '../model/servicePresets.ts';
@@ -13,6 +13,7 @@ import { isExclusiveMount } from './failoverServers.ts';
 import { servicesOf } from './mounts.ts';
 import { refuseOtherCluster } from './refuseOtherCluster.ts';
 import { freeDataPath } from './services.ts';
+import { addSubnet, networksAt } from './routedSubnets.ts';
 
 /**
  * A copied server keeps what it runs by itself, and gets access to the shared storage that it mounts. What fails over to servers outside the copy
@@ -46,6 +47,8 @@ export function fitCopies(copyIds: ReadonlySet<ElementId>, context: EditContext)
     (design) => removeElements(index.catalog, design, [...gone, ...addresses]),
     ...outward.filter((mount) => !second.includes(mount)).map((mount) => grantAccess(mount, context)),
     buildEdit(index.catalog, (builder) => {
+      for (const site of index.all(Site).filter(({ id, scale }) => copyIds.has(id) && scale === 'site'))
+        for (const network of networksAt(site, index)) if (!copyIds.has(network.id)) addSubnet(builder, network, site);
       separateData(builder, copyIds);
       for (const service of builder.index.all(Service).filter(isOnCopy)) {
         const rawVolumes = service.rawVolumes?.filter(({ storageId }) => !isForeign(storageId, service.serverId));

@@ -11,11 +11,11 @@ import {
   nextAddress,
 } from '#core/network/addressAllocation.ts';
 import { canonicalIp, isInSubnet, parseSubnet } from '#core/network/subnet.ts';
-import { Address, Network } from '../model/elements/index.ts';
+import { Subnet, Address, Network } from '../model/elements/index.ts';
 
 /** A network as it was before the edit, and its new subnet. */
 interface Move {
-  readonly old: Network;
+  readonly old: Network | Subnet;
   readonly cidr: string;
 }
 
@@ -32,8 +32,8 @@ interface Follower {
  * If the subnet is full, the address stays and a rule reports it. Values that the edit itself has set are left alone.
  */
 export function followSubnets(before: DesignIndex, after: DesignIndex): Edit {
-  const moves = after.all(Network).flatMap(({ id, cidr }) => {
-    const old = before.find(Network, id);
+  const moves = [...after.all(Network), ...after.all(Subnet)].flatMap(({ id, cidr }) => {
+    const old = before.find(Network, id) ?? before.find(Subnet, id);
     const isMoved = old !== undefined && old.cidr !== cidr && parseSubnet(old.cidr) && parseSubnet(cidr);
     return isMoved ? [{ old, cidr }] : [];
   });
@@ -65,7 +65,7 @@ function renumber(design: Design, before: DesignIndex, moves: readonly Move[]): 
 
 function followersIn(element: ElementBase, before: DesignIndex, moves: readonly Move[]): Follower[] {
   const old = before.get(element.id);
-  if (!old || isA(Network, element)) return [];
+  if (!old || isA(Network, element) || isA(Subnet, element)) return [];
   const unchanged = new Set(textsOf(old));
   return textsOf(element).flatMap((text) => {
     const move = moves.find((candidate) => belongsTo(candidate.old, text, element, before));
@@ -75,10 +75,10 @@ function followersIn(element: ElementBase, before: DesignIndex, moves: readonly 
   });
 }
 
-function belongsTo(network: Network, text: string, element: ElementBase, index: DesignIndex): boolean {
+function belongsTo(network: Network | Subnet, text: string, element: ElementBase, index: DesignIndex): boolean {
   if (text !== network.cidr && !isInSubnet(text, network.cidr)) return false;
   const networkId = fieldValue(element, 'networkId');
-  if (networkId !== undefined) return networkId === network.id;
+  if (networkId !== undefined) return networkId === (isA(Subnet, network) ? network.networkId : network.id);
   // An element that names no network may belong to another one whose subnet is the same or narrower.
   const others = index.all(Network).flatMap(({ id, cidr }) => (id === network.id ? [] : [cidr]));
   if (others.includes(network.cidr)) return false;

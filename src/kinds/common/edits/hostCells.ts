@@ -6,7 +6,7 @@ import { parseSize, printSize } from '#core/model/size.ts';
 import { parseSubnet } from '#core/network/subnet.ts';
 import { fail, succeed } from '#core/result.ts';
 import type { HostCell, HostColumn, AddableColumn, CellCodec } from '#kinds/contract/hostCell.ts';
-import { Address, Disk, Network, Server } from '../model/elements/index.ts';
+import { Subnet, Address, Disk, Network, Server } from '../model/elements/index.ts';
 import { addDisk } from './disks.ts';
 import {
   addressParts,
@@ -19,6 +19,8 @@ import {
 } from './hostTableParts.ts';
 import { LOCATION_COLUMNS, locationCells } from './locationCells.ts';
 import { isDefaultAddress, isDefaultSubnet, assignAddress, joinNetwork } from './networks.ts';
+import { subnetsOfNetwork } from '../model/subnets.ts';
+import { subnetOf } from '../model/subnetOf.ts';
 
 /** Matches the default hostnames that any kind gives to new servers. */
 const DEFAULT_HOST_NAME = /^(alice|bob|charlie|witness|gluster\d+|(server|witness|gluster)-\d+)$/;
@@ -80,7 +82,9 @@ function dataDisksOf(serverId: ElementId, index: DesignIndex): readonly Disk[] {
 /** The host table's cells: the subnets, and the hostname, addresses, disks and location of each server. */
 export function hostCells(index: DesignIndex): readonly HostCell[] {
   return [
-    ...index.all(Network).map(subnetCell),
+    ...index
+      .all(Network)
+      .flatMap((network) => subnetsOfNetwork(network, index).map((one) => subnetCell(one, network, index))),
     ...index
       .all(Server)
       .flatMap((server) => [
@@ -93,18 +97,21 @@ export function hostCells(index: DesignIndex): readonly HostCell[] {
   ];
 }
 
-function subnetCell(network: Network): HostCell {
+function subnetCell(subnet: Network | Subnet, network: Network, index: DesignIndex): HostCell {
+  const place = isA(Subnet, subnet) ? (index.get(subnet.locationId) ?? subnet) : undefined;
   return {
-    elementId: network.id,
+    elementId: subnet.id,
     field: 'cidr',
-    row: { key: 'subnets', title: 'Subnet', rank: 2 },
+    row: place
+      ? { key: `subnets ${place.id}`, title: `Subnet of ${place.name}`, rank: 2 }
+      : { key: 'subnets', title: 'Subnet', rank: 2 },
     column: networkColumn(network),
     syntax: {
       expected: 'a subnet without host bits, such as 10.20.30.0/24',
       test: (text) => parseSubnet(text) !== undefined,
     },
-    network: { id: network.id, role: 'subnet' },
-    isDefault: isDefaultSubnet(network.cidr),
+    network: { id: subnet.id, role: 'subnet' },
+    isDefault: isDefaultSubnet(subnet.cidr),
   };
 }
 
@@ -113,7 +120,7 @@ function addressCell(address: Address, server: Server, index: DesignIndex): Host
     elementId: address.id,
     field: 'ip',
     row: hostRow(server),
-    ...addressParts(index, address.networkId, 'host'),
+    ...addressParts(index, subnetOf(address, index)?.id, 'host'),
     isDefault: isDefaultAddress(address.ip, index.all(Server).length),
   };
 }

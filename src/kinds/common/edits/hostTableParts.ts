@@ -3,7 +3,7 @@ import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { isHostName } from '#core/network/isHostName.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import type { HostAxis, HostCell, HostColumn, NetworkRole } from '#kinds/contract/hostCell.ts';
-import { Network, Server } from '../model/elements/index.ts';
+import { Subnet, Network, Server } from '../model/elements/index.ts';
 
 /** The order of the columns of the host table, for all kinds. */
 export const COLUMN_RANK = {
@@ -62,14 +62,15 @@ export function hostNameCell(element: ElementBase & { readonly hostName: string 
 /** The properties that all IP address cells of the host table share. */
 export function addressParts(
   index: DesignIndex,
-  networkId: ElementId | undefined,
+  subnetId: ElementId | undefined,
   role: NetworkRole,
 ): Pick<HostCell, 'column' | 'syntax' | 'network'> {
-  const network = index.find(Network, networkId);
+  const subnet = index.find(Subnet, subnetId);
+  const network = index.find(Network, subnet?.networkId ?? subnetId);
   return {
     column: network ? networkColumn(network) : { key: 'address', title: 'Other address', rank: COLUMN_RANK.address },
     syntax: { expected: 'an IP address', test: isIpAddress },
-    network: network && { id: network.id, role },
+    network: network && { id: (subnet ?? network).id, role },
   };
 }
 

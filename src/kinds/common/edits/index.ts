@@ -26,13 +26,17 @@ import { palette } from './palette.ts';
 import { sketchActions } from './sketchActions.ts';
 import { sketchPalette } from './sketchPalette.ts';
 import { dissolveTiers } from './tiers.ts';
+import { linkClientBox } from './linkClientBox.ts';
+import { withStandbyChoice } from './standbyLinks.ts';
+import { followLocations } from './routedSubnets.ts';
 
 /** The editor operations for servers, networks and mounts: dropping items, connecting elements and menu actions. */
 export const edits = editsOf({
   palette: [...palette, ...sketchPalette],
   dropNew: (...drop) => dropNewSketch(...drop) ?? dropNew(...drop),
   dropMoved: (...drop) => dropMovedSketch(...drop) ?? dropMoved(...drop),
-  connectPair: (...link) => connectSketch(...link) ?? connectPair(...link),
+  connectPair: (...link) =>
+    linkClientBox(...link) ?? withStandbyChoice(connectSketch(...link) ?? connectPair(...link), ...link),
   actions: (element, context) => [...sketchActions(element, context), ...actions(element, context)],
   settle,
   represents,
@@ -47,9 +51,15 @@ export const edits = editsOf({
 /** Applies follow-up edits after a mount's server or path, a subnet, the raw volumes or the possible standbys have changed. */
 function settle(before: GroupedState, after: GroupedState): Edit {
   return inSequence([
-    ...[followPreferredServers, followMounts, followSubnets, keepRawVolumes, passFramesOn, followInstanceNames].map(
-      (follow) => follow(before.index, after.index),
-    ),
+    ...[
+      followPreferredServers,
+      followMounts,
+      followSubnets,
+      followLocations,
+      keepRawVolumes,
+      passFramesOn,
+      followInstanceNames,
+    ].map((follow) => follow(before.index, after.index)),
     followFailover(before, after),
   ]);
 }

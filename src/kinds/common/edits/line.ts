@@ -18,13 +18,19 @@ import { moveArrowEnd } from './arrows.ts';
 import { dependencyLine } from './dependencies.ts';
 import { canDependOnDomain } from './failureDomains.ts';
 import { leaveTier } from './tiers.ts';
+import { Standby, Subnet } from '../model/elements/index.ts';
+import { clientBoxesOf } from '../model/externalClients.ts';
 
 /** The lines of arrows, dependencies, tiers, addresses, mounts, raw volumes and failure domains. */
 export function line(element: ElementBase, key: string, { index }: EditContext): Line | undefined {
-  const other = index.get(key.replace(/^(?:needs|member)-/, ''));
+  const other = index.get(key.replace(/^(?:needs|member|client)-/, ''));
   if (isA(Arrow, element))
     return { ...elementLine(element), moveEnd: (end, target) => moveArrowEnd(element, end, target, index) };
-  if (isA(Address, element)) return elementLine(element);
+  if (isA(Address, element) || isA(Subnet, element) || isA(Standby, element)) return elementLine(element);
+  if (key.startsWith('client-'))
+    return referenceLine(element, other, {
+      clientBoxIds: clientBoxesOf(element, index).flatMap((box) => (box === other ? [] : box.id)),
+    });
   if (isDependent(element) && isDependent(other) && key.startsWith('needs-'))
     return dependencyLine(element, other, index);
   if (isA(Tier, element))

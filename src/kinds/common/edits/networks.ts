@@ -8,6 +8,7 @@ import { parseSubnet, isInSubnet } from '#core/network/subnet.ts';
 import { NETWORK_SUBNET, SERVER_ADDRESS } from '../model/claims.ts';
 import { Address, Network } from '../model/elements/index.ts';
 import { HOST_NAMES } from '../model/namespaces.ts';
+import { routedSubnetAt } from '../model/subnets.ts';
 
 type Purpose = Network['purpose'];
 
@@ -59,7 +60,7 @@ function freeSubnet(index: DesignIndex, series: (at: number) => string): string 
 
 /** Gives a server an address in a network, unless it has one, or the subnet is full or invalid. */
 export function assignAddress(builder: EditBuilder, serverId: ElementId, networkId: ElementId): void {
-  const network = builder.index.find(Network, networkId);
+  const network = routedSubnetAt(serverId, networkId, builder.index) ?? builder.index.find(Network, networkId);
   if (!network || hasAddress(builder.index, serverId, networkId)) return;
   const { index } = builder;
   // The address continues that of the last server.

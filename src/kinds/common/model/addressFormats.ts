@@ -62,6 +62,9 @@ function subnetsOf(address: string, { element, index }: ValueContext): readonly 
     });
   const networkId = fieldValue(element, 'networkId');
   const own = typeof networkId === 'string' ? index.get(networkId) : undefined;
-  if (own) return cidrs([own]).map((cidr) => (parseSubnet(cidr) ? cidr : 'not valid'));
+  if (own)
+    return cidrs([own, ...index.referrers(own.id).map((one) => one.element)]).map((cidr) =>
+      parseSubnet(cidr) ? cidr : 'not valid',
+    );
   return [...new Set(cidrs(index.elements))].filter((cidr) => isInSubnet(address, cidr)).sort();
 }

@@ -4,7 +4,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA } from '#core/model/element.ts';
 import { boundDirectories } from './dataBinds.ts';
 import { candidateServersOf, dataMountOf, isClusterMount, isFloating } from './dataMount.ts';
-import { Address, Disk, Filesystem, Mount, Network, Server, Service } from './elements/index.ts';
+import { Subnet, Address, Disk, Filesystem, Mount, Network, Server, Service } from './elements/index.ts';
 import { FloatingAddress } from './floatingAddresses.ts';
 import { isIscsiTarget, lunsOf } from './iscsiTarget.ts';
 import { logicalVolumesOf } from './logicalVolumes.ts';
@@ -26,6 +26,8 @@ import { workloadOf, type ServiceProgram } from './workload.ts';
 export const SERVER_NAME = defineClaim({ type: Server, namespace: HOST_NAMES, field: 'hostName', hasPrecedence: true });
 
 export const NETWORK_SUBNET = defineClaim({ type: Network, namespace: SUBNETS, field: 'cidr' });
+
+export const ROUTED_SUBNET = defineClaim({ type: Subnet, namespace: SUBNETS, field: 'cidr' });
 
 export const SERVER_ADDRESS = defineClaim({ type: Address, namespace: IP_ADDRESSES, field: 'ip', hasPrecedence: true });
 
@@ -145,6 +147,7 @@ export function exclusiveParts(program: ServiceProgram, targetOs: TargetOs): rea
 export const claims: readonly ClaimType[] = [
   SERVER_NAME,
   NETWORK_SUBNET,
+  ROUTED_SUBNET,
   SERVER_ADDRESS,
   VIRTUAL_ADDRESS,
   DISK_DEVICE,

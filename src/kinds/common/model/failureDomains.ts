@@ -100,3 +100,9 @@ function largestPlaceOf(element: ElementBase, index: DesignIndex): Site | undefi
 function domainsOf(element: ElementBase, index: DesignIndex): readonly FailureDomain[] {
   return [...new Set((element as Placed).domainIds ?? [])].flatMap((id) => index.find(FailureDomain, id) ?? []);
 }
+
+/** The site in which a server or device is, directly or in a room or rack. */
+export function siteOf(id: ElementId, index: DesignIndex): Site | undefined {
+  const element = index.get(id);
+  return element && locationsOf(element, index).find(({ scale }) => scale === 'site');
+}

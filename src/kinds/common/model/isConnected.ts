@@ -42,13 +42,11 @@ export function isOnNetwork(
 export function isConnected(wiring: ConnectivityState, from: ElementId, to: ElementId, networkId?: ElementId): boolean {
   if (wiring.failed.has(from) || wiring.failed.has(to)) return false;
   if (from === to) return true;
-  if (isSeparated(wiring, from, to)) return false;
+  if (isSeparated(wiring, from, to, networkId)) return false;
   if (networkId !== undefined) return isOnNetwork(wiring, from, networkId) && isOnNetwork(wiring, to, networkId);
   if (from === ANY_CLIENT) return isOnNetwork(wiring, to, undefined);
   const networks = [from, to].map((id) => wiring.index.by(Address, 'serverId', id).map((address) => address.networkId));
   const [fromNetworks = [], toNetworks = []] = networks;
   if (fromNetworks.length === 0 || toNetworks.length === 0) return true;
-  return fromNetworks.some(
-    (shared) => toNetworks.includes(shared) && isOnNetwork(wiring, from, shared) && isOnNetwork(wiring, to, shared),
-  );
+  return fromNetworks.some((shared) => toNetworks.includes(shared) && isConnected(wiring, from, to, shared));
 }

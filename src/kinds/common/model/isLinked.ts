@@ -3,6 +3,7 @@ import type { ElementId } from '#core/model/element.ts';
 import type { SimulationState } from '#core/model/simulationState.ts';
 import { Address } from './elements/index.ts';
 import { isSeparated } from './isSeparated.ts';
+import { wiringOf } from './isConnected.ts';
 
 /** Two servers, and the networks over which they may communicate. */
 export interface Link {
@@ -17,9 +18,13 @@ export interface Link {
 export function isLinked({ between, networkIds }: Link, index: DesignIndex, simulation: SimulationState): boolean {
   const [a, b] = between;
   if (simulation.failed.has(a) || simulation.failed.has(b)) return false;
-  if (isSeparated({ index, isolations: simulation.isolations }, a, b)) return false;
-  if (a === b || networkIds.length === 0) return true;
-  return networkIds.some((networkId) => between.every((serverId) => hasLink(serverId, networkId, index, simulation)));
+  const wiring = wiringOf(index, simulation);
+  if (a === b || networkIds.length === 0) return !isSeparated(wiring, a, b);
+  return networkIds.some(
+    (networkId) =>
+      !isSeparated(wiring, a, b, networkId) &&
+      between.every((serverId) => hasLink(serverId, networkId, index, simulation)),
+  );
 }
 
 /** True unless the network or the server's link to it has failed. */

@@ -2,7 +2,17 @@ import type { ComponentClass } from '#core/model/assumptions.ts';
 import { isA } from '#core/model/element.ts';
 import type { RecoveryPhase } from '#core/resilience/report.ts';
 import type { KindResilience, Recovery } from '#kinds/contract/kindResilience.ts';
-import { Address, Disk, FailureDomain, Mount, Network, Server, Service, Site } from '../model/elements/index.ts';
+import {
+  Subnet,
+  Address,
+  Disk,
+  FailureDomain,
+  Mount,
+  Network,
+  Server,
+  Service,
+  Site,
+} from '../model/elements/index.ts';
 import { isBonded } from '../model/links.ts';
 import { groupOf } from '../model/serviceGroups.ts';
 import { switchesOf } from '../model/switchesOf.ts';
@@ -23,6 +33,7 @@ export const resilience: KindResilience = {
     if (isA(Server, element)) return 'server';
     // A bond is treated as never failing, because both ports are rarely down at once.
     if (isA(Address, element)) return isBonded(element, index) ? undefined : 'link';
+    if (isA(Subnet, element)) return 'network';
     if (isA(Site, element)) return element.scale;
     if (isA(FailureDomain, element)) return DOMAIN_CLASSES[element.sort];
     // If the design lists a network's switches, their failures are counted instead of the network's.

@@ -18,6 +18,7 @@ import { rule as deletedMailNotCounted } from './deleted-mail-not-counted/rule.t
 import { rule as deviceDuplicate } from './device-duplicate/rule.ts';
 import { rule as deviceMalformed } from './device-malformed/rule.ts';
 import { rule as deviceNamePrefix } from './device-name-prefix/rule.ts';
+import { rule as externalClientInvalid } from './external-client-invalid/rule.ts';
 import { rule as failureDomainNamedTwice } from './failure-domain-named-twice/rule.ts';
 import { rule as failureDomainUnused } from './failure-domain-unused/rule.ts';
 import { rule as fileOmitsOwnHost } from './file-omits-own-host/rule.ts';
@@ -58,6 +59,7 @@ import { rule as placeNotTold } from './place-not-told/rule.ts';
 import { rule as placementNotMet } from './placement-not-met/rule.ts';
 import { rule as portUsedTwice } from './port-used-twice/rule.ts';
 import { rule as portblockNotOnTarget } from './portblock-not-on-target/rule.ts';
+import { rule as productionNeedsStandby } from './production-needs-standby/rule.ts';
 import { rule as quotasExceedStorage } from './quotas-exceed-storage/rule.ts';
 import { rule as rawVolumeInaccessible } from './raw-volume-inaccessible/rule.ts';
 import { rule as redundancyNotSpecified } from './redundancy-not-specified/rule.ts';
@@ -114,6 +116,7 @@ export const rules: readonly Rule[] = [
   deviceDuplicate,
   deviceMalformed,
   deviceNamePrefix,
+  externalClientInvalid,
   failureDomainNamedTwice,
   failureDomainUnused,
   fileOmitsOwnHost,
@@ -154,6 +157,7 @@ export const rules: readonly Rule[] = [
   placementNotMet,
   portUsedTwice,
   portblockNotOnTarget,
+  productionNeedsStandby,
   quotasExceedStorage,
   rawVolumeInaccessible,
   redundancyNotSpecified,

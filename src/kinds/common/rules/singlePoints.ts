@@ -11,6 +11,7 @@ import { lossCause, noClusterCause } from '../model/causes.ts';
 import { candidateServersOf } from '../model/dataMount.ts';
 import { isEntryPoint, membersOf, neededMembers, withRequired, type Dependent } from '../model/dependencies.ts';
 import {
+  Subnet,
   Address,
   Box,
   Disk,
@@ -197,6 +198,7 @@ function isExamined(element: ElementBase, index: DesignIndex): boolean {
   // The design need not survive the loss of a location larger than its failure domain level.
   const scales = Object.keys(SEPARATION);
   if (isA(Site, element)) return scales.indexOf(element.scale) <= scales.indexOf(index.design.separation);
+  if (isA(Subnet, element)) return true;
   if (isA(Network, element)) return switchesOf(element, index).length === 0;
   // common/link-not-monitored covers the links to clients.
   if (isA(Address, element))

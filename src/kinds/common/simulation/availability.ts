@@ -6,7 +6,7 @@ import type { ViewContext } from '#kinds/contract/kind.ts';
 import type { Subject } from '#kinds/contract/kindResilience.ts';
 import { candidateServersOf, dataMountOf } from '../model/dataMount.ts';
 import { dependenciesOf, tiersOf, type Dependent } from '../model/dependencies.ts';
-import { Box, Mount, Service, Tier } from '../model/elements/index.ts';
+import { Subnet, Box, Mount, Service, Tier } from '../model/elements/index.ts';
 import { wiringOf } from '../model/isConnected.ts';
 import { ANY_CLIENT, isSeparated } from '../model/isSeparated.ts';
 import { rawStorageOf } from '../model/rawVolumes.ts';
@@ -14,6 +14,7 @@ import { activeHosts } from './currentHost.ts';
 import { isMountCutOff, serviceEndpoints } from './serviceEndpoints.ts';
 import { spreadOutages, type Outages, type SeparationTest } from './spreadOutages.ts';
 import { hasStorage } from './standby.ts';
+import { isServedByStandby } from '../model/standbys.ts';
 
 type State = Pick<ViewContext, 'index' | 'managed' | 'simulation' | 'offerOf'>;
 
@@ -66,7 +67,8 @@ export const outagesOf = memoize((state: State): Outages =>
 /** Undefined unless two places are cut off from each other. What is cut off from everything does not work by itself. */
 export function separationTest(state: State): SeparationTest | undefined {
   const { index, simulation } = state;
-  if (!simulation.isolations.some(({ fromId }) => fromId !== undefined)) return undefined;
+  const hasCutLink = index.all(Subnet).some(({ id }) => simulation.failed.has(id));
+  if (!hasCutLink && !simulation.isolations.some(({ fromId }) => fromId !== undefined)) return undefined;
   const wiring = wiringOf(index, simulation);
   const placesOf = (one: Service | Box): readonly ElementId[] => (isA(Box, one) ? [one.id] : activeHosts(one, state));
   return (a, b) => placesOf(a).every((here) => placesOf(b).every((there) => isSeparated(wiring, here, there)));
@@ -83,7 +85,7 @@ function isSplit(element: Dependent, state: State): boolean {
 
 /** Like `isAvailable`, but regardless of dependencies and members. */
 export function worksByItself(element: Dependent | Mount, state: State): boolean {
-  if (isA(Tier, element)) return true;
+  if (isA(Tier, element) || isServedByStandby(element, state)) return true;
   if (isA(Box, element)) return !state.simulation.failed.has(element.id) && !isCutOff(element, element.id, state);
   return (
     activeHosts(element, state).some((id) => hasStorage(element, id, state) && !isCutOff(element, id, state)) &&

@@ -19,6 +19,11 @@ export function currentHost(
 /** All servers on which a mount or service is active: several for a clone, or in a split brain. */
 export function activeHosts(element: Mount | Service, running: PlacementContext): readonly ElementId[] {
   const started = startedOn(element.id, running);
+  const remote =
+    started?.length === 0
+      ? placementOf(running.simulation, managerOf(element.id, running.managed)?.id ?? '').takenOverBy
+      : undefined;
+  if (remote !== undefined) return [remote];
   if (!started) return running.simulation.failed.has(element.serverId) ? [] : [element.serverId];
   return candidateServersOf(element).filter((id) => started.includes(id));
 }

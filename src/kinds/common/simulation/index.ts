@@ -3,20 +3,30 @@ import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { formatName, joinNames } from '#core/rules/formatNames.ts';
 import type { EventDescription, Reaction, SimulationBehavior, SimulationContext } from '#core/simulation/behavior.ts';
-import { Address, Disk, FailureDomain, Network, Service, Site } from '../model/elements/index.ts';
+import { Standby, Subnet, Address, Disk, FailureDomain, Network, Service, Site } from '../model/elements/index.ts';
 import { sharersOfLink } from '../model/links.ts';
 import { cabledSwitches, switchesOf } from '../model/switchesOf.ts';
 import { currentHost } from './currentHost.ts';
 import { describeDependencies } from './describeDependencies.ts';
 import { describeReachability } from './describeReachability.ts';
 import { hasStorage } from './standby.ts';
+import { stoppedByTakeover } from '../model/standbys.ts';
 
 /**
  * The simulation behavior of this kind. A failed location or failure domain takes down what it contains or what depends on it.
  * Clients lose a service whose address is in a failed network or whose storage is lost.
  */
 export const simulation: SimulationBehavior = {
+  dependsOn: ({ id }, shared) =>
+    shared.all(Subnet).length + shared.all(Standby).length === 0
+      ? []
+      : [
+          ...shared.by(Subnet, 'networkId', id),
+          ...shared.by(Standby, 'productionId', id),
+          ...shared.by(Standby, 'standbyId', id),
+        ].map((one) => one.id),
   spread: (element, index, failed) => {
+    if (isA(Standby, element)) return stoppedByTakeover(element, index);
     if (isA(Site, element)) return insideOf(element, index).map(({ id }) => id);
     if (isA(Disk, element)) return isLastSystemDisk(element, index, failed) ? [element.serverId] : [];
     if (isA(Address, element)) return sharersOfLink(element, index).map(({ id }) => id);

@@ -69,7 +69,7 @@ function whyClosed(
   { index, simulation }: { readonly index: DesignIndex; readonly simulation: SimulationState },
 ): string | undefined {
   if (simulation.failed.has(networkId)) return `${formatName(index, networkId)} is down`;
-  if (isSeparated(wiringOf(index, simulation), serverId, ANY_CLIENT))
+  if (isSeparated(wiringOf(index, simulation), serverId, ANY_CLIENT, networkId))
     return `${formatName(index, serverId)} is cut off`;
   const own = index.by(Address, 'serverId', serverId).filter((address) => address.networkId === networkId);
   const isCutOff = own.length > 0 && own.every(({ id }) => simulation.failed.has(id));

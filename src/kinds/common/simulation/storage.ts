@@ -63,5 +63,7 @@ export const noStorage: Readonly<Record<string, string>> = {
   network: 'A network does not provide storage.',
   server: 'A server provides storage only through its disks.',
   service: 'A service stores its data on a mount and does not provide storage.',
+  standby: 'A standby link only relates two elements.',
+  subnet: 'A subnet does not provide storage.',
   site: 'A site contains servers and does not provide storage.',
 };

@@ -3,11 +3,12 @@ import type { RowState } from '#diagram/model/cardParts.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
 import { Disk } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
-import { Replica, Resource, Volume } from '../model/elements.ts';
+import { RemoteCopy, Replica, Resource, Volume } from '../model/elements.ts';
 import { resourceFacts } from '../simulation/facts.ts';
 import { primariesOf } from '../simulation/primaries.ts';
 import { markRoles } from './markRoles.ts';
 import { isDisconnected, replicationOf } from './replicationOf.ts';
+import { remoteCopyParts } from './remoteCopyParts.ts';
 
 /** Shows the DRBD resource and its role on each backing disk, and draws replication lines between the disks. */
 export function diagram(context: ViewContext): readonly DiagramPart[] {
@@ -15,7 +16,11 @@ export function diagram(context: ViewContext): readonly DiagramPart[] {
     const resource = context.index.find(Resource, volume.resourceId);
     return resource ? volumeParts(volume, resource, context) : [];
   });
-  return [...volumes, ...markRoles(context)];
+  return [
+    ...volumes,
+    ...context.index.all(RemoteCopy).flatMap((copy) => remoteCopyParts(copy, context)),
+    ...markRoles(context),
+  ];
 }
 
 function volumeParts(volume: Volume, resource: Resource, context: ViewContext): DiagramPart[] {

@@ -3,7 +3,7 @@ import { allow, asFallback, refuse, type Verdict } from '#core/edits/verdict.ts'
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
-import { assignAddress, Disk, Mount, Network, Server } from '#kinds/common/index.ts';
+import { siteOf, assignAddress, Disk, Mount, Network, Server } from '#kinds/common/index.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
 import { Replica, Resource, Volume } from '../model/elements.ts';
 import { replicaOn } from '../model/replicaOn.ts';
@@ -20,7 +20,18 @@ export function connectPair(from: ElementBase, to: ElementBase, context: EditCon
 }
 
 /** Outside a cluster, another technology that can use the two disks takes precedence over a new resource. */
-function linkDisks(from: Disk, to: Disk, { index, managers }: EditContext): Verdict {
+function linkDisks(from: Disk, to: Disk, { index, managers, link }: EditContext): Verdict {
+  const [ours, theirs] = [volumeOf(from, index), volumeOf(to, index)];
+  // At another site, the disk of a second resource can only be a standby.
+  if (
+    ours &&
+    theirs &&
+    ours.resource !== theirs.resource &&
+    siteOf(from.serverId, index) !== siteOf(to.serverId, index)
+  ) {
+    const standby = link(ours.volume.id, theirs.volume.id);
+    if (standby.ok) return standby;
+  }
   const verdict = replicate(from, to, index);
   const isLikely = [from, to].some(({ id, serverId }) => resourceOn(index, id) ?? managerOn(serverId, managers));
   return isLikely ? verdict : asFallback(verdict);
@@ -78,4 +89,5 @@ export const linkAdvice: Readonly<Record<string, string>> = {
   'drbd-resource': ADVICE,
   'drbd-volume': ADVICE,
   'drbd-replica': ADVICE,
+  'drbd-remote-copy': 'Link the disks of its resource instead.',
 };

@@ -1,7 +1,7 @@
 import { isA } from '#core/model/element.ts';
 import { editsOf } from '#kinds/contract/editsOf.ts';
 import { elementLine } from '#kinds/contract/line.ts';
-import { Replica, Resource } from '../model/elements.ts';
+import { RemoteCopy, Replica, Resource } from '../model/elements.ts';
 import { actions } from './actions.ts';
 import { connectPair, linkAdvice, represents } from './connect.ts';
 import { dropMoved, dropNew } from './drop.ts';
@@ -21,7 +21,7 @@ export const edits = editsOf({
   line: (element) =>
     isA(Replica, element)
       ? elementLine(element, element.resourceId)
-      : isA(Resource, element)
+      : isA(Resource, element) || isA(RemoteCopy, element)
         ? elementLine(element)
         : undefined,
   actions,

@@ -20,6 +20,8 @@ import { Replica, Resource, Volume } from '../model/elements.ts';
 import { replicaOn } from '../model/replicaOn.ts';
 import { backReplica, lacksDisk, repairWith } from './repair.ts';
 import { addReplica, addResource, addTieBreaker, replicasOf, resourceOn, versionSuffix } from './resources.ts';
+import { remoteCopiesOf } from '../model/remoteCopies.ts';
+import { addRemoteCopy } from './addRemoteCopy.ts';
 
 /** Replicates one data disk to another: creates a resource, or adds a replica if either disk already belongs to a resource. */
 export function replicate(from: Disk, to: Disk, index: DesignIndex): Verdict {
@@ -113,15 +115,25 @@ function extend(volume: Volume, { serverId, name, diskIn }: NewBacking, index: D
     const advice = own.role === 'tie-breaker' ? 'Delete the tiebreaker first.' : 'Use a disk on another server.';
     return refuse(`${formatName(index, serverId)} already has a replica of ${resource.resourceName}. ${advice}`);
   }
+  const copy = remoteCopiesOf(resource.id, index).find((one) => one.serverId === serverId);
+  if (copy?.disks.some(({ volumeId }) => volumeId === volume.id))
+    return refuse(`${formatName(index, serverId)} already has a remote copy of ${resource.resourceName}.`);
+  if (copy)
+    return allow(
+      `Use ${name} for ${resource.resourceName}`,
+      buildEdit(index.catalog, (builder) =>
+        builder.patch(copy, { disks: [...copy.disks, { volumeId: volume.id, backingId: diskIn(builder).id }] }),
+      ),
+    );
   const full = whyNoMoreReplicas(resource, index);
   if (full !== undefined) return refuse(full);
-  return (
+  const replica =
     refuseForeignReplica(resource, serverId, index) ??
     allow(
       `Add a replica of ${resource.resourceName} on ${formatName(index, serverId)}${versionSuffix(resource, index)}`,
       buildEdit(index.catalog, (builder) => addReplica(builder, resource, diskIn(builder))),
-    )
-  );
+    );
+  return choiceOf([addRemoteCopy(resource, serverId, diskIn, index), replica]) ?? replica;
 }
 
 export function refuseForeignReplica({ id }: Resource, serverId: ElementId, index: DesignIndex): Verdict | undefined {

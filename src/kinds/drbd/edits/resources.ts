@@ -77,20 +77,28 @@ export function addVolume(builder: EditBuilder, resource: Resource): Volume {
 
 /** Adds a replica on the given disk: a secondary, or the second primary of a dual-primary resource. If the resource has more volumes, each gets a new disk of matching size. */
 export function addReplica(builder: EditBuilder, resource: Resource, disk: Disk): Replica {
+  const role = resource.mode === 'dual-primary' ? 'primary' : 'secondary';
+  const replica = putReplica(builder, resource, {
+    serverId: disk.serverId,
+    role,
+    disks: backingsFrom(builder, resource, disk),
+  });
+  wantQuorum(builder, resource);
+  return replica;
+}
+
+/** The disk for the first volume, and a new one on its server for each other volume. */
+export function backingsFrom(builder: EditBuilder, resource: Resource, disk: Disk): Replica['disks'] {
   const [first, ...more] = builder.index.by(Volume, 'resourceId', resource.id);
   const shares = replicasOf(builder.index, resource.id).flatMap((replica) => replica.disks);
   const addTwin = (volume: Volume): Disk => {
     const share = shares.find(({ volumeId }) => volumeId === volume.id);
     return addDisk(builder, disk.serverId, 'data', builder.index.find(Disk, share?.backingId));
   };
-  const backings = [
+  return [
     ...(first ? [{ volumeId: first.id, backingId: disk.id }] : []),
     ...more.map((volume) => ({ volumeId: volume.id, backingId: addTwin(volume).id })),
   ];
-  const role = resource.mode === 'dual-primary' ? 'primary' : 'secondary';
-  const replica = putReplica(builder, resource, { serverId: disk.serverId, role, disks: backings });
-  wantQuorum(builder, resource);
-  return replica;
 }
 
 /** Adds a replica without a disk, so that a majority exists when one of two servers is lost. */

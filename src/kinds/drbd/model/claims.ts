@@ -2,7 +2,7 @@ import { defineClaim, DESIGN_SCOPE, type ClaimType } from '#core/claims/claim.ts
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import { DEVICES, PORTS, possibleServersOf, presetOf, Service, VOLUME_GROUPS } from '#kinds/common/index.ts';
-import { Replica, Resource, Volume } from './elements.ts';
+import { RemoteCopy, Replica, Resource, Volume } from './elements.ts';
 
 export const RESOURCE_NAME = defineClaim({
   type: Resource,
@@ -75,6 +75,13 @@ export const REPLICA_NODE_ID = defineClaim({
   scopesOf: ({ resourceId }) => [resourceId],
 });
 
+const COPY_NODE_ID = defineClaim({
+  type: RemoteCopy,
+  namespace: REPLICA_NODE_ID.namespace,
+  field: 'nodeId',
+  scopesOf: ({ resourceId }) => [resourceId],
+});
+
 /** The id of a metadata device, followed by the index. A volume without an index occupies the entire device. */
 export const METADATA_SLOTS = defineClaim({
   type: Replica,
@@ -86,7 +93,9 @@ export const METADATA_SLOTS = defineClaim({
 });
 
 function serversOf(resourceId: ElementId, index: DesignIndex): readonly ElementId[] {
-  return index.by(Replica, 'resourceId', resourceId).map(({ serverId }) => serverId);
+  return [...index.by(Replica, 'resourceId', resourceId), ...index.by(RemoteCopy, 'resourceId', resourceId)].map(
+    ({ serverId }) => serverId,
+  );
 }
 
 export const claims: readonly ClaimType[] = [
@@ -99,5 +108,6 @@ export const claims: readonly ClaimType[] = [
   VOLUME_GROUP,
   REPLICA_SERVER,
   REPLICA_NODE_ID,
+  COPY_NODE_ID,
   METADATA_SLOTS,
 ];

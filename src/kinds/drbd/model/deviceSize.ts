@@ -3,6 +3,7 @@ import type { ElementId } from '#core/model/element.ts';
 import { diskfulReplicas } from './diskfulReplicas.ts';
 import { Resource, Volume } from './elements.ts';
 import { usableSize } from './metadataSize.ts';
+import { remoteCopiesOf } from './remoteCopies.ts';
 
 /** A volume's device size in bytes: the smallest backing disk minus internal metadata. Undefined if no backing disk has a known size. */
 export function deviceSize(volumeId: ElementId, index: DesignIndex): number | undefined {
@@ -22,7 +23,7 @@ export function deviceSize(volumeId: ElementId, index: DesignIndex): number | un
 export function metadataPeers(volumeId: ElementId, index: DesignIndex): number {
   const resource = index.find(Resource, index.find(Volume, volumeId)?.resourceId);
   if (!resource || resource.generation === '8.4') return 1;
-  return Math.max(1, diskfulReplicas(resource.id, index).length - 1);
+  return Math.max(1, diskfulReplicas(resource.id, index).length + remoteCopiesOf(resource.id, index).length - 1);
 }
 
 /** The size in bytes of a disk or other backing storage. */

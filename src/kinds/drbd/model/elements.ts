@@ -4,6 +4,7 @@ import { EXTRA_OPTIONS_HELP, optionList } from '#core/model/optionList.ts';
 import { ref, storageRef } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
 import { linkSettings } from './linkSettings.ts';
+import { takeoverFields } from '#kinds/common/index.ts';
 
 export const Resource = defineElement(
   'drbd-resource',
@@ -120,6 +121,26 @@ export const Volume = defineElement(
 );
 export type Volume = ElementOf<typeof Volume>;
 
+const backingDisks = field(
+  z.array(
+    z.strictObject({
+      volumeId: field(ref('drbd-volume', 'drop'), { label: 'Volume' }),
+      backingId: field(storageRef('drop'), { label: 'Backing disk' }),
+      metaId: field(storageRef('clear', 'shared').optional(), {
+        label: 'Metadata device',
+        help: 'Default: internal, at the end of the backing disk.',
+        source: 'drbd.conf(5), meta-disk',
+      }),
+      metaIndex: field(z.int().min(0).max(255).optional(), {
+        label: 'Metadata index',
+        help: 'Required only if several volumes share one metadata device.',
+        source: 'drbd.conf(5), meta-disk',
+      }),
+    }),
+  ),
+  { label: 'Backing disks', source: 'drbd.conf(5), disk' },
+);
+
 export const Replica = defineElement(
   'drbd-replica',
   {
@@ -142,25 +163,31 @@ export const Replica = defineElement(
       help: 'The role in normal operation. A tiebreaker has no disk.',
       options: { primary: 'Primary', secondary: 'Secondary', 'tie-breaker': 'Diskless tiebreaker' },
     }),
-    disks: field(
-      z.array(
-        z.strictObject({
-          volumeId: field(ref('drbd-volume', 'drop'), { label: 'Volume' }),
-          backingId: field(storageRef('drop'), { label: 'Backing disk' }),
-          metaId: field(storageRef('clear', 'shared').optional(), {
-            label: 'Metadata device',
-            help: 'Default: internal, at the end of the backing disk.',
-            source: 'drbd.conf(5), meta-disk',
-          }),
-          metaIndex: field(z.int().min(0).max(255).optional(), {
-            label: 'Metadata index',
-            help: 'Required only if several volumes share one metadata device.',
-            source: 'drbd.conf(5), meta-disk',
-          }),
-        }),
-      ),
-      { label: 'Backing disks', source: 'drbd.conf(5), disk' },
-    ),
+    disks: backingDisks,
   },
 );
 export type Replica = ElementOf<typeof Replica>;
+
+// Not a replica with another role: it has no vote, no cluster promotes it, and nothing waits for it.
+export const RemoteCopy = defineElement(
+  'drbd-remote-copy',
+  {
+    label: 'DRBD remote copy',
+    summary:
+      'An asynchronous copy on a server outside the cluster, from which an operator recovers after the loss of the site.',
+    parents: ['resourceId'],
+  },
+  {
+    resourceId: field(ref('drbd-resource', 'cascade'), { label: 'Resource' }),
+    serverId: field(ref('server', 'cascade'), { label: 'Server' }),
+    ...takeoverFields,
+    nodeId: field(z.int().min(0).max(31), {
+      label: 'Node ID',
+      help: 'Do not change the node ID after the disks contain data.',
+      source: 'drbd.conf(5), node-id',
+      advanced: true,
+    }),
+    disks: backingDisks,
+  },
+);
+export type RemoteCopy = ElementOf<typeof RemoteCopy>;

@@ -17,6 +17,8 @@ import { resourceFacts, type ResourceFacts } from '../simulation/facts.ts';
 import { primariesOf } from '../simulation/primaries.ts';
 import { recoveryPhases } from './recoveryPhases.ts';
 import { remedies } from './remedies.ts';
+import { remoteCopiesOf } from '../model/remoteCopies.ts';
+import { isServing } from '../simulation/remoteStates.ts';
 
 export const resilience: KindResilience = {
   remedies,
@@ -51,6 +53,8 @@ function volumeStatus(
 ): DataStatus {
   const facts = resourceFacts(simulation, volume.resourceId);
   if (!facts) return 'available';
+  if (remoteCopiesOf(volume.resourceId, index).some((copy) => isServing(copy, { index, simulation })))
+    return 'degraded';
   if (divergedPairs(facts).length > 0) return 'split-brain';
   const copies = diskfulReplicas(volume.resourceId, index).map(({ serverId, disks }) => ({
     ...facts.replicas[serverId],

@@ -80,6 +80,9 @@ import { rule as reactorNeedsThreeServers } from './reactor-needs-three-servers/
 import { rule as reactorWithDualPrimary } from './reactor-with-dual-primary/rule.ts';
 import { rule as reactorWithFencingPolicy } from './reactor-with-fencing-policy/rule.ts';
 import { rule as reactorWithSuspendedWrites } from './reactor-with-suspended-writes/rule.ts';
+import { rule as remoteCopyPartial } from './remote-copy-partial/rule.ts';
+import { rule as remoteCopyUnusable } from './remote-copy-unusable/rule.ts';
+import { rule as remoteLinkTooSlow } from './remote-link-too-slow/rule.ts';
 import { rule as replicaSizeMismatch } from './replica-size-mismatch/rule.ts';
 import { rule as replicaWithoutDisk } from './replica-without-disk/rule.ts';
 import { rule as replicasOnOneArray } from './replicas-on-one-array/rule.ts';
@@ -196,6 +199,9 @@ export const rules: readonly Rule[] = [
   reactorWithDualPrimary,
   reactorWithFencingPolicy,
   reactorWithSuspendedWrites,
+  remoteCopyPartial,
+  remoteCopyUnusable,
+  remoteLinkTooSlow,
   replicaSizeMismatch,
   replicaWithoutDisk,
   replicasOnOneArray,

@@ -6,6 +6,8 @@ import { resourceFacts } from './facts.ts';
 import { primariesOf } from './primaries.ts';
 import { activityOf, replicaProblemsOf, type ResourceStatus } from './replicaStatus.ts';
 import { replicasOf } from './resourceContext.ts';
+import { remoteCopiesOf } from '../model/remoteCopies.ts';
+import { isServing } from './remoteStates.ts';
 
 /** Describes the primary of each resource and its data, and the state of the other replicas. */
 export function describeState({ index, simulation }: ViewContext): readonly string[] {
@@ -22,6 +24,8 @@ export function describeState({ index, simulation }: ViewContext): readonly stri
 
 function describePrimaries(resource: Resource, now: ResourceStatus): readonly string[] {
   const { resourceName } = resource;
+  const copy = remoteCopiesOf(resource.id, now.index).find((one) => isServing(one, now));
+  if (copy) return [`${formatName(now.index, copy.serverId)} is primary for ${resourceName}`];
   const primaries = primariesOf(resource, now.simulation).map((id) => ({
     name: formatName(now.index, id),
     flaws: replicaProblemsOf(id, now),

@@ -37,6 +37,8 @@ export interface DrbdFacts {
   readonly at: number;
   /** False until the initial start is complete. Until then, the design's primaries are preferred. */
   readonly started: boolean;
+  /** The remote copies that have missed writes. */
+  readonly behindIds?: readonly ElementId[];
 }
 
 /** The simulated state of one resource. Undefined before the start. */

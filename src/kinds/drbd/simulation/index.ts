@@ -12,18 +12,21 @@ import { countQuorum } from './quorum.ts';
 import { recordWrites } from './recordWrites.ts';
 import { replicasOf, type ResourceContext } from './resourceContext.ts';
 import { discardVictims, resyncReplicas } from './resync.ts';
+import { concludeCopies, withTakeovers, spreadTakeover } from './remoteStates.ts';
 
 /** The simulation behavior of this kind: replicas detect lost and returning peers, and then the primaries write. */
 export const simulation: SimulationBehavior = {
+  spread: spreadTakeover,
   react: (_facts, context) => play(context, react, false),
   decide: (facts, context) => ({
     facts,
     steps: [],
     fence: [],
     revoked: context.simulation.revoked,
-    placements: placeManually(context),
+    placements: withTakeovers(placeManually(context), context),
   }),
   settle: (_facts, context) => play(context, settle, true),
+  conclude: concludeCopies,
   joinFacts: (facts) => joinFacts(facts as readonly DrbdFacts[]),
 };
 
@@ -33,6 +36,7 @@ function joinFacts(facts: readonly DrbdFacts[]): DrbdFacts {
     lastGeneration: Math.max(0, ...facts.map(({ lastGeneration }) => lastGeneration)),
     at: Math.max(-1, ...facts.map(({ at }) => at)),
     started: true,
+    behindIds: facts.flatMap(({ behindIds = [] }) => behindIds),
   };
 }
 
@@ -67,7 +71,7 @@ function play(context: SimulationContext, act: (scene: ResourceContext) => void,
   const resources = Object.fromEntries(
     played.map(({ resource, facts }): [string, ResourceFacts] => [resource.id, facts]),
   );
-  const facts: DrbdFacts = { resources, lastGeneration, at: context.at, started: before.started || started };
+  const facts: DrbdFacts = { ...before, resources, lastGeneration, at: context.at, started: before.started || started };
   return { facts, steps: played.flatMap((scene) => scene.steps) };
 }
 

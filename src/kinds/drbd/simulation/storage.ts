@@ -15,6 +15,8 @@ import { hasFencedTieBreaker } from '../model/fencedTieBreaker.ts';
 import { storageUnder } from '../model/storageUnder.ts';
 import { pairOf, resourceFacts, type ResourceFacts } from './facts.ts';
 import { primariesOf } from './primaries.ts';
+import { remoteCopiesOf } from '../model/remoteCopies.ts';
+import { isServing } from './remoteStates.ts';
 
 /**
  * The storage layer of a DRBD device. Only a primary can open it; a secondary refuses even reads (DRBD user's guide, resource
@@ -55,6 +57,12 @@ function refusalOf(
   const server = index.get(serverId)?.name ?? 'The server';
   const replica = index.by(Replica, 'resourceId', resource.id).find((candidate) => candidate.serverId === serverId);
   if (simulation.failed.has(serverId)) return `${server} is down.`;
+  if (
+    remoteCopiesOf(resource.id, index).some(
+      (copy) => copy.serverId === serverId && isServing(copy, { index, simulation }),
+    )
+  )
+    return undefined;
   if (!replica) return `${server} has no replica of ${resource.resourceName}.`;
   if (simulation.failed.has(resource.id) || simulation.failed.has(volume.id))
     return `${resource.resourceName} has failed.`;
@@ -113,5 +121,6 @@ export const storage: StorageLayers = { 'drbd-volume': volumeLayer };
 /** The element types that provide no storage, with the reason. */
 export const noStorage: Readonly<Record<string, string>> = {
   'drbd-resource': 'A resource provides storage through its volumes.',
+  'drbd-remote-copy': 'A remote copy is used only after a takeover.',
   'drbd-replica': 'A replica does not provide storage directly. The backing disks and the volume contain the data.',
 };

@@ -2,7 +2,16 @@ import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { RowState } from '#diagram/model/cardParts.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
-import { Disk, frameMembers, isConnected, Mount, Server, sizeDetail, wiringOf } from '#kinds/common/index.ts';
+import {
+  externalClientDetails,
+  Disk,
+  frameMembers,
+  isConnected,
+  Mount,
+  Server,
+  sizeDetail,
+  wiringOf,
+} from '#kinds/common/index.ts';
 import type { DrawContext } from '#kinds/contract/kind.ts';
 import { brickSetsOf, bricksOf, type BrickSet } from '../model/brickSets.ts';
 import { GlusterVolume, Peer, Pool, type Brick } from '../model/elements.ts';
@@ -117,7 +126,12 @@ function volumeParts(
       icon: 'export',
       name: volume.name,
       title: `Volume ${volume.volumeName}`,
-      subtitles: [describeLayout(volume), ...(sets.length > 1 ? [countSets(volume, sets.length)] : []), ...usable],
+      subtitles: [
+        describeLayout(volume),
+        ...(sets.length > 1 ? [countSets(volume, sets.length)] : []),
+        ...usable,
+        ...externalClientDetails(volume),
+      ],
       order: volume.order,
       docs: !isUsed && { shape: 'volume', inside: [volume.poolId] },
     },

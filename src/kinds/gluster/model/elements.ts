@@ -3,7 +3,7 @@ import { field } from '#core/model/field.ts';
 import { EXTRA_OPTIONS_HELP, optionList } from '#core/model/optionList.ts';
 import { namingNetworkRef, ref, storageRef } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
-import { hostOrAddressFormat, pathFormat } from '#kinds/common/index.ts';
+import { externalClientFields, hostOrAddressFormat, pathFormat } from '#kinds/common/index.ts';
 
 export const Pool = defineElement(
   'gluster-pool',
@@ -168,6 +168,7 @@ export const GlusterVolume = defineElement(
       options: { yes: 'Yes, during setup', no: 'No, create only' },
       advanced: true,
     }),
+    ...externalClientFields,
     allow: field(z.array(z.string().max(100)).optional(), {
       label: 'Allowed clients',
       help: 'Addresses, patterns, subnets or hostnames. Default: the servers that mount the volume.',

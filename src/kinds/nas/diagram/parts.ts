@@ -1,6 +1,14 @@
 import type { RowPart } from '#diagram/model/cardParts.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
-import { cardAddress, candidateServersOf, currentHost, floatingRows, Mount, sizeDetail } from '#kinds/common/index.ts';
+import {
+  externalClientDetails,
+  cardAddress,
+  candidateServersOf,
+  currentHost,
+  floatingRows,
+  Mount,
+  sizeDetail,
+} from '#kinds/common/index.ts';
 import type { DrawContext } from '#kinds/contract/kind.ts';
 import { Export, Filer, NfsServer } from '../model/elements.ts';
 import { sharedDaemonOf } from '../model/sharedDaemon.ts';
@@ -79,8 +87,14 @@ function exportRow(item: Export, host: Filer | NfsServer, context: DrawContext):
     section: 'mount',
     icon: 'export',
     label: item.name,
-    details: [`NFS ${item.version}`, ...sizeDetail(item.size, context)],
+    details: [`NFS ${item.version}`, ...sizeDetail(item.size, context), ...externalClientDetails(item)],
     usedAs: `${host.hostName}:${item.path}`,
-    docs: { inside: [host.id] },
+    docs: {
+      inside: [host.id],
+      ...(item.externalClients?.length && {
+        label: [item.name, ...externalClientDetails(item)].join(', '),
+        name: item.name,
+      }),
+    },
   };
 }

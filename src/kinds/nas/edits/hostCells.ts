@@ -1,5 +1,5 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { addressParts, hostNameCell, hostRow, isDefaultAddress, Server } from '#kinds/common/index.ts';
+import { subnetOf, addressParts, hostNameCell, hostRow, isDefaultAddress, Server } from '#kinds/common/index.ts';
 import type { HostCell } from '#kinds/contract/hostCell.ts';
 import { Filer, NfsServer } from '../model/elements.ts';
 import { FIRST_DEVICE_HOST_NUMBER } from './exports.ts';
@@ -16,7 +16,7 @@ export function hostCells(index: DesignIndex): readonly HostCell[] {
 }
 
 function filerCells(filer: Filer, index: DesignIndex): HostCell[] {
-  const address = { elementId: filer.id, ...addressParts(index, filer.networkId, 'shared') };
+  const address = { elementId: filer.id, ...addressParts(index, subnetOf(filer, index)?.id, 'shared') };
   const isDefault = isDefaultAddress(
     filer.ip,
     index.all(Filer).length + index.all(Server).length,

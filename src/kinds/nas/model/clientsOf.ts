@@ -1,5 +1,5 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { Server } from '#kinds/common/index.ts';
+import { externalClientsOf, subnetFormat, Server } from '#kinds/common/index.ts';
 import type { Export } from './elements.ts';
 
 /** The servers that may mount the export, each once: exportfs(8) refuses an export that names a client twice. */
@@ -10,4 +10,15 @@ export function clientsOf({ clientIds }: Export, index: DesignIndex): readonly S
 /** The `clientspec` of each imported exportfs resource that names something other than one host, such as a subnet. */
 export function importedClientsOf({ imported }: Export): readonly string[] {
   return (imported?.statements as readonly string[] | undefined) ?? [];
+}
+
+/** The clients that are not servers of the design, as exports(5) names them. */
+export function otherClientsOf(served: Export, index: DesignIndex): readonly string[] {
+  const imported = importedClientsOf(served).flatMap((spec) => spec.split(' '));
+  return [
+    ...new Set([
+      ...imported.map((spec) => subnetFormat(spec.replace(/^\[(.*:.*)\]/, '$1')).text),
+      ...externalClientsOf(served, index),
+    ]),
+  ];
 }

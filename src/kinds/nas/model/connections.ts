@@ -1,7 +1,7 @@
 import type { Connection } from '#core/model/connection.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA } from '#core/model/element.ts';
-import { clientsOf } from './clientsOf.ts';
+import { otherClientsOf, clientsOf } from './clientsOf.ts';
 import { Export, NfsServer } from './elements.ts';
 import { helperPorts } from './helperPorts.ts';
 import { ipOf, nfsHostOf } from './nfsHosts.ts';
@@ -15,7 +15,7 @@ export function connections(index: DesignIndex): readonly Connection[] {
       ? Object.values(helperPorts(host)).map(String)
       : ['111', 'and the helper ports of the filer'];
     return {
-      from: clientsOf(served, index).map(({ name }) => name),
+      from: [...clientsOf(served, index).map(({ name }) => name), ...otherClientsOf(served, index)],
       to: `${served.path} on ${host.name}`,
       addresses: [ipOf(host, index)],
       ports: ['2049', ...(served.version === '3' ? helpers : [])],

@@ -2,7 +2,7 @@ import { defineElement, type ElementOf } from '#core/model/element.ts';
 import { field } from '#core/model/field.ts';
 import { namingNetworkRef, ref } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
-import { addressFormat, hostNameFormat, pathFormat } from '#kinds/common/index.ts';
+import { externalClientFields, addressFormat, hostNameFormat, pathFormat } from '#kinds/common/index.ts';
 
 /** The settings common to filers and clustered NFS servers. Each call creates new schemas, because metadata is attached to them. */
 const nfsSettings = () => ({
@@ -154,6 +154,7 @@ export const Export = defineElement(
       label: 'Clients',
       help: 'The servers that are allowed to mount the export.',
     }),
+    ...externalClientFields,
     commit: field(z.enum(['sync', 'async']), {
       label: 'Write mode',
       help: 'async acknowledges writes before they are on disk.',

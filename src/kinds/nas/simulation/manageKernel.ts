@@ -1,6 +1,6 @@
 import { identify } from '#core/model/identifiers.ts';
 import type { ManagedOperation, ManagedResource } from '#core/resources/managedResource.ts';
-import { GROUP_RANK, idPart } from '#kinds/common/index.ts';
+import { externalClientsOf, GROUP_RANK, idPart } from '#kinds/common/index.ts';
 import { clientAddress } from '../model/clientAddress.ts';
 import { clientsOf, importedClientsOf } from '../model/clientsOf.ts';
 import { Export, type NfsServer } from '../model/elements.ts';
@@ -104,7 +104,10 @@ function manageExports(
         ...(imported.length > 0 && { part: client.id }),
       })),
     ];
-    return clients.map((client, at) => ({ served, client, isFirst: at === 0 }));
+    const external = externalClientsOf(served, index)
+      .map((name) => ({ name, hostName: name, spec: clientSpec(name), ...(imported.length > 0 && { part: name }) }))
+      .filter(({ spec }) => clients.every((client) => client.spec !== spec));
+    return [...clients, ...external].map((client, at) => ({ served, client, isFirst: at === 0 }));
   });
   return shares.map(({ served, client, isFirst }, at): ManagedResource => {
     const waits = at === 0;
@@ -138,7 +141,7 @@ function manageExports(
 
 /** The agent requires IPv6 addresses in brackets (ocf_heartbeat_exportfs(7)). */
 function clientSpec(address: string): string {
-  return address.includes(':') ? `[${address}]` : address;
+  return address.includes(':') ? address.replace(/^[^/]+/, '[$&]') : address;
 }
 
 function manageNotice(

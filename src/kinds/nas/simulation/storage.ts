@@ -111,7 +111,7 @@ function offerExport(element: Export, serverId: ElementId, context: StorageConte
 
 function offerGiven(filer: Filer, serverId: ElementId, { index, simulation }: StorageContext): Offer {
   const wiring = wiringOf(index, simulation);
-  if (!isOnNetwork(wiring, serverId, filer.networkId) || isSeparated(wiring, serverId, filer.id)) {
+  if (!isOnNetwork(wiring, serverId, filer.networkId) || isSeparated(wiring, serverId, filer.id, filer.networkId)) {
     return noOffer('file', `The server has no network connection to ${filer.name}.`);
   }
   return { medium: 'file', access: 'read-write', concurrent: true, why: `Exported by ${filer.name}.` };

@@ -52,7 +52,11 @@ export function isAlive(path: SanPath, wiring: ConnectivityState): boolean {
   const arrayId = index.find(SanController, path.controllerId)?.arrayId;
   const parts = [path.id, path.serverId, path.switchId, path.controllerId, arrayId];
   if (parts.some((id) => id !== undefined && failed.has(id))) return false;
-  if (arrayId !== undefined && isSeparated(wiring, path.serverId, arrayId)) return false;
+  if (
+    arrayId !== undefined &&
+    isSeparated(wiring, path.serverId, arrayId, wiring.index.find(SanSwitch, path.switchId)?.networkId)
+  )
+    return false;
   const networkId = index.find(SanSwitch, path.switchId)?.networkId;
   if (networkId === undefined) return true;
   const hasAddress = index.by(Address, 'serverId', path.serverId).some((address) => address.networkId === networkId);

@@ -1,6 +1,6 @@
 import { canonicalIp, isInSubnet, parseSubnet } from '#core/network/subnet.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { FloatingAddress, Network } from '#kinds/common/index.ts';
+import { subnetOf, FloatingAddress } from '#kinds/common/index.ts';
 
 export const rule = defineRule({
   id: 'cluster/floating-address-outside-subnet',
@@ -11,7 +11,7 @@ export const rule = defineRule({
   field: 'ip',
   appliesTo: [FloatingAddress],
   check(address, { index }) {
-    const network = index.find(Network, address.networkId);
+    const network = subnetOf(address, index);
     if (!network || !parseSubnet(network.cidr) || canonicalIp(address.ip) === undefined) return [];
     if (isInSubnet(address.ip, network.cidr)) return [];
     return [

@@ -37,6 +37,9 @@ import { staleLockNotes } from './staleLockNotes.ts';
 import { startTimeoutSteps } from './startTimeoutSteps.ts';
 import { systemSteps } from './systemSteps.ts';
 import { workloadSteps } from './workloadSteps.ts';
+import { Subnet } from '#kinds/common/model/elements/index.ts';
+import { routeSteps } from './routeSteps.ts';
+import { namedClientSections } from './namedClientSections.ts';
 
 /** A note on IPaddr2's link check, which the generated CIB does not enable but is the default since June 2025 (resource-agents, pull request 2056). */
 const LINK_WATCHED =
@@ -61,6 +64,11 @@ function drills({ index, paths }: ViewContext): readonly Drill[] {
         ...(index.by(FloatingAddress, 'networkId', id).length > 0 ? [LINK_WATCHED] : []),
       ].join(' '),
       back: 'Bring the switch or the ports back up.',
+    })),
+    ...index.all(Subnet).map(({ id }) => ({
+      elementId: id,
+      how: 'Shut down the link of this subnet at its router. Its switch keeps running.',
+      back: 'Bring the link back up.',
     })),
     ...[...index.all(Site), ...index.all(FailureDomain)].map(({ id }) => ({
       elementId: id,
@@ -88,6 +96,7 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...systemSteps(index),
       ...nameSteps(index),
       ...linkSteps(index),
+      ...routeSteps(index),
       ...diskSteps(context),
       ...mountSteps(context),
       ...sharedReadSteps(context),
@@ -112,7 +121,12 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...serviceSteps(context),
     ],
     library: library(index),
-    sections: [...releaseSections(context), ...bindTeardown(context), ...teardownSection(context)],
+    sections: [
+      ...namedClientSections(index),
+      ...releaseSections(context),
+      ...bindTeardown(context),
+      ...teardownSection(context),
+    ],
     drills: drills(context),
     drillWrites: drillWrites(context),
   };

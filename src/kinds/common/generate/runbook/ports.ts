@@ -12,6 +12,7 @@ import { parsePorts, type PortRange } from '../../model/serviceFormats.ts';
 import { groupOf } from '../../model/serviceGroups.ts';
 import { presetOf } from '../../model/servicePresets.ts';
 import { workloadOf } from '../../model/workload.ts';
+import { subnetsOfNetwork } from '#kinds/common/model/subnets.ts';
 
 /** The valid ports of a service. */
 export function servicePorts(service: Service, targetOs: TargetOs): readonly PortRange[] {
@@ -61,9 +62,9 @@ function clientSubnets(service: Service, index: DesignIndex): readonly string[] 
   const subnets = floatingAddressesOf(group, index)
     .filter(({ followsId }) => access === 'subnets' || followsId === service.id || group.services.length === 1)
     .flatMap(({ networkId }) => index.find(Network, networkId) ?? [])
-    .flatMap(({ purpose, cidr }) =>
-      (access === 'subnets' || purpose === 'client') && parseSubnet(cidr) ? [cidr] : [],
-    );
+    .filter(({ purpose }) => access === 'subnets' || purpose === 'client')
+    .flatMap((network) => subnetsOfNetwork(network, index))
+    .flatMap(({ cidr }) => (parseSubnet(cidr) ? cidr : []));
   return [...new Set(subnets)];
 }
 

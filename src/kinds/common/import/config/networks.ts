@@ -1,6 +1,6 @@
 import type { SourceLine } from '#core/model/imported.ts';
 import { defaultSubnet } from '#core/network/addressAllocation.ts';
-import { canonicalIp, subnetAround, subnetLookup } from '#core/network/subnet.ts';
+import { isInSubnet, parseSubnet, canonicalIp, subnetAround, subnetLookup } from '#core/network/subnet.ts';
 import { leaveOut, type Located } from '#formats/config/source.ts';
 import { Address, Network, type Server } from '../../model/elements/index.ts';
 import { FloatingAddress } from '../../model/floatingAddresses.ts';
@@ -9,6 +9,7 @@ import { virtualAddressOf } from '#formats/pacemaker/agents.ts';
 import type { Documents } from '#import/config/documents.ts';
 import { PACEMAKER_FORMATS } from '#import/config/formats.ts';
 import type { Hosts } from './hosts.ts';
+import { Subnet } from '#kinds/common/model/elements/index.ts';
 
 /** A server that uses a network, with its address if a file gives it. */
 export interface Endpoint extends Located {
@@ -43,6 +44,7 @@ export function createNetworks(draft: ConfigDraft, documents: Documents, hosts: 
   const addresses = new Map<string, Address[]>();
   /** The network of each address of a server. */
   const homes = new Map<string, Network>();
+  const routed = new Set<string>();
   const names = new Map<string, number>();
   const keysOf = (ip: string): readonly string[] => [
     canonicalIp(ip) ?? ip,
@@ -84,6 +86,22 @@ export function createNetworks(draft: ConfigDraft, documents: Documents, hosts: 
         );
       if (ip === undefined) continue;
       hosts.claim(ip, server);
+      const subnet = narrowest(ip);
+      // A peer whose own interface is in another subnet is reached through a router.
+      if (
+        subnet &&
+        parseSubnet(network.cidr)?.bits === parseSubnet(subnet.cidr)?.bits &&
+        !isInSubnet(ip, network.cidr) &&
+        (networks.get(subnet.cidr) ?? network) === network &&
+        !routed.has(subnet.cidr)
+      ) {
+        routed.add(subnet.cidr);
+        draft.add(
+          Subnet,
+          { name: `${network.name} at ${server.name}`, at: subnet.at },
+          { networkId: network.id, cidr: subnet.cidr },
+        );
+      }
       for (const one of keysOf(ip)) if (!networks.has(one)) networks.set(one, network);
     }
   };

@@ -59,6 +59,38 @@ export const Network = defineElement(
 );
 export type Network = ElementOf<typeof Network>;
 
+export const Subnet = defineElement(
+  'subnet',
+  {
+    label: 'Routed subnet',
+    summary:
+      'The subnet of a network at one location, and its link to the rest of that network. A failure cuts only the link.',
+    canFail: true,
+    isShared: true,
+    box: { form: 'chip', icon: 'network' },
+  },
+  {
+    networkId: field(ref('network', 'cascade'), { label: 'Network' }),
+    locationId: field(ref('site', 'cascade').optional(), {
+      label: 'Location',
+      help: 'Its servers have their addresses in this subnet.',
+    }),
+    cidr: field(z.string().max(60), {
+      label: 'Subnet',
+      example: {},
+      format: subnetFormat,
+      help: 'For example 10.1.2.0/24.',
+    }),
+    speed: field(z.int().min(1).optional(), { label: 'Link bandwidth', fact: true, unit: 'Mbit/s' }),
+    roundTrip: field(z.int().min(0).max(10_000).optional(), {
+      label: 'Link round-trip time',
+      fact: true,
+      unit: 'milliseconds',
+    }),
+  },
+);
+export type Subnet = ElementOf<typeof Subnet>;
+
 export const Address = defineElement(
   'address',
   {

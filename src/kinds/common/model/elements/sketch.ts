@@ -4,6 +4,7 @@ import { MAX_NOTE_LENGTH } from '#core/model/nameLength.ts';
 import { drawnRef, ref } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
 import { dependencyLabelsField, dependencyRefs } from './fieldSchemas.ts';
+import { subnetFormat } from '../addressFormats.ts';
 
 /** The icons that a box can have, with their labels. */
 export const BOX_ICONS = {
@@ -38,6 +39,11 @@ export const Box = defineElement(
     icon: field(z.enum(Object.keys(BOX_ICONS) as [BoxIcon, ...BoxIcon[]]), { label: 'Icon', options: BOX_ICONS }),
     color: colorField(),
     siteId: field(ref('site', 'clear').optional(), { label: 'Location' }),
+    address: field(z.string().max(300).optional(), {
+      label: 'Address',
+      help: 'Its subnet, IP address or hostname, if it mounts an export or a GlusterFS volume.',
+      format: subnetFormat,
+    }),
     callsIds: field(dependencyRefs(), { label: 'Depends on', help: 'It works only while all of these work.' }),
     callLabels: dependencyLabelsField(),
     availabilityPercent: field(z.number().gt(0).max(100).optional(), {

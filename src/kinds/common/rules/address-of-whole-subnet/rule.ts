@@ -1,7 +1,8 @@
 import { reservedAddressType } from '#core/network/addressAllocation.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { Address, Network } from '../../model/elements/index.ts';
+import { Address } from '../../model/elements/index.ts';
 import { FloatingAddress } from '../../model/floatingAddresses.ts';
+import { subnetOf } from '#kinds/common/model/subnetOf.ts';
 
 export const rule = defineRule<Address | FloatingAddress>({
   id: 'common/address-of-whole-subnet',
@@ -15,7 +16,7 @@ export const rule = defineRule<Address | FloatingAddress>({
   field: 'ip',
   appliesTo: [Address, FloatingAddress],
   check(address, { index }) {
-    const network = index.find(Network, address.networkId);
+    const network = subnetOf(address, index);
     const meant = network && reservedAddressType(address.ip, network.cidr);
     if (!meant) return [];
     const owner = index.parentOf(address)?.name ?? 'A host';

@@ -8,6 +8,8 @@ import { formatQualifiedName } from '#core/rules/formatNames.ts';
 import { defineRule, type Violation } from '#core/rules/rule.ts';
 import { SERVER_ADDRESS } from '../../model/claims.ts';
 import { Address, Network } from '../../model/elements/index.ts';
+import { subnetOf } from '#kinds/common/model/subnetOf.ts';
+import { Subnet } from '#kinds/common/model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/address-outside-subnet',
@@ -18,7 +20,7 @@ export const rule = defineRule({
   appliesTo: [Address],
   scope: 'design',
   check(address, { index }) {
-    const network = index.find(Network, address.networkId);
+    const network = subnetOf(address, index);
     if (!network || !parseSubnet(network.cidr) || canonicalIp(address.ip) === undefined) return [];
     if (isInSubnet(address.ip, network.cidr)) return [];
     return [
@@ -32,7 +34,7 @@ export const rule = defineRule({
 });
 
 /** A fix that moves the address into the network's subnet and keeps its host part, provided that the result is not in use. */
-function moveInto(network: Network, address: Address, index: DesignIndex): Violation['fix'] {
+function moveInto(network: Network | Subnet, address: Address, index: DesignIndex): Violation['fix'] {
   const ip = addressWithSameHostBits(network.cidr, address.ip);
   if (ip === undefined || !isUnclaimed(index, SERVER_ADDRESS, ip)) return undefined;
   return {

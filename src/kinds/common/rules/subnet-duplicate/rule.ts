@@ -1,7 +1,9 @@
 import { defineConflictRule, describeConflict } from '#core/rules/defineConflictRule.ts';
 import { NETWORK_SUBNET } from '../../model/claims.ts';
+import { Subnet, Network } from '#kinds/common/model/elements/index.ts';
+import { ROUTED_SUBNET } from '#kinds/common/model/claims.ts';
 
-export const rule = defineConflictRule({
+export const rule = defineConflictRule<Network | Subnet>({
   id: 'common/subnet-duplicate',
   title: 'Duplicate subnet',
   severity: 'warning',
@@ -10,7 +12,7 @@ export const rule = defineConflictRule({
     { title: "DRBD user's guide, configuring Pacemaker fencing: two rings" },
     { title: 'corosync.conf(5), link' },
   ],
-  claims: [NETWORK_SUBNET],
+  claims: [NETWORK_SUBNET, ROUTED_SUBNET],
   message: (network, conflicts) =>
     conflicts.all[0].overlap === 'same'
       ? `${network.name} shares the subnet ${network.cidr} with ${conflicts.names}, so servers treat them as one network.`

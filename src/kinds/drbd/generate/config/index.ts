@@ -13,6 +13,7 @@ import { planSwitchovers } from './planSwitchovers.ts';
 import { resourceFile } from './resourceFile.ts';
 import { switchoverScript } from './switchoverScript.ts';
 import { verifyCron } from './verifyCron.ts';
+import { takeoverScript, TAKEOVER_SCRIPT, planTakeovers } from './takeoverScript.ts';
 
 /** The main file of drbdadm: it only includes the others. */
 const MAIN_FILE: readonly ConfigLine[] = linesOf(
@@ -54,6 +55,13 @@ export function configs(context: ViewContext): readonly ConfigFragment[] {
         return { hostId, path: switchover.path, lines, exclusive: true, executable: true };
       }),
     ),
+    ...planTakeovers(plans, context).map((one) => ({
+      hostId: one.hostId,
+      path: TAKEOVER_SCRIPT,
+      lines: takeoverScript(one, context.index),
+      exclusive: true,
+      executable: true,
+    })),
     ...(old ? [{ path: 'drbd-version', lines: linesOf('8.4.11'), exclusive: true }] : []),
   ];
 }

@@ -13,10 +13,14 @@ import { drbdOptionProblems } from '../../model/optionSyntax.ts';
 import { usedNetworkIds } from '../../model/usedNetworkIds.ts';
 import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 import { hasSlowFenceHandler } from '../../model/hasSlowFenceHandler.ts';
+import { remoteCopiesOf } from '#kinds/drbd/model/remoteCopies.ts';
+import { RemoteCopy } from '#kinds/drbd/model/elements.ts';
 
 /** A replica as written to the resource file. All strings are validated. */
 export interface ReplicaPlan {
   readonly replica: Replica;
+  /** It stands for a remote copy. */
+  readonly isRemote?: true;
   readonly host: string;
   /** `address:port` in each replication network, in order. */
   readonly endpoints: readonly string[];
@@ -36,7 +40,7 @@ export interface ResourcePlan {
   readonly resource: Resource;
   readonly name: string;
   readonly volumes: readonly Volume[];
-  /** Sorted by node id. */
+  /** Sorted by node id, and followed by the remote copies. */
   readonly replicas: readonly ReplicaPlan[];
   /** True if an administrator switches the primary. */
   readonly isManual: boolean;
@@ -66,7 +70,10 @@ export function planResource(designed: Resource, context: ViewContext): Resource
     resource,
     name: requireGrammar(resource.resourceName, isResourceName, { elementId: resource.id, field: 'resourceName' }),
     volumes,
-    replicas: replicas.map((replica) => planReplica(replica, { resource, volumes, context })),
+    replicas: [
+      ...replicas.map((replica) => planReplica(replica, { resource, volumes, context })),
+      ...remoteCopiesOf(resource.id, index).map((copy) => planCopy(copy, { resource, volumes, context })),
+    ],
     isManual,
     decidesItself: usesDrbdQuorumManager(resource, context),
     needsFenceWrapper: hasSlowFenceHandler(resource, index.design.targetOs),
@@ -86,6 +93,14 @@ function planReplica(replica: Replica, { resource, volumes, context }: Surroundi
   const host = requireGrammar(hostName, isHostName, { elementId: replica.serverId, field: 'hostName' });
   const disks = volumes.map((volume) => planDisk(replica, volume, context));
   return { replica, host, endpoints: endpointsOf(replica, resource, context), disks };
+}
+
+function planCopy(copy: RemoteCopy, { resource, ...rest }: Surroundings): ReplicaPlan {
+  const onePath = { ...resource, networkIds: resource.networkIds.slice(0, 1) };
+  return {
+    ...planReplica({ ...copy, type: 'drbd-replica', role: 'secondary' }, { ...rest, resource: onePath }),
+    isRemote: true,
+  };
 }
 
 function planDisk(replica: Replica, volume: Volume, { paths }: ViewContext): DiskPlan {

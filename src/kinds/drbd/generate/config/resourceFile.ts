@@ -9,6 +9,7 @@ import { block, line } from './drbdLines.ts';
 import { FENCE_WRAPPER, stockFenceHandler } from './fenceWrapper.ts';
 import { netLines, optionalStatement, peerStatements } from './netLines.ts';
 import type { ReplicaPlan, ResourcePlan } from './planResource.ts';
+import { REMOTE_OPTIONS } from '#kinds/drbd/model/remoteCopies.ts';
 
 const SCRIPTS = '/usr/lib/drbd';
 const REBOOT = `${SCRIPTS}/notify-emergency-reboot.sh root; echo b > /proc/sysrq-trigger; reboot -f`;
@@ -124,15 +125,16 @@ function onSection(replica: ReplicaPlan, plan: ResourcePlan): readonly ConfigLin
  * the loss of a tiebreaker would suspend I/O until it is back, and that of a host outside the cluster for 90 s (crm-fence-peer.9.sh).
  */
 function connections({ replicas, resource, unpromotedIds }: ResourcePlan): readonly ConfigLine[] {
-  const paths = Math.min(...replicas.map((replica) => replica.endpoints.length));
+  const pathsAmong = (some: readonly ReplicaPlan[]): number => Math.min(...some.map((one) => one.endpoints.length));
   const isExempt = ({ replica }: ReplicaPlan): boolean =>
     resource.fencing !== 'dont-care' && unpromotedIds.includes(replica.id);
-  if (paths <= 1 && !replicas.some(isExempt)) {
+  if (pathsAmong(replicas) <= 1 && !replicas.some((one) => one.isRemote ?? isExempt(one))) {
     const hosts = replicas.map((replica) => replica.host).join(' ');
     return block('connection-mesh', [line(`hosts ${hosts};`)], resource.id);
   }
   return pairsOf(replicas).flatMap((pair) => {
     const ids: ElementId[] = pair.map(({ replica }) => replica.id);
+    const paths = pathsAmong(pair);
     const pathAt = (at: number): readonly ConfigLine[] =>
       block(
         'path',
@@ -143,7 +145,16 @@ function connections({ replicas, resource, unpromotedIds }: ResourcePlan): reado
       paths <= 1
         ? pair.map(({ host }) => line(`host ${host};`))
         : Array.from({ length: paths }, (_, at) => pathAt(at)).flat();
-    const net = block('net', pair.some(isExempt) ? [line('fencing dont-care;')] : [], ...ids);
+    const options = pair.some((one) => one.isRemote)
+      ? REMOTE_OPTIONS
+      : pair.some(isExempt)
+        ? { fencing: 'dont-care' }
+        : {};
+    const net = block(
+      'net',
+      Object.entries(options).map(([name, value]) => line(`${name} ${value};`)),
+      ...ids,
+    );
     return block('connection', [...ends, ...net], ...ids);
   });
 }

@@ -33,8 +33,11 @@ export function switchoverScript(
     ...fixedMounts.filter(({ serverId }) => serverId === hostId).map(({ id, path }) => mountAction(path, [], [id])),
     ...resources
       .filter(({ serverIds }) => serverIds.includes(hostId))
-      .map((resource) => ({ ...actionOf(resource), ...(resource.form.type === 'clone' ? { stop: undefined } : {}) })),
-    ...fixedServices.filter(({ serverIds }) => serverIds.includes(hostId)).map(actionOf),
+      .map((resource) => ({
+        ...startAndStop(resource),
+        ...(resource.form.type === 'clone' ? { stop: undefined } : {}),
+      })),
+    ...fixedServices.filter(({ serverIds }) => serverIds.includes(hostId)).map(startAndStop),
   ];
   const body = (list: readonly Action[], verb: 'start' | 'stop'): readonly ConfigLine[] =>
     list.flatMap((action) => (action[verb] === undefined ? [] : linesOf(`    ${action[verb]}`, ...action.elementIds)));
@@ -72,7 +75,7 @@ ${names.map((name) => `    [ "\${2:-}" = --peer-is-down ] || require_peers ${nam
   ];
 }
 
-function actionOf(resource: Program): Action {
+export function startAndStop(resource: Program): Action {
   const { id, agent, parameters, elementIds } = resource;
   if (agent.standard === 'systemd') {
     const unit = quoteShell(agent.type);

@@ -118,6 +118,14 @@ function planResourceChange(
   after: ResourcePlan,
   context: ChangeContext,
 ): Covered | undefined {
+  // No step was tested with a remote copy, so any change to such a resource is made by hand.
+  if ([before, after].some((one) => one?.replicas.some(({ isRemote }) => isRemote))) {
+    if (before) {
+      requirePossible(before, after);
+      requireNothingBlank(before, context);
+    }
+    return undefined;
+  }
   if (!before) {
     const steps = newResourceSteps(after, context);
     return steps && { before, after, repair: undefined, steps };

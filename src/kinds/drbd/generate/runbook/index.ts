@@ -34,13 +34,16 @@ import {
 } from './switchover.ts';
 import { runningSteps, verifySteps } from './verifySteps.ts';
 import { volumeSteps } from './volumeSteps.ts';
+import { planTakeovers } from '../config/takeoverScript.ts';
+import { deployTakeover } from './deployTakeover.ts';
+import { joinDeployments } from '#bundle/runbook/deployment.ts';
 
 /** Deploys DRBD resources on empty disks, with recovery procedures. */
 export function deploy(context: ViewContext): DeploymentPart {
   const plans = context.index.all(Resource).map((resource) => planResource(resource, context));
   if (plans.length === 0) return {};
   const switchovers = planSwitchovers(plans, context);
-  return {
+  const own: DeploymentPart = {
     packages: [...packages(plans, context), ...switchovers.flatMap((one) => switchoverPackages(one, context))],
     ports: plans.flatMap((plan) => ports(plan, context.index)),
     secrets: sharedSecret(plans),
@@ -69,6 +72,8 @@ export function deploy(context: ViewContext): DeploymentPart {
     storageTypes: plans.map(({ resource }) => `DRBD ${resource.generation} ${resource.mode}`),
     watches: watches(plans),
   };
+  const takeovers = planTakeovers(plans, context).map((one) => deployTakeover(one, context));
+  return takeovers.length === 0 ? own : joinDeployments([own, ...takeovers]);
 }
 
 /** The length of a generated shared secret: half of DRBD's maximum of 63 characters (drbd.conf(5), shared-secret). */

@@ -14,7 +14,7 @@ import { preferredServerOf, withDisk } from './resourceHosts.ts';
 /** The split-brain recovery procedure for one resource, for each pair of diskful hosts. */
 export function splitBrain(plan: ResourcePlan, context: ViewContext): RunbookSection {
   const home = preferredServerOf(plan, context);
-  const pairs = pairsOf(withDisk(plan));
+  const pairs = pairsOf(withDisk(plan).filter(({ isRemote }) => !isRemote));
   const text = [
     intro(plan),
     ...pairs.map(([a, b]) => {

@@ -10,7 +10,7 @@ import { preferredServerOf, withDisk } from './resourceHosts.ts';
 
 /** The resource agent packages, if the switchover script calls an agent. */
 export function switchoverPackages(
-  { hostIds, resources, fixedServices }: Switchover,
+  { hostIds, resources, fixedServices }: Pick<Switchover, 'hostIds' | 'resources' | 'fixedServices'>,
   { index }: ViewContext,
 ): readonly PackageNeed[] {
   const elementIds = [...resources, ...fixedServices].filter(needsAgent).flatMap((resource) => resource.elementIds);

@@ -12,6 +12,8 @@ import {
   type Side,
 } from '#compare/comparison.ts';
 import { addressesIn } from '#kinds/common/import/config/hostComparisons.ts';
+import { RemoteCopy } from '#kinds/drbd/model/elements.ts';
+import { remoteNetworkOf } from '#kinds/drbd/model/remoteCopies.ts';
 
 function serversOf(resourceId: ElementId, { index }: Side): readonly ElementId[] {
   return index.by(Replica, 'resourceId', resourceId).map(({ serverId }) => serverId);
@@ -23,7 +25,7 @@ function configuredRole({ role, serverId }: Replica, { design, managers }: Side)
   return hasStatus && role !== 'tie-breaker' && managerOn(serverId, managers) ? UNKNOWN : role;
 }
 
-const isDefined = ({ resourceId }: Volume | Replica, _: Side, files: Coverage): boolean =>
+const isDefined = ({ resourceId }: Volume | Replica | RemoteCopy, _: Side, files: Coverage): boolean =>
   files.includes(resourceId) && files.describes(['drbd'], []);
 const hasQuorum = ({ generation, quorum }: Resource): boolean => generation === '9' && quorum !== 'off';
 
@@ -101,18 +103,37 @@ export const drbdComparisons: readonly Comparison[] = [
         fields: {
           nodeId: ({ resourceId, nodeId }, { index }) =>
             index.find(Resource, resourceId)?.generation === '9' ? nodeId : UNKNOWN,
-          disks: ({ disks, role }, side) =>
-            sorted(
-              (role === 'tie-breaker' ? [] : disks).map(({ volumeId, backingId, metaId, metaIndex }) => {
-                const meta =
-                  metaId === undefined
-                    ? ''
-                    : `, metadata on ${side.nameOf(metaId)}${metaIndex === undefined ? '' : ` [${metaIndex}]`}`;
-                return `${side.nameOf(volumeId)}: ${side.nameOf(backingId)}${meta}`;
-              }),
-            ),
+          disks: ({ disks, role }, side) => diskTexts(role === 'tie-breaker' ? [] : disks, side),
+        },
+      },
+    ],
+  }),
+  defineComparison({
+    type: RemoteCopy,
+    owners: ['resourceId', 'serverId'],
+    keys: ({ resourceId, serverId }, side) => [`${side.nameOf(resourceId)} on ${side.nameOf(serverId)}`],
+    isExpected: isDefined,
+    facts: [
+      {
+        in: ['drbd'],
+        fields: {
+          nodeId: true,
+          disks: ({ disks }, side) => diskTexts(disks, side),
+          serverId: (copy, side) => addressesIn(remoteNetworkOf(copy, side.index)?.id ?? '', [copy.serverId], side),
         },
       },
     ],
   }),
 ];
+
+function diskTexts(disks: Replica['disks'], side: Side): ReturnType<typeof sorted> {
+  return sorted(
+    disks.map(({ volumeId, backingId, metaId, metaIndex }) => {
+      const meta =
+        metaId === undefined
+          ? ''
+          : `, metadata on ${side.nameOf(metaId)}${metaIndex === undefined ? '' : ` [${metaIndex}]`}`;
+      return `${side.nameOf(volumeId)}: ${side.nameOf(backingId)}${meta}`;
+    }),
+  );
+}

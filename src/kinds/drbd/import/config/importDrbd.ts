@@ -13,6 +13,8 @@ import { settingsToCompare, definitionsOf, type Definition } from './definitions
 import { findUnmatched } from './findUnmatched.ts';
 import { generationOf } from './generationOf.ts';
 import { setPrimaries, shareVolume, type ImportedResource } from './importedResource.ts';
+import { remoteHostsOf, checkRemoteOptions } from './remoteHosts.ts';
+import { RemoteCopy } from '#kinds/drbd/model/elements.ts';
 
 /** A host section and its server. */
 interface Node {
@@ -41,7 +43,10 @@ export function importDrbd(context: ImportContext): ImportedResource[] {
     const result = importResource(context, definition, imported);
     imported.set(definition.name, result);
     checkDefinition(context.draft, result.resource, definition);
-    checkConnectionFencing(context.draft, result.resource, definition);
+    checkConnectionFencing(context.draft, result.resource, {
+      ...definition,
+      connections: checkRemoteOptions(context.draft, definition),
+    });
     reportConflicts(context.draft, result.resource, copies.map(settingsToCompare));
     return [result];
   });
@@ -70,7 +75,8 @@ function importResource(
   applyOptions(draft, resource, definition);
   importPaths(context, resource, definition, nodes);
   const volumes = importVolumes(context, resource, nodes);
-  const replicas = nodes.map(({ host, server }, index) => {
+  const remote = remoteHostsOf(definition);
+  const replicas = nodes.flatMap(({ host, server }, index) => {
     const lower = earlier.get(host.lowerResource ?? '');
     const disks = lower
       ? lower.volumes.flatMap(({ id, number }) =>
@@ -82,6 +88,16 @@ function importResource(
             return [{ volumeId, backingId: context.devices.disk(server, undefined, one.at).id }];
           return diskEntry(context, server, one, volumeId);
         });
+    if (remote.includes(host)) {
+      const copy = draft.add(
+        RemoteCopy,
+        { name: `${name} on ${server.name}`, at: host.at },
+        { resourceId: resource.id, serverId: server.id, nodeId: Math.min(index, 31), disks },
+        ['nodeId'],
+      );
+      if (host.nodeId) draft.take(copy, 'nodeId', host.nodeId, Number);
+      return [];
+    }
     const role = isDiskless(host) ? ('tie-breaker' as const) : ('secondary' as const);
     const replica = draft.add(
       Replica,

@@ -3,7 +3,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { optionsByName } from '#core/model/optionList.ts';
 import { isHostName } from '#core/network/isHostName.ts';
-import { Server } from '#kinds/common/index.ts';
+import { externalClientsOf, Server } from '#kinds/common/index.ts';
 import { isAllowEntry } from '../../model/allowEntry.ts';
 import { brickSetsOf, bricksOf, bricksPerSet } from '../../model/brickSets.ts';
 import { clientAddresses } from '../../model/clientAddresses.ts';
@@ -160,7 +160,12 @@ const TLS_OPTIONS = {
 function accessOptions(volume: GlusterVolume, index: DesignIndex): Record<string, string> {
   const specified = (field: 'allow' | 'reject'): readonly string[] =>
     (volume[field] ?? []).map((entry) => requireGrammar(entry, isAllowEntry, { elementId: volume.id, field }));
-  const allow = specified('allow').length > 0 ? specified('allow') : clientAddresses(volume, index);
+  const own = specified('allow').length > 0 ? specified('allow') : clientAddresses(volume, index);
+  const external = externalClientsOf(volume, index).filter((entry) => !own.includes(entry));
+  const allow = [
+    ...own,
+    ...external.map((entry) => requireGrammar(entry, isAllowEntry, { elementId: volume.id, field: 'externalClients' })),
+  ];
   const reject = specified('reject');
   return {
     ...(volume.encryption === 'tls' ? TLS_OPTIONS : {}),

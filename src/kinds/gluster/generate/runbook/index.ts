@@ -1,10 +1,15 @@
 import type { DeploymentPart, OpenPort, RunbookStep, MonitorCommand } from '#bundle/runbook/deployment.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { isIpAddress } from '#core/network/isIpAddress.ts';
-import { parseSubnet } from '#core/network/subnet.ts';
 import { quoteShell } from '#formats/shell.ts';
-import { Address, candidateServersOf, Mount, Server } from '#kinds/common/index.ts';
+import {
+  isFirewallSource,
+  externalClientsOf,
+  Address,
+  candidateServersOf,
+  Mount,
+  Server,
+} from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { addressesIn, clientAddresses } from '../../model/clientAddresses.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../../model/elements.ts';
@@ -19,15 +24,16 @@ import { teardownSection } from './teardownSection.ts';
 import { thinArbiterPorts, thinArbiterSteps } from './thinArbiter.ts';
 import { volumeSteps } from './volumeSteps.ts';
 
-/** The port of glusterd (glusterd.vol, transport.socket.listen-port). */
-
 /** Opens the glusterd port and the whole brick port range to the pool's other hosts and to its clients. */
 function ports(index: DesignIndex): readonly OpenPort[] {
   return index.all(Pool).flatMap((pool) => {
     const volumes = index.by(GlusterVolume, 'poolId', pool.id);
     const bricks = volumes.flatMap((volume) => index.by(Brick, 'volumeId', volume.id));
     const hostIds = [...new Set([...index.by(Peer, 'poolId', pool.id), ...bricks].map(({ serverId }) => serverId))];
-    const clients = volumes.flatMap((volume) => [...clientAddresses(volume, index), ...allowedClients(volume)]);
+    const clients = volumes.flatMap((volume) => [
+      ...clientAddresses(volume, index),
+      ...[...(volume.allow ?? []), ...externalClientsOf(volume, index)].filter(isFirewallSource),
+    ]);
     const { first, last } = brickPorts(pool);
     const range = first === last ? `${first}` : `${first}-${last}`;
     return hostIds.flatMap((hostId): OpenPort[] => {
@@ -42,11 +48,6 @@ function ports(index: DesignIndex): readonly OpenPort[] {
       ];
     });
   });
-}
-
-/** The auth.allow entries that are valid firewall sources. */
-function allowedClients({ allow = [] }: GlusterVolume): readonly string[] {
-  return allow.filter((entry) => isIpAddress(entry) || parseSubnet(entry) !== undefined);
 }
 
 /** Deploys bricks, volumes and client mounts. */

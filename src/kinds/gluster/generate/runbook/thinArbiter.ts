@@ -1,6 +1,6 @@
 import type { OpenPort, RunbookStep } from '#bundle/runbook/deployment.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { isEnabledCheck } from '#kinds/common/index.ts';
+import { isFirewallSource, externalClientsOf, isEnabledCheck } from '#kinds/common/index.ts';
 import { sourceAddressesFor, clientAddresses } from '../../model/clientAddresses.ts';
 import { Peer } from '../../model/elements.ts';
 import { thinArbiterHosts } from '../../model/thinArbiter.ts';
@@ -12,6 +12,7 @@ export function thinArbiterPorts(index: DesignIndex): readonly OpenPort[] {
     const from = volumes.flatMap((volume) => [
       ...index.by(Peer, 'poolId', volume.poolId).flatMap(({ serverId }) => sourceAddressesFor(volume, serverId, index)),
       ...clientAddresses(volume, index),
+      ...externalClientsOf(volume, index).filter(isFirewallSource),
     ]);
     // A port without sources would be open to everyone.
     if (from.length === 0) return [];

@@ -1,7 +1,7 @@
 import { defineComparison, optionTexts, sorted, UNKNOWN, type Comparison, type Side } from '#compare/comparison.ts';
 import { isA } from '#core/model/element.ts';
 import type { Format } from '#import/config/formats.ts';
-import { Disk, Mount } from '#kinds/common/index.ts';
+import { externalClientsOf, Disk, Mount } from '#kinds/common/index.ts';
 import { Brick, GlusterVolume } from '../../index.ts';
 import { mountPointOf } from '../../model/mountPointOf.ts';
 
@@ -41,7 +41,8 @@ export const glusterComparisons: readonly Comparison[] = [
           sharding: ({ sharding = 'off' }) => sharding,
           selfHeal: ({ selfHeal = 'on' }) => selfHeal,
           favoriteChild: ({ favoriteChild = 'none' }) => favoriteChild,
-          allow: ({ allow }) => (allow ? sorted(allow) : UNKNOWN),
+          allow: (volume, { index }) =>
+            volume.allow ? sorted([...new Set([...volume.allow, ...externalClientsOf(volume, index)])]) : UNKNOWN,
           reject: ({ reject = [] }) => sorted(reject),
           encryption: ({ encryption = 'off' }) => encryption,
           extraOptions: ({ extraOptions }) => optionTexts(extraOptions),

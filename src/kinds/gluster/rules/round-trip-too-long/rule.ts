@@ -1,5 +1,5 @@
 import { defineRule } from '#core/rules/rule.ts';
-import { Network } from '#kinds/common/index.ts';
+import { machinesOf, networkBetween, Network } from '#kinds/common/index.ts';
 import { GlusterVolume, Pool } from '../../model/elements.ts';
 import { MAX_LATENCY_MS } from '../roundTrips.ts';
 
@@ -18,7 +18,7 @@ export const rule = defineRule({
   appliesTo: [GlusterVolume],
   check(volume, { index }) {
     const network = index.find(Network, index.find(Pool, volume.poolId)?.networkId);
-    const roundTrip = network?.roundTrip;
+    const roundTrip = network && networkBetween(network, machinesOf(volume, index), index).roundTrip;
     if (!network || roundTrip === undefined || roundTrip <= MAX_LATENCY_MS) return [];
     return [
       {

@@ -6,6 +6,7 @@ import { quoteExports } from '#formats/exports/quoteExports.ts';
 import { clientsOf } from '../../model/clientsOf.ts';
 import { Export, type Filer } from '../../model/elements.ts';
 import { exportOptions } from '../../model/exportOptions.ts';
+import { externalClientsOf } from '#kinds/common/index.ts';
 
 /**
  * The exports(5) lines of a filer. Clients are listed by name, never as `*`, and without a space before the
@@ -21,12 +22,13 @@ export function exportsLines(filer: Filer, index: DesignIndex): readonly ConfigL
 function exportLine(served: Export, index: DesignIndex): ConfigLine[] {
   requireGrammar(served.path, isAbsolute, { elementId: served.id, field: 'path' });
   const clients = clientsOf(served, index);
-  if (clients.length === 0) return [];
+
   const options = [...exportOptions(served), `fsid=${served.fsid}`].join(',');
-  const list = clients.map((client) => {
-    const host = requireGrammar(client.hostName, isHostName, { elementId: client.id, field: 'hostName' });
-    return `${host}(${options})`;
-  });
+  const hosts = clients.map(({ id, hostName }) =>
+    requireGrammar(hostName, isHostName, { elementId: id, field: 'hostName' }),
+  );
+  const list = [...new Set([...hosts, ...externalClientsOf(served, index)])].map((client) => `${client}(${options})`);
+  if (list.length === 0) return [];
   const text = `${quoteExports(served.path)} ${list.join(' ')}`;
   return [{ text, elementIds: [served.id, ...clients.map((client) => client.id)] }];
 }

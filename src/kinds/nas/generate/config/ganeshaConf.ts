@@ -10,6 +10,7 @@ import { clientsOf } from '../../model/clientsOf.ts';
 import { Export, type NfsServer } from '../../model/elements.ts';
 import { GANESHA_PORTS } from '../../model/helperPorts.ts';
 import { stateDirOf } from '../../model/stateDir.ts';
+import { externalClientsOf } from '#kinds/common/index.ts';
 
 /**
  * The ganesha.conf of a clustered NFS server, identical on all its nodes. Client state is stored on the filesystem that
@@ -19,7 +20,9 @@ import { stateDirOf } from '../../model/stateDir.ts';
  * @throws ConfigProblem for hostnames, addresses and paths that are invalid.
  */
 export function ganeshaConf(server: NfsServer, index: DesignIndex): readonly ConfigLine[] {
-  const exports = index.by(Export, 'filerId', server.id).filter(({ clientIds }) => clientIds.length > 0);
+  const exports = index
+    .by(Export, 'filerId', server.id)
+    .filter((served) => served.clientIds.length + externalClientsOf(served, index).length > 0);
   return [
     ...linesOf(head(server, exports, index), server.id),
     ...exports.flatMap((served) => exportBlock(served, server, index)),
@@ -73,7 +76,11 @@ function exportBlock(served: Export, server: NfsServer, index: DesignIndex): rea
     `Squash = ${served.rootSquash};`,
     'Access_Type = None;',
     ...block('FSAL', ['Name = VFS;']).split('\n'),
-    ...block('CLIENT', [`Clients = ${addresses.join(', ')};`, protocols, 'Access_Type = RW;']).split('\n'),
+    ...block('CLIENT', [
+      `Clients = ${[...addresses, ...externalClientsOf(served, index)].join(', ')};`,
+      protocols,
+      'Access_Type = RW;',
+    ]).split('\n'),
   ]);
   return linesOf(text, served.id, ...clients.map(({ id }) => id));
 }

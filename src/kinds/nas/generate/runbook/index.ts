@@ -1,7 +1,7 @@
 import type { DeploymentPart, Drill, OpenPort, PackageNeed, RunbookStep } from '#bundle/runbook/deployment.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { isIpAddress } from '#core/network/isIpAddress.ts';
 import {
+  isFirewallSource,
   candidateServersOf,
   disableManagedUnitSteps,
   Mount,
@@ -17,6 +17,7 @@ import { clientSteps } from './clientSteps.ts';
 import { directorySteps } from './directorySteps.ts';
 import { manualSections } from './manualSections.ts';
 import { teardownSection } from './teardownSection.ts';
+import { otherClientsOf } from '#kinds/nas/model/clientsOf.ts';
 
 /** The unit that the packages enable at boot, by implementation. */
 const UNITS: Readonly<Record<NfsServer['implementation'], string>> = { kernel: 'nfs-server', ganesha: 'nfs-ganesha' };
@@ -126,9 +127,11 @@ function ports(index: DesignIndex): readonly OpenPort[] {
   return index.all(NfsServer).flatMap((server) => {
     const exports = index.by(Export, 'filerId', server.id);
     const clients = exports.flatMap((served) => clientsOf(served, index));
-    const from = [...new Set(clients.map((client) => clientAddress(client, server, index)))].filter(isIpAddress);
-    // A port without sources would be open to everyone.
-    if (from.length === 0) return [];
+    const others = exports.flatMap((served) => otherClientsOf(served, index));
+    const sources = [...new Set([...clients.map((client) => clientAddress(client, server, index)), ...others])];
+    // A port without sources is open to everyone.
+    const from = others.includes('*') ? [] : sources.filter(isFirewallSource);
+    if (from.length === 0 && !others.includes('*')) return [];
     const elementIds = [server.id, ...exports.map(({ id }) => id)];
     const helpers = exports.some(({ version }) => version === '3') ? Object.entries(helperPorts(server)) : [];
     return serverHosts(server, index).flatMap((hostId): OpenPort[] => [

@@ -2,6 +2,8 @@ import { defineComparison, MANAGERS, namesOf, UNKNOWN, type Comparison, type Sid
 import { ipText } from '#kinds/common/import/config/hostComparisons.ts';
 import { floatingAddressesOf, groupOf, Mount } from '#kinds/common/index.ts';
 import { Export, Filer, NfsServer } from '../../index.ts';
+import { otherClientsOf } from '#kinds/nas/model/clientsOf.ts';
+import { parseSubnet } from '#core/network/subnet.ts';
 
 function addressOf({ addressId, mountId }: NfsServer, { index }: Side): string {
   const group = groupOf(mountId, index);
@@ -35,6 +37,10 @@ export const nasComparisons: readonly Comparison[] = [
         in: ['exports', ...MANAGERS],
         fields: {
           clientIds: ({ clientIds }, side) => namesOf(clientIds, side),
+          externalClients: (share, { index }) =>
+            otherClientsOf(share, index)
+              .filter((one) => parseSubnet(one))
+              .sort(),
           commit: true,
           rootSquash: true,
           fsid: true,

@@ -3,6 +3,7 @@ import { isIpAddress } from '#core/network/isIpAddress.ts';
 import type { ExportEntry } from '#formats/exports/parseExports.ts';
 import { leaveOut, quoted } from '#formats/config/source.ts';
 import {
+  subnetFormat,
   Address,
   candidateServersOf,
   isBelow,
@@ -16,6 +17,7 @@ import { isA, type ElementBase } from '#core/model/element.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import { shortName, type HostDocument } from '#import/config/documents.ts';
 import { optionValue, type RemoteMount } from '#kinds/common/import/config/remoteMount.ts';
+import { parseSubnet } from '#core/network/subnet.ts';
 
 /** The filers, NFS servers and exports of an import. */
 export interface NasImport {
@@ -223,7 +225,16 @@ function importEntry(scope: Scope, owner: Owner, { path, clients, at }: ExportEn
     const host = hostIn(name);
     if (host !== undefined)
       allow(scope, owner, share, { server: hosts.named(host, at), ip: hosts.addressOf(host), at });
-    else {
+    else if (isA(Filer, owner.element) && parseSubnet(subnetFormat(name).text)) {
+      open.add(share);
+      draft.markUnknown(share, 'clientIds');
+      draft.set(
+        share,
+        'externalClients',
+        [...new Set([...(share.externalClients ?? []), subnetFormat(name).text])],
+        at,
+      );
+    } else {
       open.add(share);
       draft.markUnknown(share, 'clientIds');
       draft.report(

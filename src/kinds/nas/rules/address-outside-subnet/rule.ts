@@ -1,7 +1,7 @@
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { isInSubnet, parseSubnet } from '#core/network/subnet.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { Network } from '#kinds/common/index.ts';
+import { subnetOf } from '#kinds/common/index.ts';
 import { Filer } from '../../model/elements.ts';
 
 export const rule = defineRule({
@@ -12,7 +12,7 @@ export const rule = defineRule({
   sources: [{ title: 'ip-address(8)' }],
   appliesTo: [Filer],
   check(filer, { index }) {
-    const network = index.find(Network, filer.networkId);
+    const network = subnetOf(filer, index);
     if (!network || !parseSubnet(network.cidr)) return [];
     const isOutside = (ip: string): boolean => isIpAddress(ip) && !isInSubnet(ip, network.cidr);
     const heads = filer.heads === 'pair' ? (filer.headIps ?? []).filter(isOutside).toSorted() : [];

@@ -1,5 +1,6 @@
 import { defineRule } from '#core/rules/rule.ts';
 import { Export } from '../../model/elements.ts';
+import { otherClientsOf } from '#kinds/nas/model/clientsOf.ts';
 
 export const rule = defineRule({
   id: 'nas/export-without-client',
@@ -10,8 +11,8 @@ export const rule = defineRule({
   field: 'clientIds',
   appliesTo: [Export],
   originFields: ['export.clientIds'],
-  check(element) {
-    return element.clientIds.length > 0
+  check(element, { index }) {
+    return element.clientIds.length + otherClientsOf(element, index).length > 0
       ? []
       : [{ message: `${element.name} has no clients, so it cannot be mounted.` }];
   },

@@ -1,0 +1,78 @@
+import type { ElementId } from '#core/model/element.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
+import { Volume, Resource, RemoteCopy } from './elements.ts';
+import {
+  FloatingAddress,
+  rawStorageOf,
+  Service,
+  Mount,
+  mountsOf,
+  volumeGroupOn,
+  storageUsersOf,
+  Network,
+} from '#kinds/common/index.ts';
+import type { StandbyPair } from '#kinds/contract/standbyPair.ts';
+import type { ManagedResource } from '#core/resources/managedResource.ts';
+import type { ViewContext } from '#kinds/contract/kind.ts';
+import { groupBy } from '#core/model/groupBy.ts';
+import { isA } from '#core/model/element.ts';
+
+/**
+ * The net options of each connection to a remote copy (drbd.conf(5)). A full send buffer would block writes,
+ * so the primary stops sending when it is half full, and resynchronizes later.
+ */
+export const REMOTE_OPTIONS: Readonly<Record<string, string>> = {
+  protocol: 'A',
+  fencing: 'dont-care',
+  'sndbuf-size': '10M',
+  'on-congestion': 'pull-ahead',
+  'congestion-fill': '5M',
+};
+
+export function remoteCopiesOf(resourceId: ElementId, index: DesignIndex): readonly RemoteCopy[] {
+  return index.by(RemoteCopy, 'resourceId', resourceId);
+}
+
+/** A remote copy uses only the first replication network. */
+export function remoteNetworkOf({ resourceId }: RemoteCopy, index: DesignIndex): Network | undefined {
+  return index.find(Network, index.find(Resource, resourceId)?.networkIds[0]);
+}
+
+export function remoteStandbys(index: DesignIndex): readonly StandbyPair[] {
+  return index.all(RemoteCopy).flatMap((element) => {
+    const [production, standby] = [index.get(element.resourceId), index.get(element.serverId)];
+    return production && standby ? { element, production, standby, isConfigured: true } : [];
+  });
+}
+
+/** What the cluster runs on the resources of some copies on one server, in start order. */
+export interface Workload {
+  /** The mounts and services, which the takeover script starts. */
+  readonly started: readonly ManagedResource[];
+  /** The rest, except virtual IP addresses: exports, and whole groups that use LVM, raw volumes or storage without a copy there. */
+  readonly left: readonly ManagedResource[];
+}
+
+export function workloadAt(
+  copies: readonly RemoteCopy[],
+  { index, managed }: Pick<ViewContext, 'index' | 'managed'>,
+): Workload {
+  const volumes = copies.flatMap(({ resourceId }) => index.by(Volume, 'resourceId', resourceId));
+  const users = new Set(volumes.flatMap(({ id }) => storageUsersOf(index, id).map((one) => one.id)));
+  const mounts = volumes.flatMap((volume) => (volumeGroupOn(volume) === '' ? mountsOf(index, volume.id) : []));
+  const members = managed
+    .flatMap((resource) =>
+      resource.form.type === 'member' ? { ...resource.form, resource, element: index.get(resource.elementIds[0]) } : [],
+    )
+    .sort((a, b) => a.rank - b.rank);
+  const [started, left] = [[] as ManagedResource[], [] as ManagedResource[]];
+  for (const own of groupBy(members, ({ group }) => group).values()) {
+    if (!own.some(({ element }) => element && users.has(element.id))) continue;
+    const isComplete = own.every(({ element }) =>
+      isA(Mount, element) ? mounts.includes(element) : !isA(Service, element) || rawStorageOf(element).length === 0,
+    );
+    for (const { resource, element } of own.filter((one) => !isA(FloatingAddress, one.element)))
+      (isComplete && (isA(Mount, element) || isA(Service, element)) ? started : left).push(resource);
+  }
+  return { started, left };
+}

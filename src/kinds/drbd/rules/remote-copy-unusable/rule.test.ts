@@ -1,0 +1,21 @@
+import { change } from '#tests/rules/designs.ts';
+import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { edited, RECOVERY } from '#tests/sites/designs.ts';
+import { rule } from './rule.ts';
+
+const broken = (type, fields) => ({
+  design: edited(RECOVERY, (builder) => builder.patch({ [builder.newest(type)]: fields })),
+  reports: ['remote-copy'],
+});
+
+ruleCases(rule, {
+  bad: {
+    'DRBD 8.4': broken('drbd-resource', { generation: '8.4' }),
+    'dual-primary': broken('drbd-resource', { mode: 'dual-primary' }),
+    quorum: broken('drbd-resource', { quorum: 'majority' }),
+    'no disk': broken('drbd-remote-copy', { disks: [] }),
+    'a small disk': broken('disk', { size: 1024 ** 3 }),
+    'no address': { design: change(RECOVERY, { 'address-charlie-replication': null }), reports: ['remote-copy'] },
+  },
+  good: { 'the example': RECOVERY },
+});

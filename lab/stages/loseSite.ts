@@ -11,8 +11,9 @@ import { RecordWriter } from './recordWriter.ts';
 import { activeHosts, servicePorts, Service, Address } from '#kinds/common/index.ts';
 import { afterEvent } from '../plan/faultPlan.ts';
 import { playEvents, stateOf } from './playEvents.ts';
-import { wayBack } from '#kinds/drbd/generate/runbook/deployTakeover.ts';
+import { ownersOf, wayBack } from '#kinds/drbd/generate/runbook/deployTakeover.ts';
 import type { Analysis } from '#engine/analysis.ts';
+import { quoteShell } from '#formats/shell.ts';
 
 const WRITE_SECONDS = 15;
 
@@ -45,6 +46,7 @@ export async function loseSite(lab: Lab, report: Report): Promise<void> {
     await waitFor('the client to write', 600, () => writer.isWriting);
     await sleep(WRITE_SECONDS * 1000);
   };
+  for (const owner of ownersOf(takeover, index)) await copyIds(owner, first, remote);
   void writer.write();
   try {
     await writeOn();
@@ -127,4 +129,12 @@ function serviceChecks(guest: Guest, state: Analysis): Promise<Check[]> {
         })),
     ),
   );
+}
+
+/** The bundle asks for equal IDs before the packages are installed, but the images already have those. */
+async function copyIds(owner: string, from: Guest, to: Guest): Promise<void> {
+  const user = quoteShell(owner.replace(/:.*/, ''));
+  const [uid, gid] = (await from.run(`id -u ${user} && id -g ${user}`)).split('\n').map(Number);
+  await to.run(`uid=$(id -u ${user}) gid=$(id -g ${user}) && groupmod -o -g ${gid} "$(id -gn ${user})" && usermod -o -u ${uid} ${user} &&
+find /etc /var/log /run -xdev -uid "$uid" -exec chown -h ${uid} {} + , -gid "$gid" -exec chgrp -h ${gid} {} +`);
 }

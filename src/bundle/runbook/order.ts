@@ -188,7 +188,7 @@ const STAGES = {
 
 /** The order of the sections on each page of the runbook. */
 const PAGE_TOPICS = {
-  outside: ['san-arrays', 'nas-filers', 'nfs-servers', 'clients', 'san-zones', 'power-loss'],
+  outside: ['san-arrays', 'nas-filers', 'nfs-servers', 'clients', 'users', 'san-zones', 'power-loss'],
   update: ['procedure', 'cluster', 'drbd', 'services', 'gluster'],
   switchover: ['drbd'],
   takeover: ['drbd'],

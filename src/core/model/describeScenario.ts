@@ -16,7 +16,7 @@ export function titleOfEvent(event: ScenarioEvent, index: DesignIndex): string {
     const element = index.get(id);
     if (!element) return 'a deleted element';
     const [name, parent] = [element.name || 'unnamed', index.parentOf(element)];
-    return parent ? `${name} (${parent.name || 'unnamed'})` : name;
+    return parent && event.type !== 'take-over' ? `${name} (${parent.name || 'unnamed'})` : name;
   };
   const other = 'fromId' in event ? ` ${event.type === 'isolate' ? 'from' : 'to'} ${nameOf(event.fromId)}` : '';
   return `${nameOf(event.elementId)} ${WORDS[event.type]}${other}`;

@@ -27,6 +27,7 @@ export const drbd = defineKind({
   simulation,
   edits,
   layers,
+  isOverview: (index) => index.all(RemoteCopy).length > 0,
   graphName: 'drbd',
   diagram,
   describeState,

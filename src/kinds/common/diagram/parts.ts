@@ -32,6 +32,8 @@ import { sketchParts } from './sketchParts.ts';
 import { standbyParts } from './standbyParts.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { storageServing } from '../model/externalClients.ts';
+import type { ElementBase } from '#core/model/element.ts';
+import { routedSubnetAt } from '../model/subnets.ts';
 
 /** Describes servers as cards with their addresses, services, mounts and disks, locations as frames, and networks as buses. */
 export function diagram(context: DrawContext): readonly DiagramPart[] {
@@ -88,6 +90,16 @@ export function floatingRows(
   ];
 }
 
+/** The row of a mount or service on a server that is not among its standbys, but on which an operator can start it. */
+export function standbyRowOn(cardId: ElementId, element: ElementBase | undefined, context: DrawContext): RowPart[] {
+  const [row] = isA(Service, element)
+    ? serviceParts(element, context)
+    : isA(Mount, element)
+      ? mountParts(element, context)
+      : [];
+  return row?.part === 'row' && row.cardId !== cardId ? [{ ...row, cardId, isStandby: true }] : [];
+}
+
 /** Marks rows as active on the given servers: a clone, or a resource in a split brain, runs on several servers at once. */
 function activeOn(serverIds: readonly ElementId[]): (row: RowPart) => RowPart {
   return (row) => (row.isStandby && serverIds.includes(row.cardId ?? '') ? { ...row, isStandby: false } : row);
@@ -123,7 +135,10 @@ export function cardAddress(
   };
   const facts = ip === '' ? [] : [fact];
   if (!network) return facts;
-  const ends = { from: cardId, to: network.id, meaning: 'network', heads: 'none' } as const;
+  const subnet = routedSubnetAt(cardId, network.id, index);
+  const ends = subnet
+    ? ({ from: subnet.id, to: cardId, meaning: 'plain', line: 'solid', heads: 'none' } as const)
+    : ({ from: cardId, to: network.id, meaning: 'network', heads: 'none' } as const);
   const docs = { label: [ip, ...details].join(', '), labelLayer: 'addresses' };
   return [...facts, { part: 'link', elementId, key: 'network', ...ends, label: [], color, layer: 'networks', docs }];
 }
@@ -285,7 +300,15 @@ function serviceParts(service: Service, context: DrawContext): DiagramPart[] {
   return [
     ...rows,
     ...rawStorageOf(service).map((to) => ({ ...use, key: to, to })),
-    { ...use, to: dataMountOf(service, serverId, context.index)?.id ?? serverId },
+    {
+      ...use,
+      to:
+        dataMountOf(
+          service,
+          candidateServersOf(service).includes(serverId) ? serverId : service.serverId,
+          context.index,
+        )?.id ?? serverId,
+    },
     { part: 'mark', elementId, access: runs && hasStorage(service, serverId, context) ? 'read-write' : 'none' },
   ];
 }

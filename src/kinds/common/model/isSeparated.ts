@@ -1,7 +1,7 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import type { Isolation } from '#core/model/simulationState.ts';
-import { Address, Subnet, Server, Site } from './elements/index.ts';
+import { Network, Address, Subnet, Server, Site } from './elements/index.ts';
 import { locationsOf } from './failureDomains.ts';
 import { linksBetween } from './subnets.ts';
 
@@ -16,7 +16,7 @@ interface Partitioned {
 
 /**
  * True if a network partition or a failed routed link separates two servers, devices or locations. Every kind of connection depends on this.
- * Without a network, a link separates them only if they have no other route.
+ * Without a network, they use the client networks that both are in, or else any.
  */
 export function isSeparated(
   { index, failed, isolations = [] }: Partitioned,
@@ -28,7 +28,8 @@ export function isSeparated(
     const networksOf = (id: ElementId): ElementId[] => index.by(Address, 'serverId', id).map((one) => one.networkId);
     const shared = networkId === undefined ? networksOf(a).filter((id) => networksOf(b).includes(id)) : [networkId];
     const isCut = (id: ElementId): boolean => linksBetween([a, b], id, index).some((link) => failed.has(link.id));
-    if (shared.length > 0 && shared.every(isCut)) return true;
+    const forClients = shared.filter((id) => index.find(Network, id)?.purpose === 'client');
+    if (shared.length > 0 && (forClients.length > 0 ? forClients : shared).every(isCut)) return true;
   }
   return isolations.some(({ elementId, fromId }) => {
     const [hasA, hasB] = [isWithin(a, elementId, index), isWithin(b, elementId, index)];

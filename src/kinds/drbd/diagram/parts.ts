@@ -2,7 +2,7 @@ import type { ElementId } from '#core/model/element.ts';
 import type { RowState } from '#diagram/model/cardParts.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
 import { Disk } from '#kinds/common/index.ts';
-import type { ViewContext } from '#kinds/contract/kind.ts';
+import type { DrawContext, ViewContext } from '#kinds/contract/kind.ts';
 import { RemoteCopy, Replica, Resource, Volume } from '../model/elements.ts';
 import { resourceFacts } from '../simulation/facts.ts';
 import { primariesOf } from '../simulation/primaries.ts';
@@ -11,7 +11,7 @@ import { isDisconnected, replicationOf } from './replicationOf.ts';
 import { remoteCopyParts } from './remoteCopyParts.ts';
 
 /** Shows the DRBD resource and its role on each backing disk, and draws replication lines between the disks. */
-export function diagram(context: ViewContext): readonly DiagramPart[] {
+export function diagram(context: DrawContext): readonly DiagramPart[] {
   const volumes = context.index.all(Volume).flatMap((volume) => {
     const resource = context.index.find(Resource, volume.resourceId);
     return resource ? volumeParts(volume, resource, context) : [];

@@ -1,19 +1,28 @@
 import { Resource, RemoteCopy } from '../model/elements.ts';
-import type { ViewContext } from '#kinds/contract/kind.ts';
+import type { DrawContext, ViewContext } from '#kinds/contract/kind.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
 import { isBehind, isReceiving, isServing } from '../simulation/remoteStates.ts';
 import { diskfulReplicas } from '../model/diskfulReplicas.ts';
-import { takeoverLabels } from '#kinds/common/index.ts';
+import { Disk, standbyRowOn, takeoverLabels } from '#kinds/common/index.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
 import type { RowState } from '#diagram/model/cardParts.ts';
+import { workloadAt } from '../model/remoteCopies.ts';
 
 /** Marks the disks of a remote copy, and draws one dashed line to them from the cluster. */
-export function remoteCopyParts(copy: RemoteCopy, context: ViewContext): DiagramPart[] {
+export function remoteCopyParts(copy: RemoteCopy, context: DrawContext): DiagramPart[] {
   const { index, managers } = context;
   const [name, serves] = [`DRBD ${index.find(Resource, copy.resourceId)?.resourceName}`, isServing(copy, context)];
   const sourceId = diskfulReplicas(copy.resourceId, index)[0]?.serverId ?? copy.serverId;
   const label = [`${name}, protocol A`, ...takeoverLabels(copy)];
+  const all = index.by(RemoteCopy, 'serverId', copy.serverId);
+  const startedIds = new Set(
+    all[0] === copy ? workloadAt(all, context).started.map(({ elementIds }) => elementIds[0]) : [],
+  );
   return [
+    ...[...startedIds].flatMap((id) => standbyRowOn(copy.serverId, index.get(id), context)),
+    ...index
+      .by(Disk, 'serverId', copy.serverId)
+      .map(({ id }): DiagramPart => ({ part: 'mark', elementId: id, fillInDocs: true })),
     {
       part: 'mark',
       elementId: copy.serverId,
@@ -22,7 +31,7 @@ export function remoteCopyParts(copy: RemoteCopy, context: ViewContext): Diagram
     },
     ...copy.disks.flatMap(({ volumeId, backingId: elementId }): DiagramPart[] => [
       { part: 'annotation', elementId, detail: name, usedAs: name, state: stateOf(copy, context) },
-      { part: 'mark', elementId, access: serves ? 'read-write' : 'none', isSecondary: !serves, fillInDocs: true },
+      { part: 'mark', elementId, access: serves ? 'read-write' : 'none', isSecondary: !serves },
       { part: 'stand-in', elementId: volumeId, serverId: copy.serverId, drawnAs: elementId },
     ]),
     {

@@ -1,7 +1,7 @@
 import { RemoteCopy, Resource } from '../model/elements.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { EditBuilder } from '#core/edits/editBuilder.ts';
-import { assignAddress, addSubnet, networksAt, hasAddress, Network, siteOf, Disk } from '#kinds/common/index.ts';
+import { Address, assignAddress, addSubnet, hasAddress, Network, siteOf, Disk } from '#kinds/common/index.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { Verdict } from '#core/edits/verdict.ts';
 import { versionSuffix, backingsFrom, replicasOf } from './resources.ts';
@@ -35,8 +35,10 @@ export function addRemoteCopy(
       .all(Network)
       .filter(({ id, purpose }) => purpose === 'client' && replicas.some((one) => hasAddress(index, one.serverId, id)));
     for (const network of [...replicationNetworks(resource, index).slice(0, 1), ...served]) {
-      // A network that already reaches the site stays as it is.
-      if (!networksAt(site, index).some(({ id }) => id === network.id)) addSubnet(builder, network, site);
+      // A network stays stretched if another server, or an address that the user has entered, shows that it reaches the site.
+      const there = index.by(Address, 'networkId', network.id).filter((one) => siteOf(one.serverId, index) === site);
+      if (there.every((one) => one.serverId === serverId && one.valueOrigins?.['ip']?.startsWith('example:')))
+        addSubnet(builder, network, site);
       assignAddress(builder, serverId, network.id);
     }
     builder.add(RemoteCopy, `${resource.resourceName} on ${host}`, {

@@ -23,10 +23,12 @@ export function deployStandby(hostId: ElementId, ids: ReadonlySet<ElementId>, co
   const onHost = <T extends { readonly hostIds: readonly ElementId[] }>(all: readonly T[]): T[] =>
     all.flatMap((one) => (one.hostIds.includes(hostId) ? { ...one, hostIds: [hostId] } : []));
   const isForMoved = ({ elementIds }: OpenPort | RunbookStep): boolean => elementIds.some((id) => ids.has(id));
+  // The virtual IP addresses stay in the cluster.
+  const probesAddress = ({ phase, stage }: RunbookStep): boolean => phase === 'verify' && stage === 'service-addresses';
   return {
     packages: onHost(packages),
     secrets: onHost(secrets),
-    steps: onHost(steps).filter(isForMoved),
+    steps: onHost(steps).filter((step) => isForMoved(step) && !probesAddress(step)),
     ports: ports.filter((port) => port.hostId === hostId && isForMoved(port)),
   };
 }

@@ -1,7 +1,7 @@
 import type { Takeover } from '../config/takeoverScript.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
-import type { DeploymentPart } from '#bundle/runbook/deployment.ts';
-import { Network, Address, systemFamily, deployStandby } from '#kinds/common/index.ts';
+import type { RunbookSection, DeploymentPart } from '#bundle/runbook/deployment.ts';
+import { dataOwner, Service, Network, Address, systemFamily, deployStandby } from '#kinds/common/index.ts';
 import { switchoverPackages } from './switchover.ts';
 import { linesOf } from '#bundle/files/configFragment.ts';
 import { TAKEOVER_SCRIPT } from '../config/takeoverScript.ts';
@@ -22,9 +22,29 @@ export function deployTakeover(takeover: Takeover, context: ViewContext): Deploy
       ...switchoverPackages({ hostIds: [hostId], resources: started, fixedServices: [] }, context),
       { hostIds: [hostId], packages: [ping], elementIds: copyIds },
     ],
-    sections: [{ page: 'takeover', topic: 'drbd', lines: linesOf(procedure(takeover, context.index), ...copyIds) }],
+    sections: [
+      ...ownerSections(takeover, context.index),
+      { page: 'takeover', topic: 'drbd', lines: linesOf(procedure(takeover, context.index), ...copyIds) },
+    ],
     storageTypes: ['DRBD 9 remote copy'],
   };
+}
+
+/** The owners of the copied data, as USER or USER:GROUP. */
+export function ownersOf({ started }: Takeover, index: DesignIndex): readonly string[] {
+  const services = started.flatMap(({ elementIds }) => index.find(Service, elementIds[0]) ?? []);
+  return [...new Set(services.map((service) => dataOwner(service, index.design.targetOs)))].filter(
+    (owner) => owner !== 'root',
+  );
+}
+
+function ownerSections(takeover: Takeover, index: DesignIndex): readonly RunbookSection[] {
+  const owners = ownersOf(takeover, index).map((owner) => `\`${owner}\``);
+  const text = `## User IDs on ${takeover.host}
+
+**Before \`10-packages.sh\`, create ${joinNames(owners)} with the same numeric user and group IDs on all hosts.** \`${takeover.host}\` gets no cluster
+packages, so its package manager may choose other IDs, and the services could not open their files after a takeover.`;
+  return owners.length === 0 ? [] : [{ page: 'outside', topic: 'users', lines: linesOf(text, ...takeover.copyIds) }];
 }
 
 /** The commands of the way back, in order. The lab runs them too. */

@@ -4,7 +4,7 @@ import type { Design } from '../../src/core/model/design.ts';
 import { printReadme } from '../../src/bundle/printReadme.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { generator } from '../../src/engine/generator.ts';
-import { Replica, Resource } from '../../src/kinds/drbd/index.ts';
+import { Resource } from '../../src/kinds/drbd/index.ts';
 import { productionExamples } from '../../src/templates/production/index.ts';
 import { templateDesign } from '../support/drbdVariants.ts';
 
@@ -20,7 +20,7 @@ function prerequisitesOf(design: Design): readonly string[] {
     notes: [],
     connections: [],
     examples: [],
-    tierNames: [],
+    assumptions: [],
   };
   const [, section = ''] = printReadme({ ...facts, files }).split('## Prerequisites');
   return section.split('\n').filter((line) => line.endsWith('` |'));
@@ -48,7 +48,7 @@ const twoNodeTemplates = [...engine.templates, ...productionExamples]
   .map((template): [string, Design] => [template.id, engine.startFrom(template)])
   .filter(([, design]) => {
     const { index } = engine.analyze(design);
-    return index.all(Resource).some(({ id }) => index.by(Replica, 'resourceId', id).length === 2);
+    return index.all(Resource).some(({ id }) => index.children(id).filter((node) => 'nodeId' in node).length === 2);
   });
 
 test('ten templates have a two-node DRBD resource', () => {

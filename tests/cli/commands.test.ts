@@ -8,6 +8,7 @@ const TEMPLATES = ['drbd-single-primary', 'drbd-cross-link', 'drbd-dual-primary'
 const GALLERY = [
   'drbd-tie-breaker',
   'drbd-two-sites',
+  'drbd-recovery-site',
   'gluster-arbiters',
   'ha-nfs',
   'san-fabrics',

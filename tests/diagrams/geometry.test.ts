@@ -33,7 +33,7 @@ describe('the templates', () => {
   test('have at most 24 crossings in total with everything shown', async () => {
     const found = [];
     for (const [, design] of TEMPLATES) found.push(...crossings(await pictureOf(design)));
-    expect(TEMPLATES).toHaveLength(17);
+    expect(TEMPLATES).toHaveLength(18);
     expect(found.length, found.join('\n')).toBeLessThanOrEqual(24);
   });
 

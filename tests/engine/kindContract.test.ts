@@ -1,3 +1,4 @@
+import { WITH_STANDBY } from '../sites/designs.ts';
 import { describe, expect, test } from 'vitest';
 import type { ElementBase } from '../../src/core/model/element.ts';
 import { metadataOf } from '../../src/core/model/field.ts';
@@ -14,6 +15,7 @@ import { designOf } from '../support/designOf.ts';
 const examples = [
   ...engine.templates.flatMap((template) => Object.values(engine.startFrom(template).elements)),
   ...['kolab-tiers', 'web-application'].flatMap((id) => Object.values(designOf(id).elements)),
+  ...Object.values(WITH_STANDBY().elements),
   ...furtherExamples(),
 ];
 

@@ -46,7 +46,7 @@ function endOf(element: ElementBase): string {
 }
 
 function nameOf({ meaning, from, to }: Line): string {
-  return `${meaning} ${endOf(from)} ${endOf(to)}`;
+  return `${meaning} ${from.type === 'subnet' ? from.name : endOf(from)} ${endOf(to)}`;
 }
 
 /** Deletes what a line stands for. */
@@ -62,6 +62,8 @@ function without(design: Design, { owner, key, meaning, from, to }: Line): Desig
   if (meaning === 'dependency') return patch({ callsIds: owner['callsIds'].filter((id) => id !== to['id']) });
   switch (owner['type']) {
     case 'arrow':
+    case 'subnet':
+    case 'drbd-remote-copy':
     case 'address':
     case 'quorum-device':
     case 'brick':
@@ -112,7 +114,7 @@ describe('one link restores', () => {
   test.each(sample(lines, isNewSort))('%s in %s', (_name, _id, design, line) => {
     const cut = without(design, line);
     expect(cut.elements).not.toEqual(design.elements);
-    const ends = [endOf(line.from), endOf(line.to)] as const;
+    const ends = [line.owner.type === 'subnet' ? line.owner['locationId'] : endOf(line.from), endOf(line.to)] as const;
     const hasDirection = line.meaning === 'dependency' || line.meaning === 'plain';
     for (const [fromId, toId] of hasDirection ? [ends] : [ends, ends.toReversed()]) {
       const verdict = engine.connectVerdict(cut, fromId!, toId!);

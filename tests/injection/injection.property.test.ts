@@ -1,3 +1,4 @@
+import { WITH_STANDBY } from '../sites/designs.ts';
 import { describe, expect, test } from 'vitest';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import { engine } from '../../src/engine/engine.ts';
@@ -22,7 +23,7 @@ const labeled = {
 /** Each text field of every type of element, in the first variant that has such an element. */
 const fields = [
   ...new Map(
-    [...variants, labeled]
+    [...variants, labeled, { id: 'standby', design: WITH_STANDBY }]
       .toReversed()
       .flatMap((variant) => {
         const design = variant.design();

@@ -15,3 +15,11 @@ export const edited = (base, edit) => () => {
   edit(builder);
   return builder.design;
 };
+
+/** The recovery example, with a standby link between its sites. */
+export const WITH_STANDBY = edited(RECOVERY, (builder) =>
+  builder.add({ type: 'standby' }, 'standby', 'Standby', {
+    productionId: 'site-production',
+    standbyId: 'site-recovery',
+  }),
+);

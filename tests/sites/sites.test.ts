@@ -151,6 +151,10 @@ describe('a standby link', () => {
       () => twins,
       (builder) => {
         const [production, standby] = all(twins, type);
+        // A standby volume does not replace the clients that are lost with their site.
+        if (type === 'gluster-volume')
+          for (const { serverId } of all(twins, 'mount').filter(({ sourceId }) => sourceId === production.id))
+            builder.patch({ [serverId]: { siteId: undefined } });
         choose(builder, production.id, standby.id, /the standby of/);
         builder.patch({ [builder.newest('standby')]: { lagSeconds: 30, takeoverMinutes: 20 } });
       },

@@ -2,7 +2,7 @@ import type { DesignIndex } from '../../src/core/model/designIndex.ts';
 import type { ElementId } from '../../src/core/model/element.ts';
 import { FenceDevice } from '../../src/kinds/cluster/index.ts';
 import { Address, Disk, Filesystem, Mount, Server } from '../../src/kinds/common/index.ts';
-import { Replica, Resource, Volume } from '../../src/kinds/drbd/index.ts';
+import { RemoteCopy, Replica, Resource, Volume } from '../../src/kinds/drbd/index.ts';
 import { Brick } from '../../src/kinds/gluster/index.ts';
 import { Export } from '../../src/kinds/nas/index.ts';
 import { Lun } from '../../src/kinds/san/index.ts';
@@ -27,7 +27,7 @@ export const ties: readonly Tie[] = [
     what: 'each volume of DRBD lies on its own disk',
     found: (files) => files.filter(({ path }) => path.endsWith('.res')).flatMap(({ text }) => disksIn(text)),
     meant: (index) =>
-      index.all(Replica).flatMap((replica) => {
+      [...index.all(Replica), ...index.all(RemoteCopy)].flatMap((replica) => {
         const where = `${index.find(Resource, replica.resourceId)?.resourceName} on ${hostOf(replica.serverId, index)}`;
         return replica.disks.flatMap(({ volumeId, backingId }) => {
           const disk = index.find(Disk, backingId);

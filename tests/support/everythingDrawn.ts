@@ -1,3 +1,4 @@
+import { WITH_STANDBY } from '../sites/designs.ts';
 import { designOf } from './designOf.ts';
 import { startEditor } from './editor.ts';
 
@@ -17,4 +18,5 @@ function sketch() {
 export const EVERYTHING_DRAWN = [
   sketch(),
   ...['drbd-dual-primary', 'drbd-two-sites', 'san', 'nas', 'glusterfs', 'ha-nfs'].map((id) => designOf(id)),
+  WITH_STANDBY(),
 ].map((design) => ({ ...design, view: { ...design.view, hiddenLayers: [], shownLayers: undefined } }));

@@ -18,7 +18,10 @@ export function withoutShared({ cards, frames, links }: ResolvedCards, isShared:
   return {
     cards: own,
     frames: frames.filter((frame) => !isShared(frame.elementId)),
-    links: links.filter((link) => link.meaning !== 'network' || !isShared(link.elementId)),
+    // Plain lines can leave the group, and are resolved after the groups are joined.
+    links: links.filter(
+      ({ meaning, elementId }) => meaning !== 'plain' && (meaning !== 'network' || !isShared(elementId)),
+    ),
     sharedIds: [...new Set(shown)],
   };
 }

@@ -247,7 +247,7 @@ export { addableColumns } from './edits/hostCells.ts';
 export { networkBetween, linksBetween, subnetsOfNetwork } from './model/subnets.ts';
 export { subnetOf } from './model/subnetOf.ts';
 export { servicePorts } from './generate/runbook/ports.ts';
-export { belongsToEnd, machinesOf, takeoverLabels, isServedByStandby } from './model/standbys.ts';
+export { REMOTE_COPY, belongsToEnd, machinesOf, takeoverLabels, isServedByStandby } from './model/standbys.ts';
 export { networksAt, addSubnet } from './edits/routedSubnets.ts';
 export { deployStandby } from './generate/runbook/deployStandby.ts';
 export { takeoverFields } from './model/elements/standby.ts';

@@ -12,6 +12,7 @@ export const recoverySite: Template = {
     caption: 'The pair replicates synchronously, and sends an asynchronous copy to the recovery site.',
     hiddenLayers: HIDDEN_LAYERS,
     titles: 'names',
+    pageWidth: 170,
   },
   views: [
     NETWORKS,

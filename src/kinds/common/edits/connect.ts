@@ -26,6 +26,7 @@ import { assignAddress, hasAddress, nextFreeAddress } from './networks.ts';
 import { linkServiceTo, storeInMount } from './storeData.ts';
 import { linkRawVolume } from './volumeActions.ts';
 import { splitNetwork } from './routedSubnets.ts';
+import { routedSubnetAt } from '../model/subnets.ts';
 
 /** The edit for connecting two elements in the editor, in either direction. Returns undefined to let other kinds decide. */
 export function connectPair(a: ElementBase, b: ElementBase, context: EditContext): Verdict | undefined {
@@ -38,6 +39,7 @@ function connectOneWay(from: ElementBase, to: ElementBase, context: EditContext)
   if (isA(Mount, from)) return linkMount(from, to, context);
   if (isA(Site, from) && isA(Network, to)) return splitNetwork(to, from, context.index);
   if (isA(Server, from) && isA(Network, to)) return joinSubnet(from, to, context);
+  if (isA(Server, from) && isA(Subnet, to)) return joinRoutedSubnet(from, to, context);
   return undefined;
 }
 
@@ -142,4 +144,11 @@ function joinSubnet(server: Server, network: Network, { index }: EditContext): V
     `Assign ${server.name} an address in ${network.name}`,
     buildEdit(index.catalog, (builder) => assignAddress(builder, server.id, network.id)),
   );
+}
+
+function joinRoutedSubnet(server: Server, subnet: Subnet, context: EditContext): Verdict {
+  const network = context.index.find(Network, subnet.networkId);
+  return network && routedSubnetAt(server.id, network.id, context.index) === subnet
+    ? joinSubnet(server, network, context)
+    : refuse(`${server.name} is not at the location of ${subnet.name}. Move it there first.`);
 }

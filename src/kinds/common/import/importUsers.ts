@@ -8,6 +8,7 @@ import { presetOf, SERVICE_PRESETS } from '../model/servicePresets.ts';
 import { defaultSize } from './importServers.ts';
 import { readServiceLabel } from './readServiceLabel.ts';
 import { roleNamed } from './roleNamed.ts';
+import { REMOTE_COPY } from '../model/standbys.ts';
 
 /** A mount to create: either drawn in the diagram, or needed by a service in a diagram that hides mounts. */
 interface MountPlan {
@@ -157,8 +158,14 @@ function drawnPath(part: DrawnPart): string | undefined {
   return detailOf({ details: [...part.details, part.name] }, /^\/.*/);
 }
 
-function drawnStandbys({ standbys }: DrawnPart, { idOf }: TopologyImport): ElementId[] | undefined {
-  return standbys && [...new Set(standbys)].flatMap((server) => (server.role === 'server' ? (idOf(server) ?? []) : []));
+function drawnStandbys({ standbys }: DrawnPart, { idOf, parts }: TopologyImport): ElementId[] | undefined {
+  const remote = standbys?.length ? parts('disk').filter(({ details }) => details.includes(REMOTE_COPY)) : [];
+  return (
+    standbys &&
+    [...new Set(standbys)].flatMap((server) =>
+      server.role === 'server' && !remote.some(({ within }) => within[0] === server) ? (idOf(server) ?? []) : [],
+    )
+  );
 }
 
 function planService(part: DrawnPart, planner: Planner, context: TopologyImport): ServicePlan | undefined {

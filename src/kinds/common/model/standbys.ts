@@ -21,7 +21,14 @@ export function standbyPairs(index: DesignIndex): readonly StandbyPair[] {
 
 /** The servers and devices that a location or cluster consists of, or that hold a volume or run a service. */
 export function machinesOf(element: ElementBase | undefined, index: DesignIndex): readonly ElementId[] {
-  if (!element) return [];
+  for (const one of element ? ancestorsOf(index, element.id) : []) {
+    const ids = ownMachinesOf(one, index);
+    if (ids.length > 0 || isA(Site, one)) return ids;
+  }
+  return [];
+}
+
+function ownMachinesOf(element: ElementBase, index: DesignIndex): readonly ElementId[] {
   const isMachine = (one: ElementBase): boolean => {
     const type = index.catalog.get(one.type);
     return type !== undefined && !type.isShared && type.parents.includes('siteId');
@@ -35,7 +42,7 @@ export function machinesOf(element: ElementBase | undefined, index: DesignIndex)
     [element, ...index.children(element.id).filter((child) => !isStandbyPart(child, index))].flatMap((one) =>
       'serverId' in one ? String(one.serverId) : [],
     );
-  return ids.length > 0 ? [...new Set(ids)] : machinesOf(index.parentOf(element), index);
+  return [...new Set(ids)];
 }
 
 /** True for a location, cluster or machine. A link between such ends covers all that runs in them. */
@@ -88,3 +95,6 @@ export function takeoverLabels({ lagSeconds, takeoverMinutes }: StandbyPair['ele
 function isStandbyPart({ type }: ElementBase, { catalog }: DesignIndex): boolean {
   return catalog.get(type)?.fields['lagSeconds'] === takeoverFields.lagSeconds;
 }
+
+/** The detail in the row of a disk by which the DOT import tells a recovery server from a failover peer. */
+export const REMOTE_COPY = 'remote copy';

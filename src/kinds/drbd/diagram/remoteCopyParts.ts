@@ -3,7 +3,7 @@ import type { DrawContext, ViewContext } from '#kinds/contract/kind.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
 import { isBehind, isReceiving, isServing } from '../simulation/remoteStates.ts';
 import { diskfulReplicas } from '../model/diskfulReplicas.ts';
-import { Disk, standbyRowOn, takeoverLabels } from '#kinds/common/index.ts';
+import { REMOTE_COPY, Disk, standbyRowOn, takeoverLabels } from '#kinds/common/index.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
 import type { RowState } from '#diagram/model/cardParts.ts';
 import { workloadAt } from '../model/remoteCopies.ts';
@@ -31,6 +31,7 @@ export function remoteCopyParts(copy: RemoteCopy, context: DrawContext): Diagram
     },
     ...copy.disks.flatMap(({ volumeId, backingId: elementId }): DiagramPart[] => [
       { part: 'annotation', elementId, detail: name, usedAs: name, state: stateOf(copy, context) },
+      { part: 'annotation', elementId, detail: REMOTE_COPY },
       { part: 'mark', elementId, access: serves ? 'read-write' : 'none', isSecondary: !serves },
       { part: 'stand-in', elementId: volumeId, serverId: copy.serverId, drawnAs: elementId },
     ]),

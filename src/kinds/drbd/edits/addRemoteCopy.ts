@@ -1,7 +1,17 @@
 import { RemoteCopy, Resource } from '../model/elements.ts';
-import type { ElementId } from '#core/model/element.ts';
+import type { ElementBase, ElementId } from '#core/model/element.ts';
 import type { EditBuilder } from '#core/edits/editBuilder.ts';
-import { Address, assignAddress, addSubnet, hasAddress, Network, siteOf, Disk } from '#kinds/common/index.ts';
+import {
+  findOrAddMatchingDisk,
+  Server,
+  Address,
+  assignAddress,
+  addSubnet,
+  hasAddress,
+  Network,
+  siteOf,
+  Disk,
+} from '#kinds/common/index.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { Verdict } from '#core/edits/verdict.ts';
 import { versionSuffix, backingsFrom, replicasOf } from './resources.ts';
@@ -11,9 +21,23 @@ import { buildEdit } from '#core/edits/editBuilder.ts';
 import { replicationNetworks } from '../model/replicationNetworks.ts';
 import { firstUnclaimed } from '#core/claims/allocate.ts';
 import { REPLICA_NODE_ID } from '../model/claims.ts';
-import { allow } from '#core/edits/verdict.ts';
+import { choiceOf, allow } from '#core/edits/verdict.ts';
 import { inSequence } from '#core/edits/edit.ts';
 import { switchToDrbd9 } from '../model/switchToDrbd9.ts';
+import { remoteCopiesOf } from '../model/remoteCopies.ts';
+
+/** Offers a remote copy of each resource of a cluster. */
+export function copyClusterTo(cluster: ElementBase, { id }: Server, index: DesignIndex): Verdict | undefined {
+  const memberIds = containerMembers(index).get(cluster.id) ?? [];
+  return choiceOf(
+    index.all(Resource).map((resource) => {
+      const replica = replicasOf(index, resource.id).find(({ serverId }) => memberIds.includes(serverId));
+      if (!replica || remoteCopiesOf(resource.id, index).some(({ serverId }) => serverId === id)) return undefined;
+      const model = index.find(Disk, replica.disks[0]?.backingId);
+      return addRemoteCopy(resource, id, (builder) => findOrAddMatchingDisk(builder, model, id), index);
+    }),
+  );
+}
 
 /** Offers a remote copy on a server that is in no cluster, at a site where a clustered pair has no replica. */
 export function addRemoteCopy(

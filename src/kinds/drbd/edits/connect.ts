@@ -12,6 +12,7 @@ import { linkMount, mountVolume } from './mountVolume.ts';
 import { addDiskTo, extendToServer, replicate, replicateToServer } from './replicate.ts';
 import { backReplica, missingVolumeOf } from './repair.ts';
 import { replicasOf, resourceOn } from './resources.ts';
+import { copyClusterTo } from './addRemoteCopy.ts';
 
 /** The edit for connecting two elements in the editor, in either direction. */
 export function connectPair(from: ElementBase, to: ElementBase, context: EditContext): Verdict | undefined {
@@ -41,6 +42,7 @@ function connectOneWay(from: ElementBase, to: ElementBase, context: EditContext)
   const { index } = context;
   if (isA(Disk, from) && isA(Server, to) && !resourceOn(index, from.id) && from.serverId !== to.id)
     return asFallback(replicateToServer(from, to, index));
+  if (from.type === 'cluster' && isA(Server, to)) return copyClusterTo(from, to, index);
   if (isA(Replica, from) && context.isStorage(to) && !isA(Disk, to)) return linkBacking(from, to, context);
   const resource = isA(Volume, from) ? index.find(Resource, from.resourceId) : undefined;
   if (!isA(Volume, from) || !resource) return undefined;

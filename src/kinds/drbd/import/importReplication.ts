@@ -6,6 +6,7 @@ import { detailOf, enclosing, type DrawnLink, type DrawnPart } from '#import/exp
 import type { Storage, TopologyImport } from '#import/exported/topologyImport.ts';
 import { defaultGeneration } from '../model/defaultGeneration.ts';
 import { Replica, Resource, Volume } from '../model/elements.ts';
+import { REMOTE_COPY } from '#kinds/common/index.ts';
 
 interface DrawnReplica {
   readonly part: DrawnPart;
@@ -45,7 +46,7 @@ export function importReplication(context: TopologyImport): void {
   const replicated = new Set(volumes.flatMap(({ replicas }) => replicas.map(({ part }) => part)));
   for (const part of context.parts('disk').filter((disk) => !replicated.has(disk))) {
     const name = detailOf(part, LABEL);
-    if (name !== undefined) {
+    if (name !== undefined && !part.details.includes(REMOTE_COPY)) {
       context.builder.report(
         part.place,
         `The row names DRBD ${name}, but has no replication edge. It was imported as a plain disk.`,

@@ -20,8 +20,14 @@ import { findReplication, type ReplicationSet } from './findReplication.ts';
 import { importReplication } from './importReplication.ts';
 import { importResource, type ImportedResource } from './importResource.ts';
 import { importServices } from './importServices.ts';
+import { importRemoteCopies } from './importRemoteCopies.ts';
 
-export const importer: KindImporter = { title: drbd.title, importDot, importProviders: importReplication };
+export const importer: KindImporter = {
+  title: drbd.title,
+  importDot,
+  importProviders: importReplication,
+  importRest: importRemoteCopies,
+};
 
 /**
  * Recognizes DRBD graphs: frames with disks, and replication between disks of different frames. The tail of an arrow is the

@@ -12,6 +12,7 @@ import { createDependentFinder, type DependentFinder } from './findDependents.ts
 import { iconOf } from './iconOf.ts';
 import { importTiers } from './importTiers.ts';
 import { framesAround, isMarkedAsTier, textLines, type SketchImport } from './sketchImport.ts';
+import { importRoutedSubnet } from './importRoutedSubnet.ts';
 
 /** Adds the nodes, frames and edges that are not storage to a draft: as boxes, frames and arrows, or as the tiers and dependencies of an export. */
 export function importSketch(sketch: Sketch, draft: Draft, builder: DraftBuilder): Draft {
@@ -20,7 +21,9 @@ export function importSketch(sketch: Sketch, draft: Draft, builder: DraftBuilder
   const [nodes, frames] = [sketch.nodes.filter(isLeft), sketch.frames.filter(isLeft)];
   // The workbench style draws an empty frame as a node.
   const isFrame = ({ classes }: SketchItem): boolean => classes[0] === 'frame';
-  for (const node of nodes) if (!isMarkedAsTier(node) && !isFrame(node)) addBox(node, context);
+  for (const node of nodes) importRoutedSubnet(node, context);
+  for (const node of nodes)
+    if (!context.elementOf(node) && !isMarkedAsTier(node) && !isFrame(node)) addBox(node, context);
   const dependentsAt = createDependentFinder(context);
   const memberLines = importTiers(context, dependentsAt);
   for (const node of nodes) if (!context.elementOf(node) && !isFrame(node)) addBox(node, context);

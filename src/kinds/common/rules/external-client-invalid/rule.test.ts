@@ -8,7 +8,7 @@ const serving = (fields) =>
     builder.add({ type: 'box' }, 'box', 'Desktops', { icon: 'users' });
     builder.patch({ [builder.newest('export')]: fields });
   });
-const { id } = Object.values(template('nas').elements).find(({ type }) => type === 'export');
+const { id } = Object.values(template('nas')().elements).find(({ type }) => type === 'export');
 
 ruleCases(rule, {
   bad: {

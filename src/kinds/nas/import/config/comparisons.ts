@@ -37,10 +37,13 @@ export const nasComparisons: readonly Comparison[] = [
         in: ['exports', ...MANAGERS],
         fields: {
           clientIds: ({ clientIds }, side) => namesOf(clientIds, side),
+          // The subnets that a cluster exports to are compared as kept statements.
           externalClients: (share, { index }) =>
-            otherClientsOf(share, index)
-              .filter((one) => parseSubnet(one))
-              .sort(),
+            index.find(Filer, share.filerId)
+              ? otherClientsOf(share, index)
+                  .filter((one) => parseSubnet(one))
+                  .sort()
+              : UNKNOWN,
           commit: true,
           rootSquash: true,
           fsid: true,

@@ -5,7 +5,7 @@ import { TAKEOVER_SCRIPT, planTakeovers } from '#kinds/drbd/generate/config/take
 import { RemoteCopy, Resource } from '#kinds/drbd/model/elements.ts';
 import { planResource } from '#kinds/drbd/generate/config/planResource.ts';
 import { guestOf } from './stage.ts';
-import { Guest } from '../hosts/guest.ts';
+import type { Guest } from '../hosts/guest.ts';
 import { progress, waitFor } from '../support/system.ts';
 import { RecordWriter } from './recordWriter.ts';
 import { activeHosts, servicePorts, Service, Address } from '#kinds/common/index.ts';

@@ -1,4 +1,5 @@
-import { siteOf, subnetOf, Address, Site, Network } from '#kinds/common/index.ts';
+import type { Site } from '#kinds/common/index.ts';
+import { siteOf, subnetOf, Address, Network } from '#kinds/common/index.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { subnetAround, parseSubnet } from '#core/network/subnet.ts';
 import { groupBy } from '#core/model/groupBy.ts';

@@ -1,4 +1,8 @@
-import { describe, expect, test } from 'vitest';
+import { execFileSync } from 'node:child_process';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, onTestFinished, test } from 'vitest';
 import { simulateDesign } from '#api/simulateDesign.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import { printDesign } from '#core/model/printDesign.ts';
@@ -203,6 +207,23 @@ describe('a remote copy', () => {
       ]);
     },
   );
+
+  test('is hidden from both fence handlers', () => {
+    const own = files(design);
+    expect(
+      own['hosts/bob/etc/drbd.d/pgdata.res'].match(/fence-peer "\/etc\/drbd.d\/local-peers.sh 2 \//g),
+    ).toHaveLength(2);
+    const folder = mkdtempSync(join(tmpdir(), 'peers-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const write = (name, body) => writeFileSync(join(folder, name), `#!/bin/bash\n${body}`, { mode: 0o755 });
+    write('drbdsetup', "printf 'exists peer-node-id:%s x\\n' 1 2 21; exit 3");
+    write('handler', 'echo ${!DRBD_NODE_ID_*}; drbdsetup events2; echo $?');
+    write('wrapper', own['hosts/bob/etc/drbd.d/local-peers.sh']);
+    const env = { PATH: `${folder}:${process.env.PATH}`, DRBD_NODE_ID_1: 'bob', DRBD_NODE_ID_2: 'charlie' };
+    expect(execFileSync('wrapper', ['2', 'handler'], { env, encoding: 'utf8' })).toBe(
+      'DRBD_NODE_ID_1\nexists peer-node-id:1 x\nexists peer-node-id:21 x\n3\n',
+    );
+  });
 
   test('takes over only when an operator says so, and hands back', () => {
     const taken = [...fail('site-production'), { type: 'take-over', elementId: 'remote-copy' }];

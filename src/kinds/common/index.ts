@@ -248,7 +248,7 @@ export { networkBetween, linksBetween, subnetsOfNetwork } from './model/subnets.
 export { subnetOf } from './model/subnetOf.ts';
 export { servicePorts } from './generate/runbook/ports.ts';
 export { REMOTE_COPY, belongsToEnd, machinesOf, takeoverLabels, isServedByStandby } from './model/standbys.ts';
-export { networksAt, addSubnet } from './edits/routedSubnets.ts';
+export { addSubnet } from './edits/routedSubnets.ts';
 export { deployStandby } from './generate/runbook/deployStandby.ts';
 export { takeoverFields } from './model/elements/standby.ts';
 export {

@@ -1,5 +1,6 @@
 import type { EditBuilder } from '#core/edits/editBuilder.ts';
-import { Address, Subnet, Site, Network } from '../model/elements/index.ts';
+import type { Site } from '../model/elements/index.ts';
+import { Address, Subnet, Network } from '../model/elements/index.ts';
 import { addressWithSameHostBits, nextSubnet } from '#core/network/addressAllocation.ts';
 import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';

@@ -1,5 +1,6 @@
 import type { ElementId, ElementBase } from '#core/model/element.ts';
-import { Address, Subnet, Network } from './elements/index.ts';
+import type { Network } from './elements/index.ts';
+import { Address, Subnet } from './elements/index.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { locationsOf } from './failureDomains.ts';
 import { isInSubnet } from '#core/network/subnet.ts';

@@ -1,9 +1,9 @@
 import { RemoteCopy, Resource } from '../model/elements.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 import type { EditBuilder } from '#core/edits/editBuilder.ts';
+import type { Server } from '#kinds/common/index.ts';
 import {
   findOrAddMatchingDisk,
-  Server,
   Address,
   assignAddress,
   addSubnet,

@@ -7,9 +7,10 @@ import { canonicalIp, isInSubnet, parseSubnet } from '#core/network/subnet.ts';
 import { formatQualifiedName } from '#core/rules/formatNames.ts';
 import { defineRule, type Violation } from '#core/rules/rule.ts';
 import { SERVER_ADDRESS } from '../../model/claims.ts';
-import { Address, Network } from '../../model/elements/index.ts';
+import type { Network } from '../../model/elements/index.ts';
+import { Address } from '../../model/elements/index.ts';
 import { subnetOf } from '#kinds/common/model/subnetOf.ts';
-import { Subnet } from '#kinds/common/model/elements/index.ts';
+import type { Subnet } from '#kinds/common/model/elements/index.ts';
 
 export const rule = defineRule({
   id: 'common/address-outside-subnet',

@@ -1,6 +1,6 @@
 import { defineConflictRule, describeConflict } from '#core/rules/defineConflictRule.ts';
 import { NETWORK_SUBNET } from '../../model/claims.ts';
-import { Subnet, Network } from '#kinds/common/model/elements/index.ts';
+import type { Subnet, Network } from '#kinds/common/model/elements/index.ts';
 import { ROUTED_SUBNET } from '#kinds/common/model/claims.ts';
 
 export const rule = defineConflictRule<Network | Subnet>({

@@ -4,7 +4,7 @@ import { LVM_FILE, LVM_ORDER } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { Resource } from '../../model/elements.ts';
 import { block, line } from './drbdLines.ts';
-import { FENCE_WRAPPER, fenceWrapper } from './fenceWrapper.ts';
+import { localPeersScript, LOCAL_PEERS, FENCE_WRAPPER, fenceWrapper } from './fenceWrapper.ts';
 import { groupScripts } from './groupScript.ts';
 import { lvmFilter } from './lvmFilter.ts';
 import { sharedPeerStatements } from './netLines.ts';
@@ -85,6 +85,9 @@ function hostFiles(
     file('etc/drbd.d/global_common.conf', globalCommon(here.map(({ resource }) => resource))),
     ...here.map((plan) => ({ ...file(`etc/drbd.d/${plan.name}.res`, resourceFile(plan, common)), removable: true })),
     ...(wrapped ? [{ ...file(FENCE_WRAPPER, fenceWrapper(wrapped.resource)), executable: true }] : []),
+    ...(here.some(({ replicas }) => replicas.some(({ isRemote }) => isRemote))
+      ? [{ ...file(LOCAL_PEERS, localPeersScript()), executable: true }]
+      : []),
     ...(cron.length === 0 ? [] : [file('etc/cron.d/drbd-verify', cron)]),
     ...(lvm.length === 0 ? [] : [{ hostId, path: LVM_FILE, order: LVM_ORDER.devices, lines: lvm }]),
   ];

@@ -14,7 +14,7 @@ import { usedNetworkIds } from '../../model/usedNetworkIds.ts';
 import { usesDrbdQuorumManager } from '../../model/usesDrbdQuorumManager.ts';
 import { hasSlowFenceHandler } from '../../model/hasSlowFenceHandler.ts';
 import { remoteCopiesOf } from '#kinds/drbd/model/remoteCopies.ts';
-import { RemoteCopy } from '#kinds/drbd/model/elements.ts';
+import type { RemoteCopy } from '#kinds/drbd/model/elements.ts';
 
 /** A replica as written to the resource file. All strings are validated. */
 export interface ReplicaPlan {

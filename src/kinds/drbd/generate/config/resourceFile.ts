@@ -6,7 +6,7 @@ import type { Resource, Volume } from '../../model/elements.ts';
 import { pairsOf } from '../../model/pairs.ts';
 import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
 import { block, line } from './drbdLines.ts';
-import { FENCE_WRAPPER, stockFenceHandler } from './fenceWrapper.ts';
+import { LOCAL_PEERS, FENCE_WRAPPER, stockFenceHandler } from './fenceWrapper.ts';
 import { netLines, optionalStatement, peerStatements } from './netLines.ts';
 import type { ReplicaPlan, ResourcePlan } from './planResource.ts';
 import { REMOTE_OPTIONS } from '#kinds/drbd/model/remoteCopies.ts';
@@ -21,23 +21,26 @@ const HALT = 'echo o > /proc/sysrq-trigger; halt -f';
  * The handlers that fence and unfence a peer, halt a server whose disk fails, and reboot a primary that loses a split
  * brain (drbd.conf(5), handlers). The scripts are those that drbd-utils provides for the DRBD version.
  */
-function handlerLines(resource: Resource, needsFenceWrapper: boolean): readonly ConfigLine[] {
+function handlerLines(plan: ResourcePlan): readonly ConfigLine[] {
+  const { resource } = plan;
   const { onIoError, afterSb1pri, afterSb2pri, rrConflict } = resource;
   const losesPrimary = [afterSb1pri, afterSb2pri].includes('call-pri-lost-after-sb');
   return [
-    ...fenceHandlers(resource, needsFenceWrapper),
+    ...fenceHandlers(plan),
     ...(onIoError === 'call-local-io-error' ? [`local-io-error "${HALT}";`] : []),
     ...(losesPrimary ? [`pri-lost-after-sb "${SCRIPTS}/notify-pri-lost-after-sb.sh root; ${REBOOT}";`] : []),
     ...(rrConflict === 'call-pri-lost' ? [`pri-lost "${SCRIPTS}/notify-pri-lost.sh root; ${REBOOT}";`] : []),
   ].map(line);
 }
 
-function fenceHandlers(resource: Resource, needsWrapper: boolean): readonly string[] {
+function fenceHandlers({ resource, replicas, needsFenceWrapper }: ResourcePlan): readonly string[] {
   if (resource.fencing === 'dont-care') return [];
+  const remoteIds = replicas.flatMap(({ isRemote, replica }) => (isRemote ? replica.nodeId : []));
+  const prefix = remoteIds.length === 0 ? '' : `/${LOCAL_PEERS} ${remoteIds.join()} `;
   return [
-    `fence-peer "${needsWrapper ? `/${FENCE_WRAPPER}` : stockFenceHandler(resource)}";`,
+    `fence-peer "${prefix}${needsFenceWrapper ? `/${FENCE_WRAPPER}` : stockFenceHandler(resource)}";`,
     resource.generation === '9'
-      ? `unfence-peer "${SCRIPTS}/crm-unfence-peer.9.sh";`
+      ? `unfence-peer "${prefix}${SCRIPTS}/crm-unfence-peer.9.sh";`
       : `after-resync-target "${SCRIPTS}/crm-unfence-peer.sh";`,
   ];
 }
@@ -52,17 +55,15 @@ export function resourceFile(plan: ResourcePlan, common: readonly string[]): rea
   return block(`resource ${plan.name}`, [...settings(plan, common), ...body], resource.id);
 }
 
-function settings(
-  { resource, replicas, decidesItself, needsFenceWrapper }: ResourcePlan,
-  common: readonly string[],
-): readonly ConfigLine[] {
+function settings(plan: ResourcePlan, common: readonly string[]): readonly ConfigLine[] {
+  const { resource, replicas, decidesItself } = plan;
   const disks = replicas.filter(({ replica }) => replica.role !== 'tie-breaker').length;
   const own = peerStatements(resource).filter((statement) => !common.includes(statement));
   return [
     ...section('disk', diskLines(resource), resource),
     ...section('net', [...netLines(resource), ...own.map(line)], resource),
     ...section('options', optionLines(resource, disks, decidesItself), resource),
-    ...section('handlers', handlerLines(resource, needsFenceWrapper), resource),
+    ...section('handlers', handlerLines(plan), resource),
     ...section('startup', [], resource),
   ];
 }

@@ -154,7 +154,7 @@ drbd_need_versions() {
 # drbd_need_fence_handler RESOURCE: exits if the handler is missing, or cannot read the state of a node from this Pacemaker.
 drbd_need_fence_handler() {
   local handler
-  handler=$(drbdadm dump "$1" | awk '$1 == "fence-peer" { gsub(/[";]/, "", $2); print $2 }')
+  handler=$(drbdadm dump "$1" | awk '$1 == "fence-peer" { gsub(/[";]/, ""); print $2 ~ /local-peers/ ? $4 : $2 }')
   [ -x "$handler" ] || fail "the fence-peer handler of $1, ${handler:-which is not configured}, cannot be run. Install the Pacemaker scripts of drbd-utils"
   [[ $handler != */crm-fence-peer* ]] || is_at_least "$(drbd_version DRBDADM)" 9.28 ||
     ! cibadmin --query --scope status | grep ' in_ccm="[0-9]' >/dev/null ||

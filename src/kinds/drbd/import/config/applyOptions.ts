@@ -50,7 +50,7 @@ const ALGORITHMS: ReadonlyMap<string, FieldName<Resource>> = new Map([
 
 /** The handlers that every bundle generates, so the import need not keep them. */
 const GENERATED =
-  /^(?:\S+\/(?:crm-(?:un)?fence-peer(?:\.9)?\.sh|notify-split-brain\.sh root)|\/etc\/drbd\.d\/fence-peer\.sh|echo o > \/proc\/sysrq-trigger; halt -f|\S+\/notify-pri-lost[\w-]*\.sh root; \S+\/notify-emergency-reboot\.sh root; echo b > \/proc\/sysrq-trigger; reboot -f)$/;
+  /^(?:\/etc\/drbd\.d\/local-peers\.sh [\d,]+ )?(?:\S+\/(?:crm-(?:un)?fence-peer(?:\.9)?\.sh|notify-split-brain\.sh root)|\/etc\/drbd\.d\/fence-peer\.sh|echo o > \/proc\/sysrq-trigger; halt -f|\S+\/notify-pri-lost[\w-]*\.sh root; \S+\/notify-emergency-reboot\.sh root; echo b > \/proc\/sysrq-trigger; reboot -f)$/;
 
 /** DRBD's defaults, where they differ from the defaults of a design (drbd.conf(5)). */
 export const DRBD_DEFAULTS = {

@@ -59,5 +59,9 @@ function withOwnNames(
 }
 
 function parentKey(element: ElementBase, type: ElementType | undefined): unknown {
-  return type?.parents.map((field) => fieldValue(element, field)).find((value) => value !== undefined);
+  // Reports name a machine without its location.
+  return type?.parents
+    .filter((field) => field !== 'siteId' || type.isShared)
+    .map((field) => fieldValue(element, field))
+    .find((value) => value !== undefined);
 }

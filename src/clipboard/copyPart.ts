@@ -3,6 +3,8 @@ import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { containersOf, type Nesting } from '#core/model/nesting.ts';
 import { referencesIn } from '#core/model/reference.ts';
 import type { Part } from './part.ts';
+import { ancestorsOf } from '#core/model/ancestorsOf.ts';
+import { containerMembers } from '#core/model/containerMembers.ts';
 
 /**
  * Copies the selected elements with their children and the relations among them. Copying two servers includes the DRBD resource
@@ -12,6 +14,11 @@ export function copyPart(index: DesignIndex, tree: Nesting, ids: readonly Elemen
   const chosen = ids.filter((id) => index.get(id));
   const taken = new Set<ElementId>();
   takeInside(index, tree, chosen, taken);
+  // A pool can be drawn around a site that has all its members.
+  const isInChosenSite = (id: ElementId): boolean =>
+    ancestorsOf(index, id).some((one) => one.type === 'site' && chosen.includes(one.id));
+  for (const [id, memberIds] of containerMembers(index))
+    if (memberIds.every(isInChosenSite)) takeInside(index, tree, [id], taken);
   takeInside(index, tree, storageOfParts(index, tree, chosen), taken);
   for (let size = -1; size !== taken.size;) {
     size = taken.size;

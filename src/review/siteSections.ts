@@ -1,18 +1,30 @@
-import type { Engine } from '#engine/addRules.ts';
 import type { Analysis } from '#engine/analysis.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
 import type { Section } from '#formats/document.ts';
-import type { Mount, Service } from '#kinds/common/index.ts';
-import { activeHosts, belongsToEnd, isAvailable, subjectsOf, Site } from '#kinds/common/index.ts';
+import { type Mount, Service } from '#kinds/common/index.ts';
+import {
+  stackOf,
+  rawStorageOf,
+  dataMountOf,
+  activeHosts,
+  belongsToEnd,
+  isAvailable,
+  subjectsOf,
+  Site,
+} from '#kinds/common/index.ts';
 import { describeAssumedStandbys, standbyStates, listStandbys } from '#engine/standbyStates.ts';
 import { formatDuration } from '#formats/resilience/figures.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import { paragraph, table } from '#formats/document.ts';
+import type { ElementBase } from '#core/model/element.ts';
+import { isA } from '#core/model/element.ts';
+import { ancestorsOf } from '#core/model/ancestorsOf.ts';
+import type { EditorEngine } from '#engine/createEngine.ts';
 
 /** RTO and RPO of each service for the loss of each site. Empty for a design with one site and no standby. */
 export function siteSections(
-  engine: Engine,
+  engine: EditorEngine,
   { design, index, groups }: Analysis,
   report: ResilienceReport | undefined,
 ): Section[] {
@@ -47,14 +59,15 @@ export function siteSections(
         return ['fails over', formatDuration(failure?.interruptionSeconds ?? null), formatDuration(rpo ?? null)];
       }
       const pair = standbys.find(({ production }) => belongsToEnd(one, production, index)) ?? standbys[0];
-      if (!pair || !isAvailable(one, taken.groupOf(one.id)))
+      const isServed = isAvailable(one, taken.groupOf(one.id));
+      if (!pair || !(isServed || hasDataOn(one, pair.production, after)))
         return ['stops', 'until the site is back', 'the last backup, if its data is there'];
       const { takeoverMinutes, lagSeconds } = pair.element;
       const stated = (seconds: number | undefined): string =>
         seconds === undefined ? 'not specified' : formatDuration(seconds);
       return [
-        `an operator switches to ${pair.standby.name}${pair.isConfigured ? '' : ' (assumed)'}`,
-        stated(takeoverMinutes && 60 * takeoverMinutes),
+        `an operator switches to ${pair.standby.name}${pair.isConfigured ? '' : ' (assumed)'}${isServed ? '' : ', and rebuilds what has no standby'}`,
+        `${stated(takeoverMinutes && 60 * takeoverMinutes)}${isServed ? '' : ', plus the rebuild'}`,
         stated(lagSeconds),
       ];
     };
@@ -73,4 +86,11 @@ export function siteSections(
         ];
   const blocks = [...table(['Lost site', 'Service', 'Outcome', 'RTO', 'RPO'], rows), ...notes.map(paragraph)];
   return blocks.length === 0 ? [] : [{ title: 'Loss of a site', blocks }];
+}
+
+/** True if the storage is at any depth under a service or mount, such as a DRBD resource under an NFS export. */
+function hasDataOn(user: Service | Mount, storage: ElementBase, { index, groupOf }: Analysis): boolean {
+  const mount = isA(Service, user) ? dataMountOf(user, user.serverId, index) : user;
+  const ids = [mount?.sourceId ?? [], isA(Service, user) ? rawStorageOf(user) : []].flat();
+  return [...stackOf(ids, groupOf(user.id).paths)].some(({ id }) => ancestorsOf(index, id).includes(storage));
 }

@@ -47,7 +47,7 @@ const twinSites = (id) =>
   edited(id, (builder) => {
     builder.add({ type: 'site' }, 'site-a', 'North', { scale: 'site' });
     builder.patch(Object.fromEntries(all(builder.design, 'server').map((one) => [one.id, { siteId: 'site-a' }])));
-    duplicate(builder, ['site-a', ...all(builder.design, 'gluster-pool').map((pool) => pool.id)]);
+    duplicate(builder, ['site-a']);
     builder.rename(builder.newest('site'), 'South');
   });
 
@@ -132,6 +132,11 @@ describe.each([
       choose(builder, 'box', builder.newest(type), /as a client/);
     })();
     expect(serious(design)).toEqual(serious(example(id)));
+    const plan = JSON.stringify(planChange({ design: example(id) }, design));
+    expect([
+      plan.includes('The plan does not cover this change'),
+      plan.match(/"title":"[^"]*(Unmount|Stop) [^"]*/g),
+    ]).toEqual([true, null]);
     const bundle = text(design);
     expect(bundle).toMatch(configured);
     expect(bundle).toContain(forBox);
@@ -208,6 +213,27 @@ describe('a remote copy', () => {
     },
   );
 
+  test('gets no offer of a replica or tiebreaker, which would break it', () => {
+    const offers = (one) =>
+      Object.keys(one.elements)
+        .flatMap((id) => engine.actions(one, id))
+        .map(({ label }) => label)
+        .filter((label) => /^Add .*(replica |tiebreaker)/.test(label));
+    expect(offers(engine.remove(design, ['remote-copy']))).not.toEqual([]);
+    expect(offers(design)).toEqual([]);
+  });
+
+  test.each(['ha-nfs', 'drbd-iscsi'])('of %s has its RPO, although the rest is done by hand', (id) => {
+    const copied = edited(id, (builder) => {
+      const cluster = builder.newest('cluster');
+      builder.move(cluster, builder.drop('site'));
+      choose(builder, cluster, builder.drop('server', builder.drop('site')), /asynchronous remote copy/);
+      builder.set(builder.newest('drbd-remote-copy'), 'lagSeconds', 7);
+    })();
+    expect(siteRows(copied)[0]).toMatch(/plus the rebuild \| 7 s$/);
+    expect(files(copied)['runbook/93-site-takeover.md']).toContain('stop and unmount what you started by hand');
+  });
+
   test('is hidden from both fence handlers', () => {
     const own = files(design);
     expect(
@@ -254,4 +280,15 @@ describe('a remote copy', () => {
     const [before, after] = make();
     expect(JSON.stringify(planChange({ design: before }, after))).toContain('The plan does not cover this change');
   });
+});
+
+test('a pair of load balancers shares a virtual IP address without a cluster', () => {
+  const design = edited('web-application', (builder) =>
+    builder.drop('floating-address', all(builder.design, 'tier')[0].id),
+  )();
+  expect(all(design, 'box').at(-1)).toMatchObject({
+    name: 'Virtual IP address',
+    callsIds: [all(design, 'tier')[0].id],
+  });
+  expect(serious(design)).toEqual(serious(example('web-application')));
 });

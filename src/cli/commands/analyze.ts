@@ -13,6 +13,7 @@ import { EXIT, printError, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { refuseToReplaceInput, writeOutput } from '../io/output.ts';
 import { progress } from '../progress.ts';
+import { siteSections } from '#review/siteSections.ts';
 
 const FORMATS = ['text', 'json', 'html', 'open-psa'] as const;
 type Format = (typeof FORMATS)[number];
@@ -59,7 +60,12 @@ export const analyze: Command = {
 async function printOne(design: Design, report: ResilienceReport, format: Format): Promise<string> {
   if (format === 'json') return `${JSON.stringify(report, null, 2)}\n`;
   if (format === 'html') return (await import('#api/printReview.ts')).printReview(design, report, today());
-  return format === 'open-psa' ? printOpenPsa(report) : printDocumentText(report.title, resilienceSections(report));
+  return format === 'open-psa'
+    ? printOpenPsa(report)
+    : printDocumentText(report.title, [
+        ...resilienceSections(report),
+        ...siteSections(engine, engine.analyze(design), report),
+      ]);
 }
 
 function printComparison(results: readonly NamedReport[], format: Format): string {

@@ -247,7 +247,14 @@ export { addableColumns } from './edits/hostCells.ts';
 export { networkBetween, linksBetween, subnetsOfNetwork } from './model/subnets.ts';
 export { subnetOf } from './model/subnetOf.ts';
 export { servicePorts } from './generate/runbook/ports.ts';
-export { REMOTE_COPY, belongsToEnd, machinesOf, takeoverLabels, isServedByStandby } from './model/standbys.ts';
+export {
+  standbyPairs,
+  REMOTE_COPY,
+  belongsToEnd,
+  machinesOf,
+  takeoverLabels,
+  isServedByStandby,
+} from './model/standbys.ts';
 export { addSubnet } from './edits/routedSubnets.ts';
 export { deployStandby } from './generate/runbook/deployStandby.ts';
 export { takeoverFields } from './model/elements/standby.ts';
@@ -257,3 +264,4 @@ export {
   externalClientsOf,
   externalClientDetails,
 } from './model/externalClients.ts';
+export { withRequired } from './model/dependencies.ts';

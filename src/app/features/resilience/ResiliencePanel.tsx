@@ -1,5 +1,5 @@
 import { Columns2, ShieldCheck, Target } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type { ElementId } from '#core/model/element.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
 import { mainSubjects, reportRows } from '#core/resilience/reportRows.ts';
@@ -25,6 +25,8 @@ import './resilience.css';
 import { ScenarioPlayer, type Scenario } from './ScenarioPlayer.tsx';
 import { ServiceSummary } from './ServiceSummary.tsx';
 import { useReport } from './useReport.ts';
+import { siteSections } from '#review/siteSections.ts';
+import { engine } from '#engine/editorEngine.ts';
 
 /** What can take each service down, and for how long. */
 export function ResiliencePanel() {
@@ -78,6 +80,11 @@ function Analysis() {
 function Results({ report, isCurrent }: { readonly report: ResilienceReport; readonly isCurrent: boolean }) {
   const [chosenId, setChosenId] = useState<ElementId>();
   const [scenario, setScenario] = useState<Scenario>();
+  const design = useEditor((state) => state.history.present);
+  const sites = useMemo(
+    () => (isCurrent ? siteSections(engine, engine.analyze(design), report) : []),
+    [design, report, isCurrent],
+  );
   const services = reportRows(report);
   const worst = mainSubjects(report).toSorted((a, b) => (b.unavailability ?? 1) - (a.unavailability ?? 1))[0];
   const service = services.find(({ id }) => id === chosenId) ?? worst;
@@ -110,7 +117,7 @@ function Results({ report, isCurrent }: { readonly report: ResilienceReport; rea
       />
       <FailureMatrix services={services} service={service} nameOf={nameOf} onPlay={setScenario} />
       <CutSetList service={service} nameOf={nameOf} onPlay={setScenario} />
-      <DocumentSections sections={capacitySections(report)} />
+      <DocumentSections sections={[...sites, ...capacitySections(report)]} />
       <h2>Assumptions</h2>
       <p className="text-xs text-muted">
         {[ESTIMATE_NOTE, ...siteNotes(report)].join(' ')} The defaults are planning values, not measurements. An MTBF of

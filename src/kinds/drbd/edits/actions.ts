@@ -22,6 +22,7 @@ import { replicateToServer } from './replicate.ts';
 import { replicaActions, replicateServerActions } from './replicateServer.ts';
 import { addTieBreaker, addVolume, replicasOf, resourceOn, versionSuffix } from './resources.ts';
 import { modeAction, primaryAction } from './roles.ts';
+import { remoteCopiesOf } from '../model/remoteCopies.ts';
 
 /** The menu actions for DRBD resources, volumes and replicas, and for the servers and disks that can hold them. */
 export function actions(element: ElementBase, context: EditContext): readonly Action[] {
@@ -71,6 +72,7 @@ function managedResources({ serverIds }: ResourceManager, index: DesignIndex): R
 function tieBreakerActions(resource: Resource, index: DesignIndex, isNamed = false): Action[] {
   const replicas = replicasOf(index, resource.id);
   if (replicas.length !== 2 || replicas.some((replica) => replica.role === 'tie-breaker')) return [];
+  if (remoteCopiesOf(resource.id, index).length > 0) return [];
   const taken = new Set(replicas.map((replica) => replica.serverId));
   const offer = (server: Server | undefined): Action => ({
     id: `add-tie-breaker-${isNamed ? `${resource.id}-` : ''}${server?.id ?? 'new'}`,

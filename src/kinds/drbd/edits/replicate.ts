@@ -88,6 +88,7 @@ export function extendToServer(volume: Volume, server: Server, index: DesignInde
   const withDisk = extend(volume, { serverId: server.id, name, diskIn }, index);
   if (!resource || replicas.length % 2 === 1 || replicas.some(({ serverId }) => serverId === server.id))
     return withDisk;
+  if (remoteCopiesOf(resource.id, index).length > 0) return withDisk;
   const diskless = allow(
     `Add a diskless tiebreaker for ${resource.resourceName} on ${server.name}${versionSuffix(resource, index)}`,
     buildEdit(index.catalog, (builder) => addTieBreaker(builder, resource, server.id)),
@@ -151,6 +152,8 @@ function volumeStoredOn(disk: Disk, index: DesignIndex): Volume | undefined {
 
 /** Why a resource cannot have one more replica with a disk, as a sentence; undefined if it can. */
 export function whyNoMoreReplicas(resource: Resource, index: DesignIndex): string | undefined {
+  if (remoteCopiesOf(resource.id, index).length > 0 && replicasOf(index, resource.id).length >= 2)
+    return `${resource.resourceName} has a remote copy, which requires a pair. Delete the copy first.`;
   if (resource.mode === 'dual-primary' && diskfulReplicas(resource.id, index).length >= 2) {
     return `${resource.resourceName} is dual-primary, which supports only two servers. Switch it to single-primary first.`;
   }

@@ -2,6 +2,11 @@ import type { ElementId } from '#core/model/element.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { Volume, Resource, RemoteCopy } from './elements.ts';
 import {
+  belongsToEnd,
+  withRequired,
+  standbyPairs,
+  siteOf,
+  candidateServersOf,
   FloatingAddress,
   rawStorageOf,
   Service,
@@ -75,4 +80,21 @@ export function workloadAt(
       (isComplete && (isA(Mount, element) || isA(Service, element)) ? started : left).push(resource);
   }
   return { started, left };
+}
+
+/** The services that a workload needs, and that are lost with its site or cluster, without a remote copy or another standby. */
+export function lackingDependencies({ started, left }: Workload, index: DesignIndex): readonly Service[] {
+  const own = [...started, ...left].flatMap(({ elementIds }) => index.find(Service, elementIds[0]) ?? []);
+  const placesOf = (service: Service): ElementId[] =>
+    candidateServersOf(service).map((id) => siteOf(id, index)?.id ?? id);
+  const lost = new Set(own.flatMap(placesOf));
+  const pairs = [...standbyPairs(index), ...remoteStandbys(index)];
+  return [...new Set(own.flatMap((one) => [...withRequired(one, index)]))]
+    .filter((one) => isA(Service, one))
+    .filter(
+      (one) =>
+        !own.includes(one) &&
+        placesOf(one).every((id) => lost.has(id)) &&
+        !pairs.some(({ production }) => belongsToEnd(one, production, index)),
+    );
 }

@@ -18,6 +18,7 @@ import {
 import type { Remedy, RemedyContext } from '#kinds/contract/remedy.ts';
 import { addReplica, replicasOf, versionSuffix } from '../edits/resources.ts';
 import { Resource, Volume } from '../model/elements.ts';
+import { remoteCopiesOf } from '../model/remoteCopies.ts';
 
 /** Suggested improvements: synchronous replication, and a third replica for two-node resources in a cluster. */
 export function remedies(context: RemedyContext): readonly Remedy[] {
@@ -41,7 +42,7 @@ function thirdReplica({ elementId, serverIds }: ResourceManager, context: Remedy
       mode !== 'dual-primary' && replicas.length === 2 && replicas.every(({ serverId }) => serverIds.includes(serverId))
     );
   });
-  if (!pairs[0] || serverIds.length !== 2) return [];
+  if (!pairs[0] || serverIds.length !== 2 || pairs.some(({ id }) => remoteCopiesOf(id, index).length > 0)) return [];
   const edit: Edit = (design, newId) =>
     buildEdit(index.catalog, (builder) => {
       const server = builder.index.all(Server).find(({ id }) => !index.get(id));

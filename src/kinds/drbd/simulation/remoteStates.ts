@@ -84,6 +84,14 @@ export function concludeCopies(facts: unknown, context: SimulationContext): Reac
     if (is && !was) say(`The remote copy on ${host} falls behind.`, 'Writes continue without it.', 'bad');
     if (was && !is)
       say(`The remote copy on ${host} catches up.`, 'It cannot take over until the resynchronization ends.', 'good');
+    if (event?.type === 'recover' && event.elementId === copy.id) {
+      const isBack = resource && primariesOf(resource, simulation).length > 0;
+      say(
+        `An operator stops the services on ${host}.`,
+        isBack ? 'Production has taken its data.' : 'Production is still down, so they run nowhere.',
+        isBack ? 'good' : 'bad',
+      );
+    }
     if (event?.type === 'take-over' && event.elementId === copy.id && isServing(copy, context)) {
       const lost = is ? 'All writes since it fell behind are lost.' : 'The writes within its lag are lost.';
       say(`An operator promotes ${host} for ${resource?.name}, and redirects the clients.`, lost, is ? 'bad' : 'good');

@@ -105,7 +105,12 @@ function manageExports(
       })),
     ];
     const external = externalClientsOf(served, index)
-      .map((name) => ({ name, hostName: name, spec: clientSpec(name), ...(imported.length > 0 && { part: name }) }))
+      .map((name) => ({
+        name,
+        hostName: name.replace('/', '_'),
+        spec: clientSpec(name),
+        ...(imported.length > 0 && { part: name }),
+      }))
       .filter(({ spec }) => clients.every((client) => client.spec !== spec));
     return [...clients, ...external].map((client, at) => ({ served, client, isFirst: at === 0 }));
   });

@@ -110,7 +110,7 @@ function mustUnmount(
   const mount = before.index.find(Mount, line.elementIds[0]);
   if (mount && isOtherVolume(mount.sourceId, (successorOf(mount, context) ?? mount).sourceId, context)) return true;
   // Another fsid makes the handles of a client stale, and the version is negotiated only when it mounts.
-  if (mount && isNfs(line) && manualIds.has(mount.sourceId ?? '')) return true;
+  if (mount && isNfs(line) && manualIds.has(mount.sourceId ?? '') && !concernsOnlyOthers(mount, context)) return true;
   if (!isNfs(line) && !before.index.find(Service, line.elementIds[0])) return false;
   const [from, to] = [serverAddressOf(line, hostId, before), serverAddressOf(next, hostId, after)];
   return fieldOf(line, 0) !== fieldOf(next, 0) || (from !== undefined && to !== undefined && from !== to);
@@ -131,4 +131,10 @@ function needsRemount({ before: from, after: to, elementIds }: LineChange, { aft
     after.index.find(Mount, id) !== undefined && changes.some((change) => change.id === id && change.fields.length > 0);
   // The options that an export gives its mounts, such as the NFS version, are negotiated when they are mounted.
   return [0, 2].some((at) => fieldOf(from, at) !== fieldOf(to, at)) || isNfs(to) || elementIds.some(isChangedMount);
+}
+
+/** True if the source of a mount only gains or loses external clients. */
+function concernsOnlyOthers({ sourceId }: Mount, { changes }: ChangeContext): boolean {
+  const fields = changes.find(({ id }) => id === sourceId)?.fields ?? [];
+  return fields.length > 0 && fields.every((field) => field === 'externalClients' || field === 'clientBoxIds');
 }

@@ -9,6 +9,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { joinNames } from '#core/rules/formatNames.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { escapeMarkdown } from '#formats/markdown.ts';
+import { lackingDependencies } from '#kinds/drbd/model/remoteCopies.ts';
 
 /** Prepares the server of remote copies like a standby server without a cluster, and describes the takeover. */
 export function deployTakeover(takeover: Takeover, context: ViewContext): DeploymentPart {
@@ -76,10 +77,18 @@ function procedure(takeover: Takeover, index: DesignIndex): string {
     .flatMap(({ ip, networkId }) =>
       index.find(Network, networkId)?.purpose === 'client' && isIpAddress(ip) ? ip : [],
     );
+  const lacking = lackingDependencies(takeover, index);
+  const item = (text: string, names: readonly string[]): string =>
+    names.length === 0 ? '' : `\n1. ${text}: ${escapeMarkdown(names.join(', '))}.`;
   const rest =
-    left.length === 0
-      ? ''
-      : `\n1. Set up and start these by hand: ${escapeMarkdown(left.map(({ title }) => title).join(', '))}.`;
+    item(
+      'Start these by hand. The bundle does not set them up there, so install and rehearse them in advance',
+      left.map(({ title }) => title),
+    ) +
+    item(
+      'Restore or replace what the services need, and what has no copy',
+      lacking.map(({ name }) => name),
+    );
   return `## Take over on ${host}
 
 \`${host}\` has an asynchronous copy. A takeover loses the last writes, and all writes since the link was last up. While the copy catches up after
@@ -95,7 +104,7 @@ an interruption, it is \`Inconsistent\` and cannot take over. Keep the configura
 1. On one node of each cluster, run \`${back.stopCluster}\`
 1. On ${nodes}, for the resources that each has, run \`${back.discard}\`
 1. On \`${host}\`, run \`${back.connect}\`, and wait until \`drbdadm status\` reports \`UpToDate\` for all disks. The services keep running.
-1. On \`${host}\`, run \`${back.release}\`. Check again that all disks are \`UpToDate\`.
+1. On \`${host}\`, ${left.length + lacking.length > 0 ? 'stop and unmount what you started by hand, and deactivate its volume groups. Then ' : ''}run \`${back.release}\`. Check again that all disks are \`UpToDate\`.
 1. On one node of each cluster, run \`${back.startCluster}\`
 1. Redirect the clients back, and run \`runbook/80-verify.sh\` on all hosts.`;
 }

@@ -9,6 +9,19 @@ ruleCases(rule, {
       design: change(RECOVERY, { 'server-charlie': { siteId: 'site-production' } }),
       reports: ['remote-copy'],
     },
+    'a dependency without a copy': {
+      design: edited(RECOVERY, (builder) => {
+        const user = builder.newest('service');
+        builder.add({ type: 'service' }, 'ldap', 'LDAP', {
+          serverId: 'server-bob',
+          standbyIds: [],
+          role: 'ldap',
+          dataPath: '/var/lib/ldap',
+        });
+        builder.patch({ [user]: { callsIds: ['ldap'] } });
+      }),
+      reports: ['remote-copy'],
+    },
     LVM: {
       design: edited(RECOVERY, (builder) =>
         builder.patch({ [builder.newest('drbd-volume')]: { volumeGroup: 'data' } }),

@@ -3,7 +3,7 @@ import { RemoteCopy } from '#kinds/drbd/model/elements.ts';
 import { formatNames, formatName } from '#core/rules/formatNames.ts';
 import { siteOf } from '#kinds/common/index.ts';
 import { diskfulReplicas } from '#kinds/drbd/model/diskfulReplicas.ts';
-import { workloadAt } from '#kinds/drbd/model/remoteCopies.ts';
+import { lackingDependencies, workloadAt } from '#kinds/drbd/model/remoteCopies.ts';
 
 export const rule = defineRule({
   id: 'drbd/remote-copy-partial',
@@ -18,11 +18,9 @@ export const rule = defineRule({
     const [host, site] = [formatName(index, serverId), siteOf(serverId, index)];
     const isBeside =
       site !== undefined && diskfulReplicas(resourceId, index).every((one) => siteOf(one.serverId, index) === site);
-    const left = new Set(
-      workloadAt(index.by(RemoteCopy, 'serverId', serverId), context).left.map(({ elementIds }) =>
-        index.get(elementIds[0]),
-      ),
-    );
+    const workload = workloadAt(index.by(RemoteCopy, 'serverId', serverId), context);
+    const lacking = lackingDependencies(workload, index);
+    const left = new Set(workload.left.map(({ elementIds }) => index.get(elementIds[0])));
     return [
       ...(isBeside
         ? [
@@ -30,6 +28,9 @@ export const rule = defineRule({
               message: `The remote copy on ${host} is lost together with production, because both are at ${site.name}.`,
             },
           ]
+        : []),
+      ...(lacking.length > 0
+        ? [{ message: `After a takeover, the services on ${host} lack ${formatNames(lacking)}.` }]
         : []),
       ...(left.size > 0
         ? [{ message: `The takeover script on ${host} does not start ${formatNames([...left])}.` }]

@@ -26,8 +26,11 @@ export const rule = defineRule({
       remoteNetworkOf(copy, index),
       index.by(Replica, 'resourceId', resource.id),
     ];
+    // Imported DRBD files show their cluster only by the fencing policy. Another rule reports that it is missing.
+    const implied = resource.imported && resource.fencing !== 'dont-care' ? 'votes' : undefined;
     const isPair =
-      replicas.length === 2 && replicas.every(({ serverId }) => managerOn(serverId, managers)?.decidesBy === 'votes');
+      replicas.length === 2 &&
+      replicas.every(({ serverId }) => (managerOn(serverId, managers)?.decidesBy ?? implied) === 'votes');
     const report = (isWrong: boolean, cause: string, more?: Partial<Violation>): Violation[] =>
       isWrong ? [{ message: `The remote copy on ${host} ${cause}.`, related: [resource.id], ...more }] : [];
     return [

@@ -3,7 +3,7 @@ import { expect, test } from './workbench.ts';
 
 test('a production example opens from the start page by keyboard, with nothing to fix', async ({ workbench, page }) => {
   const gallery = workbench.part(testIds.start).getByRole('region', { name: 'Production examples' });
-  await expect(gallery.getByRole('button')).toHaveCount(11);
+  await expect(gallery.getByRole('button')).toHaveCount(12);
   const card = gallery.getByRole('button', { name: /^Kolab on all of them/ });
   await expect(card).toContainText('5 servers');
   await card.press('Enter');

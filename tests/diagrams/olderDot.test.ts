@@ -59,7 +59,7 @@ function storageOf(design: Design): Design {
   const boxSites = all.flatMap((element) => (isA(Box, element) ? [element.siteId] : []));
   const elements = all
     .filter(({ id }) => !boxSites.includes(id))
-    .filter(({ type }) => !['box', 'frame', 'arrow', 'tier'].includes(type))
+    .filter(({ type }) => !['box', 'frame', 'arrow', 'tier', 'drbd-remote-copy'].includes(type))
     .map((element) => [element.id, { ...element, callsIds: undefined, frameId: undefined }]);
   return loadValid(JSON.stringify({ ...design, elements: Object.fromEntries(elements) }));
 }

@@ -158,8 +158,16 @@ function drawnPath(part: DrawnPart): string | undefined {
   return detailOf({ details: [...part.details, part.name] }, /^\/.*/);
 }
 
-function drawnStandbys({ standbys }: DrawnPart, { idOf, parts }: TopologyImport): ElementId[] | undefined {
+function drawnStandbys(
+  { standbys, place }: DrawnPart,
+  { idOf, parts, builder }: TopologyImport,
+): ElementId[] | undefined {
   const remote = standbys?.length ? parts('disk').filter(({ details }) => details.includes(REMOTE_COPY)) : [];
+  if (remote.length > 0 && !remote.some(({ within }) => standbys?.some((server) => server === within[0])))
+    builder.report(
+      place,
+      'No recovery server shows it. It still runs there after a takeover if its storage has a remote copy.',
+    );
   return (
     standbys &&
     [...new Set(standbys)].flatMap((server) =>

@@ -246,7 +246,7 @@ describe('a remote copy', () => {
     write('handler', 'echo ${!DRBD_NODE_ID_*}; drbdsetup events2; echo $?');
     write('wrapper', own['hosts/bob/etc/drbd.d/local-peers.sh']);
     const env = { PATH: `${folder}:${process.env.PATH}`, DRBD_NODE_ID_1: 'bob', DRBD_NODE_ID_2: 'charlie' };
-    expect(execFileSync('wrapper', ['2', 'handler'], { env, encoding: 'utf8' })).toBe(
+    expect(execFileSync(join(folder, 'wrapper'), ['2', 'handler'], { env, encoding: 'utf8' })).toBe(
       'DRBD_NODE_ID_1\nexists peer-node-id:1 x\nexists peer-node-id:21 x\n3\n',
     );
   });

@@ -8,7 +8,7 @@ function withClusters(design) {
   return { ...design, view: { ...design.view, hiddenLayers } };
 }
 
-test('among 500 elements one server is dragged to another cluster, and a frame selects two clusters', async ({
+test('among 500 elements one server is dragged to another cluster and renamed, and a frame selects two clusters', async ({
   workbench,
   page,
 }) => {
@@ -35,6 +35,16 @@ test('among 500 elements one server is dragged to another cluster, and a frame s
   for (const cluster of pair) await expect(cluster).toHaveAttribute('aria-pressed', 'true');
   await expect(workbench.box(/^kolab2, Cluster/)).toHaveAttribute('aria-pressed', 'false');
   await expect(workbench.part(testIds.inspector)).toContainText(/\d+ elements selected/);
+
+  await page.keyboard.press('Escape');
+  const header = await restOf(server);
+  await page.mouse.click(header.x, header.top + 3);
+  const name = workbench.part(testIds.inspector).getByRole('textbox', { name: 'Name', exact: true });
+  await name.press('End');
+  await name.pressSequentially('-east');
+  await expect(workbench.figure()).toContainText('alice7-east');
+  await workbench.part(testIds.undo).click();
+  await expect(workbench.figure()).not.toContainText('alice7-east');
 });
 
 test('a large diagram renders only what is in view, and keeps the focused box and reaches the others @full', async ({

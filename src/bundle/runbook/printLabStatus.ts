@@ -12,6 +12,7 @@ export const BOOTED_STORAGE: Readonly<Partial<Record<TargetOs, readonly string[]
   'debian-13': [
     'DRBD 8.4 dual-primary',
     'DRBD 8.4 single-primary',
+    'DRBD 9 remote copy',
     'DRBD 9 single-primary',
     'GlusterFS replicate volume',
     'NFS 4 filer',

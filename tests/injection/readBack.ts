@@ -32,10 +32,13 @@ export function readBack(design: Design, field: TextField, start: string, text: 
     );
     return { refused: true, faults: names ? [] : [`refused without naming the element: ${blocking[0]?.message}`] };
   }
-  const twin = field.write(start + HARMLESS);
+  const against = (word: string) => {
+    const twin = field.write(start + word);
+    return strayTexts(filesOf(errorsOf(twin).length === 0 ? twin : design), bundleFiles(changed), text);
+  };
   try {
-    const harmless = filesOf(errorsOf(twin).length === 0 ? twin : design);
-    return { refused: false, faults: strayTexts(harmless, bundleFiles(changed), text) };
+    // A step that fits on one line has a shorter form, so a difference is checked with a word of the same length.
+    return { refused: false, faults: against(HARMLESS).length === 0 ? [] : against('h'.repeat(text.length)) };
   } catch (problem) {
     return { refused: false, faults: [`no finding, but no bundle: ${String(problem)}`] };
   }

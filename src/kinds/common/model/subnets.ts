@@ -22,8 +22,10 @@ export function routedSubnetAt(
   networkId: ElementId,
   index: DesignIndex,
 ): Subnet | undefined {
-  const [subnets, place] = [index.by(Subnet, 'networkId', networkId), index.get(placeId)];
-  if (subnets.length === 0 || !place) return undefined;
+  const [all, place] = [index.by(Subnet, 'networkId', networkId), index.get(placeId)];
+  if (all.length === 0 || !place) return undefined;
+  // Which of several at one location applies must not depend on their order.
+  const subnets = all.toSorted((a, b) => `${a.cidr} ${a.name}`.localeCompare(`${b.cidr} ${b.name}`, 'en'));
   const [located] = locationsOf(place, index).flatMap(({ id }) =>
     subnets.filter(({ locationId }) => locationId === id),
   );

@@ -7,7 +7,7 @@ import { canonicalIp } from '../../src/core/network/subnet.ts';
 import type { Analysis } from '../../src/engine/analysis.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Cluster, FenceDevice, Member } from '../../src/kinds/cluster/index.ts';
-import { drillWrites } from '../../src/kinds/common/generate/runbook/drillWrites.ts';
+import { drillWrites } from '../../src/kinds/common/generate/runbook/storage/drillWrites.ts';
 import {
   Address,
   dataMountOf,

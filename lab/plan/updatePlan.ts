@@ -1,6 +1,6 @@
 import type { ElementId } from '../../src/core/model/element.ts';
 import { LEAVE_COMMANDS } from '../../src/kinds/cluster/generate/runbook/rollingUpdate.ts';
-import { dataReleases } from '../../src/kinds/common/generate/runbook/releaseData.ts';
+import { dataReleases } from '../../src/kinds/common/generate/runbook/serviceData/releaseData.ts';
 import { candidateServersOf, Service, workloadOf } from '../../src/kinds/common/index.ts';
 import { STOP_COMMANDS } from '../../src/kinds/gluster/generate/runbook/rollingUpdate.ts';
 import { Peer } from '../../src/kinds/gluster/index.ts';

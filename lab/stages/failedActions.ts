@@ -1,7 +1,7 @@
 import { placementOf } from '../../src/core/model/simulationState.ts';
 import type { Analysis } from '../../src/engine/analysis.ts';
 import { Service } from '../../src/kinds/common/index.ts';
-import { staleLocksOf } from '../../src/kinds/common/model/staleLocks.ts';
+import { staleLocksOf } from '../../src/kinds/common/model/services/staleLocks.ts';
 import { isWritable } from '../plan/faultPlan.ts';
 import type { LabPlan } from '../plan/planLab.ts';
 import { attributesOf } from './crmMon.ts';

@@ -83,7 +83,7 @@ test.each([
   ['src/formats/x.ts', 'node:fs', 'pure'],
   ['src/core/model/x.ts', 'react', 'pure'],
   ['src/kinds/nas/model/x.ts', 'zod', 'pure'],
-  ['src/kinds/drbd/rules/a/rule.ts', 'src/kinds/common/model/mountsOf.ts', 'index.ts'],
+  ['src/kinds/drbd/rules/a/rule.ts', 'src/kinds/common/model/storage/mountsOf.ts', 'index.ts'],
   ['src/kinds/index.ts', 'src/kinds/drbd/model/elements.ts', 'index.ts'],
   ['src/templates/basic/x.ts', 'src/kinds/drbd/model/elements.ts', 'index.ts'],
   ['src/app/features/editing/x.ts', 'src/kinds/drbd/rules/index.ts', 'index.ts'],

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { RUNBOOK_LIBRARY } from '../../src/bundle/runbook/library/index.ts';
-import { findUnsentCommand } from '../../src/kinds/common/model/serviceData.ts';
+import { findUnsentCommand } from '../../src/kinds/common/model/services/serviceData.ts';
 
 /** What the functions use of the host and of the rest of the library: a mount is a file `mounted`. */
 const AROUND = `set -euo pipefail

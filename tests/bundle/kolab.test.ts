@@ -3,7 +3,7 @@ import { bundleDesign } from '../../src/api/bundleDesign.ts';
 import { sequentialIds } from '../../src/core/edits/sequentialIds.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { generator } from '../../src/engine/generator.ts';
-import { kolabActions } from '../../src/kinds/common/edits/kolabDaemons.ts';
+import { kolabActions } from '../../src/kinds/common/edits/services/kolabDaemons.ts';
 import { groupOf, Service } from '../../src/kinds/common/index.ts';
 import { planChange } from '../../src/plan/planChange.ts';
 import { productionExamples } from '../../src/templates/production/index.ts';

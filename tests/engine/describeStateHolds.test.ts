@@ -8,7 +8,7 @@ import { currentHost, dataMountOf, Mount, Server, Service } from '../../src/kind
 import { Resource, Volume } from '../../src/kinds/drbd/index.ts';
 import { everyNth, sample } from '../support/full.ts';
 import { variants } from '../variants/index.ts';
-import { formatMountSource } from '../../src/kinds/common/model/formatStorageName.ts';
+import { formatMountSource } from '../../src/kinds/common/model/storage/formatStorageName.ts';
 
 const statuses = (analysis: Analysis): readonly string[] => engine.describeState(analysis)[0]?.sentences ?? [];
 

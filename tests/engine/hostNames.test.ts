@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
 import library from '../../src/kinds/common/generate/runbook/library/host.sh?raw';
-import { nameSteps } from '../../src/kinds/common/generate/runbook/nameSteps.ts';
+import { nameSteps } from '../../src/kinds/common/generate/runbook/servers/nameSteps.ts';
 import { templateDesign } from '../support/drbdVariants.ts';
 import { withFolder } from '../support/writeBundle.ts';
 

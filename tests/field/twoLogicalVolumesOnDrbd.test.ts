@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
-import { logicalVolumesOn } from '../../src/kinds/common/model/logicalVolumes.ts';
+import { logicalVolumesOn } from '../../src/kinds/common/model/storage/logicalVolumes.ts';
 import { createBuilder } from '../../src/templates/builder.ts';
 import { change, template } from '../rules/designs.ts';
 import { guestsOnSan, twoVolumesOnDrbd } from '../variants/volumeVariants.ts';

@@ -22,7 +22,7 @@ import {
   Site,
   Tier,
 } from './model/elements/index.ts';
-import { FloatingAddress } from './model/floatingAddresses.ts';
+import { FloatingAddress } from './model/services/floatingAddresses.ts';
 import { placeholderCandidates } from './model/placeholderCandidates.ts';
 import { unlistedElements } from './model/unlistedElements.ts';
 import { version } from './model/version.ts';
@@ -31,7 +31,7 @@ import { findCaveats } from './simulation/findCaveats.ts';
 import { simulation } from './simulation/index.ts';
 import { managed } from './simulation/managed.ts';
 import { noStorage, storage } from './simulation/storage.ts';
-import { standbyPairs } from './model/standbys.ts';
+import { standbyPairs } from './model/services/standbys.ts';
 
 export const common = defineKind({
   id: 'common',
@@ -86,19 +86,19 @@ export {
   sharedFailures,
   nonRedundantDomains,
   type SharedFailure,
-} from './model/failureDomains.ts';
-export { STACK_NAMES, supportStatusOf } from './model/lifeCycle.ts';
-export { isKernelName } from './model/isKernelName.ts';
-export { ANY_CLIENT, areDisjoint, canBeIsolated, isSeparated, isWithin } from './model/isSeparated.ts';
-export { isConnected, isOnNetwork, wiringOf, type ConnectivityState } from './model/isConnected.ts';
-export { hasLink, isLinked } from './model/isLinked.ts';
-export { formatBytes } from './model/formatBytes.ts';
-export { pathInside } from './model/pathInside.ts';
-export { movedPath } from './model/movedPath.ts';
-export { movedMounts } from './edits/movedMounts.ts';
+} from './model/servers/failureDomains.ts';
+export { STACK_NAMES, supportStatusOf } from './model/system/lifeCycle.ts';
+export { isKernelName } from './model/values/isKernelName.ts';
+export { ANY_CLIENT, areDisjoint, canBeIsolated, isSeparated, isWithin } from './model/servers/isSeparated.ts';
+export { isConnected, isOnNetwork, wiringOf, type ConnectivityState } from './model/servers/isConnected.ts';
+export { hasLink, isLinked } from './model/servers/isLinked.ts';
+export { formatBytes } from './model/values/formatBytes.ts';
+export { pathInside } from './model/values/pathInside.ts';
+export { movedPath } from './model/storage/movedPath.ts';
+export { movedMounts } from './edits/storage/movedMounts.ts';
 export { isClusterFilesystem, O2CB_DEAD_SECONDS, usesO2cb } from './model/elements/filesystem.ts';
-export { servicesIn, servicesOn } from './model/servicesOn.ts';
-export { inodeShareOptions } from './model/inodeShareOptions.ts';
+export { servicesIn, servicesOn } from './model/services/servicesOn.ts';
+export { inodeShareOptions } from './model/storage/inodeShareOptions.ts';
 export {
   dataMountOf,
   candidateServersOf,
@@ -107,15 +107,15 @@ export {
   isClusterMount,
   isFloating,
   mountContaining,
-} from './model/dataMount.ts';
+} from './model/storage/dataMount.ts';
 export { activeHosts, currentHost } from './simulation/currentHost.ts';
 export { isExternal, isExternalAtBoot, sourceOffer } from './simulation/externalStorage.ts';
 export { frameMembers } from './diagram/frameMembers.ts';
 export { standbyRowOn, cardAddress, floatingRows, isLayerShown, sizeDetail } from './diagram/parts.ts';
-export { mountingServers } from './model/mountingServers.ts';
+export { mountingServers } from './model/storage/mountingServers.ts';
 export { removeOptions } from './edits/removeOptions.ts';
-export { mountsOf } from './model/mountsOf.ts';
-export { FloatingAddress, floatingAddressesOf } from './model/floatingAddresses.ts';
+export { mountsOf } from './model/storage/mountsOf.ts';
+export { FloatingAddress, floatingAddressesOf } from './model/services/floatingAddresses.ts';
 export { requireMonitoredLink } from './simulation/manageLinkMonitors.ts';
 export {
   clonedServiceNeeds,
@@ -124,19 +124,19 @@ export {
   idPart,
   possibleServersOf,
   type ServiceGroup,
-} from './model/serviceGroups.ts';
-export { DLM_ID, GROUP_RANK, pacemakerIdSuffix } from './model/managedIds.ts';
-export { bindResource, dataBinds } from './model/dataBinds.ts';
-export { dataOwner } from './model/serviceData.ts';
-export { presetOf, SERVICE_ROLES } from './model/servicePresets.ts';
-export { isDeviceMapperName } from './model/isDeviceMapperName.ts';
-export { uniqueNames } from './model/uniqueNames.ts';
+} from './model/services/serviceGroups.ts';
+export { DLM_ID, GROUP_RANK, pacemakerIdSuffix } from './model/services/managedIds.ts';
+export { bindResource, dataBinds } from './model/services/dataBinds.ts';
+export { dataOwner } from './model/services/serviceData.ts';
+export { presetOf, SERVICE_ROLES } from './model/presets/servicePresets.ts';
+export { isDeviceMapperName } from './model/values/isDeviceMapperName.ts';
+export { uniqueNames } from './model/values/uniqueNames.ts';
 export { activationNeeds, manageVolumeGroup, offerThroughGroup } from './simulation/manageVolumeGroup.ts';
-export { logicalDeviceOf, logicalVolumePath, logicalVolumesOn } from './model/logicalVolumes.ts';
-export { isIscsiTarget, ISCSI_PORT, logicalUnitsOf, lunsOf } from './model/iscsiTarget.ts';
-export { matchRawVolumes, withKeptDefaults } from './model/matchRawVolumes.ts';
-export { rawStorageOf, rawUsersOf, storageUsersOf } from './model/rawVolumes.ts';
-export { dlmUsers, volumeGroupOn, volumeGroupUse } from './model/volumeGroups.ts';
+export { logicalDeviceOf, logicalVolumePath, logicalVolumesOn } from './model/storage/logicalVolumes.ts';
+export { isIscsiTarget, ISCSI_PORT, logicalUnitsOf, lunsOf } from './model/services/iscsiTarget.ts';
+export { matchRawVolumes, withKeptDefaults } from './model/storage/matchRawVolumes.ts';
+export { rawStorageOf, rawUsersOf, storageUsersOf } from './model/storage/rawVolumes.ts';
+export { dlmUsers, volumeGroupOn, volumeGroupUse } from './model/storage/volumeGroups.ts';
 export {
   groupGuards,
   hasDevicesFile,
@@ -155,8 +155,8 @@ export {
   nameWithServer,
   whyDiskIsTaken,
   whyNotMountable,
-} from './edits/disks.ts';
-export { formatActions } from './edits/formatActions.ts';
+} from './edits/storage/disks.ts';
+export { formatActions } from './edits/storage/formatActions.ts';
 export {
   addMount,
   addSharedMount,
@@ -164,7 +164,7 @@ export {
   removeMountStandby,
   addMountStandby,
   setPreferredServer,
-} from './edits/mounts.ts';
+} from './edits/storage/mounts.ts';
 export {
   addressParts,
   COLUMN_RANK,
@@ -172,7 +172,7 @@ export {
   hostRow,
   HOST_NAME_COLUMN,
   numberedColumn,
-} from './edits/hostTableParts.ts';
+} from './edits/hostTable/hostTableParts.ts';
 export {
   addNetwork,
   assignAddress,
@@ -181,14 +181,14 @@ export {
   joinNetwork,
   nextFreeAddress,
   nextFreeHostName,
-} from './edits/networks.ts';
-export { putInOwnSite } from './edits/failureDomains.ts';
-export { offerAddresses } from './edits/offerAddresses.ts';
-export { addServer, addServerAmong, continueHostNames, hostNamePattern } from './edits/servers.ts';
+} from './edits/networks/networks.ts';
+export { putInOwnSite } from './edits/servers/failureDomains.ts';
+export { offerAddresses } from './edits/networks/offerAddresses.ts';
+export { addServer, addServerAmong, continueHostNames, hostNamePattern } from './edits/servers/servers.ts';
 export { canonicalAddress } from './generate/config/canonicalAddress.ts';
 export { FSTAB_ORDER, fstabLine, isMountedAtBoot } from './generate/config/fstabLines.ts';
 export { LVM_FILE, LVM_ORDER } from './generate/config/lvmLocalConf.ts';
-export { rebuildInitramfs } from './generate/runbook/rebuildInitramfs.ts';
+export { rebuildInitramfs } from './generate/runbook/servers/rebuildInitramfs.ts';
 export { HOSTS_ORDER, hostsLines, LOOPBACK_LINES } from './generate/config/hostsLines.ts';
 export {
   importNetwork,
@@ -200,18 +200,18 @@ export {
   type ImportedServer,
 } from './import/importServers.ts';
 export { roleNamed } from './import/roleNamed.ts';
-export { dataPlaces } from './generate/runbook/dataPlaces.ts';
-export { filesystemStateKey, formatStep, mkfsLine } from './generate/runbook/formatStep.ts';
-export { isEnabledCheck } from './generate/runbook/isEnabledCheck.ts';
-export { KOLAB_CONF, mayBeKolab } from './generate/runbook/kolabSteps.ts';
+export { dataPlaces } from './generate/runbook/serviceData/dataPlaces.ts';
+export { filesystemStateKey, formatStep, mkfsLine } from './generate/runbook/storage/formatStep.ts';
+export { isEnabledCheck } from './generate/runbook/servers/isEnabledCheck.ts';
+export { KOLAB_CONF, mayBeKolab } from './generate/runbook/services/kolabSteps.ts';
 export { prepareLine } from './generate/runbook/prepareLine.ts';
-export { groupSteps } from './generate/runbook/groupSteps.ts';
-export { disableStep, verifyDisabledStep } from './generate/runbook/bootSteps.ts';
-export { disableManagedUnitSteps } from './generate/runbook/serviceSteps.ts';
-export { systemFamily, TARGET_SYSTEMS, type PcsSyntax, type SystemFamily } from './model/targetSystems.ts';
+export { groupSteps } from './generate/runbook/storage/groupSteps.ts';
+export { disableStep, verifyDisabledStep } from './generate/runbook/services/bootSteps.ts';
+export { disableManagedUnitSteps } from './generate/runbook/services/serviceSteps.ts';
+export { systemFamily, TARGET_SYSTEMS, type PcsSyntax, type SystemFamily } from './model/system/targetSystems.ts';
 export { LVMLOCKD_ID } from './simulation/manageLvmLocks.ts';
-export { subnetFormat, addressFormat, hostNameFormat, hostOrAddressFormat } from './model/addressFormats.ts';
-export { pathFormat } from './model/pathFormat.ts';
+export { subnetFormat, addressFormat, hostNameFormat, hostOrAddressFormat } from './model/values/addressFormats.ts';
+export { pathFormat } from './model/values/pathFormat.ts';
 export {
   isAvailable,
   worksByItself,
@@ -221,32 +221,32 @@ export {
   subjectsOf,
   type ServiceSubject,
 } from './simulation/availability.ts';
-export { isStateless, resourceAgentOf, workloadOf } from './model/workload.ts';
-export { isUnusedDisk } from './model/isUnusedDisk.ts';
+export { isStateless, resourceAgentOf, workloadOf } from './model/presets/workload.ts';
+export { isUnusedDisk } from './model/storage/isUnusedDisk.ts';
 export { readServiceLabel } from './import/readServiceLabel.ts';
-export { formatStorageName } from './model/formatStorageName.ts';
-export * from './model/dependencies.ts';
+export { formatStorageName } from './model/storage/formatStorageName.ts';
+export * from './model/services/dependencies.ts';
 export { drawArrow } from './edits/arrows.ts';
 export { spreadOutages } from './simulation/spreadOutages.ts';
-export { connectNewServers } from './edits/connectNewServers.ts';
-export { serversOfAddress, isBonded, physicalLinkOf } from './model/links.ts';
-export { hasRedundantSwitches, switchesOf } from './model/switchesOf.ts';
+export { connectNewServers } from './edits/servers/connectNewServers.ts';
+export { serversOfAddress, isBonded, physicalLinkOf } from './model/links/links.ts';
+export { hasRedundantSwitches, switchesOf } from './model/links/switchesOf.ts';
 export * from './model/namespaces.ts';
 export { VIRTUAL_ADDRESS } from './model/claims.ts';
-export { refuseOtherCluster } from './edits/refuseOtherCluster.ts';
-export * from './model/causes.ts';
-export { addressGestures } from './edits/addressGestures.ts';
-export { SAME_SETTINGS } from './generate/runbook/runningDataSteps.ts';
-export { volumeOf } from './model/volumeOf.ts';
-export { boundDirectories, namesItsData } from './model/dataBinds.ts';
-export { type Located, locatedPartsOf } from './edits/sites.ts';
-export { clusterPeersOf } from './edits/failoverServers.ts';
-export { serversAt, mountOnAnyServer, provideStorage, dropSharedStorage } from './edits/provideStorage.ts';
-export { addedLine } from './edits/line.ts';
-export { addableColumns } from './edits/hostCells.ts';
-export { networkBetween, linksBetween, subnetsOfNetwork } from './model/subnets.ts';
-export { subnetOf } from './model/subnetOf.ts';
-export { servicePorts } from './generate/runbook/ports.ts';
+export { refuseOtherCluster } from './edits/servers/refuseOtherCluster.ts';
+export * from './model/servers/causes.ts';
+export { addressGestures } from './edits/networks/addressGestures.ts';
+export { SAME_SETTINGS } from './generate/runbook/serviceData/runningDataSteps.ts';
+export { volumeOf } from './model/storage/volumeOf.ts';
+export { boundDirectories, namesItsData } from './model/services/dataBinds.ts';
+export { type Located, locatedPartsOf } from './edits/servers/sites.ts';
+export { clusterPeersOf } from './edits/servers/failoverServers.ts';
+export { serversAt, mountOnAnyServer, provideStorage, dropSharedStorage } from './edits/services/provideStorage.ts';
+export { addedLine } from './edits/sketch/line.ts';
+export { addableColumns } from './edits/hostTable/hostCells.ts';
+export { networkBetween, linksBetween, subnetsOfNetwork } from './model/servers/subnets.ts';
+export { subnetOf } from './model/links/subnetOf.ts';
+export { servicePorts } from './generate/runbook/servers/ports.ts';
 export {
   standbyPairs,
   REMOTE_COPY,
@@ -254,8 +254,8 @@ export {
   machinesOf,
   takeoverLabels,
   isServedByStandby,
-} from './model/standbys.ts';
-export { addSubnet } from './edits/routedSubnets.ts';
+} from './model/services/standbys.ts';
+export { addSubnet } from './edits/networks/routedSubnets.ts';
 export { deployStandby } from './generate/runbook/deployStandby.ts';
 export { takeoverFields } from './model/elements/standby.ts';
 export {
@@ -263,5 +263,5 @@ export {
   isFirewallSource,
   externalClientsOf,
   externalClientDetails,
-} from './model/externalClients.ts';
-export { withRequired } from './model/dependencies.ts';
+} from './model/storage/externalClients.ts';
+export { withRequired } from './model/services/dependencies.ts';

@@ -3,7 +3,13 @@ import { isA, type ElementId } from '#core/model/element.ts';
 import type { LinkPart } from '#diagram/model/cardParts.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
 import type { DrawContext } from '#kinds/contract/kind.ts';
-import { dependencyLabel, dependentsIn, describeNeed, membersOf, statedDependenciesOf } from '../model/dependencies.ts';
+import {
+  dependencyLabel,
+  dependentsIn,
+  describeNeed,
+  membersOf,
+  statedDependenciesOf,
+} from '../model/services/dependencies.ts';
 import { Tier } from '../model/elements/index.ts';
 import { outagesOf } from '../simulation/availability.ts';
 import type { Outage } from '../simulation/spreadOutages.ts';

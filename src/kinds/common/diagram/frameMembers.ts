@@ -1,7 +1,7 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import { FailureDomain, Site, type Server } from '../model/elements/index.ts';
-import { locationsOf } from '../model/failureDomains.ts';
+import { locationsOf } from '../model/servers/failureDomains.ts';
 
 /** How the frame of a cluster or pool nests with the frames of sites, rooms and racks in the docs style. */
 interface ClusterFrame {

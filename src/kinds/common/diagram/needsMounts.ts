@@ -1,6 +1,6 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA } from '#core/model/element.ts';
-import { dataMountOf } from '../model/dataMount.ts';
+import { dataMountOf } from '../model/storage/dataMount.ts';
 import { Disk, Filesystem, Mount, Service } from '../model/elements/index.ts';
 
 /**

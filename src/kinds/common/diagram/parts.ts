@@ -3,7 +3,7 @@ import { printSize } from '#core/model/size.ts';
 import type { Icon, RowPart } from '#diagram/model/cardParts.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
 import type { DrawContext } from '#kinds/contract/kind.ts';
-import { candidateServersOf, dataMountOf } from '../model/dataMount.ts';
+import { candidateServersOf, dataMountOf } from '../model/storage/dataMount.ts';
 import {
   Box,
   Subnet,
@@ -17,13 +17,13 @@ import {
   Service,
   Site,
 } from '../model/elements/index.ts';
-import { dependentsOf } from '../model/failureDomains.ts';
-import { linkLabels } from '../model/links.ts';
-import { lunsOf } from '../model/iscsiTarget.ts';
-import { logicalVolumesOn } from '../model/logicalVolumes.ts';
-import { migratesLive, rawStorageOf } from '../model/rawVolumes.ts';
-import { placementLabels } from '../model/servicePlacement.ts';
-import { presetOf } from '../model/servicePresets.ts';
+import { dependentsOf } from '../model/servers/failureDomains.ts';
+import { linkLabels } from '../model/links/links.ts';
+import { lunsOf } from '../model/services/iscsiTarget.ts';
+import { logicalVolumesOn } from '../model/storage/logicalVolumes.ts';
+import { migratesLive, rawStorageOf } from '../model/storage/rawVolumes.ts';
+import { placementLabels } from '../model/services/servicePlacement.ts';
+import { presetOf } from '../model/presets/servicePresets.ts';
 import { activeHosts, currentHost } from '../simulation/currentHost.ts';
 import { sourceOffer } from '../simulation/externalStorage.ts';
 import { hasStorage } from '../simulation/standby.ts';
@@ -31,9 +31,9 @@ import { dependencyParts } from './dependencyParts.ts';
 import { sketchParts } from './sketchParts.ts';
 import { standbyParts } from './standbyParts.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { storageServing } from '../model/externalClients.ts';
+import { storageServing } from '../model/storage/externalClients.ts';
 import type { ElementBase } from '#core/model/element.ts';
-import { routedSubnetAt } from '../model/subnets.ts';
+import { routedSubnetAt } from '../model/servers/subnets.ts';
 
 /** Describes servers as cards with their addresses, services, mounts and disks, locations as frames, and networks as buses. */
 export function diagram(context: DrawContext): readonly DiagramPart[] {

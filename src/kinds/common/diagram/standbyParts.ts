@@ -1,7 +1,7 @@
 import type { DrawContext } from '#kinds/contract/kind.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
 import { Mount, Service, Standby } from '../model/elements/index.ts';
-import { belongsToEnd, machinesOf, isWholeEnd, takeoverLabels } from '../model/standbys.ts';
+import { belongsToEnd, machinesOf, isWholeEnd, takeoverLabels } from '../model/services/standbys.ts';
 
 /** A dashed line from production to its standby. Until a takeover, what runs on the standby is drawn as idle. */
 export function standbyParts({ index, simulation }: DrawContext): DiagramPart[] {

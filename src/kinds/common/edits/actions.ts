@@ -6,15 +6,15 @@ import { Standby, Disk, Filesystem, Mount, Network, Server, Service, Site } from
 import { connectPair } from './connect.ts';
 import { dropMoved } from './dropMoved.ts';
 import { dropNew } from './dropNew.ts';
-import { domainActions } from './failureDomains.ts';
-import { formatActions } from './formatActions.ts';
-import { kolabActions } from './kolabDaemons.ts';
-import { addStandbyToMount, addStandbyToService } from './linkStandby.ts';
-import { mountDisk } from './mountDisk.ts';
+import { domainActions } from './servers/failureDomains.ts';
+import { formatActions } from './storage/formatActions.ts';
+import { kolabActions } from './services/kolabDaemons.ts';
+import { addStandbyToMount, addStandbyToService } from './services/linkStandby.ts';
+import { mountDisk } from './storage/mountDisk.ts';
 import { SERVICE_ITEMS } from './palette.ts';
-import { volumeActions } from './volumeActions.ts';
+import { volumeActions } from './services/volumeActions.ts';
 import { reverseStandby } from './standbyLinks.ts';
-import { splitNetwork, networksAt } from './routedSubnets.ts';
+import { splitNetwork, networksAt } from './networks/routedSubnets.ts';
 
 /** The maximum number of servers or locations in a menu. "Link to…" and "Move to…" list them all. */
 export const MAX_TARGETS = 8;

@@ -16,17 +16,17 @@ import {
   Server,
   Service,
 } from '../model/elements/index.ts';
-import { mountsOf } from '../model/mountsOf.ts';
-import { nameWithServer, whyDiskIsTaken } from './disks.ts';
-import { isExclusiveMount } from './failoverServers.ts';
-import { addDomainDependency, canDependOnDomain } from './failureDomains.ts';
-import { addStandbyToService, linkMountToServer } from './linkStandby.ts';
-import { ensureFilesystem, removeMountStandby } from './mounts.ts';
-import { assignAddress, hasAddress, nextFreeAddress } from './networks.ts';
-import { linkServiceTo, storeInMount } from './storeData.ts';
-import { linkRawVolume } from './volumeActions.ts';
-import { splitNetwork } from './routedSubnets.ts';
-import { routedSubnetAt } from '../model/subnets.ts';
+import { mountsOf } from '../model/storage/mountsOf.ts';
+import { nameWithServer, whyDiskIsTaken } from './storage/disks.ts';
+import { isExclusiveMount } from './servers/failoverServers.ts';
+import { addDomainDependency, canDependOnDomain } from './servers/failureDomains.ts';
+import { addStandbyToService, linkMountToServer } from './services/linkStandby.ts';
+import { ensureFilesystem, removeMountStandby } from './storage/mounts.ts';
+import { assignAddress, hasAddress, nextFreeAddress } from './networks/networks.ts';
+import { linkServiceTo, storeInMount } from './services/storeData.ts';
+import { linkRawVolume } from './services/volumeActions.ts';
+import { splitNetwork } from './networks/routedSubnets.ts';
+import { routedSubnetAt } from '../model/servers/subnets.ts';
 
 /** The edit for connecting two elements in the editor, in either direction. Returns undefined to let other kinds decide. */
 export function connectPair(a: ElementBase, b: ElementBase, context: EditContext): Verdict | undefined {

@@ -3,15 +3,15 @@ import { diskNameSeries } from '#core/edits/nextValue.ts';
 import { allow, refuse, type Verdict, choiceOf } from '#core/edits/verdict.ts';
 import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
-import { dataMountOf } from '../model/dataMount.ts';
+import { dataMountOf } from '../model/storage/dataMount.ts';
 import { Box, Disk, FailureDomain, Mount, Server, Service, Site } from '../model/elements/index.ts';
-import { presetOf } from '../model/servicePresets.ts';
-import { describeUser, nameWithServer, userOf } from './disks.ts';
-import { addDomainDependency, canDependOnDomain, moveDomain } from './failureDomains.ts';
-import { servicesOf, setPreferredServer, refuseTakenPath } from './mounts.ts';
-import { refuseSecondService } from './refuseSecondService.ts';
-import { moveMembersTo } from './sites.ts';
-import { moveServiceOnto, storageBehind, storeInMount } from './storeData.ts';
+import { presetOf } from '../model/presets/servicePresets.ts';
+import { describeUser, nameWithServer, userOf } from './storage/disks.ts';
+import { addDomainDependency, canDependOnDomain, moveDomain } from './servers/failureDomains.ts';
+import { servicesOf, setPreferredServer, refuseTakenPath } from './storage/mounts.ts';
+import { refuseSecondService } from './services/refuseSecondService.ts';
+import { moveMembersTo } from './servers/sites.ts';
+import { moveServiceOnto, storageBehind, storeInMount } from './services/storeData.ts';
 
 /** The edit for dropping an existing element on `target`. Returns undefined to let other kinds decide. */
 export function dropMoved(

@@ -1,5 +1,5 @@
 import type { PaletteItem } from '#core/edits/verdict.ts';
-import { PALETTE_ROLES, SERVICE_PRESETS, type Role } from '../model/servicePresets.ts';
+import { PALETTE_ROLES, SERVICE_PRESETS, type Role } from '../model/presets/servicePresets.ts';
 
 /** Maps the palette id of a service, such as `service-imap`, to its role. */
 export const SERVICE_ITEMS = new Map<string, Role>(PALETTE_ROLES.map((role) => [`service-${role}`, role]));

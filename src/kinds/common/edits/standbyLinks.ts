@@ -1,13 +1,13 @@
 import type { Action, Allowed, Verdict } from '#core/edits/verdict.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
-import { isWholeEnd, standbyPairs, machinesOf } from '../model/standbys.ts';
+import { isWholeEnd, standbyPairs, machinesOf } from '../model/services/standbys.ts';
 import { buildEdit } from '#core/edits/editBuilder.ts';
 import { Server, Filesystem, Service, Site, Standby } from '../model/elements/index.ts';
 import { choiceOf, allow } from '#core/edits/verdict.ts';
 import { drawArrow } from './arrows.ts';
 import { isA } from '#core/model/element.ts';
-import { siteOf } from '../model/failureDomains.ts';
+import { siteOf } from '../model/servers/failureDomains.ts';
 import { patchElement } from '#core/edits/edit.ts';
 
 /** Adds the choice of a standby link to the meanings of a line between two like things that share no machine. */

@@ -3,19 +3,19 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { formatName } from '#core/rules/formatNames.ts';
-import { candidateServersOf } from '../model/dataMount.ts';
+import { candidateServersOf } from '../model/storage/dataMount.ts';
 import {
   dependencyLabel,
   dependentsIn,
   membersOf,
   statedDependenciesOf,
   type Dependent,
-} from '../model/dependencies.ts';
+} from '../model/services/dependencies.ts';
 import { Address, Network, Service } from '../model/elements/index.ts';
-import { floatingAddressesOf } from '../model/floatingAddresses.ts';
-import { groupOf } from '../model/serviceGroups.ts';
-import { presetOf } from '../model/servicePresets.ts';
-import { workloadOf } from '../model/workload.ts';
+import { floatingAddressesOf } from '../model/services/floatingAddresses.ts';
+import { groupOf } from '../model/services/serviceGroups.ts';
+import { presetOf } from '../model/presets/servicePresets.ts';
+import { workloadOf } from '../model/presets/workload.ts';
 
 /** One connection for each dependency. */
 export function connections(index: DesignIndex): readonly Connection[] {

@@ -3,10 +3,10 @@ import { isSameValue } from '#core/model/isSameValue.ts';
 import { slugOf } from '#core/model/slug.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { Filesystem, Service } from '../model/elements/index.ts';
-import { isIscsiTarget, logicalUnitsOf } from '../model/iscsiTarget.ts';
-import { logicalVolumesOn, VOLUME_KEY } from '../model/logicalVolumes.ts';
-import { serialNumberOf } from '../model/serialNumberOf.ts';
-import { NAME_KEY, workloadOf } from '../model/workload.ts';
+import { isIscsiTarget, logicalUnitsOf } from '../model/services/iscsiTarget.ts';
+import { logicalVolumesOn, VOLUME_KEY } from '../model/storage/logicalVolumes.ts';
+import { serialNumberOf } from '../model/services/serialNumberOf.ts';
+import { NAME_KEY, workloadOf } from '../model/presets/workload.ts';
 
 /** The names from which services derive defaults, the serial numbers of iSCSI LUNs, and the default names of the logical volumes of filesystems. */
 export function identifiers({ index, paths }: ViewContext): readonly Identifier[] {

@@ -7,7 +7,7 @@ import { drawnIp } from '#import/exported/drawnValues.ts';
 import type { NetworkPlan, NetworkPlanner, Purpose } from '#import/exported/networkPlanner.ts';
 import type { ImportState } from '#import/exported/topologyImport.ts';
 import { Address, Network } from '../model/elements/index.ts';
-import { isInterfaceName } from '../model/links.ts';
+import { isInterfaceName } from '../model/links/links.ts';
 import { ASSUMED_NETWORKS } from './importServers.ts';
 
 const ASSUMED: Readonly<Record<Purpose, NetworkPlan>> = {

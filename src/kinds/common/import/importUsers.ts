@@ -4,11 +4,11 @@ import { slugOf } from '#core/model/slug.ts';
 import { detailOf, enclosing, type DrawnPart } from '#import/exported/drawnTopology.ts';
 import type { Storage, TopologyImport } from '#import/exported/topologyImport.ts';
 import { Filesystem, Mount, Service } from '../model/elements/index.ts';
-import { presetOf, SERVICE_PRESETS } from '../model/servicePresets.ts';
+import { presetOf, SERVICE_PRESETS } from '../model/presets/servicePresets.ts';
 import { defaultSize } from './importServers.ts';
 import { readServiceLabel } from './readServiceLabel.ts';
 import { roleNamed } from './roleNamed.ts';
-import { REMOTE_COPY } from '../model/standbys.ts';
+import { REMOTE_COPY } from '../model/services/standbys.ts';
 
 /** A mount to create: either drawn in the diagram, or needed by a service in a diagram that hides mounts. */
 interface MountPlan {

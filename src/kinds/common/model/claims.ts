@@ -2,12 +2,12 @@ import { defineClaim, type Claim, type ClaimedValue, type ClaimType } from '#cor
 import type { TargetOs } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA } from '#core/model/element.ts';
-import { boundDirectories } from './dataBinds.ts';
-import { candidateServersOf, dataMountOf, isClusterMount, isFloating } from './dataMount.ts';
+import { boundDirectories } from './services/dataBinds.ts';
+import { candidateServersOf, dataMountOf, isClusterMount, isFloating } from './storage/dataMount.ts';
 import { Subnet, Address, Disk, Filesystem, Mount, Network, Server, Service } from './elements/index.ts';
-import { FloatingAddress } from './floatingAddresses.ts';
-import { isIscsiTarget, lunsOf } from './iscsiTarget.ts';
-import { logicalVolumesOf } from './logicalVolumes.ts';
+import { FloatingAddress } from './services/floatingAddresses.ts';
+import { isIscsiTarget, lunsOf } from './services/iscsiTarget.ts';
+import { logicalVolumesOf } from './storage/logicalVolumes.ts';
 import {
   DEVICES,
   HOST_NAMES,
@@ -19,9 +19,9 @@ import {
   VOLUME_GROUPS,
   volumeGroupOfDevice,
 } from './namespaces.ts';
-import { possibleServersOf } from './serviceGroups.ts';
-import { presetOf, type Role } from './servicePresets.ts';
-import { workloadOf, type ServiceProgram } from './workload.ts';
+import { possibleServersOf } from './services/serviceGroups.ts';
+import { presetOf, type Role } from './presets/servicePresets.ts';
+import { workloadOf, type ServiceProgram } from './presets/workload.ts';
 
 export const SERVER_NAME = defineClaim({ type: Server, namespace: HOST_NAMES, field: 'hostName', hasPrecedence: true });
 

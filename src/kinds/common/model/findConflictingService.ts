@@ -4,7 +4,7 @@ import { isA, type ElementId } from '#core/model/element.ts';
 import { byName } from '#core/rules/formatNames.ts';
 import { exclusiveParts, SERVICE_PARTS } from './claims.ts';
 import { Service } from './elements/index.ts';
-import type { ServiceProgram } from './workload.ts';
+import type { ServiceProgram } from './presets/workload.ts';
 
 /** A conflicting service: it needs the same per-server resource, such as a systemd unit. */
 export interface Rival {

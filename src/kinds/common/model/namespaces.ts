@@ -1,7 +1,7 @@
 import type { Namespace } from '#core/claims/claim.ts';
 import { memoizeText } from '#core/lazy.ts';
 import { canonicalIp, parseSubnet } from '#core/network/subnet.ts';
-import { parsePorts } from './serviceFormats.ts';
+import { parsePorts } from './values/serviceFormats.ts';
 
 // The namespaces that several kinds claim values in.
 

@@ -13,9 +13,9 @@ import {
   Service,
   Site,
 } from '../model/elements/index.ts';
-import { isBonded } from '../model/links.ts';
-import { groupOf } from '../model/serviceGroups.ts';
-import { switchesOf } from '../model/switchesOf.ts';
+import { isBonded } from '../model/links/links.ts';
+import { groupOf } from '../model/services/serviceGroups.ts';
+import { switchesOf } from '../model/links/switchesOf.ts';
 import { activeHosts } from '../simulation/currentHost.ts';
 import { lockPhases } from './lockPhases.ts';
 import { remedies } from './remedies.ts';

@@ -2,8 +2,8 @@ import { isA } from '#core/model/element.ts';
 import type { RecoveryPhase } from '#core/resilience/report.ts';
 import type { Recovery } from '#kinds/contract/kindResilience.ts';
 import { Service } from '../model/elements/index.ts';
-import { groupOf } from '../model/serviceGroups.ts';
-import { staleLocksOf } from '../model/staleLocks.ts';
+import { groupOf } from '../model/services/serviceGroups.ts';
+import { staleLocksOf } from '../model/services/staleLocks.ts';
 
 /** How long the services of a group wait for the locks of their dead host. A host that stops them itself releases its locks. */
 export function lockPhases({ subject: { element }, moves, after, assumptions }: Recovery): readonly RecoveryPhase[] {

@@ -5,14 +5,14 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA } from '#core/model/element.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import type { Remedy, RemedyContext } from '#kinds/contract/remedy.ts';
-import { bondLinks, freeBondName, unbondedLinks } from '../edits/bondLinks.ts';
-import { addRedundantDomain, switchActions } from '../edits/failureDomains.ts';
-import { addSite } from '../edits/sites.ts';
-import { directUsersOf, membersOf, tiersOf } from '../model/dependencies.ts';
+import { bondLinks, freeBondName, unbondedLinks } from '../edits/networks/bondLinks.ts';
+import { addRedundantDomain, switchActions } from '../edits/servers/failureDomains.ts';
+import { addSite } from '../edits/servers/sites.ts';
+import { directUsersOf, membersOf, tiersOf } from '../model/services/dependencies.ts';
 import { Address, Disk, FailureDomain, Network, Server, Service, Site, Tier } from '../model/elements/index.ts';
-import { dependentsOf, nonRedundantDomains } from '../model/failureDomains.ts';
-import { FloatingAddress } from '../model/floatingAddresses.ts';
-import { commonInterface, linksUnder } from '../model/links.ts';
+import { dependentsOf, nonRedundantDomains } from '../model/servers/failureDomains.ts';
+import { FloatingAddress } from '../model/services/floatingAddresses.ts';
+import { commonInterface, linksUnder } from '../model/links/links.ts';
 
 /** Suggested improvements: redundant switches, bonds, link monitors, mirrored disks, power feeds and more members of tiers. */
 export function remedies(context: RemedyContext): readonly Remedy[] {

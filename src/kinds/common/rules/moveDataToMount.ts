@@ -1,8 +1,8 @@
 import { buildEdit } from '#core/edits/editBuilder.ts';
 import type { RuleContext, Violation } from '#core/rules/rule.ts';
-import { mountOnAllStandbys, putIntoMount } from '../edits/services.ts';
+import { mountOnAllStandbys, putIntoMount } from '../edits/services/services.ts';
 import type { Service } from '../model/elements/index.ts';
-import { presetOf } from '../model/servicePresets.ts';
+import { presetOf } from '../model/presets/servicePresets.ts';
 
 /** Moves the data of a service into a mount that is available on all of its servers. No fix if there is none. */
 export function moveDataToMount(

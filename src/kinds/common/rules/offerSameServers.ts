@@ -3,7 +3,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA } from '#core/model/element.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import type { Fix } from '#core/rules/rule.ts';
-import { servicesOf } from '../edits/mounts.ts';
+import { servicesOf } from '../edits/storage/mounts.ts';
 import { Mount, type Service } from '../model/elements/index.ts';
 
 /** Offers to give mounts and services the preferred and standby servers of the first of them. */

@@ -7,9 +7,15 @@ import { managerOn } from '#core/resources/managerOn.ts';
 import { formatName, formatNames } from '#core/rules/formatNames.ts';
 import type { GroupState, RuleContext, Violation } from '#core/rules/rule.ts';
 import { memoizeSteps, type Steps } from '#core/steps.ts';
-import { lossCause, noClusterCause } from '../model/causes.ts';
-import { candidateServersOf } from '../model/dataMount.ts';
-import { isEntryPoint, membersOf, neededMembers, withRequired, type Dependent } from '../model/dependencies.ts';
+import { lossCause, noClusterCause } from '../model/servers/causes.ts';
+import { candidateServersOf } from '../model/storage/dataMount.ts';
+import {
+  isEntryPoint,
+  membersOf,
+  neededMembers,
+  withRequired,
+  type Dependent,
+} from '../model/services/dependencies.ts';
 import {
   Subnet,
   Address,
@@ -23,8 +29,8 @@ import {
   Mount,
   Service,
 } from '../model/elements/index.ts';
-import { isBonded } from '../model/links.ts';
-import { switchesOf } from '../model/switchesOf.ts';
+import { isBonded } from '../model/links/links.ts';
+import { switchesOf } from '../model/links/switchesOf.ts';
 import { isAvailable, runsInSeveralPartitions, subjectsOf, type ServiceSubject } from '../simulation/availability.ts';
 import { failedWith } from '../simulation/failedWith.ts';
 

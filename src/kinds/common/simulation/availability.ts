@@ -4,17 +4,17 @@ import { placementOf } from '#core/model/simulationState.ts';
 import type { PathContext } from '#core/storage/offer.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import type { Subject } from '#kinds/contract/kindResilience.ts';
-import { candidateServersOf, dataMountOf } from '../model/dataMount.ts';
-import { dependenciesOf, tiersOf, type Dependent } from '../model/dependencies.ts';
+import { candidateServersOf, dataMountOf } from '../model/storage/dataMount.ts';
+import { dependenciesOf, tiersOf, type Dependent } from '../model/services/dependencies.ts';
 import { Subnet, Box, Mount, Service, Tier } from '../model/elements/index.ts';
-import { wiringOf } from '../model/isConnected.ts';
-import { ANY_CLIENT, isSeparated } from '../model/isSeparated.ts';
-import { rawStorageOf } from '../model/rawVolumes.ts';
+import { wiringOf } from '../model/servers/isConnected.ts';
+import { ANY_CLIENT, isSeparated } from '../model/servers/isSeparated.ts';
+import { rawStorageOf } from '../model/storage/rawVolumes.ts';
 import { activeHosts } from './currentHost.ts';
 import { isMountCutOff, serviceEndpoints } from './serviceEndpoints.ts';
 import { spreadOutages, type Outages, type SeparationTest } from './spreadOutages.ts';
 import { hasStorage } from './standby.ts';
-import { isServedByStandby } from '../model/standbys.ts';
+import { isServedByStandby } from '../model/services/standbys.ts';
 
 type State = Pick<ViewContext, 'index' | 'managed' | 'simulation' | 'offerOf'>;
 

@@ -1,7 +1,7 @@
 import type { ElementId } from '#core/model/element.ts';
 import { placementOf } from '#core/model/simulationState.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
-import { candidateServersOf } from '../model/dataMount.ts';
+import { candidateServersOf } from '../model/storage/dataMount.ts';
 import type { Mount, Service } from '../model/elements/index.ts';
 
 /** The managed resources and their current placements. */

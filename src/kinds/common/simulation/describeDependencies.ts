@@ -12,7 +12,7 @@ import {
   neededMembers,
   tiersOf,
   type Dependent,
-} from '../model/dependencies.ts';
+} from '../model/services/dependencies.ts';
 import { Box, Tier } from '../model/elements/index.ts';
 import { outagesOf } from './availability.ts';
 

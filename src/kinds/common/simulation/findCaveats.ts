@@ -3,10 +3,10 @@ import { formatNames } from '#core/rules/formatNames.ts';
 import type { Caveat } from '#core/simulation/caveat.ts';
 import type { PathContext } from '#core/storage/offer.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
-import { isFloating } from '../model/dataMount.ts';
+import { isFloating } from '../model/storage/dataMount.ts';
 import { Mount, Service } from '../model/elements/index.ts';
-import { presetOf } from '../model/servicePresets.ts';
-import { staleLocksOf } from '../model/staleLocks.ts';
+import { presetOf } from '../model/presets/servicePresets.ts';
+import { staleLocksOf } from '../model/services/staleLocks.ts';
 import { isExternal } from './externalStorage.ts';
 
 /** The caveats about imported mounts and services. */

@@ -4,13 +4,13 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { formatName, joinNames } from '#core/rules/formatNames.ts';
 import type { EventDescription, Reaction, SimulationBehavior, SimulationContext } from '#core/simulation/behavior.ts';
 import { Standby, Subnet, Address, Disk, FailureDomain, Network, Service, Site } from '../model/elements/index.ts';
-import { sharersOfLink } from '../model/links.ts';
-import { cabledSwitches, switchesOf } from '../model/switchesOf.ts';
+import { sharersOfLink } from '../model/links/links.ts';
+import { cabledSwitches, switchesOf } from '../model/links/switchesOf.ts';
 import { currentHost } from './currentHost.ts';
 import { describeDependencies } from './describeDependencies.ts';
 import { describeReachability } from './describeReachability.ts';
 import { hasStorage } from './standby.ts';
-import { stoppedByTakeover } from '../model/standbys.ts';
+import { stoppedByTakeover } from '../model/services/standbys.ts';
 
 /**
  * The simulation behavior of this kind. A failed location or failure domain takes down what it contains or what depends on it.

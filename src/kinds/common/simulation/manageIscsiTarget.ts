@@ -1,11 +1,11 @@
 import { identify } from '#core/model/identifiers.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import type { PathContext } from '#core/storage/offer.ts';
-import { needsPseudoPortStatus } from '../model/agentFaults.ts';
+import { needsPseudoPortStatus } from '../model/system/agentFaults.ts';
 import type { Service } from '../model/elements/index.ts';
-import { ISCSI_PORT, logicalUnitsOf, portalAddressesOf } from '../model/iscsiTarget.ts';
-import { GROUP_RANK } from '../model/managedIds.ts';
-import { serialNumberOf } from '../model/serialNumberOf.ts';
+import { ISCSI_PORT, logicalUnitsOf, portalAddressesOf } from '../model/services/iscsiTarget.ts';
+import { GROUP_RANK } from '../model/services/managedIds.ts';
+import { serialNumberOf } from '../model/services/serialNumberOf.ts';
 
 /**
  * The resources of an iSCSI service: target, LUNs and port blocks. Target and LUNs start before the virtual IP address and stop after it, because

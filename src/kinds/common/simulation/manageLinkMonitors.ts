@@ -6,10 +6,10 @@ import { slugOf } from '#core/model/slug.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
-import { FloatingAddress } from '../model/floatingAddresses.ts';
-import { hasLink } from '../model/isLinked.ts';
-import { commonInterface, serversOfAddress } from '../model/links.ts';
-import { uniqueNames } from '../model/uniqueNames.ts';
+import { FloatingAddress } from '../model/services/floatingAddresses.ts';
+import { hasLink } from '../model/servers/isLinked.ts';
+import { commonInterface, serversOfAddress } from '../model/links/links.ts';
+import { uniqueNames } from '../model/values/uniqueNames.ts';
 
 /** A clone that sets a node attribute, named like the resource, to 0 while a network is unreachable. */
 interface Monitor {

@@ -1,9 +1,9 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
-import { candidateServersOf } from '../model/dataMount.ts';
-import { DLM_ID } from '../model/managedIds.ts';
-import { storageUsersOf } from '../model/rawVolumes.ts';
-import { storageWithVolumeGroups, volumeGroupUse } from '../model/volumeGroups.ts';
+import { candidateServersOf } from '../model/storage/dataMount.ts';
+import { DLM_ID } from '../model/services/managedIds.ts';
+import { storageUsersOf } from '../model/storage/rawVolumes.ts';
+import { storageWithVolumeGroups, volumeGroupUse } from '../model/storage/volumeGroups.ts';
 
 /** The resource that runs the lock daemon of LVM, which shared volume groups need (lvmlockd(8)). */
 export const LVMLOCKD_ID = 'p_lvmlockd';

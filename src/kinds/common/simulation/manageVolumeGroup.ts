@@ -6,13 +6,13 @@ import type { ManagedOperation, ManagedResource } from '#core/resources/managedR
 import { byName } from '#core/rules/formatNames.ts';
 import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { noOffer, type Need, type Offer, type PathContext, type StorageContext } from '#core/storage/offer.ts';
-import { candidateServersOf, isFloating } from '../model/dataMount.ts';
-import { logicalVolumesOn } from '../model/logicalVolumes.ts';
-import { GROUP_RANK, pacemakerIdSuffix } from '../model/managedIds.ts';
-import { storageUsersOf } from '../model/rawVolumes.ts';
-import { groupOf } from '../model/serviceGroups.ts';
-import { uniqueNames } from '../model/uniqueNames.ts';
-import { storageWithVolumeGroups, volumeGroupOn, volumeGroupUse } from '../model/volumeGroups.ts';
+import { candidateServersOf, isFloating } from '../model/storage/dataMount.ts';
+import { logicalVolumesOn } from '../model/storage/logicalVolumes.ts';
+import { GROUP_RANK, pacemakerIdSuffix } from '../model/services/managedIds.ts';
+import { storageUsersOf } from '../model/storage/rawVolumes.ts';
+import { groupOf } from '../model/services/serviceGroups.ts';
+import { uniqueNames } from '../model/values/uniqueNames.ts';
+import { storageWithVolumeGroups, volumeGroupOn, volumeGroupUse } from '../model/storage/volumeGroups.ts';
 import { lossOf, requireStorage, stopFailsOnStorageLoss } from './lostStorage.ts';
 import { LVMLOCKD_ID } from './manageLvmLocks.ts';
 

@@ -2,12 +2,12 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { identify } from '#core/model/identifiers.ts';
 import type { ManagedOperation, ManagedResource } from '#core/resources/managedResource.ts';
 import type { Need, PathContext } from '#core/storage/offer.ts';
-import { areBindsInFstab, bindResource, dataBinds } from '../model/dataBinds.ts';
-import { dataMountOf, isClusterMount, isDlmMount, mountOptionsOf } from '../model/dataMount.ts';
+import { areBindsInFstab, bindResource, dataBinds } from '../model/services/dataBinds.ts';
+import { dataMountOf, isClusterMount, isDlmMount, mountOptionsOf } from '../model/storage/dataMount.ts';
 import type { Mount, Service } from '../model/elements/index.ts';
-import { isIscsiTarget } from '../model/iscsiTarget.ts';
-import { DLM_ID, GROUP_RANK } from '../model/managedIds.ts';
-import { migratesLive, rawStorageOf } from '../model/rawVolumes.ts';
+import { isIscsiTarget } from '../model/services/iscsiTarget.ts';
+import { DLM_ID, GROUP_RANK } from '../model/services/managedIds.ts';
+import { migratesLive, rawStorageOf } from '../model/storage/rawVolumes.ts';
 import {
   groupServices,
   idPart,
@@ -15,12 +15,12 @@ import {
   serviceResourceId,
   type ClusterMounts,
   type ServiceGroup,
-} from '../model/serviceGroups.ts';
-import { isCloned, relationsOf } from '../model/servicePlacement.ts';
-import { presetOf } from '../model/servicePresets.ts';
-import { o2cbStallOf, staleLocksOf } from '../model/staleLocks.ts';
-import { uniqueNames } from '../model/uniqueNames.ts';
-import { resourceAgentOf, workloadOf } from '../model/workload.ts';
+} from '../model/services/serviceGroups.ts';
+import { isCloned, relationsOf } from '../model/services/servicePlacement.ts';
+import { presetOf } from '../model/presets/servicePresets.ts';
+import { o2cbStallOf, staleLocksOf } from '../model/services/staleLocks.ts';
+import { uniqueNames } from '../model/values/uniqueNames.ts';
+import { resourceAgentOf, workloadOf } from '../model/presets/workload.ts';
 import { lossOf, requireStorage, resetOnLoss, stopFailsOnStorageLoss } from './lostStorage.ts';
 import { manageIscsiTarget } from './manageIscsiTarget.ts';
 import { manageLinkMonitors } from './manageLinkMonitors.ts';

@@ -2,10 +2,10 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { SimulationState } from '#core/model/simulationState.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import { Address, Network, Service, type Mount } from '../model/elements/index.ts';
-import { floatingAddressesOf, type FloatingAddress } from '../model/floatingAddresses.ts';
-import { wiringOf } from '../model/isConnected.ts';
-import { ANY_CLIENT, isSeparated } from '../model/isSeparated.ts';
-import { groupOf } from '../model/serviceGroups.ts';
+import { floatingAddressesOf, type FloatingAddress } from '../model/services/floatingAddresses.ts';
+import { wiringOf } from '../model/servers/isConnected.ts';
+import { ANY_CLIENT, isSeparated } from '../model/servers/isSeparated.ts';
+import { groupOf } from '../model/services/serviceGroups.ts';
 import { activeHosts, currentHost, startedOn, type PlacementContext } from './currentHost.ts';
 
 /** An address at which clients reach a running service. */

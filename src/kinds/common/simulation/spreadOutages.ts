@@ -8,7 +8,7 @@ import {
   neededMembers,
   tiersOf,
   type Dependent,
-} from '../model/dependencies.ts';
+} from '../model/services/dependencies.ts';
 import { Tier, type Box, type Service } from '../model/elements/index.ts';
 
 /** Why an element does not work. Following `dependency` ends at another cause, or at an element that works but is out of reach. */

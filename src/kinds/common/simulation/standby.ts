@@ -1,8 +1,8 @@
 import { isA, type ElementId } from '#core/model/element.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
-import { dataMountOf } from '../model/dataMount.ts';
+import { dataMountOf } from '../model/storage/dataMount.ts';
 import { Service, type Mount } from '../model/elements/index.ts';
-import { rawStorageOf } from '../model/rawVolumes.ts';
+import { rawStorageOf } from '../model/storage/rawVolumes.ts';
 import { activeHosts, currentHost, type PlacementContext } from './currentHost.ts';
 import { sourceOffer } from './externalStorage.ts';
 

@@ -2,8 +2,8 @@ import { placementOf } from '#core/model/simulationState.ts';
 import { noOffer, type StorageLayer, type StorageLayers } from '#core/storage/offer.ts';
 import { isClusterFilesystem, usesDlm } from '../model/elements/filesystem.ts';
 import { Server, type Disk, type Filesystem } from '../model/elements/index.ts';
-import { logicalDeviceOf } from '../model/logicalVolumes.ts';
-import { DLM_ID } from '../model/managedIds.ts';
+import { logicalDeviceOf } from '../model/storage/logicalVolumes.ts';
+import { DLM_ID } from '../model/services/managedIds.ts';
 
 /** A disk belongs to one server: that server may read and write it while both work. */
 const diskLayer: StorageLayer<Disk> = {

@@ -4,7 +4,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { PathContext } from '#core/storage/offer.ts';
 import { quoteFstab } from '#formats/fstab/quoteFstab.ts';
-import { isClusterMount, isFloating } from '../../model/dataMount.ts';
+import { isClusterMount, isFloating } from '../../model/storage/dataMount.ts';
 import { Mount } from '../../model/elements/index.ts';
 import { isExternalAtBoot } from '../../simulation/externalStorage.ts';
 

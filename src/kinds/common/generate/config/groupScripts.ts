@@ -3,12 +3,12 @@ import { TARGET_OS, type TargetOs } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import { quoteShell } from '#formats/shell.ts';
-import { isDeviceMapperName } from '../../model/isDeviceMapperName.ts';
-import { isLogicalVolumeName, logicalVolumesOn, type LogicalVolume } from '../../model/logicalVolumes.ts';
-import { volumeGroupOn, volumeGroupUse, type VolumeGroupUse } from '../../model/volumeGroups.ts';
+import { isDeviceMapperName } from '../../model/values/isDeviceMapperName.ts';
+import { isLogicalVolumeName, logicalVolumesOn, type LogicalVolume } from '../../model/storage/logicalVolumes.ts';
+import { volumeGroupOn, volumeGroupUse, type VolumeGroupUse } from '../../model/storage/volumeGroups.ts';
 import { LVMLOCKD_ID } from '../../simulation/manageLvmLocks.ts';
 import { activationId } from '../../simulation/manageVolumeGroup.ts';
-import { TARGET_SYSTEMS } from '../../model/targetSystems.ts';
+import { TARGET_SYSTEMS } from '../../model/system/targetSystems.ts';
 
 /** A device that a script prepares. All strings are validated. */
 export interface PreparedDevice {

@@ -3,10 +3,10 @@ import { isPlainPath } from '#core/model/isPlainPath.ts';
 import type { PathContext } from '#core/storage/offer.ts';
 import { quoteShell } from '#formats/shell.ts';
 import { quoteSystemd } from '#formats/systemd.ts';
-import { candidateServersOf } from '../../model/dataMount.ts';
+import { candidateServersOf } from '../../model/storage/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
-import { packagedDirectories } from '../../model/serviceData.ts';
-import { staleLocksOf, type StaleLocks } from '../../model/staleLocks.ts';
+import { packagedDirectories } from '../../model/services/serviceData.ts';
+import { staleLocksOf, type StaleLocks } from '../../model/services/staleLocks.ts';
 import waitForLocks from './waitForLocks.sh?raw';
 
 /** A service whose unit waits for locks. `base` is the path of its two files, without their extensions. */

@@ -2,7 +2,7 @@ import { linesOf, type ConfigFragment } from '#bundle/files/configFragment.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import type { PathContext } from '#core/storage/offer.ts';
 import { Server } from '../../model/elements/index.ts';
-import { storageWithVolumeGroups, volumeGroupUse } from '../../model/volumeGroups.ts';
+import { storageWithVolumeGroups, volumeGroupUse } from '../../model/storage/volumeGroups.ts';
 
 /**
  * The file for our LVM settings. It overrides lvm.conf, so the distribution's file is unchanged (lvm.conf(5),

@@ -3,13 +3,13 @@ import { facts, factsOn } from '#bundle/runbook/hostFact.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import { quoteShell, shellCommand } from '#formats/shell.ts';
 import type { ChangeContext, ChangeSide } from '#kinds/contract/kindPlanner.ts';
-import { candidateServersOf } from '../../model/dataMount.ts';
+import { candidateServersOf } from '../../model/storage/dataMount.ts';
 import { Mount } from '../../model/elements/mount.ts';
 import { Service } from '../../model/elements/service.ts';
-import { rawDeviceOf } from '../../model/logicalVolumes.ts';
-import { servicesIn } from '../../model/servicesOn.ts';
-import { volumeGroupOn } from '../../model/volumeGroups.ts';
-import { volumeOf } from '../../model/volumeOf.ts';
+import { rawDeviceOf } from '../../model/storage/logicalVolumes.ts';
+import { servicesIn } from '../../model/services/servicesOn.ts';
+import { volumeGroupOn } from '../../model/storage/volumeGroups.ts';
+import { volumeOf } from '../../model/storage/volumeOf.ts';
 import type { Move } from './findMoves.ts';
 import { isInPacemaker } from './unitSteps.ts';
 

@@ -1,11 +1,11 @@
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
-import { candidateServersOf } from '../../model/dataMount.ts';
+import { candidateServersOf } from '../../model/storage/dataMount.ts';
 import { Mount } from '../../model/elements/mount.ts';
 import { Service } from '../../model/elements/service.ts';
-import { rawStorageOf } from '../../model/rawVolumes.ts';
-import { volumeOf } from '../../model/volumeOf.ts';
+import { rawStorageOf } from '../../model/storage/rawVolumes.ts';
+import { volumeOf } from '../../model/storage/volumeOf.ts';
 
 /** Mounts, an export or the raw volume of a service that come to serve other storage. */
 export interface Move {

@@ -5,7 +5,7 @@ import { tableChanges, type LineChange } from '#bundle/plan/tableChanges.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { quoteShell } from '#formats/shell.ts';
 import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
-import { isBelow } from '../../model/dataMount.ts';
+import { isBelow } from '../../model/storage/dataMount.ts';
 import { Mount } from '../../model/elements/mount.ts';
 import { Service } from '../../model/elements/service.ts';
 import { isOtherVolume, successorOf } from './findMoves.ts';

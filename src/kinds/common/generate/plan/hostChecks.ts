@@ -4,7 +4,7 @@ import type { ElementId } from '#core/model/element.ts';
 import { unknownFields } from '#core/model/unknownFields.ts';
 import { quoteShell, shellCommand } from '#formats/shell.ts';
 import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
-import { candidateServersOf } from '../../model/dataMount.ts';
+import { candidateServersOf } from '../../model/storage/dataMount.ts';
 import { Disk } from '../../model/elements/disk.ts';
 import { Mount } from '../../model/elements/mount.ts';
 import { Address } from '../../model/elements/network.ts';

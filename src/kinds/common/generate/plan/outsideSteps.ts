@@ -3,13 +3,13 @@ import { facts } from '#bundle/runbook/hostFact.ts';
 import { printSize } from '#core/model/size.ts';
 import { quoteShell } from '#formats/shell.ts';
 import type { ChangeContext, ChangeSide } from '#kinds/contract/kindPlanner.ts';
-import { candidateServersOf } from '../../model/dataMount.ts';
+import { candidateServersOf } from '../../model/storage/dataMount.ts';
 import { Service } from '../../model/elements/service.ts';
-import { FloatingAddress } from '../../model/floatingAddresses.ts';
-import { isIscsiTarget, portalAddressesOf } from '../../model/iscsiTarget.ts';
-import { logicalVolumesOn } from '../../model/logicalVolumes.ts';
-import { rawStorageOf } from '../../model/rawVolumes.ts';
-import { volumeGroupOn } from '../../model/volumeGroups.ts';
+import { FloatingAddress } from '../../model/services/floatingAddresses.ts';
+import { isIscsiTarget, portalAddressesOf } from '../../model/services/iscsiTarget.ts';
+import { logicalVolumesOn } from '../../model/storage/logicalVolumes.ts';
+import { rawStorageOf } from '../../model/storage/rawVolumes.ts';
+import { volumeGroupOn } from '../../model/storage/volumeGroups.ts';
 
 /** Initiators are not in the design. They keep trying a portal that has gone, until their timeout fails all I/O. */
 export function initiatorSteps({ before, after }: ChangeContext): readonly ChangeStep[] {

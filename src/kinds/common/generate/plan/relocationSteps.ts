@@ -6,13 +6,13 @@ import type { ElementId } from '#core/model/element.ts';
 import { placeholderFields } from '#core/model/unknownFields.ts';
 import { quoteShell, shellCommand } from '#formats/shell.ts';
 import type { ChangeContext, ChangeSide } from '#kinds/contract/kindPlanner.ts';
-import { boundDirectories, dataBinds, namesItsData } from '../../model/dataBinds.ts';
-import { candidateServersOf, dataMountOf, isBelow } from '../../model/dataMount.ts';
+import { boundDirectories, dataBinds, namesItsData } from '../../model/services/dataBinds.ts';
+import { candidateServersOf, dataMountOf, isBelow } from '../../model/storage/dataMount.ts';
 import { Mount } from '../../model/elements/mount.ts';
 import { Service } from '../../model/elements/service.ts';
-import { pathInside } from '../../model/pathInside.ts';
-import { isStateless } from '../../model/workload.ts';
-import { volumeOf } from '../../model/volumeOf.ts';
+import { pathInside } from '../../model/values/pathInside.ts';
+import { isStateless } from '../../model/presets/workload.ts';
+import { volumeOf } from '../../model/storage/volumeOf.ts';
 import { copyAdvice, mounting, TEMPORARY } from './copySteps.ts';
 import { successorOf } from './findMoves.ts';
 

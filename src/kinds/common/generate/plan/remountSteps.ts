@@ -6,11 +6,11 @@ import { facts } from '#bundle/runbook/hostFact.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { quoteShell } from '#formats/shell.ts';
 import type { ChangeContext, ChangeSide } from '#kinds/contract/kindPlanner.ts';
-import { candidateServersOf, dataMountOf } from '../../model/dataMount.ts';
+import { candidateServersOf, dataMountOf } from '../../model/storage/dataMount.ts';
 import { Mount } from '../../model/elements/mount.ts';
 import { Service } from '../../model/elements/service.ts';
-import { FloatingAddress } from '../../model/floatingAddresses.ts';
-import { servicesIn } from '../../model/servicesOn.ts';
+import { FloatingAddress } from '../../model/services/floatingAddresses.ts';
+import { servicesIn } from '../../model/services/servicesOn.ts';
 import { usesBinds } from './relocationSteps.ts';
 import { editCommand, fieldOf, fstabOf, isNfs, pointOf, serverAddressOf } from './fstabFields.ts';
 

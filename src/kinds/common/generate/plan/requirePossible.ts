@@ -2,11 +2,11 @@ import { ConfigProblem } from '#bundle/files/configProblem.ts';
 import { unknownFields } from '#core/model/unknownFields.ts';
 import { describeUnknown } from '#core/rules/describeUnknown.ts';
 import type { ChangeContext, ChangeSide } from '#kinds/contract/kindPlanner.ts';
-import { isFloating } from '../../model/dataMount.ts';
+import { isFloating } from '../../model/storage/dataMount.ts';
 import { Filesystem } from '../../model/elements/filesystem.ts';
 import { Mount } from '../../model/elements/mount.ts';
-import { FloatingAddress } from '../../model/floatingAddresses.ts';
-import { servicesIn } from '../../model/servicesOn.ts';
+import { FloatingAddress } from '../../model/services/floatingAddresses.ts';
+import { servicesIn } from '../../model/services/servicesOn.ts';
 import { isInPacemaker } from './unitSteps.ts';
 
 /** @throws ConfigProblem for a change to an address, mount or filesystem that has no steps. */

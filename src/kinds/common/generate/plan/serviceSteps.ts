@@ -7,12 +7,12 @@ import type { ElementId } from '#core/model/element.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
 import { quoteShell } from '#formats/shell.ts';
 import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
-import { candidateServersOf } from '../../model/dataMount.ts';
+import { candidateServersOf } from '../../model/storage/dataMount.ts';
 import { Service } from '../../model/elements/service.ts';
-import { dataOwner } from '../../model/serviceData.ts';
-import { presetOf } from '../../model/servicePresets.ts';
-import { resourceAgentOf, workloadOf } from '../../model/workload.ts';
-import { dataPlaces } from '../runbook/dataPlaces.ts';
+import { dataOwner } from '../../model/services/serviceData.ts';
+import { presetOf } from '../../model/presets/servicePresets.ts';
+import { resourceAgentOf, workloadOf } from '../../model/presets/workload.ts';
+import { dataPlaces } from '../runbook/serviceData/dataPlaces.ts';
 import { usesBinds } from './relocationSteps.ts';
 
 /** The hosts that could not run the service before. */

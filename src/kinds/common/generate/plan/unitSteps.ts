@@ -4,11 +4,11 @@ import type { ElementId } from '#core/model/element.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
 import { quoteShell } from '#formats/shell.ts';
 import type { ChangeContext, ChangeSide } from '#kinds/contract/kindPlanner.ts';
-import { candidateServersOf, dataMountOf } from '../../model/dataMount.ts';
+import { candidateServersOf, dataMountOf } from '../../model/storage/dataMount.ts';
 import { Service } from '../../model/elements/service.ts';
-import { daemonUnit, serviceUnit } from '../../model/serviceUnits.ts';
-import { workloadOf } from '../../model/workload.ts';
-import { dataPlaces } from '../runbook/dataPlaces.ts';
+import { daemonUnit, serviceUnit } from '../../model/services/serviceUnits.ts';
+import { workloadOf } from '../../model/presets/workload.ts';
+import { dataPlaces } from '../runbook/serviceData/dataPlaces.ts';
 
 /** True if Pacemaker starts and stops the element. */
 export function isInPacemaker(id: ElementId, { managed, managers }: ChangeSide): boolean {

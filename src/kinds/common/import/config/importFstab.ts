@@ -1,6 +1,6 @@
 import type { FstabEntry } from '#formats/fstab/parseFstab.ts';
 import { leaveOut, quoted } from '#formats/config/source.ts';
-import { candidateServersOf } from '../../model/dataMount.ts';
+import { candidateServersOf } from '../../model/storage/dataMount.ts';
 import { isClusterFilesystem } from '../../model/elements/filesystem.ts';
 import { Mount, type Server } from '../../model/elements/index.ts';
 import type { ImportContext } from './context.ts';

@@ -3,7 +3,7 @@ import { defaultSubnet } from '#core/network/addressAllocation.ts';
 import { isInSubnet, parseSubnet, canonicalIp, subnetAround, subnetLookup } from '#core/network/subnet.ts';
 import { leaveOut, type Located } from '#formats/config/source.ts';
 import { Address, Network, type Server } from '../../model/elements/index.ts';
-import { FloatingAddress } from '../../model/floatingAddresses.ts';
+import { FloatingAddress } from '../../model/services/floatingAddresses.ts';
 import type { ConfigDraft } from '#import/config/configDraft.ts';
 import { virtualAddressOf } from '#formats/pacemaker/agents.ts';
 import type { Documents } from '#import/config/documents.ts';

@@ -4,7 +4,7 @@ import type { FstabEntry } from '#formats/fstab/parseFstab.ts';
 import type { Primitive } from '#formats/pacemaker/pacemakerConfig.ts';
 import type { HostDocument } from '#import/config/documents.ts';
 import type { Mount, Server } from '../../model/elements/index.ts';
-import type { FloatingAddress } from '../../model/floatingAddresses.ts';
+import type { FloatingAddress } from '../../model/services/floatingAddresses.ts';
 import type { SharedStorage } from './devices.ts';
 import type { RemoteMount } from './remoteMount.ts';
 

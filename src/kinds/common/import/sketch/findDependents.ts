@@ -1,7 +1,7 @@
 import { isA } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { SketchEdge, SketchFrame } from '#import/sketch/sketch.ts';
-import { isDependent, type Dependent } from '../../model/dependencies.ts';
+import { isDependent, type Dependent } from '../../model/services/dependencies.ts';
 import { Server, Service } from '../../model/elements/index.ts';
 import { isMarkedAsTier, textLines, type SketchImport } from './sketchImport.ts';
 

@@ -6,7 +6,7 @@ import type { Draft, ImportProblem } from '#import/draft.ts';
 import type { DraftBuilder } from '#import/draftBuilder.ts';
 import { listUnkept, placesOf } from '#import/sketch/listUnkept.ts';
 import type { Sketch, SketchEdge, SketchFrame, SketchItem, SketchNode } from '#import/sketch/sketch.ts';
-import type { Dependent } from '../../model/dependencies.ts';
+import type { Dependent } from '../../model/services/dependencies.ts';
 import { Arrow, Box, Frame, Site } from '../../model/elements/index.ts';
 import { createDependentFinder, type DependentFinder } from './findDependents.ts';
 import { iconOf } from './iconOf.ts';

@@ -2,7 +2,7 @@ import { defineElement, type ElementOf } from '#core/model/element.ts';
 import { field } from '#core/model/field.ts';
 import { ref } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
-import { pathFormat } from '../pathFormat.ts';
+import { pathFormat } from '../values/pathFormat.ts';
 import { domainRefs, hostPath } from './fieldSchemas.ts';
 import { raidDisksField, raidField, writeCacheField } from './raidFields.ts';
 

@@ -2,7 +2,7 @@ import { defineElement, type ElementOf } from '#core/model/element.ts';
 import { field } from '#core/model/field.ts';
 import { ref, storageRef } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
-import { pathFormat } from '../pathFormat.ts';
+import { pathFormat } from '../values/pathFormat.ts';
 import { hostPath, metaOptionsField } from './fieldSchemas.ts';
 
 export const Mount = defineElement(

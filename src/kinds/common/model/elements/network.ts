@@ -2,7 +2,7 @@ import { defineElement, type ElementOf } from '#core/model/element.ts';
 import { field } from '#core/model/field.ts';
 import { ref } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
-import { addressFormat, subnetFormat } from '../addressFormats.ts';
+import { addressFormat, subnetFormat } from '../values/addressFormats.ts';
 import { domainRefs } from './fieldSchemas.ts';
 
 export const Network = defineElement(

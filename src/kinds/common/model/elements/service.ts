@@ -4,12 +4,12 @@ import { field, type FieldMetadata } from '#core/model/field.ts';
 import { optionList } from '#core/model/optionList.ts';
 import { ref, storageRef } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
-import { formatBytes } from '../formatBytes.ts';
-import { ldapInstanceFormat } from '../ldapInstance.ts';
-import { pathFormat } from '../pathFormat.ts';
-import { agentFormat, unitFormat } from '../serviceFormats.ts';
-import { presetOf, SERVICE_ROLES, type Role } from '../servicePresets.ts';
-import { workloadOf, type ServiceProgram, type Workload } from '../workload.ts';
+import { formatBytes } from '../values/formatBytes.ts';
+import { ldapInstanceFormat } from '../presets/ldapInstance.ts';
+import { pathFormat } from '../values/pathFormat.ts';
+import { agentFormat, unitFormat } from '../values/serviceFormats.ts';
+import { presetOf, SERVICE_ROLES, type Role } from '../presets/servicePresets.ts';
+import { workloadOf, type ServiceProgram, type Workload } from '../presets/workload.ts';
 import { dependencyLabelsField, dependencyRefs, hostPath, metaOptionsField } from './fieldSchemas.ts';
 
 export const Service = defineElement(

@@ -4,7 +4,7 @@ import { MAX_NOTE_LENGTH } from '#core/model/nameLength.ts';
 import { drawnRef, ref } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
 import { dependencyLabelsField, dependencyRefs } from './fieldSchemas.ts';
-import { subnetFormat } from '../addressFormats.ts';
+import { subnetFormat } from '../values/addressFormats.ts';
 
 /** The icons that a box can have, with their labels. */
 export const BOX_ICONS = {

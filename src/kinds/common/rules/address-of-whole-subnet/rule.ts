@@ -1,8 +1,8 @@
 import { reservedAddressType } from '#core/network/addressAllocation.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Address } from '../../model/elements/index.ts';
-import { FloatingAddress } from '../../model/floatingAddresses.ts';
-import { subnetOf } from '#kinds/common/model/subnetOf.ts';
+import { FloatingAddress } from '../../model/services/floatingAddresses.ts';
+import { subnetOf } from '#kinds/common/model/links/subnetOf.ts';
 
 export const rule = defineRule<Address | FloatingAddress>({
   id: 'common/address-of-whole-subnet',

@@ -9,7 +9,7 @@ import { defineRule, type Violation } from '#core/rules/rule.ts';
 import { SERVER_ADDRESS } from '../../model/claims.ts';
 import type { Network } from '../../model/elements/index.ts';
 import { Address } from '../../model/elements/index.ts';
-import { subnetOf } from '#kinds/common/model/subnetOf.ts';
+import { subnetOf } from '#kinds/common/model/links/subnetOf.ts';
 import type { Subnet } from '#kinds/common/model/elements/index.ts';
 
 export const rule = defineRule({

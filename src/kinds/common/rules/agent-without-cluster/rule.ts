@@ -1,10 +1,10 @@
 import { managerOn } from '#core/resources/managerOn.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { noClusterCause } from '../../model/causes.ts';
-import { candidateServersOf } from '../../model/dataMount.ts';
+import { noClusterCause } from '../../model/servers/causes.ts';
+import { candidateServersOf } from '../../model/storage/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
-import { workloadOf } from '../../model/workload.ts';
+import { workloadOf } from '../../model/presets/workload.ts';
 
 export const rule = defineRule({
   id: 'common/agent-without-cluster',

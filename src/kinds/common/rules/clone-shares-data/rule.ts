@@ -1,8 +1,8 @@
 import { patchElement } from '#core/edits/edit.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { dataMountOf, isFloating } from '../../model/dataMount.ts';
+import { dataMountOf, isFloating } from '../../model/storage/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
-import { presetOf } from '../../model/servicePresets.ts';
+import { presetOf } from '../../model/presets/servicePresets.ts';
 import { runsOnOneServer } from '../runsOnOneServer.ts';
 
 export const rule = defineRule({

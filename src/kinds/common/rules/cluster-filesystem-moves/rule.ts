@@ -3,9 +3,9 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA } from '#core/model/element.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { candidateServersOf, isClusterMount, isFloating } from '../../model/dataMount.ts';
+import { candidateServersOf, isClusterMount, isFloating } from '../../model/storage/dataMount.ts';
 import { Filesystem, Mount } from '../../model/elements/index.ts';
-import { mountsOn } from '../../model/mountsOf.ts';
+import { mountsOn } from '../../model/storage/mountsOf.ts';
 
 export const rule = defineRule({
   id: 'common/cluster-filesystem-moves',

@@ -1,8 +1,8 @@
 import { TARGET_OS } from '#core/model/design.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Filesystem } from '../../model/elements/index.ts';
-import { STACK_NAMES, supportStatusOf } from '../../model/lifeCycle.ts';
-import { formatStorageName } from '../../model/formatStorageName.ts';
+import { STACK_NAMES, supportStatusOf } from '../../model/system/lifeCycle.ts';
+import { formatStorageName } from '../../model/storage/formatStorageName.ts';
 
 export const rule = defineRule({
   id: 'common/cluster-filesystem-not-on-target',

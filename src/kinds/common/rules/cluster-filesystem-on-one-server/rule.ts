@@ -1,9 +1,9 @@
 import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { isFloating } from '../../model/dataMount.ts';
+import { isFloating } from '../../model/storage/dataMount.ts';
 import { isClusterFilesystem } from '../../model/elements/filesystem.ts';
 import { Filesystem, Mount } from '../../model/elements/index.ts';
-import { formatStorageName } from '../../model/formatStorageName.ts';
+import { formatStorageName } from '../../model/storage/formatStorageName.ts';
 
 export const rule = defineRule({
   id: 'common/cluster-filesystem-on-one-server',

@@ -2,8 +2,8 @@ import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { isClusterFilesystem } from '../../model/elements/filesystem.ts';
 import { Filesystem, Mount } from '../../model/elements/index.ts';
-import { storedData } from '../../model/storedData.ts';
-import { formatStorageName } from '../../model/formatStorageName.ts';
+import { storedData } from '../../model/storage/storedData.ts';
+import { formatStorageName } from '../../model/storage/formatStorageName.ts';
 
 export const rule = defineRule({
   id: 'common/cluster-filesystem-under-mail',

@@ -2,7 +2,7 @@ import { isPlainPath } from '#core/model/isPlainPath.ts';
 import { reportMalformed } from '#core/rules/reportMalformed.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Service } from '../../model/elements/index.ts';
-import { isStateless } from '../../model/workload.ts';
+import { isStateless } from '../../model/presets/workload.ts';
 
 export const rule = defineRule({
   id: 'common/data-path-malformed',

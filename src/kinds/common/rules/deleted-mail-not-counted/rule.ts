@@ -1,6 +1,6 @@
 import { defineRule } from '#core/rules/rule.ts';
-import { formatBytes } from '../../model/formatBytes.ts';
-import { storedData } from '../../model/storedData.ts';
+import { formatBytes } from '../../model/values/formatBytes.ts';
+import { storedData } from '../../model/storage/storedData.ts';
 import { MAX_USAGE_SHARE } from '../quotas-exceed-storage/rule.ts';
 
 /** The fraction of the storage above which mail quotas leave too little room for retained deleted mail; a rule of thumb. */

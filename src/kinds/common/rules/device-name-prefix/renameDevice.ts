@@ -4,7 +4,7 @@ import type { ElementBase } from '#core/model/element.ts';
 import type { Fix, Violation } from '#core/rules/rule.ts';
 import type { PathContext } from '#core/storage/offer.ts';
 import { Filesystem, type Mount } from '../../model/elements/index.ts';
-import { logicalVolumesOn } from '../../model/logicalVolumes.ts';
+import { logicalVolumesOn } from '../../model/storage/logicalVolumes.ts';
 import { mountedDeviceOf } from './mountedDeviceOf.ts';
 
 /** The fields by which the storage of other kinds names its device. */

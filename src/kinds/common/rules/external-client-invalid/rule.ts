@@ -1,8 +1,8 @@
 import { defineRule } from '#core/rules/rule.ts';
 import { isA } from '#core/model/element.ts';
 import { Box } from '#kinds/common/model/elements/index.ts';
-import { isClientEntry, storageServing } from '#kinds/common/model/externalClients.ts';
-import type { ServingStorage } from '#kinds/common/model/externalClients.ts';
+import { isClientEntry, storageServing } from '#kinds/common/model/storage/externalClients.ts';
+import type { ServingStorage } from '#kinds/common/model/storage/externalClients.ts';
 import { quoteValue } from '#core/rules/explainNotation.ts';
 
 export const rule = defineRule({

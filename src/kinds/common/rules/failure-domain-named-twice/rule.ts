@@ -1,7 +1,7 @@
 import { patchElement } from '#core/edits/edit.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import type { DomainDependent } from '../../edits/failureDomains.ts';
+import type { DomainDependent } from '../../edits/servers/failureDomains.ts';
 
 export const rule = defineRule({
   id: 'common/failure-domain-named-twice',

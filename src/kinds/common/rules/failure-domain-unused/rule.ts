@@ -1,6 +1,6 @@
 import { defineRule } from '#core/rules/rule.ts';
 import { FailureDomain } from '../../model/elements/index.ts';
-import { dependentsOf } from '../../model/failureDomains.ts';
+import { dependentsOf } from '../../model/servers/failureDomains.ts';
 
 export const rule = defineRule({
   id: 'common/failure-domain-unused',

@@ -2,7 +2,7 @@ import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { isClusterFilesystem } from '../../model/elements/filesystem.ts';
 import { Filesystem, Mount } from '../../model/elements/index.ts';
-import { formatStorageName } from '../../model/formatStorageName.ts';
+import { formatStorageName } from '../../model/storage/formatStorageName.ts';
 import { runsOnOneServer } from '../runsOnOneServer.ts';
 
 export const rule = defineRule({

@@ -1,10 +1,10 @@
 import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { candidateServersOf, isFloating } from '../../model/dataMount.ts';
+import { candidateServersOf, isFloating } from '../../model/storage/dataMount.ts';
 import { isClusterFilesystem } from '../../model/elements/filesystem.ts';
 import { Filesystem, Mount } from '../../model/elements/index.ts';
 import { offerSameServers } from '../offerSameServers.ts';
-import { formatStorageName } from '../../model/formatStorageName.ts';
+import { formatStorageName } from '../../model/storage/formatStorageName.ts';
 
 export const rule = defineRule({
   id: 'common/filesystem-moves-apart',

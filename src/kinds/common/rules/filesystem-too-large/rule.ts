@@ -2,7 +2,7 @@ import { printSize } from '#core/model/size.ts';
 import { formatName, formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Filesystem } from '../../model/elements/index.ts';
-import { servicesOn } from '../../model/servicesOn.ts';
+import { servicesOn } from '../../model/services/servicesOn.ts';
 
 export const rule = defineRule({
   id: 'common/filesystem-too-large',

@@ -1,6 +1,6 @@
 import { defineRule } from '#core/rules/rule.ts';
 import { Filesystem } from '../../model/elements/index.ts';
-import { formatStorageName } from '../../model/formatStorageName.ts';
+import { formatStorageName } from '../../model/storage/formatStorageName.ts';
 
 export const rule = defineRule({
   id: 'common/gfs2-read-only-on-target',

@@ -2,8 +2,8 @@ import { TARGET_OS } from '#core/model/design.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Filesystem, Mount } from '../../model/elements/index.ts';
-import { volumeGroupOn } from '../../model/volumeGroups.ts';
-import { formatStorageName } from '../../model/formatStorageName.ts';
+import { volumeGroupOn } from '../../model/storage/volumeGroups.ts';
+import { formatStorageName } from '../../model/storage/formatStorageName.ts';
 
 export const rule = defineRule({
   id: 'common/gfs2-without-volume-group',

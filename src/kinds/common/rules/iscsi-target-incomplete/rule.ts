@@ -1,9 +1,9 @@
 import { defineRule } from '#core/rules/rule.ts';
-import { addressGestures } from '../../edits/addressGestures.ts';
+import { addressGestures } from '../../edits/networks/addressGestures.ts';
 import { Service } from '../../model/elements/index.ts';
-import { isIscsiTarget, portalAddressesOf } from '../../model/iscsiTarget.ts';
-import { rawStorageOf } from '../../model/rawVolumes.ts';
-import { workloadOf } from '../../model/workload.ts';
+import { isIscsiTarget, portalAddressesOf } from '../../model/services/iscsiTarget.ts';
+import { rawStorageOf } from '../../model/storage/rawVolumes.ts';
+import { workloadOf } from '../../model/presets/workload.ts';
 
 export const rule = defineRule({
   id: 'common/iscsi-target-incomplete',

@@ -1,7 +1,7 @@
 import { defineRule } from '#core/rules/rule.ts';
 import { Service } from '../../model/elements/index.ts';
-import { isIscsiTarget } from '../../model/iscsiTarget.ts';
-import { workloadOf } from '../../model/workload.ts';
+import { isIscsiTarget } from '../../model/services/iscsiTarget.ts';
+import { workloadOf } from '../../model/presets/workload.ts';
 
 export const rule = defineRule({
   id: 'common/iscsi-target-open',

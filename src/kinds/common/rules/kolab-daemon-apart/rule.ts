@@ -1,9 +1,9 @@
 import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { candidateServersOf } from '../../model/dataMount.ts';
+import { candidateServersOf } from '../../model/storage/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
-import { KOLAB_PARTNERS } from '../../model/kolabPresets.ts';
-import { staysWith } from '../../model/staysWith.ts';
+import { KOLAB_PARTNERS } from '../../model/presets/kolabPresets.ts';
+import { staysWith } from '../../model/services/staysWith.ts';
 
 export const rule = defineRule({
   id: 'common/kolab-daemon-apart',

@@ -1,7 +1,7 @@
 import { reportMalformed } from '#core/rules/reportMalformed.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Service } from '../../model/elements/index.ts';
-import { serviceTexts } from '../../model/serviceTexts.ts';
+import { serviceTexts } from '../../model/services/serviceTexts.ts';
 
 export const rule = defineRule({
   id: 'common/ldap-instance-name-malformed',

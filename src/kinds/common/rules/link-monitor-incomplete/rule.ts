@@ -2,8 +2,8 @@ import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import { reportMalformed } from '#core/rules/reportMalformed.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { FloatingAddress } from '../../model/floatingAddresses.ts';
-import { commonInterface, linksUnder } from '../../model/links.ts';
+import { FloatingAddress } from '../../model/services/floatingAddresses.ts';
+import { commonInterface, linksUnder } from '../../model/links/links.ts';
 
 export const rule = defineRule({
   id: 'common/link-monitor-incomplete',

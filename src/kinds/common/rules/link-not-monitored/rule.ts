@@ -3,8 +3,8 @@ import { fieldValue } from '#core/model/fieldValue.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { FloatingAddress } from '../../model/floatingAddresses.ts';
-import { commonInterface, linksUnder, serversOfAddress } from '../../model/links.ts';
+import { FloatingAddress } from '../../model/services/floatingAddresses.ts';
+import { commonInterface, linksUnder, serversOfAddress } from '../../model/links/links.ts';
 
 export const rule = defineRule({
   id: 'common/link-not-monitored',

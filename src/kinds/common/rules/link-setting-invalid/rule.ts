@@ -2,7 +2,7 @@ import { formatName } from '#core/rules/formatNames.ts';
 import { reportMalformed } from '#core/rules/reportMalformed.ts';
 import { defineRule, type Violation } from '#core/rules/rule.ts';
 import { Address, FailureDomain } from '../../model/elements/index.ts';
-import { isBonded, isInterfaceName } from '../../model/links.ts';
+import { isBonded, isInterfaceName } from '../../model/links/links.ts';
 
 export const rule = defineRule({
   id: 'common/link-setting-invalid',

@@ -2,10 +2,10 @@ import type { ManagedResource } from '#core/resources/managedResource.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import { defineRule, type RuleContext, type Violation } from '#core/rules/rule.ts';
-import { candidateServersOf, dataMountOf, isFloating } from '../../model/dataMount.ts';
+import { candidateServersOf, dataMountOf, isFloating } from '../../model/storage/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
-import { migratesLive, rawStorageOf } from '../../model/rawVolumes.ts';
-import { serviceResourceId } from '../../model/serviceGroups.ts';
+import { migratesLive, rawStorageOf } from '../../model/storage/rawVolumes.ts';
+import { serviceResourceId } from '../../model/services/serviceGroups.ts';
 
 export const rule = defineRule({
   id: 'common/live-migration-impossible',

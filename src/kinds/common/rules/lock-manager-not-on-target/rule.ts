@@ -1,9 +1,9 @@
 import { TARGET_OS } from '#core/model/design.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Service } from '../../model/elements/index.ts';
-import { supportStatusOf } from '../../model/lifeCycle.ts';
-import { migratesLive, rawStorageOf } from '../../model/rawVolumes.ts';
-import { volumeGroupOn } from '../../model/volumeGroups.ts';
+import { supportStatusOf } from '../../model/system/lifeCycle.ts';
+import { migratesLive, rawStorageOf } from '../../model/storage/rawVolumes.ts';
+import { volumeGroupOn } from '../../model/storage/volumeGroups.ts';
 
 export const rule = defineRule({
   id: 'common/lock-manager-not-on-target',

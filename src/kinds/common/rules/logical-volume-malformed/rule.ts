@@ -2,7 +2,7 @@ import { isA } from '#core/model/element.ts';
 import { quoteValue } from '#core/rules/explainNotation.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Filesystem, Service } from '../../model/elements/index.ts';
-import { isLogicalVolumeName, logicalVolumesOf } from '../../model/logicalVolumes.ts';
+import { isLogicalVolumeName, logicalVolumesOf } from '../../model/storage/logicalVolumes.ts';
 import { FILESYSTEM_VOLUME, RAW_VOLUMES } from '../../model/claims.ts';
 import { findConflicts } from '#core/claims/findConflicts.ts';
 

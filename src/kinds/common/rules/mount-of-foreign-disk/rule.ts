@@ -1,7 +1,7 @@
 import { isA } from '#core/model/element.ts';
 import { formatNames, formatQualifiedName } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { candidateServersOf } from '../../model/dataMount.ts';
+import { candidateServersOf } from '../../model/storage/dataMount.ts';
 import { Disk, Filesystem, Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({

@@ -1,7 +1,7 @@
 import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Server } from '../../model/elements/index.ts';
-import { groupServices } from '../../model/serviceGroups.ts';
+import { groupServices } from '../../model/services/serviceGroups.ts';
 
 export const rule = defineRule({
   id: 'common/name-service-inside-cluster',

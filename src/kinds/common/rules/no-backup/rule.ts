@@ -1,6 +1,6 @@
 import { formatQualifiedName } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { isBackedUp } from '../../model/backups.ts';
+import { isBackedUp } from '../../model/storage/backups.ts';
 import { Mount } from '../../model/elements/index.ts';
 
 export const rule = defineRule({

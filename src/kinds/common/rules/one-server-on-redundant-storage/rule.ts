@@ -4,10 +4,10 @@ import { managerOn } from '#core/resources/managerOn.ts';
 import { byName, formatNames } from '#core/rules/formatNames.ts';
 import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { defineRule, type Gesture, type RuleContext } from '#core/rules/rule.ts';
-import { clusterPeersOf } from '../../edits/failoverServers.ts';
-import { candidateServersOf, dataMountOf } from '../../model/dataMount.ts';
+import { clusterPeersOf } from '../../edits/servers/failoverServers.ts';
+import { candidateServersOf, dataMountOf } from '../../model/storage/dataMount.ts';
 import { Disk, Filesystem, Mount, Server, Service } from '../../model/elements/index.ts';
-import { presetOf } from '../../model/servicePresets.ts';
+import { presetOf } from '../../model/presets/servicePresets.ts';
 
 export const rule = defineRule({
   id: 'common/one-server-on-redundant-storage',

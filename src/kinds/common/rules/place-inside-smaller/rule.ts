@@ -1,7 +1,7 @@
 import { patchElement } from '#core/edits/edit.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Site } from '../../model/elements/index.ts';
-import { LOCATION_RANK } from '../../model/failureDomains.ts';
+import { LOCATION_RANK } from '../../model/servers/failureDomains.ts';
 
 export const rule = defineRule({
   id: 'common/place-inside-smaller',

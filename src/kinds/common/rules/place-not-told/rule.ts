@@ -3,7 +3,7 @@ import { formatNames } from '#core/rules/formatNames.ts';
 import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Address, Disk, Mount, Server, Service } from '../../model/elements/index.ts';
-import { LOCATION_RANK, placeOf, locationsOf } from '../../model/failureDomains.ts';
+import { LOCATION_RANK, placeOf, locationsOf } from '../../model/servers/failureDomains.ts';
 
 export const rule = defineRule({
   id: 'common/place-not-told',

@@ -3,7 +3,7 @@ import type { ElementId } from '#core/model/element.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
 import { defineRule, type RuleContext } from '#core/rules/rule.ts';
 import { Service } from '../../model/elements/index.ts';
-import { isCloned, relationsOf, type ServiceRelation } from '../../model/servicePlacement.ts';
+import { isCloned, relationsOf, type ServiceRelation } from '../../model/services/servicePlacement.ts';
 import { activeHosts } from '../../simulation/currentHost.ts';
 
 const WORDS = { with: 'run together with', apart: 'stay apart from', after: 'start after' } as const;

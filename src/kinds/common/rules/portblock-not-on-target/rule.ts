@@ -1,9 +1,9 @@
 import { patchElement } from '#core/edits/edit.ts';
 import { TARGET_OS } from '#core/model/design.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { hasBrokenPortblock } from '../../model/agentFaults.ts';
+import { hasBrokenPortblock } from '../../model/system/agentFaults.ts';
 import { Service } from '../../model/elements/index.ts';
-import { isIscsiTarget } from '../../model/iscsiTarget.ts';
+import { isIscsiTarget } from '../../model/services/iscsiTarget.ts';
 
 export const rule = defineRule({
   id: 'common/portblock-not-on-target',

@@ -1,6 +1,6 @@
 import { defineRule } from '#core/rules/rule.ts';
 import { Site, Standby } from '#kinds/common/model/elements/index.ts';
-import { belongsToEnd, machinesOf } from '#kinds/common/model/standbys.ts';
+import { belongsToEnd, machinesOf } from '#kinds/common/model/services/standbys.ts';
 import { isA } from '#core/model/element.ts';
 import { subjectsOf } from '#kinds/common/simulation/availability.ts';
 import { isDown } from '../singlePoints.ts';

@@ -1,7 +1,7 @@
 import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { formatBytes } from '../../model/formatBytes.ts';
-import { storedData } from '../../model/storedData.ts';
+import { formatBytes } from '../../model/values/formatBytes.ts';
+import { storedData } from '../../model/storage/storedData.ts';
 
 /** The fraction of the storage that quotas may use. Above it, there is no headroom for deleted mail, indexes and growth. */
 export const MAX_USAGE_SHARE = 0.8;

@@ -1,8 +1,8 @@
 import { formatAllNames, formatName } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { candidateServersOf } from '../../model/dataMount.ts';
+import { candidateServersOf } from '../../model/storage/dataMount.ts';
 import { Disk, Service } from '../../model/elements/index.ts';
-import { rawStorageOf } from '../../model/rawVolumes.ts';
+import { rawStorageOf } from '../../model/storage/rawVolumes.ts';
 
 export const rule = defineRule({
   id: 'common/raw-volume-inaccessible',

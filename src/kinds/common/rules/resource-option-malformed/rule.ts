@@ -4,7 +4,7 @@ import { quoteValue } from '#core/rules/explainNotation.ts';
 import { defineRule, type Violation } from '#core/rules/rule.ts';
 import { isCrmshWord } from '#formats/pacemaker/quoteCrmsh.ts';
 import { Mount, Service } from '../../model/elements/index.ts';
-import { FloatingAddress } from '../../model/floatingAddresses.ts';
+import { FloatingAddress } from '../../model/services/floatingAddresses.ts';
 
 export const rule = defineRule<FloatingAddress | Mount | Service>({
   id: 'common/resource-option-malformed',

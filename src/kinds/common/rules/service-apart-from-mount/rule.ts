@@ -2,7 +2,7 @@ import { patchElement, type Edit } from '#core/edits/edit.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { dataMountOf } from '../../model/dataMount.ts';
+import { dataMountOf } from '../../model/storage/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
 
 export const rule = defineRule({

@@ -1,9 +1,9 @@
 import { patchElement } from '#core/edits/edit.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { candidateServersOf } from '../../model/dataMount.ts';
+import { candidateServersOf } from '../../model/storage/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
-import { groupOf } from '../../model/serviceGroups.ts';
+import { groupOf } from '../../model/services/serviceGroups.ts';
 
 export const rule = defineRule({
   id: 'common/service-lacks-standby',

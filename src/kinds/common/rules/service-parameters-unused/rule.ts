@@ -1,6 +1,6 @@
 import { defineRule } from '#core/rules/rule.ts';
 import { Service } from '../../model/elements/index.ts';
-import { workloadOf } from '../../model/workload.ts';
+import { workloadOf } from '../../model/presets/workload.ts';
 
 export const rule = defineRule({
   id: 'common/service-parameters-unused',

@@ -2,9 +2,9 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isPlainPath } from '#core/model/isPlainPath.ts';
 import { reportMalformed } from '#core/rules/reportMalformed.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { candidateServersOf, isBelow } from '../../model/dataMount.ts';
+import { candidateServersOf, isBelow } from '../../model/storage/dataMount.ts';
 import { Mount, Service } from '../../model/elements/index.ts';
-import { serviceTexts } from '../../model/serviceTexts.ts';
+import { serviceTexts } from '../../model/services/serviceTexts.ts';
 
 export const rule = defineRule({
   id: 'common/service-setting-malformed',

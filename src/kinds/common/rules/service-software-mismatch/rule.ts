@@ -1,10 +1,10 @@
 import { patchElement } from '#core/edits/edit.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { candidateServersOf } from '../../model/dataMount.ts';
+import { candidateServersOf } from '../../model/storage/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
 import { findConflictingService } from '../../model/findConflictingService.ts';
-import { presetOf, SERVICE_ROLES } from '../../model/servicePresets.ts';
-import { workloadOf } from '../../model/workload.ts';
+import { presetOf, SERVICE_ROLES } from '../../model/presets/servicePresets.ts';
+import { workloadOf } from '../../model/presets/workload.ts';
 
 /** Common software that has no preset. */
 const OTHER = /\b(redis|mongodb|oracle|openldap|exim|sendmail|tomcat|rabbitmq)/i;

@@ -1,8 +1,8 @@
 import { patchElement } from '#core/edits/edit.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Service } from '../../model/elements/index.ts';
-import { presetOf } from '../../model/servicePresets.ts';
-import { workloadOf } from '../../model/workload.ts';
+import { presetOf } from '../../model/presets/servicePresets.ts';
+import { workloadOf } from '../../model/presets/workload.ts';
 
 export const rule = defineRule({
   id: 'common/service-unit-without-directories',

@@ -1,14 +1,14 @@
 import { buildEdit } from '#core/edits/editBuilder.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import { defineRule, type RuleContext, type Violation } from '#core/rules/rule.ts';
-import { addDisk } from '../../edits/disks.ts';
-import { addMount, ensureFilesystem } from '../../edits/mounts.ts';
-import { putIntoMount } from '../../edits/services.ts';
-import { dataMountOf, isFloating } from '../../model/dataMount.ts';
-import { tiersOf } from '../../model/dependencies.ts';
+import { addDisk } from '../../edits/storage/disks.ts';
+import { addMount, ensureFilesystem } from '../../edits/storage/mounts.ts';
+import { putIntoMount } from '../../edits/services/services.ts';
+import { dataMountOf, isFloating } from '../../model/storage/dataMount.ts';
+import { tiersOf } from '../../model/services/dependencies.ts';
 import { Disk, Mount, Service } from '../../model/elements/index.ts';
-import { presetOf } from '../../model/servicePresets.ts';
-import { isStateless } from '../../model/workload.ts';
+import { presetOf } from '../../model/presets/servicePresets.ts';
+import { isStateless } from '../../model/presets/workload.ts';
 import { mayMoveWithoutData } from '../mayMoveWithoutData.ts';
 import { moveDataToMount } from '../moveDataToMount.ts';
 

@@ -4,9 +4,9 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule, type GroupState } from '#core/rules/rule.ts';
 import { memoizeSteps, runSteps, type Steps } from '#core/steps.ts';
-import { lossCause } from '../../model/causes.ts';
+import { lossCause } from '../../model/servers/causes.ts';
 import { Site } from '../../model/elements/index.ts';
-import { locationsOf } from '../../model/failureDomains.ts';
+import { locationsOf } from '../../model/servers/failureDomains.ts';
 import { subjectsOf } from '../../simulation/availability.ts';
 import { isDown, redundantTiers } from '../singlePoints.ts';
 

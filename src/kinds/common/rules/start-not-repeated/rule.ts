@@ -1,7 +1,7 @@
 import { patchElement } from '#core/edits/edit.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Service } from '../../model/elements/index.ts';
-import { staleLocksOf } from '../../model/staleLocks.ts';
+import { staleLocksOf } from '../../model/services/staleLocks.ts';
 
 export const rule = defineRule({
   id: 'common/start-not-repeated',

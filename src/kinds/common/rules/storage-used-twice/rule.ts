@@ -4,7 +4,7 @@ import { formatNames, formatQualifiedName } from '#core/rules/formatNames.ts';
 import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Filesystem, Mount, Service } from '../../model/elements/index.ts';
-import { volumeGroupOn } from '../../model/volumeGroups.ts';
+import { volumeGroupOn } from '../../model/storage/volumeGroups.ts';
 
 export const rule = defineRule({
   id: 'common/storage-used-twice',

@@ -1,5 +1,5 @@
 import { defineRule } from '#core/rules/rule.ts';
-import { membersOf, neededMembers } from '../../model/dependencies.ts';
+import { membersOf, neededMembers } from '../../model/services/dependencies.ts';
 import { Tier } from '../../model/elements/index.ts';
 
 export const rule = defineRule({

@@ -1,7 +1,7 @@
 import { defineRule } from '#core/rules/rule.ts';
 import { Filesystem } from '../../model/elements/index.ts';
-import { storedData } from '../../model/storedData.ts';
-import { formatStorageName } from '../../model/formatStorageName.ts';
+import { storedData } from '../../model/storage/storedData.ts';
+import { formatStorageName } from '../../model/storage/formatStorageName.ts';
 
 const TIB = 1024 ** 4;
 

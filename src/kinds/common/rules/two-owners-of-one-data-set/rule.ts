@@ -1,6 +1,6 @@
 import { defineRule } from '#core/rules/rule.ts';
-import { dataMountOf } from '../../model/dataMount.ts';
-import { MAX_OWNERS_NAMED, ownersOf } from '../../model/dataOwners.ts';
+import { dataMountOf } from '../../model/storage/dataMount.ts';
+import { MAX_OWNERS_NAMED, ownersOf } from '../../model/services/dataOwners.ts';
 import { Service } from '../../model/elements/index.ts';
 import { runsOnOneServer } from '../runsOnOneServer.ts';
 

@@ -1,7 +1,7 @@
 import { printSize } from '#core/model/size.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { logicalVolumesOn } from '../../model/logicalVolumes.ts';
-import { volumeGroupOn } from '../../model/volumeGroups.ts';
+import { logicalVolumesOn } from '../../model/storage/logicalVolumes.ts';
+import { volumeGroupOn } from '../../model/storage/volumeGroups.ts';
 
 /** The default LVM extent size, in bytes. The metadata takes the space of one extent. */
 const EXTENT = 4 * 1024 ** 2;

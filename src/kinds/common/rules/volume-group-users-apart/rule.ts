@@ -1,11 +1,11 @@
 import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { isClusterMount, isFloating } from '../../model/dataMount.ts';
-import { logicalVolumesOn } from '../../model/logicalVolumes.ts';
-import { mountsOf } from '../../model/mountsOf.ts';
-import { storageUsersOf } from '../../model/rawVolumes.ts';
-import { groupOf } from '../../model/serviceGroups.ts';
-import { volumeGroupOn, volumeGroupUse } from '../../model/volumeGroups.ts';
+import { isClusterMount, isFloating } from '../../model/storage/dataMount.ts';
+import { logicalVolumesOn } from '../../model/storage/logicalVolumes.ts';
+import { mountsOf } from '../../model/storage/mountsOf.ts';
+import { storageUsersOf } from '../../model/storage/rawVolumes.ts';
+import { groupOf } from '../../model/services/serviceGroups.ts';
+import { volumeGroupOn, volumeGroupUse } from '../../model/storage/volumeGroups.ts';
 import { offerSameServers } from '../offerSameServers.ts';
 
 export const rule = defineRule({

@@ -1,0 +1,150 @@
+import { patchElement } from '#core/edits/edit.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
+import { isA, type ElementId } from '#core/model/element.ts';
+import { isPlainPath } from '#core/model/isPlainPath.ts';
+import { parseSize, printSize } from '#core/model/size.ts';
+import { parseSubnet } from '#core/network/subnet.ts';
+import { fail, succeed } from '#core/result.ts';
+import type { HostCell, HostColumn, AddableColumn, CellCodec } from '#kinds/contract/hostCell.ts';
+import { Subnet, Address, Disk, Network, Server } from '../../model/elements/index.ts';
+import { addDisk } from '../storage/disks.ts';
+import {
+  addressParts,
+  COLUMN_RANK,
+  hostNameCell,
+  hostRow,
+  networkColumn,
+  HOST_NAME_COLUMN,
+  numberedColumn,
+} from './hostTableParts.ts';
+import { LOCATION_COLUMNS, locationCells } from './locationCells.ts';
+import { isDefaultAddress, isDefaultSubnet, assignAddress, joinNetwork } from '../networks/networks.ts';
+import { subnetsOfNetwork } from '../../model/servers/subnets.ts';
+import { subnetOf } from '../../model/links/subnetOf.ts';
+
+/** Matches the default hostnames that any kind gives to new servers. */
+const DEFAULT_HOST_NAME = /^(alice|bob|charlie|witness|gluster\d+|(server|witness|gluster)-\d+)$/;
+
+const DISK_COLUMNS: Readonly<Record<Disk['purpose'], HostColumn>> = {
+  data: {
+    key: 'data-disk',
+    title: 'Data disk',
+    rank: COLUMN_RANK.device,
+    aliases: ['Disk', 'Device', 'Data device', 'Brick', 'Brick device', 'Brick disk', 'DRBD disk', 'Backing device'],
+  },
+  os: { key: 'os-disk', title: 'OS disk', rank: COLUMN_RANK.informational, aliases: ['System disk'] },
+};
+
+const SIZE_COLUMN: HostColumn = {
+  key: 'size',
+  title: 'Data size',
+  rank: COLUMN_RANK.size,
+  aliases: ['Size', 'Disk size', 'Data disk size', 'Brick size', 'Capacity'],
+};
+
+/** The most data disks per server that a spreadsheet can add. */
+const MAX_DISKS = 12;
+
+/** The columns that a spreadsheet can fill for any server. A network that the design lacks is added. */
+export function addableColumns(index: DesignIndex): readonly AddableColumn[] {
+  const networks = index.all(Network);
+  const lacking = (['client', 'replication', 'cluster', 'storage', 'management'] as const).filter((one) =>
+    networks.every(({ purpose }) => purpose !== one),
+  );
+  const diskColumns = (number: number): AddableColumn[] =>
+    [DISK_COLUMNS.data, SIZE_COLUMN].map((column) => ({
+      ...numberedColumn(column, number),
+      add: (builder, serverId) => {
+        while (dataDisksOf(serverId, builder.index).length < number) addDisk(builder, serverId, 'data');
+      },
+    }));
+  return [
+    ...[HOST_NAME_COLUMN, ...Object.values(LOCATION_COLUMNS), DISK_COLUMNS.os].map((column) => ({
+      ...column,
+      add: () => undefined,
+    })),
+    ...networks.map((network): AddableColumn => ({
+      ...networkColumn(network),
+      add: (builder, serverId) => assignAddress(builder, serverId, network.id),
+    })),
+    ...lacking.map((purpose): AddableColumn => ({
+      ...networkColumn({ id: `new ${purpose}`, name: purpose, purpose }),
+      add: (builder, serverId) => joinNetwork(builder, purpose, [serverId]).id,
+    })),
+    ...Array.from({ length: MAX_DISKS }, (_, at) => diskColumns(at + 1)).flat(),
+  ];
+}
+
+function dataDisksOf(serverId: ElementId, index: DesignIndex): readonly Disk[] {
+  return index.by(Disk, 'serverId', serverId).filter(({ purpose }) => purpose === 'data');
+}
+
+/** The host table's cells: the subnets, and the hostname, addresses, disks and location of each server. */
+export function hostCells(index: DesignIndex): readonly HostCell[] {
+  return [
+    ...index
+      .all(Network)
+      .flatMap((network) => subnetsOfNetwork(network, index).map((one) => subnetCell(one, network, index))),
+    ...index
+      .all(Server)
+      .flatMap((server) => [
+        hostNameCell(server, DEFAULT_HOST_NAME),
+        ...index.by(Address, 'serverId', server.id).map((address) => addressCell(address, server, index)),
+        ...index.by(Disk, 'serverId', server.id).map((disk) => diskCell(disk, server)),
+        ...dataDisksOf(server.id, index).map((disk) => sizeCell(disk, server)),
+        ...locationCells(server, index),
+      ]),
+  ];
+}
+
+function subnetCell(subnet: Network | Subnet, network: Network, index: DesignIndex): HostCell {
+  const place = isA(Subnet, subnet) ? (index.get(subnet.locationId) ?? subnet) : undefined;
+  return {
+    elementId: subnet.id,
+    field: 'cidr',
+    row: place
+      ? { key: `subnets ${place.id}`, title: `Subnet of ${place.name}`, rank: 2 }
+      : { key: 'subnets', title: 'Subnet', rank: 2 },
+    column: networkColumn(network),
+    syntax: {
+      expected: 'a subnet without host bits, such as 10.20.30.0/24',
+      test: (text) => parseSubnet(text) !== undefined,
+    },
+    network: { id: subnet.id, role: 'subnet' },
+    isDefault: isDefaultSubnet(subnet.cidr),
+  };
+}
+
+function addressCell(address: Address, server: Server, index: DesignIndex): HostCell {
+  return {
+    elementId: address.id,
+    field: 'ip',
+    row: hostRow(server),
+    ...addressParts(index, subnetOf(address, index)?.id, 'host'),
+    isDefault: isDefaultAddress(address.ip, index.all(Server).length),
+  };
+}
+
+function diskCell(disk: Disk, server: Server): HostCell {
+  return {
+    elementId: disk.id,
+    field: 'device',
+    row: hostRow(server),
+    column: DISK_COLUMNS[disk.purpose],
+    syntax: { expected: 'a device path under /dev', test: (text) => isPlainPath(text) && text.startsWith('/dev/') },
+    isDefault: /^\/dev\/vd[a-z]+$/.test(disk.device),
+  };
+}
+
+function sizeCell({ id }: Disk, server: Server): HostCell {
+  const syntax: CellCodec = {
+    read: ({ elements: { [id]: disk } }) => (isA(Disk, disk) && disk.size !== undefined ? printSize(disk.size) : ''),
+    write: (text) => {
+      const size = parseSize(text);
+      if (!size.ok) return size;
+      if (Disk.fields['size']?.safeParse(size.value).success !== true) return fail(`A disk cannot have ${text}.`);
+      return succeed((design) => patchElement(design, id, { size: size.value }));
+    },
+  };
+  return { elementId: id, field: 'size', row: hostRow(server), column: SIZE_COLUMN, syntax, isDefault: false };
+}

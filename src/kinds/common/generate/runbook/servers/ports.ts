@@ -1,0 +1,80 @@
+import type { OpenPort } from '#bundle/runbook/deployment.ts';
+import type { TargetOs } from '#core/model/design.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
+import type { ElementId } from '#core/model/element.ts';
+import { isIpAddress } from '#core/network/isIpAddress.ts';
+import { isInSubnet, parseSubnet } from '#core/network/subnet.ts';
+import { candidateServersOf } from '../../../model/storage/dataMount.ts';
+import { directUsersOf, membersOf, tiersOf } from '../../../model/services/dependencies.ts';
+import { Address, Network, Service } from '../../../model/elements/index.ts';
+import { floatingAddressesOf } from '../../../model/services/floatingAddresses.ts';
+import { parsePorts, type PortRange } from '../../../model/values/serviceFormats.ts';
+import { groupOf } from '../../../model/services/serviceGroups.ts';
+import { presetOf } from '../../../model/presets/servicePresets.ts';
+import { workloadOf } from '../../../model/presets/workload.ts';
+import { subnetsOfNetwork } from '#kinds/common/model/servers/subnets.ts';
+
+/** The valid ports of a service. */
+export function servicePorts(service: Service, targetOs: TargetOs): readonly PortRange[] {
+  return workloadOf(service, targetOs).ports.flatMap((text) => parsePorts(text) ?? []);
+}
+
+/**
+ * The ports of each service, on every server that it can fail over to. LDAP directories and databases are open to the servers of the services that
+ * call them, or of all services if the design specifies no callers. Some presets are also open to their client networks.
+ */
+export function ports(index: DesignIndex): readonly OpenPort[] {
+  const services = index.all(Service);
+  return services.flatMap((service): OpenPort[] => {
+    const homes = candidateServersOf(service);
+    const open = (hostId: ElementId, from: readonly string[]): OpenPort[] =>
+      servicePorts(service, index.design.targetOs).map(({ protocol, first, last }) => ({
+        hostId,
+        protocol,
+        ports: first === last ? String(first) : `${first}-${last}`,
+        from,
+        why: service.role.toUpperCase(),
+        elementIds: [service.id],
+      }));
+    if (presetOf(service).access === undefined) return homes.flatMap((hostId) => open(hostId, []));
+    const callers = callersOf(service, index).flatMap(candidateServersOf);
+    const clients = clientSubnets(service, index);
+    return homes.flatMap((hostId) => {
+      const from = [...new Set(callers)]
+        .filter((id) => id !== hostId)
+        .flatMap((id) => index.by(Address, 'serverId', id).map(({ ip }) => ip))
+        .filter((ip) => isIpAddress(ip) && !clients.some((subnet) => isInSubnet(ip, subnet)));
+      const sources = [...from, ...clients];
+      // A port without sources would be open to everyone.
+      return sources.length === 0 ? [] : open(hostId, sources);
+    });
+  });
+}
+
+/**
+ * The client networks in which a service has its own virtual IP address. An address that follows another service or a
+ * shared mount does not count.
+ */
+function clientSubnets(service: Service, index: DesignIndex): readonly string[] {
+  const { access } = presetOf(service);
+  const group = access === 'clients' || access === 'subnets' ? groupOf(service.id, index) : undefined;
+  if (!group) return [];
+  const subnets = floatingAddressesOf(group, index)
+    .filter(({ followsId }) => access === 'subnets' || followsId === service.id || group.services.length === 1)
+    .flatMap(({ networkId }) => index.find(Network, networkId) ?? [])
+    .filter(({ purpose }) => access === 'subnets' || purpose === 'client')
+    .flatMap((network) => subnetsOfNetwork(network, index))
+    .flatMap(({ cidr }) => (parseSubnet(cidr) ? cidr : []));
+  return [...new Set(subnets)];
+}
+
+function callersOf(service: Service, index: DesignIndex): readonly Service[] {
+  const services = index.all(Service);
+  const users = [service, ...tiersOf(service, index)].flatMap((one) => directUsersOf(one, index));
+  const callers = new Set(users.flatMap((user) => membersOf(user, index)));
+  const specified = services.filter((one) => callers.has(one));
+  const replicas = services.filter(({ id }) => tiersOf(service, index).some(({ memberIds }) => memberIds.includes(id)));
+  return specified.length > 0 || presetOf(service).access === 'subnets'
+    ? [...specified, ...replicas]
+    : services.filter(({ id }) => id !== service.id);
+}

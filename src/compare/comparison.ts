@@ -5,7 +5,8 @@ import type { SourceLine } from '#core/model/imported.ts';
 import type { Option } from '#core/model/optionList.ts';
 import type { ManagedResource, ResourceManager } from '#core/resources/managedResource.ts';
 import type { PathContext } from '#core/storage/offer.ts';
-import { PACEMAKER_CONFIGURATION, type Format } from '#import/config/formats.ts';
+import type { Format } from '#import/config/formats.ts';
+import { PACEMAKER_CONFIGURATION } from '#import/config/pacemakerFormats.ts';
 
 /** Stands for a value that the imported files do not specify. A text that contains it is not compared. */
 export const UNKNOWN = '\0';

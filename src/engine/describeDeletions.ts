@@ -2,11 +2,8 @@ import { changedElements } from '#core/model/changedElements.ts';
 import type { Design } from '#core/model/design.ts';
 import { isA, type ElementBase, type ElementCatalog } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
-import { joinNames } from '#core/rules/formatNames.ts';
+import { MAX_LISTED, joinNames } from '#core/rules/formatNames.ts';
 import { Arrow, Box } from '#kinds/common/index.ts';
-
-/** More elements of one type than this are counted instead of listed. */
-const MAX_NAMES = 6;
 
 /**
  * A sentence that names what an edit has deleted, apart from the elements that its label names. Boxes come first. Memberships are
@@ -26,7 +23,7 @@ export function describeDeletions(
     .toSorted((a, b) => Number(isBox(b)) - Number(isBox(a)) || a.order - b.order);
   const parts = [...groupBy(deleted, ({ type }) => type)].flatMap(([type, elements]) => {
     const noun = (catalog.get(type)?.label ?? type).replace(/^[A-Z](?=[a-z]+\b)/, (first) => first.toLowerCase());
-    const isListed = elements.length <= (isBox(elements[0]) ? MAX_NAMES : 1);
+    const isListed = elements.length <= (isBox(elements[0]) ? MAX_LISTED : 1);
     if (!isListed) return [`${elements.length} ${pluralOf(noun)}`];
     if (!isBox(elements[0])) return [`the ${noun} ${elements[0].name}`.trim()];
     return [...groupBy(elements, ({ name }) => name)].map(([name, { length }]) =>

@@ -10,8 +10,7 @@ import { printCib } from '#formats/pacemaker/printCib.ts';
 import { Service } from '#kinds/common/index.ts';
 import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
 import { unifiedDiff } from './unifiedDiff.ts';
-
-const MAX_NAMED = 8;
+import { MAX_LISTED } from '#core/rules/formatNames.ts';
 
 export interface HandedOver {
   readonly steps: readonly ChangeStep[];
@@ -47,7 +46,7 @@ export function handOver(steps: readonly ChangeStep[], context: ChangeContext): 
   const sentences = [
     `The plan does not cover the change of ${unknown.length > 1 ? 'steps' : 'step'} ${unknown.map((step) => steps.indexOf(step) + 1).join(', ')}.`,
     'The script only prepares the hosts concerned and tests your work. It changes nothing that runs on them.',
-    `At worst, ${services.length > 0 && services.length <= MAX_NAMED ? services.join(', ') : 'all their services'} will be unavailable until you have finished.`,
+    `At worst, ${services.length > 0 && services.length <= MAX_LISTED ? services.join(', ') : 'all their services'} will be unavailable until you have finished.`,
     ...(result.some((step, at) => step !== steps[at])
       ? ['If the target has unrelated changes, plan them separately.']
       : []),

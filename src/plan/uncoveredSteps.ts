@@ -16,6 +16,7 @@ import type { ChangeContext, ChangePart, ChangeSide, ElementChange, Procedure } 
 import { applyChanges, isImportedPart } from './applyChanges.ts';
 import { changedPaths, generateSide, newSteps } from './changeContext.ts';
 import { knownHostNames } from './unknownValues.ts';
+import { joinFirstNames } from '#core/rules/formatNames.ts';
 
 /** Each change that is tested for an effect on the hosts generates all files again. */
 const MAX_TESTED = 40;
@@ -26,8 +27,6 @@ const IN_GENERAL =
   'Unless the software can apply the change while it runs, stop what depends on it first, and start that again afterward. If a device comes to name other storage, copy the data in between.';
 
 const AFTER = 'Afterward, the change must be in effect on all these hosts, and each replica must be up to date.';
-
-const MAX_NAMED = 3;
 
 const UPGRADE =
   'The plan does not upgrade the hosts, and a rolling upgrade between two systems was never tested. Back up the data and plan for downtime: stop the services and the cluster on all hosts, upgrade each host as its distribution describes, and start the cluster again. A newer database or mail store may convert its data, so that a host with the older system can no longer take over.';
@@ -200,8 +199,8 @@ function titleOf(families: readonly Family[], context: ChangeContext): string {
     : families.some(([one]) => one.after)
       ? 'Change'
       : 'Remove';
-  const names = families.slice(0, MAX_NAMED).map(([one]) => nameOf(one, context));
-  return `${verb} by hand: ${names.join(', ')}${families.length > MAX_NAMED ? ` and ${families.length - MAX_NAMED} more` : ''}`;
+  const names = families.map(([one]) => nameOf(one, context));
+  return `${verb} by hand: ${joinFirstNames(names)}`;
 }
 
 function describeChange(change: ElementChange, context: ChangeContext): readonly string[] {

@@ -3,7 +3,10 @@ import type { ElementBase, ElementId } from '../model/element.ts';
 import { groupBy } from '../model/groupBy.ts';
 import { hasPlaceholder } from '../model/unknownFields.ts';
 
-const MAX_NAMES = 4;
+/** The most names in a sentence. */
+export const MAX_NAMES = 4;
+/** The most items in a list, such as the related elements of a finding. It also keeps checks linear. */
+export const MAX_LISTED = 12;
 
 /** Sorts elements by name, so that a message does not depend on their order or ids. */
 export function byName<T extends ElementBase>(elements: readonly T[]): T[] {
@@ -16,6 +19,11 @@ export function formatNames(elements: readonly (ElementBase | undefined)[], most
   const names = [...alike].map(([name, { length }]) => (length > 1 ? `${name} (${length} of that name)` : name));
   const more = [...alike.values()].slice(most).flat().length;
   return joinNames(more > 0 ? [...names.slice(0, most), `${more} more`] : names);
+}
+
+/** Joins the first names in order, and counts the rest: "a, b, c, d and 3 more". */
+export function joinFirstNames(names: readonly string[], most = MAX_NAMES): string {
+  return joinNames(names.length > most ? [...names.slice(0, most), `${names.length - most} more`] : names);
 }
 
 /** Joins all names in order: "alice", "alice and bob", "alice, bob and charlie". */

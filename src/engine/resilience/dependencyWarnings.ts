@@ -1,8 +1,6 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { formatName, formatNames } from '#core/rules/formatNames.ts';
+import { MAX_LISTED, formatName, formatNames } from '#core/rules/formatNames.ts';
 import { Arrow, Box, dependenciesOf, directUsersOf, isEntryPoint, Tier, tiersOf } from '#kinds/common/index.ts';
-
-const MAX_NAMES = 20;
 
 /** What the figures assume about tiers, and which boxes and arrows they leave out. */
 export function dependencyWarnings(index: DesignIndex): string[] {
@@ -20,12 +18,12 @@ export function dependencyWarnings(index: DesignIndex): string[] {
   return [
     ...(tiers.length > 0
       ? [
-          `Replication and load balancing within ${formatNames(tiers, MAX_NAMES)} are assumed. The bundle does not configure them.`,
+          `Replication and load balancing within ${formatNames(tiers, MAX_LISTED)} are assumed. The bundle does not configure them.`,
         ]
       : []),
     ...(uncounted.length > 0
       ? [
-          `Failures of ${formatNames(uncounted, MAX_NAMES)} are not counted in the downtime, because no availability is stated.`,
+          `Failures of ${formatNames(uncounted, MAX_LISTED)} are not counted in the downtime, because no availability is stated.`,
         ]
       : []),
     ...deadEnds.map(

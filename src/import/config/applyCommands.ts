@@ -23,7 +23,7 @@ import { emptyConfig } from '#formats/pacemaker/pacemakerConfig.ts';
 import { createCrmInterpreter } from '#formats/pacemaker/parseCrmsh.ts';
 import { createdBy, setsUpCluster } from './orderCommands.ts';
 import { COMMAND_FORMATS } from './programs.ts';
-import type { ConfigDocument } from './parsers.ts';
+import type { ConfigDocument } from './formats.ts';
 
 type PrintedCluster = ConfigDocument<'cib' | 'crmsh' | 'pcs'>;
 

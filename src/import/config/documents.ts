@@ -1,5 +1,5 @@
-import { PACEMAKER_FORMATS, type Format } from './formats.ts';
-import type { ConfigDocument } from './parsers.ts';
+import type { Format, ConfigDocument } from './formats.ts';
+import { PACEMAKER_FORMATS } from './pacemakerFormats.ts';
 
 /** A document and the machine that it comes from. */
 export type HostDocument<F extends Format = Format> = ConfigDocument<F> & {

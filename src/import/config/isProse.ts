@@ -1,4 +1,4 @@
-import type { SectionFormat } from './formats.ts';
+import { FORMATS, type SectionFormat } from './formats.ts';
 
 const COMMON_WORD =
   /(?:^|\s)(?:the|is|are|was|were|i|we|my|our|it|this|that|does|has|have|when|but|you|should|would|seems|looks)[,.:?!]?(?:\s|$)/i;
@@ -26,43 +26,6 @@ export function isPlainText(line: string): boolean {
   );
 }
 
-const ASSIGNMENT = /^(?:export\s+)?\w+=/;
-const NONE = /(?!)/;
-
-/**
- * What a line outside any braces must resemble to belong to a format. The patterns are wider than the grammars, so that a
- * statement with a mistake still reaches its parser and is refused.
- */
-const STATEMENTS: Readonly<Record<SectionFormat, RegExp>> = {
-  drbd: /[{}]|;\s*(?:#.*)?$|^(?:resource|include)\s+\S+\s*(?:#.*)?$|^(?:global|common|skip)\s*(?:#.*)?$/,
-  'drbd-status': /(?:^|\s)[a-z-]+:[\w[/]/,
-  'proc-drbd': /^(?:version|srcversion|GIT-hash|Transports|\d+:|ns:|\[[=>.]+\]|finish:|resync:|act_log:)/,
-  cib: NONE,
-  crmsh:
-    /^(?:(?:node|primitive|group|clone|ms|master|location|col+ocation|order|property|rsc_\w+|op_\w+|fencing_topology|bundle|tag|role|acl_\w+|user|alert|monitor|xml|schema|params|meta|op|operations|utilization|attributes|rule|delete|rename|modgroup|crm)(?:\s|$)|[a-z$][\w-]*(?:\s.*)?(?:=|\\$|\s(?:ocf|lsb|systemd|stonith|-?inf):))/,
-  pcs: /^[A-Z][\w -]*:|^No \w+ (?:defined|set)$/,
-  'crm-mon':
-    /^[*+=]|^[\w /()[\].-]+:(?:\s|$)|\(\w+:|^(?:\d+|No) .*(?:configured|resources)|\b(?:call|rc|status|exitreason|last-\w+(?:-change)?|queued|exec)=| on \S+ (?:returned '|could not be executed )|^\w+ of \S+ failed/,
-  'crm-mon-xml': NONE,
-  corosync: /[{}]|^[a-z_.]+:\s*\S+$/,
-  reactor: /^(?:[[\]{}"']|[\w.-]+\s*=)/,
-  'gluster-text':
-    /^[\w. -]+:|^(?:Gluster process|Task Status|There are no active|UUID\s|Brick |\/|<gfid:|-{10})|(?:Daemon|Server) on |\s[YN]\s+(?:N\/A|\d+)$|^\S{40,43}$|\s(?:Connected|Disconnected)$/,
-  'gluster-xml': NONE,
-  fstab: /^(?:\/|[A-Z]+=|\S+:\/|\S+\s+(?:\/|(?:none|swap)\s))/,
-  mount: /\son\s.*\stype\s/,
-  exports: /^["/]|\((?:r[ow]|a?sync|fsid|no_)/,
-  'multipath-conf': /[{}]/,
-  'multipath-list': /dm-\d|size=|policy=|prio=|\d:\d|#:#|^[|`\\][ _-]|^\[|\s\|\s/,
-  lsblk: /^(?:[{}[\]]|"\w)/,
-  hosts: /^[\da-f]*[.:][\da-f.:]+(?:%\S+)?(?:\s|$)/i,
-  addresses: /^(?:\d+:\s|inet6?\s|link\/|valid_lft\s|altname\s|[\da-f]*[.:][\da-f.:]+$)/i,
-  'os-release': ASSIGNMENT,
-  sbd: ASSIGNMENT,
-  'sbd-dump': /^(?:==|(?:Header version|UUID|Number of slots|Sector size|Timeout \(\w+\))\s*:)/,
-  initiator: ASSIGNMENT,
-};
-
 /** Whether a line between or after the statements of a format is other text, such as a question or a log message. */
 export function isProse(format: SectionFormat, line: string): boolean {
   const text = line.trim();
@@ -70,5 +33,5 @@ export function isProse(format: SectionFormat, line: string): boolean {
   const ends = text.length > 400 ? `${text.slice(0, 300)} ${text.slice(-100)}` : text;
   // Some states that gluster prints are sentences, such as "Peer is connected and Accepted".
   if (format === 'gluster-text' && /^Stat(?:e|us): /.test(text)) return false;
-  return !STATEMENTS[format].test(ends) || isSentence(text);
+  return !FORMATS[format].statement?.test(ends) || isSentence(text);
 }

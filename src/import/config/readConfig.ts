@@ -18,16 +18,16 @@ import { applyCommands } from './applyCommands.ts';
 import { countCitations, type Citations } from './citations.ts';
 import { cleanText } from './cleanText.ts';
 import { findExcerpt, isMessage } from './findExcerpt.ts';
-import { formatOfPath } from './formats.ts';
+import { formatOfPath, FORMATS, type ConfigDocument } from './formats.ts';
 import { reasonToSkip, type ConfigText } from './holdsConfig.ts';
 import { isPlainText } from './isProse.ts';
 import type { ReadFile } from './markLines.ts';
 import { orderCommands } from './orderCommands.ts';
-import { PARSERS, type ConfigDocument } from './parsers.ts';
 import { removeQuoting } from './removeQuoting.ts';
 import { removeSecrets } from './removeSecrets.ts';
 import { scanText, type ScannedText } from './scanText.ts';
 import type { DetectedSection } from './splitSections.ts';
+import { parseCrmMonText } from '#formats/pacemaker/parseCrmMon.ts';
 
 export interface ParsedConfig {
   readonly documents: readonly ConfigDocument[];
@@ -151,7 +151,7 @@ function parseSection(
   const isOfFile = format === 'crm-mon' && /\bpcs -f\b/.test(whole.lines[section.headingIndex ?? -1] ?? '');
   const content = isOfFile
     ? readStatusOfFile(section, reportTo(remarks))
-    : PARSERS[format]({ ...section, markUsed: (line) => void used.push(line) }, reportTo(remarks));
+    : FORMATS[format].parse({ ...section, markUsed: (line) => void used.push(line) }, reportTo(remarks));
   for (const line of used) marked.add(line);
   for (const one of remarks) report(one.at, one.message, one.kind, one.leftOut);
   // The line at which a whole configuration starts says nothing about its use.
@@ -165,7 +165,7 @@ function parseSection(
 function readStatusOfFile(section: Section, report: Report): ConfigDocument<'crm-mon'>['content'] {
   for (const { at } of contentLines(section))
     leaveOut(report, { at }, 'This is the status of a file, not of the running cluster.', 'detail');
-  const { at, mentionedNodes = [] } = PARSERS['crm-mon'](section, () => undefined);
+  const { at, mentionedNodes = [] } = parseCrmMonText(section, () => undefined);
   return { ...emptyConfig(at), mentionedNodes };
 }
 

@@ -3,8 +3,8 @@ import { isNo } from '#formats/pacemaker/cib.ts';
 import type { PacemakerConfig } from '#formats/pacemaker/pacemakerConfig.ts';
 import { bansOf } from '#formats/pacemaker/statusFaults.ts';
 import { leaveOut, settingOf, type Report } from '#formats/config/source.ts';
-import { PACEMAKER_CONFIGURATION, type Format } from './formats.ts';
-import type { ConfigDocument } from './parsers.ts';
+import type { Format, ConfigDocument } from './formats.ts';
+import { PACEMAKER_CONFIGURATION } from './pacemakerFormats.ts';
 
 const PACEMAKER_COMMAND = 'Add the output of cibadmin --query, pcs config or crm configure show.';
 const CLUSTER_STATUS = {

@@ -7,8 +7,8 @@ import { useShownState } from '../../state/useShownState.ts';
 import { testIds } from '../../ui/testIds.ts';
 import { outagesOf, type ServiceState } from '../simulation/serviceStates.ts';
 import type { Viewport } from './viewport.ts';
+import { joinFirstNames } from '#core/rules/formatNames.ts';
 
-const MAX_NAMED = 5;
 /** Each mark makes the diagram draw the tile of its element, also outside the view. */
 const MAX_MARKED = 100;
 
@@ -54,10 +54,10 @@ function OutageMark({ id, frame: { x, y, width, height } }: { readonly id: strin
   );
 }
 
-/** "Down: IMAP (split brain), Web". */
+/** "Down: IMAP (split brain) and Web". */
 function describeOutages(services: readonly ServiceState[]): string {
   const names = services
-    .slice(0, MAX_NAMED)
+
     .map(({ name, status }) => (status === 'unavailable' ? name : `${name} (${STATUS_LABELS[status]})`));
-  return `Down: ${names.join(', ')}${services.length > MAX_NAMED ? ` and ${services.length - MAX_NAMED} more` : ''}`;
+  return `Down: ${joinFirstNames(names)}`;
 }

@@ -1,6 +1,6 @@
 import { memo, useId } from 'react';
 import { groupBy } from '#core/model/groupBy.ts';
-import { joinNames } from '#core/rules/formatNames.ts';
+import { joinFirstNames } from '#core/rules/formatNames.ts';
 import { SourceLineText } from '../../components/SourceLineText.tsx';
 import { jumpToElement } from '../../commands/jumpToElement.ts';
 import { selectFinding } from '../../commands/stepFinding.ts';
@@ -71,10 +71,7 @@ export const FindingItem = memo(function FindingItem({
           />
           <span className="min-w-0">
             <span className={`font-semibold ${struck}`}>{finding.title}</span>
-            <span className="text-muted">
-              {' '}
-              · {joinNames(names.length > 4 ? [...names.slice(0, 3), `${names.length - 3} more`] : names)}
-            </span>
+            <span className="text-muted"> · {joinFirstNames(names)}</span>
           </span>
         </button>
         <div className="pr-1 pl-[calc(1rem+var(--spacing)*2)] @lg:col-span-2">

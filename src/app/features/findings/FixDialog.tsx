@@ -9,6 +9,7 @@ import { DialogActions } from '../../ui/DialogActions.tsx';
 import { SEVERITY } from '../../ui/severity.ts';
 import { testIds } from '../../ui/testIds.ts';
 import { applyFix } from './resolveFinding.ts';
+import { MAX_LISTED } from '#core/rules/formatNames.ts';
 
 /** Previews a fix: the fields and elements that it changes, and the findings that it resolves and introduces. */
 export function FixDialog({ plan, onClose }: { readonly plan: FixPlan; readonly onClose: () => void }) {
@@ -66,14 +67,12 @@ export function FixDialog({ plan, onClose }: { readonly plan: FixPlan; readonly 
   );
 }
 
-const MAX_NAMES = 12;
-
 export function FindingNames({ title, findings }: { readonly title: string; readonly findings: readonly Finding[] }) {
   return (
     <section>
       <Heading>{title}</Heading>
       <ul className="flex flex-col gap-1 text-sm">
-        {findings.slice(0, MAX_NAMES).map((finding, at) => {
+        {findings.slice(0, MAX_LISTED).map((finding, at) => {
           const { icon: Icon, one, text } = SEVERITY[finding.severity];
           return (
             <li key={`${finding.ruleId} ${finding.elementId} ${at}`} className="flex items-start gap-2">
@@ -85,7 +84,9 @@ export function FindingNames({ title, findings }: { readonly title: string; read
           );
         })}
       </ul>
-      {findings.length > MAX_NAMES && <p className="mt-1 text-sm text-muted">and {findings.length - MAX_NAMES} more</p>}
+      {findings.length > MAX_LISTED && (
+        <p className="mt-1 text-sm text-muted">and {findings.length - MAX_LISTED} more</p>
+      )}
     </section>
   );
 }

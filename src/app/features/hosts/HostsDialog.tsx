@@ -18,6 +18,7 @@ import { HostGrid } from './HostGrid.tsx';
 import { discardPendingChanges, enterChanges, usePendingChanges, planPending } from './pendingChanges.ts';
 import { PendingProblems, problemId } from './PendingProblems.tsx';
 import { useHostTable } from './useHostTable.ts';
+import { joinFirstNames } from '#core/rules/formatNames.ts';
 
 const EXAMPLE_HINT_ID = 'host-table-example';
 
@@ -169,9 +170,6 @@ export function HostsDialog({
   );
 }
 
-/** The most follow-up changes that the message lists. */
-const MAX_NAMED = 6;
-
 function Summary({
   unknownCount,
   examples,
@@ -184,8 +182,7 @@ function Summary({
   readonly otherCount: number;
   readonly followed: readonly TableCell[];
 }) {
-  const named = followed.slice(0, MAX_NAMED).map(({ row, value }) => `${row.title} to ${value}`);
-  const more = followed.length > MAX_NAMED ? `, and ${followed.length - MAX_NAMED} more` : '';
+  const named = followed.map(({ row, value }) => `${row.title} to ${value}`);
   // Reserve the height, so that the buttons do not move when clicking one commits the focused cell.
   return (
     <div role="status" className="min-h-16 text-sm">
@@ -202,10 +199,7 @@ function Summary({
         {otherCount > 0 ? ` in this table. The download dialog lists ${otherCount} more.` : '.'}
       </p>
       {followed.length > 0 && (
-        <p className="mt-1 rounded bg-info-soft px-1.5">
-          Also changed: {named.join(', ')}
-          {more}.
-        </p>
+        <p className="mt-1 rounded bg-info-soft px-1.5">Also changed: {joinFirstNames(named)}.</p>
       )}
     </div>
   );

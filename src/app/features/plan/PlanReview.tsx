@@ -7,8 +7,7 @@ import { engine } from '#engine/editorEngine.ts';
 import { PlanDiagram } from './PlanDiagram.tsx';
 import type { PackedPlan } from './planWorker.ts';
 import { StepItem } from './StepItem.tsx';
-
-const MAX_NAMES = 20;
+import { MAX_LISTED, joinFirstNames } from '#core/rules/formatNames.ts';
 
 /** The steps of a plan beside the diagram of its changes. `children` follow the steps. */
 export function PlanReview({
@@ -71,10 +70,7 @@ function Names({
         {icon}
         {term}
       </dt>
-      <dd className="break-words">
-        {names.slice(0, MAX_NAMES).join(', ')}
-        {names.length > MAX_NAMES && ` and ${names.length - MAX_NAMES} more`}
-      </dd>
+      <dd className="break-words">{joinFirstNames(names, MAX_LISTED)}</dd>
     </>
   );
 }

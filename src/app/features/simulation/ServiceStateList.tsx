@@ -4,8 +4,7 @@ import type { Analysis } from '#engine/createEngine.ts';
 import { select } from '../../state/store.ts';
 import { STATUS_TONES } from '../../ui/statusTones.ts';
 import { serviceStates } from './serviceStates.ts';
-
-const MAX_LISTED = 12;
+import { MAX_LISTED } from '#core/rules/formatNames.ts';
 
 /** The state of each service after the last event, worst first. A click selects the service. */
 export function ServiceStateList({ groups }: Pick<Analysis, 'groups'>) {

@@ -3,7 +3,7 @@ import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { placementOf } from '#core/model/simulationState.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
-import { joinNames } from '#core/rules/formatNames.ts';
+import { joinFirstNames } from '#core/rules/formatNames.ts';
 import type { Caveat } from '#core/simulation/caveat.ts';
 import { kindOf } from '#formats/pacemaker/agents.ts';
 import {
@@ -190,7 +190,7 @@ function placementDoubts(
   trialsByCib.set(merged, trials);
   const byId = new Map(cib.resources.map((one) => [one.id, one]));
   const doubt = (ids: readonly string[], describe: (names: string) => string): readonly Doubt[] => {
-    const names = joinNames(ids.length > MAX_NAMES ? [...ids.slice(0, MAX_NAMES), 'others'] : ids);
+    const names = joinFirstNames(ids);
     return ids.length === 0 ? [] : [{ message: describe(names), at: byId.get(ids[0] ?? '')?.at, resourceIds: ids }];
   };
   const cause =
@@ -210,5 +210,3 @@ function placementDoubts(
     ),
   ];
 }
-
-const MAX_NAMES = 4;

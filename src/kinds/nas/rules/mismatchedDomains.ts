@@ -1,11 +1,9 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { byName, formatNames } from '#core/rules/formatNames.ts';
+import { MAX_NAMES, byName, formatNames } from '#core/rules/formatNames.ts';
 import { Export } from '../model/elements.ts';
 import { nfsHostOf, type NfsHost } from '../model/nfsHosts.ts';
 import { nfsServersOn } from '../model/nfsServersOn.ts';
-
-const MAX_LISTED = 4;
 
 /** The NFS servers with conflicting NFSv4 domains that one server mounts or hosts. */
 export interface MismatchedDomains {
@@ -29,6 +27,6 @@ export function mismatchedDomains(serverId: ElementId, index: DesignIndex): Mism
   if (domains.size < 2) return undefined;
   const telling = new Set(hosts.map(({ id }) => id));
   const areNamesSent = exports.some(({ filerId, security }) => telling.has(filerId) && (security ?? 'sys') !== 'sys');
-  const names = [...domains].toSorted().slice(0, MAX_LISTED).join(', ');
+  const names = [...domains].toSorted().slice(0, MAX_NAMES).join(', ');
   return { hosts, areNamesSent, said: `${formatNames(hosts)}, whose domains differ (${names})` };
 }

@@ -10,7 +10,7 @@ import { kindOf } from '#formats/pacemaker/agents.ts';
 import { type Cib, type CibPrimitive } from '#formats/pacemaker/cib.ts';
 import { printCib } from '#formats/pacemaker/printCib.ts';
 import { primitivesOf } from '#formats/pacemaker/relations.ts';
-import { PACEMAKER_CONFIGURATION } from '#import/config/formats.ts';
+import { PACEMAKER_CONFIGURATION } from '#import/config/pacemakerFormats.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
 import { toOptions } from '../../model/cibStatements.ts';

@@ -26,11 +26,7 @@ function moduleSteps(plan: ClusterPlan, index: DesignIndex): readonly RunbookSte
       stage: 'lock-modules',
       title: `Check that the kernel supports ${modules.join(' and ')}`,
       hostIds,
-      // ShellCheck warns about a loop over one word (SC2043).
-      run:
-        modules.length === 1
-          ? requireModule(modules.join(''))
-          : `for module in ${modules.join(' ')}; do\n${requireModule('$module').replace(/^/gm, '  ')}\ndone`,
+      run: modules.map(requireModule).join('\n'),
       elementIds: [plan.cluster.id],
     },
   ];

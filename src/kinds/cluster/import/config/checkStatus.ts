@@ -1,10 +1,10 @@
 import type { ElementBase } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
-import { joinNames } from '#core/rules/formatNames.ts';
+import { MAX_LISTED, joinFirstNames } from '#core/rules/formatNames.ts';
 import type { Located } from '#formats/config/source.ts';
 import type { Status } from '#formats/pacemaker/pacemakerConfig.ts';
 import type { HostDocument } from '#import/config/documents.ts';
-import { PACEMAKER_FORMATS } from '#import/config/formats.ts';
+import { PACEMAKER_FORMATS } from '#import/config/pacemakerFormats.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import { recordFaults, type Fault } from '#kinds/common/import/config/recordFaults.ts';
 import { Cluster, Member } from '../../index.ts';
@@ -95,7 +95,6 @@ function describeFaults({ faults, offline }: Status, intent: Intent): readonly D
   const explained = new Set(faults.actions.map(({ resourceId }) => resourceId));
   const stopped = faults.stopped.filter(({ id }) => intent.shouldRun(id));
   const names = [...new Set(stopped.map(({ id }) => id))];
-  const listed = names.length > MAX_NAMES ? [...names.slice(0, MAX_NAMES), `${names.length - MAX_NAMES} more`] : names;
   return [
     ...faults.actions.map((one) => as('cluster/action-failed', one, describeFailedAction(one))),
     ...faults.fencing.map((one) =>
@@ -127,7 +126,7 @@ function describeFaults({ faults, offline }: Status, intent: Intent): readonly D
         as(
           'cluster/resource-not-running',
           one,
-          `${joinNames(listed)} ${names.length === 1 ? 'runs' : 'run'} on no node.`,
+          `${joinFirstNames(names, MAX_LISTED)} ${names.length === 1 ? 'runs' : 'run'} on no node.`,
         ),
       ),
     ...faults.unpromoted
@@ -135,8 +134,6 @@ function describeFaults({ faults, offline }: Status, intent: Intent): readonly D
       .map((one) => as('cluster/resource-not-running', one, `${one.id} is promoted on no node.`)),
   ];
 }
-
-const MAX_NAMES = 10;
 
 const NODE_STATES = {
   offline: 'is offline',

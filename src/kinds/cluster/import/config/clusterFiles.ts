@@ -4,7 +4,7 @@ import { isIpAddress } from '#core/network/isIpAddress.ts';
 import type { PacemakerConfig } from '#formats/pacemaker/pacemakerConfig.ts';
 import type { CorosyncConfig, CorosyncNode } from '#formats/corosync/parseCorosync.ts';
 import { settingOf, type Setting } from '#formats/config/source.ts';
-import { PACEMAKER_CONFIGURATION, PACEMAKER_FORMATS } from '#import/config/formats.ts';
+import { PACEMAKER_CONFIGURATION, PACEMAKER_FORMATS } from '#import/config/pacemakerFormats.ts';
 import type { Server } from '#kinds/common/index.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 

@@ -2,7 +2,7 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { leaveOut, quoted, settingOf, type Setting } from '#formats/config/source.ts';
 import { kindOf, readSeconds } from '#formats/pacemaker/agents.ts';
 import type { Primitive } from '#formats/pacemaker/pacemakerConfig.ts';
-import { PACEMAKER_CONFIGURATION } from '#import/config/formats.ts';
+import { PACEMAKER_CONFIGURATION } from '#import/config/pacemakerFormats.ts';
 import { isSecretName } from '#import/config/secretNames.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import type { SharedStorage } from '#kinds/common/import/config/devices.ts';

@@ -1,7 +1,7 @@
 import type { NewId } from '#core/edits/edit.ts';
 import { DEFAULT_TARGET_OS, type TargetOs } from '#core/model/design.ts';
 import type { ElementBase } from '#core/model/element.ts';
-import type { ConfigDocument } from '#import/config/parsers.ts';
+import type { ConfigDocument } from '#import/config/formats.ts';
 import { createConfigDraft, type ConfigDraft } from '#import/config/configDraft.ts';
 import { createDevices, type Devices } from './devices.ts';
 import { assignHosts, type Documents } from '#import/config/documents.ts';

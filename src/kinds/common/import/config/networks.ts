@@ -7,7 +7,7 @@ import { FloatingAddress } from '../../model/services/floatingAddresses.ts';
 import type { ConfigDraft } from '#import/config/configDraft.ts';
 import { virtualAddressOf } from '#formats/pacemaker/agents.ts';
 import type { Documents } from '#import/config/documents.ts';
-import { PACEMAKER_FORMATS } from '#import/config/formats.ts';
+import { PACEMAKER_FORMATS } from '#import/config/pacemakerFormats.ts';
 import type { Hosts } from './hosts.ts';
 import { Subnet } from '#kinds/common/model/elements/index.ts';
 

@@ -16,8 +16,8 @@ export const rule = defineRule({
   appliesTo: [Mount],
   check(mount, { index, offerOf }) {
     if (!isFloating(mount) || !isClusterMount(mount, index)) return [];
-    // An NFS server needs a mount that fails over with it.
-    if (index.referrers(mount.id).some(({ element }) => element.type === 'nfs-server')) return [];
+    // What runs inside a mount, such as an NFS server, needs it to fail over.
+    if (index.referrers(mount.id).some(({ element }) => index.parentOf(element) === mount)) return [];
     const isSafe =
       hasRoom(mount, index) &&
       mount.standbyIds.every(

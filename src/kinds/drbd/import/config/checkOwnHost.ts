@@ -1,10 +1,8 @@
 import { groupBy } from '#core/model/groupBy.ts';
-import { joinNames } from '#core/rules/formatNames.ts';
+import { joinFirstNames } from '#core/rules/formatNames.ts';
 import { shortName } from '#import/config/documents.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import type { ImportedResource } from './importedResource.ts';
-
-const MAX_NAMES = 4;
 
 /** Records a host whose DRBD configuration has no `on` section for it. One resource without it is valid, as below a stacked resource. */
 export function checkOwnHost({ draft, documents, hosts }: ImportContext, all: readonly ImportedResource[]): void {
@@ -21,7 +19,7 @@ export function checkOwnHost({ draft, documents, hosts }: ImportContext, all: re
       (server !== undefined && hosts.find(name) === server);
     const [[first], resource] = [sections, byName.get(resources[0]?.name ?? '')];
     if (!first || !resource || sections.some(mayMatch)) continue;
-    const names = joinNames([...new Set(sections.map(({ name = '' }) => name))].slice(0, MAX_NAMES));
+    const names = joinFirstNames([...new Set(sections.map(({ name = '' }) => name))]);
     const message = `The DRBD configuration from ${host} has sections for ${names}, but none for ${host}. drbdadm ignores its resources there.`;
     draft.mistake(resource, 'common/file-omits-own-host', first.at, message);
   }

@@ -1,12 +1,10 @@
-import { joinNames } from '#core/rules/formatNames.ts';
+import { joinFirstNames } from '#core/rules/formatNames.ts';
 import { fencedNodesOf, parameterOf } from '#formats/pacemaker/agents.ts';
 import { shortName } from '#import/config/documents.ts';
-import { PACEMAKER_CONFIGURATION } from '#import/config/formats.ts';
+import { PACEMAKER_CONFIGURATION } from '#import/config/pacemakerFormats.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import { Server } from '#kinds/common/index.ts';
 import type { Definition } from './definitions.ts';
-
-const MAX_NAMES = 8;
 
 /**
  * The definitions of resources that a cluster runs, but none of whose hosts is known as a cluster node, each with an explanation.
@@ -35,7 +33,7 @@ export function findUnmatched(
       .filter(({ name }) => open.has(name))
       .map((one) => {
         const [own, others] = [one.hosts.flatMap(({ name }) => name ?? []), nodes].map((names) =>
-          joinNames(names.slice(0, MAX_NAMES)),
+          joinFirstNames(names),
         );
         return [
           one,

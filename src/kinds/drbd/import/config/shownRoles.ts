@@ -2,7 +2,7 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { quoted } from '#formats/config/source.ts';
 import type { DrbdNodeState, DrbdState } from '#formats/drbd/parseDrbdStatus.ts';
 import type { HostDocument } from '#import/config/documents.ts';
-import { PACEMAKER_CONFIGURATION } from '#import/config/formats.ts';
+import { PACEMAKER_CONFIGURATION } from '#import/config/pacemakerFormats.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import type { Server } from '#kinds/common/index.ts';
 import { checkStatus, type MatchedSighting } from './checkStatus.ts';

@@ -1,13 +1,10 @@
 import { patchElement } from '#core/edits/edit.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { byName, formatNames } from '#core/rules/formatNames.ts';
+import { MAX_NAMES, byName, formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Server } from '#kinds/common/index.ts';
 import { Brick, GlusterVolume, Pool } from '../../model/elements.ts';
 import { brickPorts } from '../../model/ports.ts';
-
-/** The maximum number of servers named, which keeps messages short. */
-const MAX_NAMED = 4;
 
 /** The highest number of the pool's bricks on any server, and the servers with that many, sorted by name. */
 function busiestPeers(
@@ -22,7 +19,7 @@ function busiestPeers(
   }
   const bricks = [...counts.values()].reduce((most, count) => Math.max(most, count), 0);
   const busiest = [...counts].filter(([, count]) => count === bricks);
-  const servers = byName(busiest.flatMap(([id]) => index.find(Server, id) ?? [])).slice(0, MAX_NAMED);
+  const servers = byName(busiest.flatMap(([id]) => index.find(Server, id) ?? [])).slice(0, MAX_NAMES);
   return { servers, bricks };
 }
 

@@ -3,6 +3,7 @@ import { Server } from '#kinds/common/index.ts';
 import { bricksOf } from '../../model/brickSets.ts';
 import { GlusterVolume } from '../../model/elements.ts';
 import { toleratedBrickLosses } from '../../model/toleratedBrickLosses.ts';
+import { MAX_LISTED } from '#core/rules/formatNames.ts';
 
 export const rule = defineRule({
   id: 'gluster/heal-unwatched',
@@ -24,11 +25,8 @@ export const rule = defineRule({
     return [
       {
         message: `No brick server of ${volume.name} raises alerts. The loss of a copy goes unnoticed until the next one fails.`,
-        related: silent.slice(0, MAX_NAMED),
+        related: silent.slice(0, MAX_LISTED),
       },
     ];
   },
 });
-
-/** The maximum number of servers listed as related. */
-const MAX_NAMED = 8;

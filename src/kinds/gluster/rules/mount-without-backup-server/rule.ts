@@ -1,14 +1,11 @@
 import { patchElement } from '#core/edits/edit.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { formatNames } from '#core/rules/formatNames.ts';
+import { MAX_LISTED, formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Mount } from '#kinds/common/index.ts';
 import { bricksOf } from '../../model/brickSets.ts';
 import { GlusterVolume, Peer } from '../../model/elements.ts';
 import { backupServersIn } from '../../model/mountOptions.ts';
-
-/** The maximum number of mounts named, which keeps the check linear. */
-const MAX_NAMED = 8;
 
 export const rule = defineRule({
   id: 'gluster/mount-without-backup-server',
@@ -34,7 +31,7 @@ export const rule = defineRule({
     return [
       {
         message: `${volume.name} has no backup volfile server for ${formatNames(mounts)}. If a client boots while the listed server is down, the mount fails.`,
-        related: mounts.slice(0, MAX_NAMED).map(({ id }) => id),
+        related: mounts.slice(0, MAX_LISTED).map(({ id }) => id),
         fix: {
           label: `Add backup volfile servers to the mounts of ${volume.name}`,
           edit: (design) => patchElement(design, volume.id, { backupServers: undefined }),

@@ -1,11 +1,8 @@
 import { patchElement } from '#core/edits/edit.ts';
-import { formatNames } from '#core/rules/formatNames.ts';
+import { MAX_LISTED, formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Mount } from '#kinds/common/index.ts';
 import { GlusterVolume } from '../../model/elements.ts';
-
-/** The maximum number of mounts named, which keeps the check linear. */
-const MAX_NAMED = 8;
 
 export const rule = defineRule({
   id: 'gluster/volume-not-started',
@@ -26,7 +23,7 @@ export const rule = defineRule({
     return [
       {
         message: `${volume.name} is created but never started, although it is mounted by ${formatNames(mounts)}.`,
-        related: mounts.slice(0, MAX_NAMED).map(({ id }) => id),
+        related: mounts.slice(0, MAX_LISTED).map(({ id }) => id),
         fix: {
           label: `Start ${volume.name}`,
           edit: (design) => patchElement(design, volume.id, { started: undefined }),

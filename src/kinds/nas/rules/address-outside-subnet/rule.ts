@@ -3,6 +3,7 @@ import { isInSubnet, parseSubnet } from '#core/network/subnet.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { subnetOf } from '#kinds/common/index.ts';
 import { Filer } from '../../model/elements.ts';
+import { MAX_NAMES } from '#core/rules/formatNames.ts';
 
 export const rule = defineRule({
   id: 'nas/address-outside-subnet',
@@ -20,11 +21,9 @@ export const rule = defineRule({
     if (outside.length === 0) return [];
     return [
       {
-        message: `${filer.name} uses ${outside.slice(0, MAX_LISTED).join(', ')}, outside the subnet of ${network.name} (${network.cidr}).`,
+        message: `${filer.name} uses ${outside.slice(0, MAX_NAMES).join(', ')}, outside the subnet of ${network.name} (${network.cidr}).`,
         related: [network.id],
       },
     ];
   },
 });
-
-const MAX_LISTED = 4;

@@ -1,5 +1,5 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { formatNames } from '#core/rules/formatNames.ts';
+import { MAX_LISTED, formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { candidateServersOf, Mount, groupOf } from '#kinds/common/index.ts';
 import { NfsServer } from '../../model/elements.ts';
@@ -19,9 +19,9 @@ export const rule = defineRule({
     const mount = index.find(Mount, server.mountId);
     const shared = (mount ? candidateServersOf(mount) : []).flatMap((id) => {
       const others = nfsServersOn(id, index)
-        .slice(0, MAX_NAMED + 1)
+        .slice(0, MAX_LISTED + 1)
         .filter((other) => other.id !== server.id && !canShareDaemon(server, other, index));
-      return others.length === 0 ? [] : [{ id, others: others.slice(0, MAX_NAMED) }];
+      return others.length === 0 ? [] : [{ id, others: others.slice(0, MAX_LISTED) }];
     });
     if (shared.length === 0) return [];
     const others = [...new Set(shared.flatMap((place) => place.others))];
@@ -45,6 +45,3 @@ function canShareDaemon(a: NfsServer, b: NfsServer, index: DesignIndex): boolean
     (['leaseSeconds', 'graceSeconds', 'idDomain'] as const).every((name) => a[name] === b[name])
   );
 }
-
-/** The maximum number of NFS servers named. It keeps the check linear when all are on one machine. */
-const MAX_NAMED = 8;

@@ -1,10 +1,7 @@
-import { formatNames } from '#core/rules/formatNames.ts';
+import { MAX_LISTED, formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { NfsServer } from '../../model/elements.ts';
 import { sharedDaemonOf } from '../../model/sharedDaemon.ts';
-
-/** The maximum number of servers named. */
-const MAX_NAMED = 8;
 
 export const rule = defineRule({
   id: 'nas/shared-daemon-loses-locks',
@@ -23,7 +20,7 @@ export const rule = defineRule({
   appliesTo: [NfsServer],
   check(server, { index }) {
     const servers = sharedDaemonOf(server, index)?.servers ?? [];
-    const others = servers.slice(0, MAX_NAMED + 1).filter(({ id }) => id !== server.id);
+    const others = servers.slice(0, MAX_LISTED + 1).filter(({ id }) => id !== server.id);
     if (others.length === 0) return [];
     return [
       {

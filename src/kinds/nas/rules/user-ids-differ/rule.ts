@@ -2,6 +2,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { candidateServersOf, dataMountOf, pathInside, servicesOn, type Service } from '#kinds/common/index.ts';
 import { Export } from '../../model/elements.ts';
+import { MAX_NAMES } from '#core/rules/formatNames.ts';
 
 export const rule = defineRule({
   id: 'nas/user-ids-differ',
@@ -18,7 +19,7 @@ export const rule = defineRule({
       const place = path === '' ? element.name : `${path} on ${element.name}`;
       return [
         {
-          message: `Services of the same type write to ${place} with different user IDs: ${said.slice(0, MAX_LISTED).join(', ')}.`,
+          message: `Services of the same type write to ${place} with different user IDs: ${said.slice(0, MAX_NAMES).join(', ')}.`,
           related: services.map(({ id }) => id),
         },
       ];
@@ -46,5 +47,3 @@ function placesOn(element: Export, index: DesignIndex): readonly Place[] {
   }
   return [...places.values()];
 }
-
-const MAX_LISTED = 4;

@@ -1,6 +1,6 @@
 import type { Setting } from '#formats/config/source.ts';
 import type { MultipathMap } from '#formats/multipath/parseMultipath.ts';
-import { PACEMAKER_CONFIGURATION } from '#import/config/formats.ts';
+import { PACEMAKER_CONFIGURATION } from '#import/config/pacemakerFormats.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import type { Server } from '#kinds/common/index.ts';
 import type { Lun } from '../../index.ts';

@@ -15,13 +15,7 @@ export function rebuildInitramfs(
   targetOs: TargetOs,
 ): Pick<RunbookStep, 'phase' | 'stage' | 'done' | 'run'> {
   const { path, rebuild } = IMAGES[systemFamily(targetOs)];
-  const isCurrent =
-    files.length === 1
-      ? `[ "${path}" -nt ${files.join('')} ]`
-      : `image=${path}
-for file in ${files.join(' ')}; do
-  [ ! -e "$file" ] || [ "$image" -nt "$file" ] || { image=; break; }
-done
-[ -n "$image" ]`;
+  // The test also succeeds if only the image exists.
+  const isCurrent = files.map((file) => `[ "${path}" -nt ${file} ]`).join(' &&\n  ');
   return { phase: 'storage', stage: 'initramfs', done: isCurrent, run: rebuild };
 }

@@ -55,14 +55,7 @@ export function createAnalyzer(context: AnalysisContext): Analyze {
     }
     return split;
   };
-  const healthyGroup: (design: Design) => GroupAnalysis = memoize((design: Design) => {
-    const parts = (subgroups.get(design) ?? []).map((part) => healthyGroup(part));
-    if (parts.length === 0) return analyzeGroup(context, design);
-    // Dependencies do not affect how a cluster starts, so an edit needs to simulate only the part that it changes.
-    return analyzeGroup(context, design, (group) =>
-      joinSimulations(group, { events: NO_EVENTS, groups: parts }, context.behaviors),
-    );
-  });
+  const healthyGroup = memoize((design: Design) => analyzeGroup(context, design, subgroups.get(design)));
   const groupsIn = memoize((events: readonly ScenarioEvent[]) =>
     memoize((design: Design) => playScenario(healthyGroup(design), events)),
   );

@@ -20,10 +20,7 @@ export function createChecker(rules: readonly Rule[], analyses: readonly Checker
     for (const rule of rules) if (rule.prepare) yield* rule.prepare(group);
     const { elements, catalog } = group.index;
     const members = elements.filter(({ type }) => !catalog.get(type)?.isShared);
-    const findings = yield* check(members, localRulesOf, contextOf(group));
-    // The app checks in idle time, so this keeps the work out of the next simulated failure.
-    group.prepareEvents();
-    return findings;
+    return yield* check(members, localRulesOf, contextOf(group));
   });
   return memoizeSteps(function* (healthy: Analysis): Steps<readonly Finding[]> {
     const whole = contextOf(healthy);

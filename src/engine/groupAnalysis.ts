@@ -1,14 +1,16 @@
-import { lazyObject, once } from '#core/lazy.ts';
+import { memoize, lazyObject, once } from '#core/lazy.ts';
 import type { Design } from '#core/model/design.ts';
 import { indexDesign, type DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementCatalog, ElementId } from '#core/model/element.ts';
-import type { ScenarioEvent, SimulationState } from '#core/model/simulationState.ts';
+import type { SimulationStep, ScenarioEvent, SimulationState } from '#core/model/simulationState.ts';
 import type { ManagedResource, ResourceManager } from '#core/resources/managedResource.ts';
-import { cacheReactions } from '#core/simulation/cacheReactions.ts';
-import { simulateNext, simulateStart, type Simulator } from '#core/simulation/simulate.ts';
+import { toStep, type Simulator } from '#core/simulation/simulate.ts';
 import type { PathContext, StorageLayers } from '#core/storage/offer.ts';
 import { resolveOffers, resolvePaths, type Offers } from '#core/storage/resolveOffers.ts';
 import type { Kind, ViewContext } from '#kinds/contract/kind.ts';
+import { joinRuns, startRun } from './simulationRun.ts';
+import type { SimulationRun } from './simulationRun.ts';
+import { describeDependencyChanges } from '#kinds/common/index.ts';
 
 export interface AnalysisContext {
   readonly kinds: readonly Kind[];
@@ -32,8 +34,6 @@ export interface GroupAnalysis extends Structure, ViewContext {
   readonly offers: Offers;
   /** This analysis as the context that the kinds receive. */
   readonly view: ViewContext;
-  /** Computes the state from which events continue, if `simulation` was joined from parts instead. */
-  prepareEvents(): void;
   /** The group after one more event, at position `at` of the scenario. The result is not cached. */
   after(event: ScenarioEvent, at: number): GroupAnalysis;
   /** Like `after`, for an event or an element's failure, but without an event log. Call only `probe` on the result. */
@@ -58,54 +58,54 @@ export function lazyStructure(
   };
 }
 
+function simulatorOf(
+  { layers, behaviors }: AnalysisContext,
+  { index, managed }: ReturnType<typeof lazyStructure>,
+): Simulator {
+  return { index: index(), managed: managed(), layers, behaviors };
+}
+
+const startsIn = memoize((context: AnalysisContext) =>
+  memoize((part: Design) => startRun(simulatorOf(context, lazyStructure(context, part)))),
+);
+
 /**
- * Analyzes the design of a group before any event. `readStart` is a faster way to its initial state. Events never continue from that state, because
- * it may lack the private facts of the kinds.
+ * Analyzes the design of a group before any event. Its `parts` are connected only by dependencies, which do not affect where anything runs. An
+ * edit or an event therefore simulates only its own part.
  */
-export function analyzeGroup(
-  context: AnalysisContext,
-  design: Design,
-  readStart?: (group: Structure) => SimulationState,
-): GroupAnalysis {
-  const { layers, behaviors } = context;
+export function analyzeGroup(context: AnalysisContext, design: Design, parts: readonly Design[] = []): GroupAnalysis {
   const structure = lazyStructure(context, design);
-  const simulator = once((): Simulator => ({
-    index: structure.index(),
-    managed: structure.managed(),
-    layers,
-    behaviors,
-  }));
-  const quietSimulator = once((): Simulator => ({ ...simulator(), isQuiet: true }));
   const inState = (
-    simulation: () => SimulationState,
+    run: () => SimulationRun,
     nextPosition: number,
-    prober = quietSimulator,
-    read: (group: Structure) => SimulationState = simulation,
+    dependencyLog: readonly SimulationStep[] = [],
   ): GroupAnalysis => {
     const losses = new Map<ElementId, GroupAnalysis>();
     const group: GroupAnalysis = lazyObject<GroupAnalysis>({
       ...structure,
-      simulation: () => read(group),
+      simulation: () => withSteps(run().simulation, dependencyLog),
       view: () => group,
-      offers: () => resolveOffers(group.index, layers, group.simulation),
+      offers: () => resolveOffers(group.index, context.layers, group.simulation),
       offerOf: () => (elementId, serverId) => group.offers.offerOf(elementId, serverId),
-      prepareEvents: () => () => {
-        if (read !== simulation) simulation();
-      },
       after: () => (event, at) => {
         // Computed eagerly, so that the result does not keep a chain of earlier states in memory.
-        const next = simulateNext(simulator(), simulation(), event, at);
-        return inState(() => next, at + 1);
+        const next = run().next(event, at, false);
+        const changes = describeDependencyChanges(
+          group,
+          inState(() => next, at + 1),
+        );
+        return inState(() => next, at + 1, [...dependencyLog, ...changes.map((change) => toStep(change, at))]);
       },
       probe: () => (cause, at) => {
-        const event: ScenarioEvent = typeof cause === 'string' ? { type: 'fail', elementId: cause } : cause;
-        const next = simulateNext(prober(), simulation(), event, at);
-        return inState(() => next, at + 1, prober);
+        const next = run().next(typeof cause === 'string' ? { type: 'fail', elementId: cause } : cause, at, true);
+        return inState(() => next, at + 1);
       },
-      withProbeCache: () => () => {
-        const cached = cacheReactions(simulator());
-        return inState(simulation, nextPosition, () => cached);
-      },
+      withProbeCache: () => () =>
+        inState(
+          once(() => run().withCache()),
+          nextPosition,
+          dependencyLog,
+        ),
       afterLossOf: () => (elementId) => {
         const later = losses.get(elementId) ?? group.after({ type: 'fail', elementId }, nextPosition);
         losses.set(elementId, later);
@@ -114,10 +114,19 @@ export function analyzeGroup(
     });
     return group;
   };
-  return inState(
-    once(() => simulateStart(simulator())),
-    0,
-    quietSimulator,
-    readStart,
-  );
+  const start = once(() => {
+    const simulator = simulatorOf(context, structure);
+    return parts.length === 0
+      ? startRun(simulator)
+      : joinRuns(
+          simulator,
+          parts.map((part) => startsIn(context)(part)),
+        );
+  });
+  return inState(start, 0);
+}
+
+function withSteps(simulation: SimulationState, added: readonly SimulationStep[]): SimulationState {
+  if (added.length === 0) return simulation;
+  return { ...simulation, steps: [...simulation.steps, ...added].sort((a, b) => a.event - b.event) };
 }

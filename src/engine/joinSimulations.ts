@@ -1,4 +1,4 @@
-import { lazyObject } from '#core/lazy.ts';
+import { memoize, lazyObject } from '#core/lazy.ts';
 import type { ElementId } from '#core/model/element.ts';
 import {
   INITIAL_STATE,
@@ -9,17 +9,20 @@ import {
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import { propagateFailures } from '#core/simulation/propagateFailures.ts';
 import { applyEvent, type Simulator } from '#core/simulation/simulate.ts';
-import type { GroupAnalysis, Structure } from './groupAnalysis.ts';
+import type { ViewContext } from '#kinds/contract/kind.ts';
+
+/** A group, or a part of one, in one state. */
+export type Simulated = Pick<ViewContext, 'index' | 'managed' | 'simulation'>;
 
 /** The groups of a design after some events. */
 export interface GroupStates {
   readonly events: readonly ScenarioEvent[];
-  readonly groups: readonly GroupAnalysis[];
+  readonly groups: readonly Simulated[];
 }
 
 /** Joins the simulated states of the groups into that of the whole design. The log entries of one event are listed group by group. */
 export function joinSimulations(
-  whole: Structure,
+  whole: Pick<Simulated, 'index' | 'managed'>,
   { events, groups }: GroupStates,
   behaviors: Simulator['behaviors'],
 ): SimulationState {
@@ -35,6 +38,7 @@ export function joinSimulations(
         whole.index,
         behaviors.map(({ simulation }) => simulation),
       ),
+    isUnsettled: () => states().some(({ isUnsettled }) => isUnsettled) || undefined,
     placements: () => joinPlacements(whole.managed, groups),
     facts: () =>
       Object.fromEntries(
@@ -56,14 +60,20 @@ function keyOf({ agent, title }: ManagedResource, elementId: ElementId | undefin
   return `${elementId} ${agent.type} ${title}`;
 }
 
-function joinPlacements(managed: readonly ManagedResource[], groups: readonly GroupAnalysis[]): Map<string, Placement> {
+/** For the resources of a whole, a function that pairs those of one of its groups with their ids in the whole. */
+const idsIn = memoize((managed: readonly ManagedResource[]) => {
   const ids = new Map(managed.flatMap((one) => one.elementIds.map((elementId) => [keyOf(one, elementId), one.id])));
+  return memoize((own: readonly ManagedResource[]) =>
+    own.map((one) => [one, ids.get(keyOf(one, one.elementIds[0]))] as const),
+  );
+});
+
+function joinPlacements(managed: readonly ManagedResource[], groups: readonly Simulated[]): Map<string, Placement> {
   const placements = new Map<string, Placement>();
   for (const group of groups) {
     // Imported resources without a generated equivalent are keyed by their element's id, so copy those placements directly.
     for (const [id, placement] of group.simulation.placements) if (group.index.get(id)) placements.set(id, placement);
-    for (const resource of group.managed) {
-      const id = ids.get(keyOf(resource, resource.elementIds[0]));
+    for (const [resource, id] of idsIn(managed)(group.managed)) {
       const placement = group.simulation.placements.get(resource.id);
       if (id === undefined || !placement) continue;
       // Some resources, such as DLM, have the same id in every cluster.

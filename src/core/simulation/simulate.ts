@@ -10,7 +10,7 @@ import { stripBidiControls } from '../model/stripBidiControls.ts';
 import type { ManagedResource } from '../resources/managedResource.ts';
 import type { StorageLayers } from '../storage/offer.ts';
 import { resolveOffers, type Offers } from '../storage/resolveOffers.ts';
-import type { Reaction, SimulationBehavior, SimulationContext } from './behavior.ts';
+import type { EventDescription, Reaction, SimulationBehavior, SimulationContext } from './behavior.ts';
 import { isolationsAfter } from './isolations.ts';
 import { propagateFailures } from './propagateFailures.ts';
 
@@ -143,13 +143,18 @@ interface Memory extends Reaction {
 
 function remember(simulation: SimulationState, { kindId, facts, steps: reported, at }: Memory): SimulationState {
   if (reported.length === 0 && facts === simulation.facts[kindId]) return simulation;
-  const steps: SimulationStep[] = reported.map((step) => ({
-    ...step,
-    text: stripBidiControls(step.text),
-    why: stripBidiControls(step.why),
-    event: at,
-  }));
+  const steps = reported.map((step) => toStep(step, at));
   return { ...simulation, facts: { ...simulation.facts, [kindId]: facts }, steps: [...simulation.steps, ...steps] };
+}
+
+/** The log entry for a consequence of the event at index `at`. */
+export function toStep(description: EventDescription, at: number): SimulationStep {
+  return {
+    ...description,
+    text: stripBidiControls(description.text),
+    why: stripBidiControls(description.why),
+    event: at,
+  };
 }
 
 function contextOf(

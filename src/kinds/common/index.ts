@@ -265,3 +265,4 @@ export {
   externalClientDetails,
 } from './model/storage/externalClients.ts';
 export { withRequired } from './model/services/dependencies.ts';
+export { describeDependencyChanges } from './simulation/describeDependencies.ts';

@@ -72,6 +72,14 @@ export function describeDependencies(state: State): readonly EventDescription[] 
   ];
 }
 
+/** The sentences about tiers and dependencies that an event has changed. The failure of a box is logged as the event itself. */
+export function describeDependencyChanges(before: State, after: State): readonly EventDescription[] {
+  const known = new Set(describeDependencies(before).map(({ text }) => text));
+  return describeDependencies(after).filter(
+    ({ text, elementIds }) => !known.has(text) && !elementIds.some((id) => after.simulation.failed.has(id)),
+  );
+}
+
 /** The dependencies through which an outage has reached an element, nearest first. */
 function pathFrom({ id }: Dependent, state: State): Dependent[] {
   const [outages, path] = [outagesOf(state), [] as Dependent[]];

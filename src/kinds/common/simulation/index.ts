@@ -7,7 +7,6 @@ import { Standby, Subnet, Address, Disk, FailureDomain, Network, Service, Site }
 import { sharersOfLink } from '../model/links/links.ts';
 import { cabledSwitches, switchesOf } from '../model/links/switchesOf.ts';
 import { currentHost } from './currentHost.ts';
-import { describeDependencies } from './describeDependencies.ts';
 import { describeReachability } from './describeReachability.ts';
 import { hasStorage } from './standby.ts';
 import { stoppedByTakeover } from '../model/services/standbys.ts';
@@ -34,31 +33,20 @@ export const simulation: SimulationBehavior = {
     return [...dependentsOf(element, index, failed), ...disconnectedLinks(element, index, failed)];
   },
   conclude: (before, context) => {
-    const known = (before as Known | undefined) ?? { closed: [], waiting: [], dependencies: [] };
+    const known = (before as Known | undefined) ?? { closed: [], waiting: [] };
     const [reach, waiting] = [describeReachability(known.closed, context), describeStorage(known.waiting, context)];
-    const dependencies = logDependencies(known.dependencies, context);
+
     return {
-      facts: { closed: reach.facts, waiting: waiting.facts, dependencies: dependencies.facts },
-      steps: [...waiting.steps, ...reach.steps, ...dependencies.steps],
+      facts: { closed: reach.facts, waiting: waiting.facts },
+      steps: [...waiting.steps, ...reach.steps],
     };
   },
 };
 
-/** What was last logged: the broken client routes, the services that are waiting for storage, and the state of the dependencies. */
+/** What was last logged: the broken client routes, and the services that are waiting for storage. */
 interface Known {
   readonly closed: readonly string[];
   readonly waiting: readonly ElementId[];
-  readonly dependencies: readonly string[];
-}
-
-/** Logs the sentences about tiers and dependencies that an event has changed. The failure of a box is logged as the event itself. */
-function logDependencies(before: readonly string[], context: SimulationContext): Reaction {
-  const { index, managed, simulation: state, offerOf, event } = context;
-  const now = describeDependencies({ index, managed, simulation: state, offerOf });
-  const changed = now.filter(
-    ({ text, elementIds }) => !before.includes(text) && !elementIds.some((id) => state.failed.has(id)),
-  );
-  return { facts: now.map(({ text }) => text), steps: event === undefined ? [] : changed };
 }
 
 /** Several OS disks are assumed to be mirrored, so a server fails only when its last OS disk fails. */

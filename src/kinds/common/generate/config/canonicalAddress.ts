@@ -2,6 +2,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { Address, Network } from '../../model/elements/index.ts';
+import { isIpAddress } from '#core/network/isIpAddress.ts';
 
 /** The order in which network purposes are tried to choose the address for a hostname, when nothing refers to servers by name. */
 const PURPOSES: readonly Network['purpose'][] = ['client', 'cluster', 'storage', 'replication', 'management'];
@@ -12,7 +13,10 @@ const PURPOSES: readonly Network['purpose'][] = ['client', 'cluster', 'storage',
  */
 export function canonicalAddress(index: DesignIndex, serverId: ElementId): Address | undefined {
   const addresses = index.by(Address, 'serverId', serverId).filter((address) => address.ip !== '');
-  return addresses.toSorted((a, b) => rank(index, a) - rank(index, b))[0];
+  // A malformed address is used last, so that it does not hide the findings about a valid one.
+  return addresses.toSorted(
+    (a, b) => rank(index, a) - rank(index, b) || Number(isIpAddress(b.ip)) - Number(isIpAddress(a.ip)),
+  )[0];
 }
 
 const namingNetworks = memoizePerIndex(

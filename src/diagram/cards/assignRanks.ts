@@ -4,11 +4,11 @@ import { inRows, topLeftOf } from '../model/readingOrder.ts';
 import { MOST_SEPARATE_EDGES } from './arrangement.ts';
 import { connectBlocks, idOf, type Rankable } from './connectBlocks.ts';
 import type { SharedEdge } from './mergeLinks.ts';
-import { sketchTiers } from './sketchTiers.ts';
+import { sketchLevels } from './sketchLevels.ts';
 
 /**
- * Ranks the blocks of a connected component so that few edges skip a tier. A block goes one tier below its lowest user; an unused block goes just
- * above the highest block that it uses. Tiers have even ranks, networks odd ranks.
+ * Ranks the blocks of a connected component so that few edges skip a level. A block goes one level below its lowest user; an unused block goes just
+ * above the highest block that it uses. Levels have even ranks, networks odd ranks.
  */
 export function assignRanks(
   blocks: readonly Rankable[],
@@ -18,28 +18,28 @@ export function assignRanks(
   const networks = new Set(blocks.filter(({ cards }) => cards[0].role === 'network').map(idOf));
   const ids = blocks.map(idOf).filter((id) => !networks.has(id));
   const downward = edges.filter(({ from, to }) => !networks.has(from.blockId) && !networks.has(to.blockId));
-  const tiers = new Map<ElementId, number>();
+  const levels = new Map<ElementId, number>();
   for (const row of rowsOf(
     blocks.filter((block) => !networks.has(idOf(block))),
     downward,
   )) {
     const own = new Set(row.flatMap((block) => [idOf(block), ...block.regions.map(({ id }) => id)]));
-    const first = Math.max(-1, ...tiers.values()) + 1;
-    const inRow = (isSketch ? sketchTiers : assignTiers)(
+    const first = Math.max(-1, ...levels.values()) + 1;
+    const inRow = (isSketch ? sketchLevels : assignLevels)(
       row,
       downward.filter((edge) => own.has(edge.from.blockId)),
     );
-    for (const [id, tier] of inRow) tiers.set(id, first + tier);
+    for (const [id, level] of inRow) levels.set(id, first + level);
   }
 
-  const ranks = new Map(ids.map((id) => [id, 2 * (tiers.get(id) ?? 0) + 2]));
+  const ranks = new Map(ids.map((id) => [id, 2 * (levels.get(id) ?? 0) + 2]));
   const attached = groupBy(edges, (edge) => edge.to.blockId);
   const inRegion = groupBy(blocks, (block) => block.regions.at(-1));
   for (const network of blocks.filter((block) => networks.has(idOf(block)))) {
     const [id, region] = [idOf(network), network.regions.at(-1)];
     const beside = (region && inRegion.get(region)?.map(idOf)) ?? [];
     const own = (attached.get(id)?.map((edge) => edge.from.blockId) ?? beside).flatMap((one) =>
-      tiers.has(one) ? (ranks.get(one) ?? []) : [],
+      levels.has(one) ? (ranks.get(one) ?? []) : [],
     );
     const [top, lowest] = [Math.min(...own), Math.max(...own)];
     // Lines merge only on their way down.
@@ -64,7 +64,7 @@ function rowsOf(blocks: readonly Rankable[], edges: readonly SharedEdge[]): Rank
   });
 }
 
-function assignTiers(blocks: readonly Rankable[], downward: readonly SharedEdge[]): ReadonlyMap<ElementId, number> {
+function assignLevels(blocks: readonly Rankable[], downward: readonly SharedEdge[]): ReadonlyMap<ElementId, number> {
   const order = usersFirst(blocks.map(idOf), downward);
   const position = new Map(order.map((id, at) => [id, at]));
   // In a cycle, the edge that leads back counts as if it were reversed.
@@ -72,21 +72,21 @@ function assignTiers(blocks: readonly Rankable[], downward: readonly SharedEdge[
     (position.get(a) ?? 0) < (position.get(b) ?? 0) ? { upper: a, lower: b } : { upper: b, lower: a },
   );
   const [above, below] = [groupBy(steps, (step) => step.lower), groupBy(steps, (step) => step.upper)];
-  const tiers = new Map<ElementId, number>();
-  const tierOf = (id: ElementId): number => tiers.get(id) ?? 0;
+  const levels = new Map<ElementId, number>();
+  const levelOf = (id: ElementId): number => levels.get(id) ?? 0;
   const storage = new Set(blocks.filter(({ cards }) => cards[0].role === 'storage').map(idOf));
   for (const id of order) {
     const least = storage.has(id) ? 1 : 0;
-    tiers.set(id, Math.max(least, ...(above.get(id) ?? []).map((step) => tierOf(step.upper) + 1)));
+    levels.set(id, Math.max(least, ...(above.get(id) ?? []).map((step) => levelOf(step.upper) + 1)));
   }
   for (const id of order.toReversed()) {
     const lower = below.get(id);
-    if (lower && !above.has(id)) tiers.set(id, Math.min(...lower.map((step) => tierOf(step.lower))) - 1);
+    if (lower && !above.has(id)) levels.set(id, Math.min(...lower.map((step) => levelOf(step.lower))) - 1);
   }
-  // Storage that uses no other block goes in the bottom tier, even if it is used directly.
-  const bottom = Math.max(0, ...tiers.values());
-  for (const id of storage) if (!below.has(id)) tiers.set(id, bottom);
-  return tiers;
+  // Storage that uses no other block goes in the bottom level, even if it is used directly.
+  const bottom = Math.max(0, ...levels.values());
+  for (const id of storage) if (!below.has(id)) levels.set(id, bottom);
+  return levels;
 }
 
 /** A topological order, by depth-first search. */

@@ -3,15 +3,15 @@ import { idOf, type Rankable } from './connectBlocks.ts';
 import { followLinks } from './followLinks.ts';
 import type { SharedEdge } from './mergeLinks.ts';
 
-type Tiers = Map<string, number>;
+type Levels = Map<string, number>;
 
 /** This many boxes side by side can be read on an upright A4 page. */
 const PAGE_WIDTH = 5;
 /** A card with rows is about this much wider than a box. */
 const CARD_WIDTH = 1.25;
 
-/** The tier of each block of a sketch, from 0. Links run downward and long rows wrap, except where the author has chosen a row. */
-export function sketchTiers(blocks: readonly Rankable[], edges: readonly SharedEdge[]): ReadonlyMap<string, number> {
+/** The level of each block of a sketch, from 0. Links run downward and long rows wrap, except where the author has chosen a row. */
+export function sketchLevels(blocks: readonly Rankable[], edges: readonly SharedEdge[]): ReadonlyMap<string, number> {
   // The cards of a top-level box share its position.
   const units = [...groupBy(blocks, ({ cards: [{ position }] }) => JSON.stringify(position)).values()];
   const unitOf = new Map(
@@ -29,22 +29,22 @@ export function sketchTiers(blocks: readonly Rankable[], edges: readonly SharedE
     const { row, keepsRow = false } = own[0].cards[0].position ?? {};
     return row !== undefined && (keepsRow || !linked.has(own)) ? [{ own, row, keepsRow }] : [];
   });
-  const tiers = followLinks(blocks, edges);
-  const tierOf = (block: Rankable): number => tiers.get(idOf(block)) ?? 0;
+  const levels = followLinks(blocks, edges);
+  const levelOf = (block: Rankable): number => levels.get(idOf(block)) ?? 0;
   const beside = new Set(pinned.flatMap(({ own }) => (own.length === 1 && !linked.has(own) ? own : [])));
-  wrapTiers(
+  wrapLevels(
     blocks.filter((block) => !beside.has(block)),
-    tiers,
+    levels,
   );
   const fixed = new Set(pinned.flatMap(({ own }) => own));
-  const free = blocks.filter((block) => !fixed.has(block)).sort((a, b) => tierOf(a) - tierOf(b));
+  const free = blocks.filter((block) => !fixed.has(block)).sort((a, b) => levelOf(a) - levelOf(b));
   for (const { own, row } of pinned) {
-    const used = distinct(own.map(tierOf));
-    for (const block of own) tiers.set(idOf(block), row + used.indexOf(tierOf(block)));
+    const used = distinct(own.map(levelOf));
+    for (const block of own) levels.set(idOf(block), row + used.indexOf(levelOf(block)));
   }
-  if (pinned.some(({ keepsRow }) => keepsRow)) followPinned(free.map(idOf), edges, tiers);
-  const used = distinct([...tiers.values()]);
-  return new Map([...tiers].map(([id, tier]) => [id, used.indexOf(tier)]));
+  if (pinned.some(({ keepsRow }) => keepsRow)) followPinned(free.map(idOf), edges, levels);
+  const used = distinct([...levels.values()]);
+  return new Map([...levels].map(([id, level]) => [id, used.indexOf(level)]));
 }
 
 function distinct(numbers: readonly number[]): number[] {
@@ -52,30 +52,30 @@ function distinct(numbers: readonly number[]): number[] {
 }
 
 /** Puts each block without a chosen row below its users, or else above what it uses. `ids` are in order from the top. */
-function followPinned(ids: readonly string[], edges: readonly SharedEdge[], tiers: Tiers): void {
+function followPinned(ids: readonly string[], edges: readonly SharedEdge[], levels: Levels): void {
   const others = edges.filter(({ from, to }) => from.blockId !== to.blockId);
   const [into, outOf] = [groupBy(others, (edge) => edge.to.blockId), groupBy(others, (edge) => edge.from.blockId)];
   const open = new Set(ids);
-  const placed = (id: string): number[] => (open.has(id) ? [] : [tiers.get(id) ?? []].flat());
+  const placed = (id: string): number[] => (open.has(id) ? [] : [levels.get(id) ?? []].flat());
   for (const id of ids) {
     const above = (into.get(id) ?? []).flatMap(({ from }) => placed(from.blockId));
     if (above.length === 0) continue;
-    tiers.set(id, Math.max(...above) + 1);
+    levels.set(id, Math.max(...above) + 1);
     open.delete(id);
   }
   for (const id of [...open].reverse()) {
     const below = (outOf.get(id) ?? []).flatMap(({ to }) => placed(to.blockId));
-    if (below.length > 0) tiers.set(id, Math.min(...below) - 1);
+    if (below.length > 0) levels.set(id, Math.min(...below) - 1);
     open.delete(id);
   }
 }
 
-/** Splits each tier that is too wide into rows of similar width. The limit grows with the diagram, so that a large one is not a narrow strip. */
-function wrapTiers(blocks: readonly Rankable[], tiers: Tiers): void {
+/** Splits each level that is too wide into rows of similar width. The limit grows with the diagram, so that a large one is not a narrow strip. */
+function wrapLevels(blocks: readonly Rankable[], levels: Levels): void {
   const limit = Math.max(PAGE_WIDTH, Math.sqrt(2 * widthOf(blocks)));
-  const byTier = groupBy(inRegionOrder(blocks, 0), (block) => tiers.get(idOf(block)) ?? 0);
+  const byLevel = groupBy(inRegionOrder(blocks, 0), (block) => levels.get(idOf(block)) ?? 0);
   let next = 0;
-  for (const [, own] of [...byTier].sort(([a], [b]) => a - b)) {
+  for (const [, own] of [...byLevel].sort(([a], [b]) => a - b)) {
     const share = widthOf(own) / Math.ceil(widthOf(own) / limit);
     // The blocks of a region stay in one row if they fit.
     const runs = [...groupBy(own, (block) => block.regions.at(-1) ?? block).values()].flatMap((run): Rankable[][] =>
@@ -85,7 +85,7 @@ function wrapTiers(blocks: readonly Rankable[], tiers: Tiers): void {
     for (const run of runs) {
       if (width > 0 && (width >= share || width + widthOf(run) > limit)) [next, width] = [next + 1, 0];
       width += widthOf(run);
-      for (const block of run) tiers.set(idOf(block), next);
+      for (const block of run) levels.set(idOf(block), next);
     }
     next += 1;
   }

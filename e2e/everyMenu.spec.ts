@@ -46,7 +46,7 @@ function command(words: string): Open {
 const OPENINGS: Readonly<Record<string, readonly Opening[]>> = {
   'an element': [
     ['menu', 'Actions for bob', keys(bob, 'Alt+m')],
-    ['menu', 'Actions for kolab', keys((workbench) => workbench.box(/^kolab .*DRBD resource/), 'Alt+m')],
+    ['menu', 'Actions for kolab', keys((workbench) => workbench.drawn(/^DRBD kolab, protocol/), 'Alt+m')],
     ['textbox', 'New name for bob', keys(bob, 'F2')],
     ['textbox', 'New name for bob', keys((workbench) => row(workbench, /^bob, Server/), 'F2')],
     ['dialog', 'Link Data Disk to', keys((workbench) => workbench.box(/^Data Disk, Disk in bob/), 'Alt+l')],

@@ -16,7 +16,7 @@ test('axe reports no violation on any screen, in any theme @fresh @full', async 
 
   await openFindings(workbench, BROKEN);
   await page.keyboard.press('F8');
-  await page.keyboard.press('Alt+Shift+F');
+  await page.keyboard.press('f');
   await expect(workbench.part(testIds.fixPreview)).toBeVisible();
   await workbench.expectAccessibleInAllLooks(at(testIds.fixPreview));
   await page.keyboard.press('Escape');

@@ -56,7 +56,7 @@ test('an architect selects, renames, replicates, adds a peer and resizes panes b
 
   const last = workbench.box(/^OS Disk, Disk in GlusterFS Node 1/);
   await mail.focus();
-  for (let step = 0; step < 6; step += 1) await page.keyboard.press('+');
+  for (let step = 0; step < 8; step += 1) await page.keyboard.press('+');
   await page.keyboard.press('ArrowDown');
   await expect(last).not.toBeInViewport();
   await page.keyboard.press('Home');

@@ -152,7 +152,7 @@ test('the diagram is rearranged and a preset view is chosen by taps @full', asyn
   await show(workbench, 'Diagram');
   // A pair has only straight lines in the workbench style.
   await page.getByRole('radiogroup', { name: 'Diagram style' }).getByText('Docs').tap();
-  await expect(workbench.drawn(/192\.0\.2\.10/).first()).toBeVisible();
+  await expect(workbench.box(/^192\.0\.2\.10/)).toBeVisible();
   await expect.poll(() => workbench.bow()).toBeLessThan(0.1);
   await page.getByRole('button', { name: /^Undo: Set line style to straight/ }).tap();
   await expect.poll(() => workbench.bow()).toBeGreaterThan(2);

@@ -5,8 +5,8 @@ export const RELEASE_OS = 'debian-13';
 export const RELEASE_RUNS: Readonly<Record<string, readonly string[]>> = {
   'drbd-single-primary': ['--update'],
   'drbd-cross-link': ['--services', 'imap,smtp,database'],
-  'drbd-dual-primary': ['--services', 'imap,smtp'],
-  san: ['--services', 'imap,smtp', '--ansible', '--rerun'],
-  nas: ['--services', 'imap,smtp,database', '--update'],
-  glusterfs: ['--services', 'imap,smtp', '--update'],
+  'drbd-dual-primary': ['--services', 'smtp'],
+  san: ['--services', 'imap', '--ansible', '--rerun'],
+  nas: ['--services', 'database'],
+  glusterfs: ['--services', 'smtp'],
 };

@@ -1,12 +1,23 @@
+import { TARGET_OS } from '../../src/core/model/design.ts';
 import type { StageResult } from '../report.ts';
 import type { CheckGroup } from '../stages/stage.ts';
 import { faultStageName, UPDATE_STAGE } from '../stages/stagesOf.ts';
 import { LabError } from '../support/system.ts';
-import { RELEASE_RUNS } from './releaseRuns.ts';
+import { RELEASE_OS, RELEASE_RUNS } from './releaseRuns.ts';
 
-const HEADER = `| Template | Options | Kill | Storage fault | Drill | Update | Lost records | Minutes | Commit |
-|---|---|--:|--:|--:|--:|---|--:|---|
+const HEADER = `| Design | System | Options | Kill | Stop | Storage fault | Drill | Update | Lost records | Minutes | Commit |
+|---|---|---|--:|--:|--:|--:|--:|---|--:|---|
 `;
+
+export interface ResultRow {
+  /** A template, or the path of a design file without its extension. */
+  readonly design: string;
+  readonly system: string;
+  readonly options: string;
+  /** The longest outage after a kill, in seconds. */
+  readonly kill: number | undefined;
+  readonly line: string;
+}
 
 /** The row of a run that has passed. */
 export function printRow(template: string, results: readonly StageResult[], commit: string): string {
@@ -23,8 +34,9 @@ export function printRow(template: string, results: readonly StageResult[], comm
   );
   const cells = [
     `\`${template}\``,
+    TARGET_OS[RELEASE_OS],
     `\`${RELEASE_RUNS[template]?.join(' ')}\``,
-    ...[...(['kill', 'storage', 'drill'] as const).map(faultStageName), UPDATE_STAGE].map(outage),
+    ...[...(['kill', 'stop', 'storage', 'drill'] as const).map(faultStageName), UPDATE_STAGE].map(outage),
     `0 of ${sum(records).toLocaleString('en-US')}`,
     Math.round(sum(results.map(({ seconds }) => seconds)) / 60),
     commit,
@@ -32,18 +44,29 @@ export function printRow(template: string, results: readonly StageResult[], comm
   return `| ${cells.join(' | ')} |`;
 }
 
-/** The rows of the table in the text of the lab page, by template. */
-export function readRows(page: string): ReadonlyMap<string, string> {
-  const { rows } = splitPage(page);
-  return new Map(rows.map((row) => [/^\| `([^`]+)`/.exec(row)?.[1] ?? '', row]));
+/** The rows of the table in the text of the lab page. */
+export function readRows(page: string): readonly ResultRow[] {
+  return splitPage(page).rows.map((line) => {
+    const [, design = '', system = '', options = '', kill = ''] = line
+      .split('|')
+      .map((cell) => /`(.*?)`/.exec(cell)?.[1] ?? cell.trim());
+    return { design, system, options, kill: kill === '–' ? undefined : parseInt(kill, 10), line };
+  });
 }
 
-/** The page with the row of a template added or replaced. */
+export function releaseRowOf(page: string, template: string): ResultRow | undefined {
+  return readRows(page).find(
+    ({ design, system, options }) =>
+      design === template && system === TARGET_OS[RELEASE_OS] && options === RELEASE_RUNS[template]?.join(' '),
+  );
+}
+
+/** The page with the release row of a template replaced, or added at the top. */
 export function withRow(page: string, template: string, row: string): string {
-  const { before, after } = splitPage(page);
-  const rows = new Map([...readRows(page), [template, row]]);
-  const ordered = Object.keys(RELEASE_RUNS).flatMap((name) => rows.get(name) ?? []);
-  return `${before}${HEADER}${ordered.map((line) => `${line}\n`).join('')}${after}`;
+  const { before, rows, after } = splitPage(page);
+  const old = releaseRowOf(page, template)?.line;
+  const lines = old === undefined ? [row, ...rows] : rows.map((line) => (line === old ? row : line));
+  return `${before}${HEADER}${lines.join('\n')}\n${after}`;
 }
 
 function splitPage(page: string): {

@@ -10,7 +10,7 @@ import { EXIT } from '../runLab.ts';
 import { readOptions, type Options } from '../support/options.ts';
 import { LabError, progress, run } from '../support/system.ts';
 import { RELEASE_OS, RELEASE_RUNS } from './releaseRuns.ts';
-import { printRow, readRows, withRow } from './resultTable.ts';
+import { releaseRowOf, printRow, withRow } from './resultTable.ts';
 
 /** Runs the named templates, or those without a row, one after the other. Stops at the first that fails. Returns the exit code. */
 export async function runRelease(names: readonly string[]): Promise<number> {
@@ -24,8 +24,8 @@ export async function runRelease(names: readonly string[]): Promise<number> {
     throw new LabError('Commit the changes in src and lab first, because each row names the commit that it tested.');
   const commit = await git('rev-parse', '--short=8', 'HEAD');
   const page = join(await git('rev-parse', '--show-toplevel'), 'docs/reference/lab.md');
-  const done = readRows(await readFile(page, 'utf8'));
-  for (const template of names.length > 0 ? names : known.filter((name) => !done.has(name))) {
+  const recorded = await readFile(page, 'utf8');
+  for (const template of names.length > 0 ? names : known.filter((name) => !releaseRowOf(recorded, name))) {
     const args = [template, '--os', RELEASE_OS, '--name', `release-${template}`, ...(RELEASE_RUNS[template] ?? [])];
     const options = readOptions(args, process.env) as Options;
     progress(`npm run lab -- ${args.join(' ')}`);

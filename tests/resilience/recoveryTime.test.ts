@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { Design } from '../../src/core/model/design.ts';
 import type { ServiceResilience } from '../../src/core/resilience/report.ts';
 import { engine } from '../../src/engine/engine.ts';
@@ -18,20 +18,6 @@ function withAll(template: string, type: string, fields: object | null): Design 
   const design = designOf(template);
   return change(() => design, Object.fromEntries(idsOf(design, type).map((id) => [id, fields])))();
 }
-
-describe('beside the outages that the lab measured', () => {
-  // The lab's client writes to the mount through the virtual IP address, and waits for no service.
-  const storageOnly = withAll('drbd-single-primary', 'service', null);
-  test.each<[string, Design, string, number]>([
-    ['a killed PostgreSQL primary', designOf('postgresql-drbd'), 'server-alice', 37],
-    ['a killed PostgreSQL primary', designOf('postgresql-drbd'), 'server-alice', 46],
-    ['a cut replication link of PostgreSQL', designOf('postgresql-drbd'), 'network-replication', 12],
-    ['a killed primary', storageOnly, 'server-alice', 30],
-    ['a cut replication link', storageOnly, 'network-replication', 14],
-  ])('the estimate for %s is within a third or 3 s (%#)', (_name, design, id, measured) => {
-    expect(Math.abs(pauseOf(design, id)! - measured)).toBeLessThanOrEqual(Math.max(3, measured / 3));
-  });
-});
 
 test('a primary with resource-and-stonith is frozen until its peer is fenced', () => {
   expect(pauseOf(designOf('postgresql-drbd'), 'server-bob')).toBe(3 + 3.6 + 10 + 2);

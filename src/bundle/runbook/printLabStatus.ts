@@ -1,25 +1,11 @@
-import { TARGET_OS, type TargetOs } from '#core/model/design.ts';
+import { TARGET_OS } from '#core/model/design.ts';
 import { linesOf, type ConfigLine } from '../files/configFragment.ts';
 import { DRILL_SCRIPT } from './phases.ts';
 import { hasDrillScript } from './printDrillScript.ts';
 import type { RunbookContext } from './runbookContext.ts';
+import { BOOTED_STORAGE } from '#core/model/bootedStorage.ts';
 
 export const LAB_STATUS_HEADING = '## Tested on booted hosts';
-
-/** The storage types that the runs in docs/reference/lab.md have deployed and failed over. A test compares the two. */
-export const BOOTED_STORAGE: Readonly<Partial<Record<TargetOs, readonly string[]>>> = {
-  'debian-12': ['DRBD 8.4 single-primary', 'iSCSI SAN'],
-  'debian-13': [
-    'DRBD 8.4 dual-primary',
-    'DRBD 8.4 single-primary',
-    'DRBD 9 remote copy',
-    'DRBD 9 single-primary',
-    'GlusterFS replicate volume',
-    'NFS 4 filer',
-    'NFS 4 server',
-    'iSCSI SAN',
-  ],
-};
 
 /** States for each storage type of the design whether it has ever run on the target system. */
 export function printLabStatus({ deployment, index }: RunbookContext): readonly ConfigLine[] {

@@ -21,7 +21,7 @@ import {
 } from './figures.ts';
 
 export const ESTIMATE_NOTE =
-  'These figures are estimates from the assumptions. They leave out planned maintenance, software faults and operator errors.';
+  'These figures are estimates from the assumptions. They leave out planned maintenance, software faults and operator errors. Recovery times assume that a server starts each resource group at once, but a busy one starts them one after the other.';
 
 export const CLIENT_NOTE =
   'The figures of a client include the failures of its own server. Those of its storage do not.';

@@ -72,11 +72,8 @@ fi
 
 if step 'Rebuild the initramfs with the multipath and LVM settings' kolab1 kolab2; then
   if {
-    image=/boot/initrd.img-$(uname -r)
-    for file in /etc/multipath.conf /etc/lvm/lvmlocal.conf; do
-      [ ! -e "$file" ] || [ "$image" -nt "$file" ] || { image=; break; }
-    done
-    [ -n "$image" ]
+    [ "/boot/initrd.img-$(uname -r)" -nt /etc/multipath.conf ] &&
+      [ "/boot/initrd.img-$(uname -r)" -nt /etc/lvm/lvmlocal.conf ]
   } &>/dev/null; then skip; elif apply; then
     update-initramfs -u -k all
   fi

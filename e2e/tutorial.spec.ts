@@ -1,19 +1,10 @@
-import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { restOf } from './gestures.ts';
+import { screenshot } from './pictures.ts';
 import { expect, test } from './workbench.ts';
 
-const IMAGES = join(import.meta.dirname, '../docs/guide/images');
-
-test('the steps of docs/guide/first-design.md @fresh @core', async ({ workbench, page }, testInfo) => {
-  // `npm run screenshots` writes into the guide. Other runs leave the checkout unchanged.
-  const screenshot = async (name: string): Promise<void> => {
-    if (testInfo.config.updateSnapshots !== 'changed') return;
-    await page.mouse.move(0, 0);
-    await restOf(workbench.figure());
-    await page.screenshot({ path: join(IMAGES, `${name}.png`) });
-  };
+test('the steps of docs/guide/first-design.md @fresh @core', async ({ workbench, page }) => {
   const inspector = workbench.part(testIds.inspector);
   const findingsCount = workbench.part(testIds.findingsCount);
 
@@ -22,7 +13,7 @@ test('the steps of docs/guide/first-design.md @fresh @core', async ({ workbench,
     await expect(findingsCount).toContainText('0 errors');
     await workbench.showLayers();
     await restOf(workbench.box(/^alice, Server/));
-    await screenshot('editor');
+    await screenshot(workbench, 'editor');
   });
 
   await test.step('2. Enter your hostname', async () => {
@@ -30,7 +21,7 @@ test('the steps of docs/guide/first-design.md @fresh @core', async ({ workbench,
     await inspector.getByLabel('Hostname', { exact: true }).fill('mail1');
     await page.keyboard.press('Enter');
     await expect(workbench.box(/^mail1, Server/)).toBeVisible();
-    await screenshot('inspector');
+    await screenshot(workbench, 'inspector');
   });
 
   await test.step('3. Fix a finding', async () => {
@@ -46,7 +37,7 @@ test('the steps of docs/guide/first-design.md @fresh @core', async ({ workbench,
     await expect(finding).toContainText('Fencing is disabled');
     await finding.getByRole('button', { name: 'Explain' }).click();
     await expect(finding.getByRole('heading', { name: 'Impact' })).toBeVisible();
-    await screenshot('finding');
+    await screenshot(workbench, 'finding');
     await finding.getByRole('button', { name: 'Enable fencing in kolab' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Apply' }).click();
     await expect(findingsCount).toContainText('0 errors');
@@ -60,13 +51,13 @@ test('the steps of docs/guide/first-design.md @fresh @core', async ({ workbench,
     for (const event of ['bob fences mail1', 'bob is promoted', 'IMAP starts on bob'])
       await expect(workbench.failureSteps().filter({ hasText: event })).toHaveCount(1);
     await expect(workbench.drawn(/^mail1, failed/)).toBeVisible();
-    await screenshot('simulation');
+    await screenshot(workbench, 'simulation');
   });
 
   await test.step('5. Export', async () => {
     await workbench.part(testIds.failure).getByRole('button', { name: 'Reset' }).click();
     expect((await workbench.exportAs('SVG')).bytes.toString()).toContain('<svg');
-    await screenshot('export');
+    await screenshot(workbench, 'export');
     expect((await workbench.exportAs('design file')).bytes.toString()).toContain('"hostName": "mail1"');
     await page.keyboard.press('Escape');
   });

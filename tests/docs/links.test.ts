@@ -18,3 +18,18 @@ test.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...pages])(
     expect([...links, ...paths].filter((path) => !existsSync(join(project, path)))).toEqual([]);
   },
 );
+
+test.each(['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...pages])('the sections that %s links to exist', (page) => {
+  const read = (path) => readFileSync(join(project, path), 'utf8');
+  const anchorsOf = (path) =>
+    [...read(path).matchAll(/^#+ (.*)/gm)].map(([, title]) =>
+      title
+        .toLowerCase()
+        .replace(/[^\w -]/g, '')
+        .replaceAll(' ', '-'),
+    );
+  const broken = [...read(page).matchAll(/\]\(([\w./-]+\.md)?#([^)]+)\)/g)].filter(
+    ([, path, anchor]) => !anchorsOf(path ? join(dirname(page), path) : page).includes(anchor),
+  );
+  expect(broken.map(([link]) => link)).toEqual([]);
+});

@@ -5,9 +5,9 @@ const LONG = {
   'plan/': 1,
   'pacemaker/': 1,
   'reactor.test': 1,
-  'variants.test': 2,
-  'injection.test': 2,
-  'anyDesign.test': 8,
+  'variants.test': 1,
+  'injection.test': 1,
+  'anyDesign.test': 2,
 };
 
 /** By name: the plan of scripts/test.mjs, the arguments for its runner, and the value of QUORATE_SLICE. */

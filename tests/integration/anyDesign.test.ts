@@ -19,14 +19,17 @@ describe.skipIf(!hasTools(...tools))('any design', () => {
     const judged = new Map(offlineValidators.map(({ id }) => [id, 0]));
     let drawn = 0;
     let hasFailed = false;
+    // Designs with the same title have many files in common, which a slice validates only once.
+    const titles: string[] = [];
     await fc.assert(
       fc.asyncProperty(soundDesign, async (design) => {
         const judges = SLOW_EVERY > 0 && drawn % SLOW_EVERY === 0 ? offlineValidators : fastValidators;
         drawn += 1;
         const files = bundleFiles(design);
         for (const { id, appliesTo } of judges) if (appliesTo(files)) judged.set(id, (judged.get(id) ?? 0) + 1);
+        if (!titles.includes(design.title)) titles.push(design.title);
         // After a failure, fast-check shrinks the design, and each attempt has to be validated.
-        if (!hasFailed && !isInSlice(design, drawn)) return;
+        if (!hasFailed && !isInSlice(design, titles.indexOf(design.title))) return;
         const complaints = await validateFiles(files, judges);
         hasFailed ||= complaints.length > 0;
         expect(complaints).toEqual([]);

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { HOSTILE } from '../injection/hostileTexts.ts';
 import { writeEverywhere } from '../injection/writeEverywhere.ts';
-import { everyNth, isFull, isInSlice, sample } from '../support/full.ts';
+import { everyNth, isFull, sample } from '../support/full.ts';
 import { variants } from '../variants/index.ts';
 import { hasTools } from './hasTools.ts';
 import { fastValidators, offlineValidators } from './offline/index.ts';
@@ -35,7 +35,7 @@ const tools = [...new Set(offlineValidators.flatMap((judge) => judge.tools))];
 describe.skipIf(!hasTools(...tools))(
   'every validator accepts a bundle with hostile texts in all fields that allow them',
   () => {
-    test.each(sample(cases, everyNth(4)).filter(isInSlice))('$what in $id', async ({ text, design }) => {
+    test.each(sample(cases, everyNth(4)))('$what in $id', async ({ text, design }) => {
       const hostile = writeEverywhere(design(), text);
       expect(JSON.stringify(hostile).split(JSON.stringify(text).slice(1, -1)).length).toBeGreaterThan(10);
       expect(await validateFiles(bundleFiles(hostile), judges)).toEqual([]);

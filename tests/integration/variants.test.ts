@@ -2,7 +2,7 @@ import { describe, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
 import { converted, CONVERSIONS } from '../support/converted.ts';
 import { designOf } from '../support/designOf.ts';
-import { isFull, isInSlice, everyNth, sample } from '../support/full.ts';
+import { isFull, everyNth, sample } from '../support/full.ts';
 import { variants } from '../variants/index.ts';
 import { variantBundle } from '../variants/variantBundle.ts';
 import { hasTools } from './hasTools.ts';
@@ -36,16 +36,13 @@ const cases = variants
   .filter(({ judges }) => judges.length > 0);
 
 describe.skipIf(!hasTools(...tools))('every applicable validator accepts', () => {
-  test.concurrent.for(cases.filter(isInSlice))('$title', async (variant, { expect }) => {
+  test.concurrent.for(cases)('$title', async (variant, { expect }) => {
     expect(await validateFiles(variantBundle(variant), variant.judges)).toEqual([]);
   });
 
-  test.concurrent.for(sample(CONVERSIONS, everyNth(11)).filter(isInSlice))(
-    '%s, changed to %s',
-    async ([from, to], { expect }) => {
-      expect(
-        await validateFiles(bundleFiles(converted(designOf(from), to)), isFull ? offlineValidators : fastValidators),
-      ).toEqual([]);
-    },
-  );
+  test.concurrent.for(sample(CONVERSIONS, everyNth(11)))('%s, changed to %s', async ([from, to], { expect }) => {
+    expect(
+      await validateFiles(bundleFiles(converted(designOf(from), to)), isFull ? offlineValidators : fastValidators),
+    ).toEqual([]);
+  });
 });

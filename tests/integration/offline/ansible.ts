@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { execute, linesIn, type Outcome } from './execute.ts';
-import { textOf, type BundleFile, type Complaint, type OfflineValidator } from './offlineValidator.ts';
+import type { BundleFile, Complaint, OfflineValidator } from './offlineValidator.ts';
 
 const PLAYBOOK = 'ansible/site.yml';
 /** What Ansible goes on after, and would do something else than meant. */
@@ -17,6 +17,7 @@ export const ansibleSyntax: OfflineValidator = {
   id: 'ansible-playbook',
   title: 'playbook and inventory: `ansible-playbook --syntax-check`, `ansible-inventory --list`',
   tools: ['ansible-playbook', 'ansible-inventory'],
+  reads: /^ansible\//,
   appliesTo: hasPlaybook,
   judge: async (folder) => {
     const asked = [
@@ -34,16 +35,9 @@ export const ansibleLint: OfflineValidator = {
   title: 'playbook: `ansible-lint --offline`, but for `run-once`',
   tools: ['ansible-lint'],
   appliesTo: hasPlaybook,
-  judge: (folder, files) => {
-    const playbook = textOf(files, PLAYBOOK);
-    const verdict = linted.get(playbook) ?? lint(folder);
-    linted.set(playbook, verdict);
-    return verdict;
-  },
+  reads: /^ansible\/site\.yml$/,
+  judge: lint,
 };
-
-/** Many designs have the same playbook; each is read once. */
-const linted = new Map<string, Promise<readonly Complaint[]>>();
 
 async function lint(folder: string): Promise<readonly Complaint[]> {
   const words = ['--offline', '--nocolor', '-q', '-x', NOT_OURS, 'site.yml'];

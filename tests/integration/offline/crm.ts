@@ -18,6 +18,7 @@ export const crm: OfflineValidator = {
   id: 'crm',
   title: '`crm-commands.txt`: the real `crm` builds the cluster of `cib.xml`',
   tools: ['crm', 'cibadmin', 'unshare'],
+  reads: /^cluster\/(?:cib|crm)/,
   appliesTo: (files) => files.some(({ path }) => path === COMMANDS),
   judge: async (folder, files) => {
     const cib = textOf(files, 'cluster/cib.xml');

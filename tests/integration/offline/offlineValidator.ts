@@ -18,6 +18,8 @@ export interface OfflineValidator {
   readonly title: string;
   /** Commands that have to be there. */
   readonly tools: readonly string[];
+  /** For a slow tool, the paths of all files that it reads. Bundles in which these are the same share one result. */
+  readonly reads?: RegExp;
   appliesTo(files: readonly BundleFile[]): boolean;
   /** Judges the bundle that was written into the folder; no complaint is the verdict "good". */
   judge(folder: string, files: readonly BundleFile[]): Promise<readonly Complaint[]>;

@@ -15,6 +15,7 @@ export const pcs: OfflineValidator = {
   id: 'pcs',
   title: '`pcs-setup.sh`: the real `pcs` builds the cluster of `cib.xml`',
   tools: ['pcs', 'cibadmin', 'python3'],
+  reads: /^cluster\/(?:cib|pcs)|\/sbd$/,
   appliesTo: (files) => pcsScripts(files).length > 0,
   judge: async (folder, files) => {
     const cib = filled(textOf(files, 'cluster/cib.xml'));

@@ -21,6 +21,9 @@ export const shellSyntax: OfflineValidator = {
   },
 };
 
+/** Scripts that ShellCheck has accepted without reading another file. */
+const accepted = new Set<string>();
+
 /** Of all severities: what people read as a warning hides the next one. */
 export const shellcheck: OfflineValidator = {
   id: 'shellcheck',
@@ -28,9 +31,13 @@ export const shellcheck: OfflineValidator = {
   tools: ['shellcheck'],
   appliesTo: (files) => scriptsOf(files).length > 0,
   judge: async (folder, files) => {
-    const paths = scriptsOf(files).map(({ path }) => path);
+    const scripts = scriptsOf(files).filter(({ text }) => !accepted.has(text));
+    if (scripts.length === 0) return [];
+    const paths = scripts.map(({ path }) => path);
     const { code, stdout, stderr } = await execute('shellcheck', ['-x', '-f', 'gcc', ...paths], { cwd: folder });
-    return code === 0 ? [] : complaintsOf(stdout + stderr);
+    if (code !== 0) return complaintsOf(stdout + stderr);
+    for (const { text } of scripts) if (!/shellcheck .*source=(?!\/dev\/null)/.test(text)) accepted.add(text);
+    return [];
   },
 };
 

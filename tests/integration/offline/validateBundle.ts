@@ -2,7 +2,7 @@ import type { Design } from '../../../src/core/model/design.ts';
 import { engine } from '../../../src/engine/engine.ts';
 import { generator } from '../../../src/engine/generator.ts';
 import { withFolderUntil, writeTextsTo } from '../../support/writeBundle.ts';
-import type { BundleFile, Complaint, OfflineValidator } from './offlineValidator.ts';
+import { filesLike, type BundleFile, type Complaint, type OfflineValidator } from './offlineValidator.ts';
 
 /** A complaint with the judge that made it. */
 export interface Verdict extends Complaint {
@@ -30,10 +30,19 @@ export async function validateFiles(
       judges
         .filter((judge) => judge.appliesTo(files))
         .map(async (judge) => {
-          const complaints = await judge.judge(folder, files);
+          const complaints = await validateOnce(judge, folder, files);
           return complaints.map((complaint) => ({ judge: judge.id, ...complaint }));
         }),
     );
     return said.flat();
   });
+}
+
+const results = new Map<string, Promise<readonly Complaint[]>>();
+
+function validateOnce(validator: OfflineValidator, folder: string, files: readonly BundleFile[]) {
+  if (!validator.reads) return validator.judge(folder, files);
+  const key = JSON.stringify([validator.id, filesLike(files, validator.reads)]);
+  if (!results.has(key)) results.set(key, validator.judge(folder, files));
+  return results.get(key)!;
 }

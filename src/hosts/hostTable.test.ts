@@ -293,3 +293,19 @@ test('a cell is refused for any conflict of claims, also with an element outside
   const crossLink = engine.fromTemplate('drbd-cross-link')!;
   expect(paste(crossLink, 'Data disk\tData disk 2\n/dev/sdb\t/dev/sdb1').errors).toHaveLength(2);
 });
+
+test.each(['drbd-single-primary', 'san', 'nas', 'glusterfs'])(
+  'a duplicate in any column of %s is named as typed',
+  (id) => {
+    const design = engine.fromTemplate(id)!;
+    const { cells } = hostTable(engine, design);
+    const servers = cells
+      .filter(({ field, elementId }) => field === 'hostName' && elementId.startsWith('server'))
+      .slice(-2);
+    const errors = cells
+      .filter(({ rowIndex, field }) => rowIndex === servers[0].rowIndex && field !== 'hostName')
+      .flatMap(({ column, value }) => paste(design, `Host\t${column.title}\n${servers[1].value}\t${value}`).errors);
+    expect(errors.length).toBeGreaterThan(2);
+    expect(errors.filter((error) => !error.includes(' is also used in row '))).toEqual([]);
+  },
+);

@@ -110,12 +110,12 @@ function mayBeSameMachine(device: FenceDevice, { element }: Claim, index: Design
 /** A BMC controls one server. The address and a few parameters select it, and the node name plays no part. */
 export const FENCE_BMC = defineClaim({
   type: FenceDevice,
-  namespace: { label: 'BMC' },
+  namespace: { label: 'BMC', keyOf: (text) => text.replace(/^\S+/, (ip) => equipmentOf({ ip })) },
   derivedFrom: 'ip',
   valuesOf: (device) =>
     (isInsideTarget(device) && device.ip !== '' ? device.targetIds : []).map((holder) => {
       const plugs = device.agent === 'other' ? plugsOf(device, holder) : [];
-      return { text: [equipmentOf(device), selectorOf(device), ...plugs].join(' ').trim(), holder };
+      return { text: [device.ip, selectorOf(device), ...plugs].join(' ').trim(), holder };
     }),
 });
 
@@ -158,7 +158,7 @@ export const SBD_HEADER = defineClaim({
   tolerates: ({ clusterId }, { element }) => isA(FenceDevice, element) && element.clusterId === clusterId,
 });
 
-function equipmentOf({ ip }: FenceDevice): string {
+function equipmentOf({ ip }: Pick<FenceDevice, 'ip'>): string {
   return canonicalIp(ip) ?? ip.toLowerCase();
 }
 

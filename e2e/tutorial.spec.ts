@@ -25,11 +25,7 @@ test('the steps of docs/guide/first-design.md @fresh @core', async ({ workbench,
   });
 
   await test.step('3. Fix a finding', async () => {
-    await workbench
-      .part(testIds.outline)
-      .getByRole('treeitem', { name: /^kolab.*Cluster/ })
-      .first()
-      .click();
+    await workbench.clickCard(/^Pacemaker cluster kolab/);
     await inspector.getByLabel('Fencing', { exact: true }).selectOption({ label: 'Off' });
     await expect(findingsCount).toContainText(/[1-9]\d* error/);
     await workbench.openTab('Findings');

@@ -288,7 +288,7 @@ function bowOf(path: string): number {
     const [x = 0, y = 0, ...rest] = numbers.slice(at, at + 8);
     const [width, height] = [(rest[4] ?? 0) - x, (rest[5] ?? 0) - y];
     for (const [toX = 0, toY = 0] of [rest.slice(0, 2), rest.slice(2, 4)]) {
-      bow = Math.max(bow, Math.abs((toX - x) * height - (toY - y) * width) / Math.hypot(width, height));
+      bow = Math.max(bow, Math.abs((toX - x) * height - (toY - y) * width) / (Math.hypot(width, height) || 1));
     }
   }
   return bow;

@@ -25,7 +25,7 @@ test('the steps of docs/guide/first-design.md @fresh @core', async ({ workbench,
   });
 
   await test.step('3. Fix a finding', async () => {
-    await workbench.clickCard(/^Pacemaker cluster kolab/);
+    await workbench.box(/^kolab, Cluster/).click({ position: { x: 60, y: 14 } });
     await inspector.getByLabel('Fencing', { exact: true }).selectOption({ label: 'Off' });
     await expect(findingsCount).toContainText(/[1-9]\d* error/);
     await workbench.openTab('Findings');

@@ -1,5 +1,15 @@
 // The parts of `npm run test:full`, each of which fits in an hour on 2 cores.
 
+import { readdirSync } from 'node:fs';
+
+/** Filters for the other entries of a folder. Vitest does not apply `--exclude` to projects. */
+function allExcept(folder, prefixes) {
+  return readdirSync(new URL(`../${folder}`, import.meta.url), { withFileTypes: true })
+    .map((entry) => (entry.isDirectory() ? `${entry.name}/` : entry.name))
+    .filter((name) => !prefixes.some((prefix) => name.startsWith(prefix)))
+    .map((name) => `${folder}/${name}`);
+}
+
 /** Paths in tests/integration that have parts of their own, with the number of slices. A sliced file uses `isInSlice`. */
 const LONG = {
   'plan/': 1,
@@ -12,11 +22,11 @@ const LONG = {
 
 /** By name: the plan of scripts/test.mjs, the arguments for its runner, and the value of QUORATE_SLICE. */
 export const PARTS = {
-  unit: { plan: 'unit', args: ['--exclude=tests/import/**'] },
+  unit: { plan: 'unit', args: ['src/', 'lab/', ...allExcept('tests', ['import/'])] },
   import: { plan: 'unit', args: ['tests/import/'] },
   e2e: { plan: 'e2e', args: [] },
   daemons: { plan: 'daemons', args: [] },
-  tools: { plan: 'tools', args: Object.keys(LONG).map((path) => `--exclude=tests/integration/${path}*`) },
+  tools: { plan: 'tools', args: allExcept('tests/integration', Object.keys(LONG)) },
   ...Object.fromEntries(
     Object.entries(LONG).flatMap(([path, count]) =>
       Array.from({ length: count }, (_, at) => [

@@ -64,6 +64,9 @@ describe.each<DrawingStyle>(['workbench', 'docs'])('in the %s style', (style) =>
         const [drawn] = await itemsOf(engine.reveal(design, [id]), [id], style);
         expect(drawn?.frame ?? drawn?.connector, id).toBeDefined();
         if (WITHOUT_BOX.test(design.elements[id]!.type)) continue;
+        // In the docs style, a GlusterFS volume is a box only until a client mounts it.
+        const isMounted = Object.values(design.elements).some(({ sourceId }) => sourceId === id);
+        if (style === 'docs' && design.elements[id]!.type === 'gluster-volume' && isMounted) continue;
         expect([drawn?.elementId, ...(drawn?.alsoIds ?? [])]).toContain(id);
         expect(drawn?.frame, id).toBeDefined();
       }

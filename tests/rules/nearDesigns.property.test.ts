@@ -69,6 +69,15 @@ test(
   SLOW,
 );
 
+test('a cluster filesystem is not mounted on all servers while only the standby can write', () => {
+  const example = engine.startFrom(productionExamples.find(({ id }) => id === 'drbd-recovery-site')!);
+  const design = patchElement(engine.remove(example, ['drbd-pgdata-alice']), 'filesystem-drbd-pgdata-volume-0', {
+    fsType: 'ocfs2',
+  });
+  const findings = engine.analyze(design).findings.filter(({ ruleId }) => ruleId === 'common/cluster-filesystem-moves');
+  expect(findings.map(({ fix }) => fix)).toEqual([undefined]);
+});
+
 test('the fix for a service without a mount adds no standby that already runs a service of that role', () => {
   const haNfs = engine.startFrom(productionExamples.find(({ id }) => id === 'ha-nfs')!);
   const design = patchElement(haNfs, 'service-web', { dataPath: '/srv/elsewhere' });

@@ -24,6 +24,8 @@ const AMBIGUOUS = [
 function isAmbiguous({ ruleId, elementId, message }: Finding): boolean {
   // Two empty mount points are ambiguous too, but are not reported as duplicates.
   if (ruleId === 'common/mount-path-malformed') return message.includes('has no');
+  // The constraint that closes a cycle is left out, and sibling order decides which one that is.
+  if (ruleId === 'common/placement-not-met') return message.includes('circular');
   return AMBIGUOUS.includes(ruleId) || (ruleId === 'common/storage-used-twice' && elementId.startsWith('lun-'));
 }
 

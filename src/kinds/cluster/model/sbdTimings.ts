@@ -1,8 +1,9 @@
+import { patchElement, type Edit } from '#core/edits/edit.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { optionsByName } from '#core/model/optionList.ts';
 import { unknownFields } from '#core/model/unknownFields.ts';
 import { readSeconds } from '#formats/pacemaker/agents.ts';
-import { Cluster, QuorumDevice, type FenceDevice } from './elements.ts';
+import { Cluster, FenceDevice, QuorumDevice } from './elements.ts';
 
 /** The interdependent timeouts of SBD, in seconds. */
 export interface SbdTimings {
@@ -43,8 +44,15 @@ export function sbdTimings(device: FenceDevice, index: DesignIndex): SbdTimings 
   return { watchdog, wait, agent, fencing: device.fencingTimeout ?? Math.max(DEFAULT_STONITH_TIMEOUT, agent) };
 }
 
+/** Sets the watchdog timeout on all SBD devices of the cluster, because a node runs only one SBD instance. */
+export function setWatchdog({ clusterId }: FenceDevice, seconds: number, index: DesignIndex): Edit {
+  const devices = index.by(FenceDevice, 'clusterId', clusterId).filter(({ agent }) => agent === 'fence_sbd');
+  return (design) =>
+    devices.reduce((next, device) => patchElement(next, device.id, withWatchdog(device, seconds)), design);
+}
+
 /** The field changes that set the watchdog timeout. Dependent timeouts that would be too short are reset to their defaults. */
-export function withWatchdog({ sbdWait, fencingTimeout }: FenceDevice, seconds: number): Partial<FenceDevice> {
+function withWatchdog({ sbdWait, fencingTimeout }: FenceDevice, seconds: number): Partial<FenceDevice> {
   const wait = Math.max(sbdWait ?? 0, 2 * seconds);
   return {
     watchdogTimeout: seconds,

@@ -1,7 +1,7 @@
-import { patchElement } from '#core/edits/edit.ts';
 import { FenceDevice } from '../../model/elements.ts';
-import { sbdTimings, withWatchdog } from '../../model/sbdTimings.ts';
+import { sbdTimings } from '../../model/sbdTimings.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
+import { setWatchdog } from '#kinds/cluster/model/sbdTimings.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/sbd-wait-too-short',
@@ -20,7 +20,7 @@ export const rule = definePacemakerRule({
         message: `${device.name} counts a node as fenced after ${wait} seconds, but its watchdog expires after ${watchdog} seconds. The node can still be running at that time.`,
         fix: {
           label: `Set the SBD wait time of ${device.name} to ${2 * watchdog} seconds`,
-          edit: (design) => patchElement(design, device.id, withWatchdog(device, watchdog)),
+          edit: setWatchdog(device, watchdog, index),
         },
       },
     ];

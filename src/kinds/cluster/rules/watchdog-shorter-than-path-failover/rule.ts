@@ -1,9 +1,9 @@
-import { patchElement } from '#core/edits/edit.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import { FenceDevice } from '../../model/elements.ts';
 import { MAX_WATCHDOG_TIMEOUT } from '../../model/fenceDevice.ts';
-import { sbdTimings, withWatchdog } from '../../model/sbdTimings.ts';
+import { sbdTimings } from '../../model/sbdTimings.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
+import { setWatchdog } from '#kinds/cluster/model/sbdTimings.ts';
 
 /** The seconds added to the longest I/O stall to get the suggested watchdog timeout. */
 const MARGIN = 10;
@@ -41,7 +41,7 @@ export const rule = definePacemakerRule({
             ? undefined
             : {
                 label: `Set the watchdog timeout of ${device.name} to ${wanted} seconds`,
-                edit: (design) => patchElement(design, device.id, withWatchdog(device, wanted)),
+                edit: setWatchdog(device, wanted, index),
               },
       },
     ];

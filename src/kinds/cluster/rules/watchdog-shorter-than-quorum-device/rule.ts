@@ -1,9 +1,9 @@
-import { patchElement } from '#core/edits/edit.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import { Cluster, FenceDevice, QuorumDevice } from '../../model/elements.ts';
 import { MAX_WATCHDOG_TIMEOUT } from '../../model/fenceDevice.ts';
-import { isDiskless, quorumDeviceSyncTimeout, sbdTimings, withWatchdog } from '../../model/sbdTimings.ts';
+import { isDiskless, quorumDeviceSyncTimeout, sbdTimings } from '../../model/sbdTimings.ts';
 import { definePacemakerRule } from '../definePacemakerRule.ts';
+import { setWatchdog } from '#kinds/cluster/model/sbdTimings.ts';
 
 export const rule = definePacemakerRule({
   id: 'cluster/watchdog-shorter-than-quorum-device',
@@ -39,7 +39,7 @@ export const rule = definePacemakerRule({
             ? undefined
             : {
                 label: `Set the watchdog timeout of ${device.name} to ${wanted} seconds`,
-                edit: (design) => patchElement(design, device.id, withWatchdog(device, wanted)),
+                edit: setWatchdog(device, wanted, index),
               },
       },
     ];

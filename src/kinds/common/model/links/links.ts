@@ -41,15 +41,21 @@ export function serversOfAddress({ followsId }: FloatingAddress, index: DesignIn
   return (followsId === undefined ? undefined : groupOf(followsId, index))?.serverIds ?? [];
 }
 
-/** For each server that can host the virtual IP address, its own address in that network, or undefined. */
-export function linksUnder(address: FloatingAddress, index: DesignIndex): readonly (Address | undefined)[] {
+function linksByServer(address: FloatingAddress, index: DesignIndex): readonly (readonly Address[])[] {
   return serversOfAddress(address, index).map((serverId) =>
-    index.by(Address, 'serverId', serverId).find(({ networkId }) => networkId === address.networkId),
+    index.by(Address, 'serverId', serverId).filter(({ networkId }) => networkId === address.networkId),
   );
 }
 
-/** The interface for ethmonitor to watch. The monitor is a single clone, so the name must be the same on all servers. */
+/** For each server that can host the virtual IP address, its own addresses in that network, or undefined. */
+export function linksUnder(address: FloatingAddress, index: DesignIndex): readonly (Address | undefined)[] {
+  return linksByServer(address, index).flatMap<Address | undefined>((links) =>
+    links.length > 0 ? links : [undefined],
+  );
+}
+
+/** The interface for ethmonitor to watch. The monitor is a single clone, so all servers must have that name. */
 export function commonInterface(address: FloatingAddress, index: DesignIndex): string | undefined {
-  const [name, ...others] = new Set(linksUnder(address, index).map((link) => link?.interfaceName));
-  return others.length === 0 && name !== undefined && isInterfaceName(name) ? name : undefined;
+  const names = linksByServer(address, index).map((links) => links.flatMap((link) => link.interfaceName ?? []));
+  return names[0]?.find((name) => isInterfaceName(name) && names.every((own) => own.includes(name)));
 }

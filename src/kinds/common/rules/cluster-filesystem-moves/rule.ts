@@ -20,6 +20,7 @@ export const rule = defineRule({
     if (index.referrers(mount.id).some(({ element }) => index.parentOf(element) === mount)) return [];
     const isSafe =
       hasRoom(mount, index) &&
+      offerOf(mount.sourceId, mount.serverId).access === 'read-write' &&
       mount.standbyIds.every(
         (id) =>
           id !== mount.serverId &&

@@ -9,6 +9,8 @@ import { candidateServersOf, dataMountOf } from '../../model/storage/dataMount.t
 import { Mount, Service } from '../../model/elements/index.ts';
 import { mayMoveWithoutData } from '../mayMoveWithoutData.ts';
 import { moveDataToMount } from '../moveDataToMount.ts';
+import { mountsOn } from '#kinds/common/model/storage/mountsOf.ts';
+import { isBelow } from '#kinds/common/model/storage/dataMount.ts';
 
 export const rule = defineRule({
   id: 'common/service-standby-without-data',
@@ -84,6 +86,8 @@ function extendMount(
   const there = serverIds.map((id) => dataMountOf(service, id, index));
   const isUnfinished = (mount: Mount): boolean => mount.sourceId === undefined && mount.standbyIds.length === 0;
   if (there.some((mount) => mount && !(isShared && mount.path === path && isUnfinished(mount)))) return undefined;
+  if (serverIds.flatMap((id) => mountsOn(index, id)).some((other) => other.path !== path && isBelow(other.path, path)))
+    return undefined;
   const names = formatNames(serverIds.map((id) => index.get(id)));
   return {
     label: isShared

@@ -4,6 +4,7 @@ import type { ElementId } from '#core/model/element.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import {
+  isFloating,
   candidateServersOf,
   Filesystem,
   Mount,
@@ -39,7 +40,7 @@ export const rule = defineRule({
         message: `${mount.name} uses ${resource.name}, which has no diskful replica on ${names}.`,
         related: strangers,
         fix:
-          strangers.includes(mount.serverId) || hasToMove(mount, strangers, index) || sharesVolumeGroup(mount, index)
+          strangers.includes(mount.serverId) || hasToMove(mount, strangers, index) || sharesStorage(mount, index)
             ? undefined
             : {
                 label: `Remove ${names} from the servers of ${mount.name}`,
@@ -56,8 +57,9 @@ function hasToMove(mount: Mount, strangers: readonly ElementId[], index: DesignI
   return stays && index.referrers(mount.id).some(({ spec }) => spec.onDelete === 'cascade');
 }
 
-/** True if the mount's volume group has other users, which must keep the same servers. */
-function sharesVolumeGroup(mount: Mount, index: DesignIndex): boolean {
+/** True if the mount's filesystem or volume group has other users, which must keep the same servers. */
+function sharesStorage(mount: Mount, index: DesignIndex): boolean {
+  if (index.by(Mount, 'sourceId', mount.sourceId ?? '').filter(isFloating).length > 1) return true;
   const storage = index.get(index.find(Filesystem, mount.sourceId)?.backingId);
   if (!storage || volumeGroupOn(storage) === '') return false;
   return storageUsersOf(index, storage.id).some(({ id }) => id !== mount.id);

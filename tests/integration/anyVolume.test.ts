@@ -54,6 +54,8 @@ async function boot(lab: Lab, host: string, read: (path: string) => string): Pro
   const [address = '', ...others] = read('addresses').trim().split('\n');
   await lab.add(host, address, read('etc/hosts'));
   for (const other of others) await lab.run(host, `ip addr add ${other}/24 dev eth0`);
+  // In place of a router: an address outside its subnet is only a warning, because it can be routed.
+  await lab.run(host, 'ip route replace default dev eth0');
   await lab.put(host, '/etc/glusterfs/glusterd.vol', read('etc/glusterfs/glusterd.vol'));
   for (const device of new Set(read('gluster-prepare.sh').match(/\/dev\/(?!null)[\w./-]+/g))) {
     await lab.run(host, `mkdir -p "$(dirname ${device})"`);

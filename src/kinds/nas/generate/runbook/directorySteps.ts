@@ -23,9 +23,9 @@ export function directorySteps({ index, managers, paths }: ViewContext): readonl
     );
     if (!mount || device === undefined || exports.length + open.length === 0) return [];
     const point = quoteShell(mount.path);
-    // A directory that exists keeps its mode.
+    // A directory that exists keeps its mode, and the parents are meant to get the default one (SC2174).
     const create = (root: string): string =>
-      [['mkdir -p --mode=1777', open] as const, ['mkdir -p', exports] as const]
+      [['# shellcheck disable=SC2174\n  mkdir -p --mode=1777', open] as const, ['mkdir -p', exports] as const]
         .filter(([, list]) => list.length > 0)
         .map(([command, list]) =>
           [command, ...list.map(({ path }) => `${root}/${quoteShell(pathInside(path, mount.path))}`)].join(' '),

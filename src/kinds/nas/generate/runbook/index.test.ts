@@ -81,7 +81,7 @@ describe('steps', () => {
     );
     expect(step).toMatchObject({ phase: 'shared-storage', hostIds: ['server-alice'] });
     expect(step?.run).toContain(
-      'mount /dev/drbd0 "$point"\n  mkdir -p --mode=1777 "$point"/www/kolab\n  mkdir -p "$point"/www\n  umount "$point"',
+      'mount /dev/drbd0 "$point"\n  # shellcheck disable=SC2174\n  mkdir -p --mode=1777 "$point"/www/kolab\n  mkdir -p "$point"/www\n  umount "$point"',
     );
     expect(step?.run).toContain('mkdir -p /srv/nfs/www\n');
   });

@@ -189,7 +189,7 @@ test.describe('on a phone', () => {
     await startFrom(workbench, 'DRBD, single-primary');
     const find = async (words: string, name: RegExp): Promise<void> => {
       await page.getByRole('button', { name: 'Commands' }).tap();
-      await page.getByRole('combobox').fill(words);
+      await page.getByRole('dialog').getByRole('combobox').fill(words);
       await page.getByRole('option', { name }).tap();
       await expect(page.getByRole('dialog')).toHaveCount(0);
     };

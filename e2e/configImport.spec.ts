@@ -5,7 +5,7 @@ import { FORMAT_SAMPLES } from '../tests/import/formatSamples.ts';
 import { CARRIERS, MARK } from '../tests/import/plantedSecrets.ts';
 import { editedFiles } from '../tests/import/editedFiles.ts';
 import { dropFile, dropFiles } from './dropFile.ts';
-import { expect, test } from './workbench.ts';
+import { expect, exportButton, test } from './workbench.ts';
 
 const FILES = {
   'r0.res': FORMAT_SAMPLES.drbd,
@@ -125,7 +125,7 @@ test('the export dialog shows the secrets that an earlier release imported, and 
   page,
 }) => {
   // A file opens in the background, so its design can arrive after the dialog.
-  await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
+  await exportButton(page).click();
   await expect(page.getByRole('dialog')).toBeVisible();
   await workbench
     .part(testIds.fileInput)
@@ -140,7 +140,7 @@ test('the export dialog shows the secrets that an earlier release imported, and 
   await expect(page.getByRole('dialog').getByText('Removed the source lines.')).toBeFocused();
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+z');
-  await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
+  await exportButton(page).click();
   await expect(suspects).toHaveCount(7);
 });
 

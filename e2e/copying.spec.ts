@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { tabTo } from './gestures.ts';
-import { expect, test } from './workbench.ts';
+import { expect, exportButton, test } from './workbench.ts';
 
 test.use({ hasTouch: true, permissions: ['clipboard-read', 'clipboard-write'] });
 
@@ -16,7 +16,7 @@ test('an author chooses what the diagram shows, and copies it for any text: by m
   await layers.getByLabel('Virtual IP addresses').tap();
   await expect(workbench.drawn(/^IPMI fencing, .*in alice/).first()).toBeVisible();
 
-  await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
+  await exportButton(page).click();
   const dialog = page.getByRole('dialog', { name: 'Export' });
   await dialog.getByLabel('Diagram background').selectOption('Dark background');
   const copied = async (what: string): Promise<string> => {

@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { everyNth, sample } from '../tests/support/full.ts';
-import { expect, test } from './workbench.ts';
+import { expect, exportButton, test } from './workbench.ts';
 
 test.use({ hasTouch: true, permissions: ['clipboard-read', 'clipboard-write'] });
 
@@ -39,7 +39,7 @@ const HANDS: Readonly<Record<string, (button: Locator) => Promise<void>>> = {
 test('every export works by click, by key and by tap', async ({ workbench, page }) => {
   test.slow();
   await workbench.startFrom('NAS');
-  await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
+  await exportButton(page).click();
   const dialog = page.getByRole('dialog', { name: 'Export' });
   const button = (name: string): Locator => dialog.getByRole('button', { name, exact: true });
   await expect(button('Copy SVG')).toBeEnabled();

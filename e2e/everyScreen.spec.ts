@@ -3,7 +3,7 @@ import { isFull } from '../tests/support/full.ts';
 import { corruptSavedDesign } from './browserStore.ts';
 import { example } from './examples.ts';
 import { BROKEN, openFindings } from './findings.ts';
-import { at, expect, test, Workbench } from './workbench.ts';
+import { at, expect, exportButton, test, Workbench } from './workbench.ts';
 
 test('axe reports no violation on any screen, in any theme @fresh @full', async ({ workbench, page, context }) => {
   test.slow();
@@ -41,7 +41,7 @@ test('axe reports no violation on any screen, in any theme @fresh @full', async 
   await expect(workbench.part(testIds.fileText)).toContainText('#');
   await workbench.expectAccessibleInAllLooks(at(testIds.files));
 
-  await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
+  await exportButton(page).click();
   await dialog.getByRole('button', { name: 'Copy view-only link' }).click();
   await expect(dialog.getByRole('status')).toContainText('to the clipboard');
   await page.keyboard.press('Escape');

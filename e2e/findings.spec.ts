@@ -1,6 +1,6 @@
 import { outlineTestId, testIds } from '../src/app/ui/testIds.ts';
 import { BROKEN, dialog, group, groupBy, openFindings, PORT, PROTOCOL, SAME_PORT } from './findings.ts';
-import { expect, test } from './workbench.ts';
+import { expect, exportButton, test } from './workbench.ts';
 
 test('a finding is found, explained and fixed, and the fix is undone', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);
@@ -109,7 +109,7 @@ test('waived findings are shown in the status bar, in the inspector and before t
   await page.locator(`[data-test="${outlineTestId('drbd-data')}"]`).click();
   const waived = workbench.part(testIds.inspector).getByRole('list', { name: 'Waived findings' });
   await expect(waived.getByRole('listitem')).toHaveText(/Waived: A lab without data\./);
-  await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
+  await exportButton(page).click();
   await expect(
     page.getByRole('dialog', { name: 'Export' }).getByRole('list', { name: 'Waived findings' }),
   ).toContainText('A lab without data.');

@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { isFull } from '../tests/support/full.ts';
 import { restOf, tabTo } from './gestures.ts';
-import { expect, test, type Workbench } from './workbench.ts';
+import { expect, exportButton, test, type Workbench } from './workbench.ts';
 
 // Nothing here uses a pointer.
 
@@ -62,7 +62,7 @@ test('from the start page to a template, an element in the diagram, and the expo
   await expect(drawn).toHaveAttribute('aria-pressed', 'true');
   await expect(workbench.box(/^alice, Server/)).toHaveAttribute('aria-pressed', 'true');
   await expect(bob).toHaveAttribute('aria-pressed', 'false');
-  await tabTo(page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }));
+  await tabTo(exportButton(page));
   await page.keyboard.press('Enter');
   const download = page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Download SVG' });
   await tabTo(download);

@@ -2,7 +2,7 @@ import type { Locator, Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { restOf, tabTo } from './gestures.ts';
 import { CHOOSE } from './pickers.ts';
-import { expect, test, Workbench } from './workbench.ts';
+import { expect, exportButton, test, Workbench } from './workbench.ts';
 
 /** Types the first letters of an entry of the menu that opens, as soon as it has the focus. */
 async function pickEntry(page: Page, words: string): Promise<void> {
@@ -113,7 +113,7 @@ test('an author configures and exports the diagram by keyboard alone @full', asy
     .getByRole('radio', { name: 'Workbench' })
     .press('Space');
 
-  await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).press('Enter');
+  await exportButton(page).press('Enter');
   const dialog = page.getByRole('dialog', { name: 'Export' });
   const save = async (what: string): Promise<Buffer> =>
     (await workbench.download(() => dialog.getByRole('button', { name: `Download ${what}` }).press('Enter'))).bytes;

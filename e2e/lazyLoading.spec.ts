@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test, Workbench } from './workbench.ts';
+import { expect, exportButton, test, Workbench } from './workbench.ts';
 
 test.use({ isFresh: true });
 
@@ -11,7 +11,7 @@ test('a dialog that fails to load shows an error and closes on Esc, and shortcut
   await tab.open();
   await tab.startFrom('NAS');
   await tab.page.route('**/*.js', (route) => route.abort());
-  await tab.page.getByRole('banner').getByRole('button', { name: 'Export' }).click();
+  await exportButton(tab.page).click();
   const dialog = tab.page.getByRole('dialog');
   await expect(dialog).toContainText('could not be loaded');
   await tab.expectAccessibleInAllLooks();

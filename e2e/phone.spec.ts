@@ -3,7 +3,7 @@ import { restOf } from './gestures.ts';
 import { expectToFit, PHONE, show, startFrom, tapOutline } from './phone.ts';
 import { Fingers } from './touchInput.ts';
 import { example } from './examples.ts';
-import { expect, test, type Workbench } from './workbench.ts';
+import { expect, exportButton, test, type Workbench } from './workbench.ts';
 
 test.use(PHONE);
 
@@ -67,7 +67,7 @@ test('a failure is simulated and the image is saved by taps @full', async ({ wor
   await show(workbench, 'Diagram');
   await expect(workbench.drawn(/^(alice|bob), failed/)).toBeVisible();
   await expectToFit(workbench);
-  await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).tap();
+  await exportButton(page).tap();
   const exporting = page.getByRole('dialog', { name: 'Export' });
   const { name, bytes } = await workbench.download(() => exporting.getByRole('button', { name: 'Download PNG' }).tap());
   expect(name).toBe('drbd-single-primary.png');

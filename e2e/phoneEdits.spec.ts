@@ -2,7 +2,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { restOf } from './gestures.ts';
 import { expectToFit, PHONE, show, startFrom, tapOutline } from './phone.ts';
 import { Fingers } from './touchInput.ts';
-import { expect, test, Workbench } from './workbench.ts';
+import { expect, exportButton, test, Workbench } from './workbench.ts';
 
 test.use(PHONE);
 
@@ -173,7 +173,7 @@ test('a production example is printed and exported as a page by taps @fresh @ful
   await page.getByRole('button', { name: 'File', exact: true }).tap();
   await page.getByRole('menuitem', { name: /^Print/ }).tap();
   await expect(page.locator('html[data-printed]')).toHaveCount(1);
-  await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).tap();
+  await exportButton(page).tap();
   const exporting = page.getByRole('dialog', { name: 'Export' });
   const { bytes } = await workbench.download(() => exporting.getByRole('button', { name: 'Download HTML page' }).tap());
   expect(bytes.toString('utf8')).toContain('Kolab on all of them');

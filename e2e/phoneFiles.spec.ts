@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expectToFit, PHONE, startFrom } from './phone.ts';
-import { expect, test } from './workbench.ts';
+import { expect, exportButton, test } from './workbench.ts';
 
 test.use(PHONE);
 
@@ -48,7 +48,7 @@ test('a view-only link is looked at on a phone: a server fails by a tap @fresh @
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await startFrom(workbench, 'DRBD, single-primary');
-  await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).tap();
+  await exportButton(page).tap();
   await page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Copy view-only link' }).tap();
   await expect(page.getByRole('dialog').getByRole('status')).toContainText('to the clipboard');
   await page.goto(await page.evaluate(() => navigator.clipboard.readText()));

@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
-import { expect, test } from './workbench.ts';
+import { expect, exportButton, test } from './workbench.ts';
 
 test('the findings of an earlier design do not enable the download of a bundle @fresh', async ({ workbench, page }) => {
   await page.clock.install();
@@ -10,7 +10,7 @@ test('the findings of an earlier design do not enable the download of a bundle @
   await page.getByRole('button', { name: 'Apply' }).click();
   const count = workbench.part(testIds.findingsCount);
   await expect(count).toContainText('0 errors');
-  const openExport = page.getByRole('banner').getByRole('button', { name: 'Export' });
+  const openExport = exportButton(page);
   const download = page.getByRole('dialog').getByRole('button', { name: /^Download.*bundle/ });
   await openExport.click();
   await expect(download).toBeEnabled();

@@ -4,7 +4,7 @@ import { waitForFrames } from './frames.ts';
 import { restOf } from './gestures.ts';
 import { PHONE, show, smallTargets } from './phone.ts';
 import { Fingers } from './touchInput.ts';
-import { expect, test, type Workbench } from './workbench.ts';
+import { expect, exportButton, test, type Workbench } from './workbench.ts';
 
 test.use({ hasTouch: true, isMobile: true, viewport: { width: 1180, height: 820 } });
 
@@ -327,7 +327,7 @@ test('what is tapped is 44 pixels high and wide: on a tablet and on a phone, in 
     await expect(page.getByRole('dialog').getByRole('checkbox')).toBeVisible();
     expect(await smallTargets(page)).toEqual([]);
     await page.keyboard.press('Escape');
-    await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).tap();
+    await exportButton(page).tap();
     const exporting = page.getByRole('dialog', { name: 'Export' });
     await expect(exporting).toBeVisible();
     expect(await smallTargets(page)).toEqual([]);

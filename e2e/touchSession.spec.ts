@@ -3,7 +3,7 @@ import { restOf } from './gestures.ts';
 import { expectToFit, PHONE, show, startFrom, tapOutline } from './phone.ts';
 import { CHOOSE } from './pickers.ts';
 import { Fingers } from './touchInput.ts';
-import { expect, test } from './workbench.ts';
+import { expect, exportButton, test } from './workbench.ts';
 
 test.describe('on a tablet @full', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 1180, height: 820 } });
@@ -81,7 +81,7 @@ test.describe('on a phone @full', () => {
       .first()
       .tap({ position: { x: 10, y: 10 } });
 
-    await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).tap();
+    await exportButton(page).tap();
     const dialog = page.getByRole('dialog', { name: 'Export' });
     const saved = async (): Promise<string[]> => {
       const { bytes } = await workbench.download(() => dialog.getByRole('button', { name: 'Download SVG' }).tap());

@@ -3,14 +3,14 @@ import type { AddressInfo } from 'node:net';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
 import { restOf } from './gestures.ts';
-import { expect, test, Workbench } from './workbench.ts';
+import { expect, exportButton, test, Workbench } from './workbench.ts';
 import { isFull } from '../tests/support/full.ts';
 
 /** What the export dialog puts on the clipboard under this name. */
 async function copyFromExport(workbench: Workbench, name: string): Promise<string> {
   const { page } = workbench;
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
+  await exportButton(page).click();
   const dialog = page.getByRole('dialog', { name: 'Export' });
   await dialog.getByRole('button', { name: `Copy ${name}` }).click();
   await expect(dialog.getByRole('status')).toContainText('to the clipboard');

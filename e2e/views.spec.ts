@@ -3,7 +3,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import type { Folder } from '../tests/support/folder.ts';
 import { isFull } from '../tests/support/full.ts';
 import { template } from './examples.ts';
-import { expect, test, Workbench } from './workbench.ts';
+import { expect, exportButton, test, Workbench } from './workbench.ts';
 
 const tabsOf = ({ page }: Workbench) => page.getByRole('tablist', { name: 'Views' }).getByRole('tab');
 const tab = (workbench: Workbench, name: string) => tabsOf(workbench).filter({ hasText: name });
@@ -163,8 +163,10 @@ test.describe('the open view', () => {
     await workbench.waitUntilSaved();
     await page.reload();
     await expect(page.getByRole('tab', { name: 'Failover', selected: true })).toBeVisible();
-    await page.getByRole('button', { name: 'Export', exact: true }).click();
+    await workbench.editorLoaded();
+    await exportButton(page).click();
     await page.getByRole('button', { name: 'Copy view-only link' }).click();
+    await expect(page.getByRole('dialog').getByRole('status')).toContainText('to the clipboard');
     const link = await page.evaluate(() => navigator.clipboard.readText());
     const viewer = await page.context().newPage();
     await viewer.goto(link);

@@ -28,6 +28,10 @@ const WORKER_BLOCKED = 'Service Worker registration blocked by Playwright';
 /** The selector of a marked part of the page. */
 export const at = (mark: string): string => `[data-test="${mark}"]`;
 
+/** The button in the top bar. The palette, which loads later, has an NFS export of the same name. */
+export const exportButton = (page: Page): Locator =>
+  page.getByRole('banner').getByRole('button', { name: 'Export', exact: true });
+
 /** The page in the words of its users. */
 export class Workbench {
   readonly page: Page;
@@ -206,8 +210,7 @@ export class Workbench {
   /** Opens the export dialog, clicks a download button and gives the file's name and bytes. */
   async exportAs(button: string): Promise<{ name: string; bytes: Buffer }> {
     const dialog = this.page.getByRole('dialog', { name: 'Export' });
-    if (!(await dialog.isVisible()))
-      await this.page.getByRole('banner').getByRole('button', { name: 'Export', exact: true }).click();
+    if (!(await dialog.isVisible())) await exportButton(this.page).click();
     return this.download(() => dialog.getByRole('button', { name: `Download ${button}`, exact: true }).click());
   }
 

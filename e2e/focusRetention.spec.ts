@@ -165,6 +165,17 @@ test('a notice stays while it has the focus or the pointer, and gives the focus 
   await expect(row).toBeFocused();
 
   await page.keyboard.press('Control+c');
+  // On a busy machine, React renders nothing between the arrival and the departure of the pointer. This hides the arrival.
+  await page.evaluate(() =>
+    addEventListener(
+      'pointerout',
+      (event) => {
+        if ((event.relatedTarget as Element | null)?.closest('[aria-label="Dismiss"]')) event.stopPropagation();
+      },
+      true,
+    ),
+  );
+  await page.mouse.move(2, 2);
   await dismiss.hover();
   await page.clock.runFor(30_000);
   await expect(dismiss).toBeVisible();

@@ -74,7 +74,8 @@ function NoticeCard({
   readonly notice: Notice | undefined;
   readonly isInDialog: boolean;
 }) {
-  const [isPointedAt, setPointedAt] = useState(false);
+  // A flag would not change if the pointer enters and leaves between two renders.
+  const [pointerExits, setPointerExits] = useState(0);
   const [hasFocus, setHasFocus] = useState(false);
   const before = useRef<FocusLocation>(undefined);
   const isLastStep = useEditor(({ history, readOnly }) => {
@@ -89,7 +90,7 @@ function NoticeCard({
       if (!card.current?.matches(':hover, :focus-within')) useGone.setState({ serial });
     }, SHOWN[mood]);
     return () => clearTimeout(timer);
-  }, [card, serial, mood, isPointedAt, hasFocus]);
+  }, [card, serial, mood, pointerExits, hasFocus]);
   /** Restores the focus, because the clicked button is about to be removed. */
   const leave = (act: () => void) => () => {
     if (hasFocus && before.current) returnFocus(before.current);
@@ -99,8 +100,7 @@ function NoticeCard({
   return (
     <div
       ref={card}
-      onPointerEnter={() => setPointedAt(true)}
-      onPointerLeave={() => setPointedAt(false)}
+      onPointerLeave={() => setPointerExits((count) => count + 1)}
       onFocus={({ relatedTarget }) => {
         if (relatedTarget instanceof Element && !relatedTarget.closest(`[data-test="${testIds.status}"]`))
           before.current = focusLocation(relatedTarget);

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useLayoutEffect, useState } from 'react';
 import { DropZone } from '../features/import/DropZone.tsx';
 import { FileInput } from '../features/import/FileInput.tsx';
 import { usePasteKey } from '../features/import/usePasteKey.ts';
@@ -60,7 +60,7 @@ function Middle() {
 function useTitle(): void {
   const title = useEditor((state) => state.history.present.title);
   const isBehind = useFileStatus()?.isBehind ?? false;
-  useEffect(() => {
+  useLayoutEffect(() => {
     document.title = `${isBehind ? '• ' : ''}${title === '' ? 'Quorate' : `${title} – Quorate`}`;
   }, [title, isBehind]);
 }

@@ -1,5 +1,5 @@
 import { SquareArrowOutUpRight } from 'lucide-react';
-import { useEffect } from 'react';
+import { useEffect, useLayoutEffect } from 'react';
 import { shownTitle } from '#core/model/design.ts';
 import { Notices } from '../components/Notices.tsx';
 import { DiagramPane } from '../features/diagram/DiagramPane.tsx';
@@ -60,7 +60,7 @@ function ViewerHead() {
       .filter((part) => !/^$|^view=/.test(part));
     history.replaceState(history.state, '', location.pathname + viewQuery(position, ...others) + location.hash);
   }, [position]);
-  useEffect(() => {
+  useLayoutEffect(() => {
     document.title = `${title} – Quorate`;
   }, [title]);
   return (

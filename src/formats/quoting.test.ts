@@ -34,6 +34,8 @@ test.each([
   ['gv0', 'gv0'],
   ["it's", "'it'\\''s'"],
   ['$(reboot)', "'$(reboot)'"],
+  ['a\\b\\', String.raw`'a\b'\\''`],
+  ["a\\\\'b", String.raw`'a'\\\\\''b'`],
   ['', "''"],
 ])('the shell holds %j', (word, text) => {
   expect(quoteShell(word)).toBe(text);

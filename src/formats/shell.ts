@@ -1,6 +1,9 @@
 /** Quotes one word for a POSIX shell: bare where that is safe, else in single quotes. */
 export function quoteShell(word: string): string {
-  return /^[A-Za-z0-9/_.,:=+@%-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
+  if (/^[A-Za-z0-9/_.,:=+@%-]+$/.test(word)) return word;
+  // A backslash before a closing quote also goes outside, where ShellCheck does not take it for an attempt to escape the quote.
+  const outside = (text: string): string => `'${text.replace(/./g, '\\$&')}'`;
+  return `'${word.replace(/(?<!\\)(?:\\*'|\\+$)/g, outside)}'`;
 }
 
 /** A command with each of its words quoted. */

@@ -13,6 +13,14 @@ ruleCases(rule, {
       design: change(twoVolumesOnDrbd, { 'filesystem-projects': { logicalVolume: 'data' } }),
       reports: ['filesystem-drbd-kolab-volume-0', 'filesystem-projects'],
     },
+    'a name that is too long with that of its group': {
+      design: change(twoVolumesOnDrbd, { 'filesystem-projects': { logicalVolume: 'a'.repeat(124) } }),
+      reports: ['filesystem-projects'],
+    },
+    'a name that is too long with its hyphens doubled': {
+      design: change(twoVolumesOnDrbd, { 'filesystem-projects': { logicalVolume: 'a-'.repeat(45) } }),
+      reports: ['filesystem-projects'],
+    },
     'a space in a raw volume': {
       design: change(guestsOnSan, { 'guest-web': { rawVolumes: [{ storageId: 'lun-guests', logicalVolume: 'a b' }] } }),
       reports: ['guest-web'],
@@ -20,6 +28,7 @@ ruleCases(rule, {
   },
   good: {
     'different names': guestsOnSan,
+    'a long name': change(twoVolumesOnDrbd, { 'filesystem-projects': { logicalVolume: 'a'.repeat(100) } }),
     'default names': change(twoVolumesOnDrbd, { 'filesystem-projects': { logicalVolume: undefined } }),
   },
 });

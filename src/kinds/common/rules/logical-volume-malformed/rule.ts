@@ -3,6 +3,7 @@ import { quoteValue } from '#core/rules/explainNotation.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Filesystem, Service } from '../../model/elements/index.ts';
 import { isLogicalVolumeName, logicalVolumesOf } from '../../model/storage/logicalVolumes.ts';
+import { volumeGroupOn } from '../../model/storage/volumeGroups.ts';
 import { FILESYSTEM_VOLUME, RAW_VOLUMES } from '../../model/claims.ts';
 import { findConflicts } from '#core/claims/findConflicts.ts';
 
@@ -21,8 +22,16 @@ export const rule = defineRule<Filesystem | Service>({
     const messages = volumes.flatMap(({ storageId, name }) => {
       const what = `The logical volume ${quoteValue(name)} of ${element.name}`;
       if (!isLogicalVolumeName(name)) return [`${what} has a name that LVM rejects.`];
+      if (isTooLong(volumeGroupOn(index.get(storageId)), name))
+        return [`${what} and its volume group have names that are too long together. Shorten one of them.`];
       return taken.has(`${storageId}/${name}`) ? [`${what} has the same name as another volume in its group.`] : [];
     });
     return [...new Set(messages)].map((message) => ({ message, field }));
   },
 });
+
+/** LVM allows 124 characters for both names (`vg_validate`). The device mapper allows 127 for `group-volume`, with their own hyphens doubled. */
+function isTooLong(group: string, volume: string): boolean {
+  const both = group + volume;
+  return both.length > 124 || both.replaceAll('-', '--').length > 126;
+}

@@ -280,6 +280,11 @@ describe('a remote copy', () => {
     const [before, after] = make();
     expect(JSON.stringify(planChange({ design: before }, after))).toContain('The plan does not cover this change');
   });
+
+  test('a plan for another change compares the resource with its hosts', () => {
+    const after = edited(RECOVERY, (builder) => builder.set(builder.newest('cluster'), 'stickiness', 321))();
+    expect(JSON.stringify(planChange({ design }, after))).toContain('compare_config drbd-resource-');
+  });
 });
 
 test('a pair of load balancers shares a virtual IP address without a cluster', () => {

@@ -1,4 +1,4 @@
-import { type ChangeStep, type HealthCheck } from '#bundle/plan/changeStep.ts';
+import { type ChangeStep, type ExpectedConfig, type HealthCheck } from '#bundle/plan/changeStep.ts';
 import { installCommands, placeOfFile } from '#bundle/plan/installFiles.ts';
 import { textOf } from '#bundle/files/configFragment.ts';
 import type { Stage } from '#bundle/runbook/order.ts';
@@ -43,9 +43,8 @@ export function plan(context: ChangeContext): ChangePart {
   const plansOf = (side: ChangeSide): ReadonlyMap<ElementId, ResourcePlan> =>
     new Map(side.index.all(Resource).map((resource) => [resource.id, asConfigured(resource, side)]));
   const old = plansOf(context.before);
-  const covered = [...plansOf(context.after).values()].flatMap(
-    (after) => planResourceChange(old.get(after.resource.id), after, context) ?? [],
-  );
+  const now = [...plansOf(context.after).values()];
+  const covered = now.flatMap((after) => planResourceChange(old.get(after.resource.id), after, context) ?? []);
   const repairs = covered.flatMap(({ repair }) => repair ?? []);
   const steps = covered.flatMap((one) => one.steps);
   const isListed = (id: ElementId): boolean => steps.some(({ elementIds }) => elementIds.includes(id));
@@ -79,6 +78,7 @@ export function plan(context: ChangeContext): ChangePart {
     ],
     expected: [
       ...covered.map(({ before, after }) => expectedResource(before, after, context)),
+      ...now.filter(hasRemoteCopy).flatMap((after) => expectedIfUnchanged(old.get(after.resource.id), after, context)),
       ...repairs.map(expectedDisks),
     ],
     health: [
@@ -112,6 +112,20 @@ export function plan(context: ChangeContext): ChangePart {
   };
 }
 
+function hasRemoteCopy(plan: ResourcePlan | undefined): boolean {
+  return plan?.replicas.some(({ isRemote }) => isRemote) === true;
+}
+
+/** A resource that has no steps is still compared with its hosts, unless the administrator is to change it. */
+function expectedIfUnchanged(
+  before: ResourcePlan | undefined,
+  after: ResourcePlan,
+  context: ChangeContext,
+): readonly ExpectedConfig[] {
+  const expected = expectedResource(before, after, context);
+  return expected.before === expected.after ? [expected] : [];
+}
+
 /** @throws ConfigProblem if a replaced server or disk cannot be set up, because the resource changes in another way too. */
 function planResourceChange(
   before: ResourcePlan | undefined,
@@ -119,7 +133,7 @@ function planResourceChange(
   context: ChangeContext,
 ): Covered | undefined {
   // No step was tested with a remote copy, so any change to such a resource is made by hand.
-  if ([before, after].some((one) => one?.replicas.some(({ isRemote }) => isRemote))) {
+  if ([before, after].some(hasRemoteCopy)) {
     if (before) {
       requirePossible(before, after);
       requireNothingBlank(before, context);
@@ -229,8 +243,8 @@ function healthChecks(
   const running = managed && placementOf(before.simulation, managed.id).startedOn;
   if (!isGrowing && serversOf(replicas).some((id) => managed?.serverIds.includes(id) && !running?.includes(id)))
     return [];
-  return before.deployment.steps.flatMap(({ stage, elementIds, hostIds, check = 'true' }) =>
-    stage === 'drbd-status' && elementIds.includes(resource.id)
+  return before.deployment.steps.flatMap(({ stage, elementIds, hostIds, check }) =>
+    stage === 'drbd-status' && check !== undefined && elementIds.includes(resource.id)
       ? { title: `${name} is connected and up to date`, hostIds, test: check }
       : [],
   );

@@ -44,7 +44,7 @@ interface Writer {
 }
 
 /**
- * The workbench style as DOT: cards are tables, frames around a whole block are Graphviz clusters, and tiers are ranks. Partial frames go inside
+ * The workbench style as DOT: cards are tables, frames around a whole block are Graphviz clusters, and the cards of a block share a rank. Partial frames go inside
  * the tables, because Graphviz reorders peers in different clusters.
  */
 export function cardsDot(diagram: Diagram, theme: DrawingTheme): DotAst {
@@ -67,6 +67,8 @@ export function cardsDot(diagram: Diagram, theme: DrawingTheme): DotAst {
       ...assignments({
         compound: 'true',
         remincross: 'false',
+        // By default, Graphviz ranks a cluster on its own, and ignores a path that leaves it and returns.
+        ...(parts.some(hasTallRegion) && { newrank: 'true' }),
         nodesep: '0.4',
         ranksep: '0.3',
         bgcolor: palette.paper,
@@ -86,6 +88,12 @@ export function cardsDot(diagram: Diagram, theme: DrawingTheme): DotAst {
       ...parts.flatMap((part) => writePart(part, writer)),
     ],
   };
+}
+
+function hasTallRegion({ blocks }: Arrangement): boolean {
+  return [...groupBy(blocks, (block) => block.regions[0] ?? block).values()].some((own) =>
+    own.some(({ rank }) => rank !== own[0].rank),
+  );
 }
 
 function writePart({ blocks: arranged, edges }: Arrangement, writer: Writer): DotStatement[] {

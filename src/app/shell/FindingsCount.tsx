@@ -10,7 +10,9 @@ export function FindingsCount() {
   return (
     <span className={`rounded-full px-1.5 text-xs font-semibold tabular-nums ${soft} ${text}`}>
       {error + warning}
-      <span className="sr-only"> errors and warnings</span>
+      <span className="sr-only">
+        {error + warning > 1 ? ' errors and warnings' : error > 0 ? ' error' : ' warning'}
+      </span>
     </span>
   );
 }

@@ -29,9 +29,10 @@ function joinKeywords(words: readonly string[]): readonly string[] {
 }
 
 function splitMessage(word: string): readonly string[] {
-  if (!/^'(?:[^']|'\\'')*'$|^"[^"\\{]*"$/.test(word)) return [word];
+  if (!/^'(?:[^']|'(?:\\['\\])+')*'$|^"[^"\\{]*"$/.test(word)) return [word];
   const quote = word.charAt(0);
-  return fill(word.slice(1, -1).split(' '), LINE_WIDTH - 30).map((part) => quote + part + quote);
+  // As in `quoteShell`, no backslash may come before a closing quote.
+  return fill(word.slice(1, -1).split(/(?<!\\) /), LINE_WIDTH - 30).map((part) => quote + part + quote);
 }
 
 function fill(words: readonly string[], width: number): readonly string[] {

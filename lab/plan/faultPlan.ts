@@ -76,10 +76,16 @@ export function afterEvent({ design, events }: Analysis, event: ScenarioEvent): 
   return engine.analyze(design, [...events, event]);
 }
 
-/** The state once a rebooted server passes the verification. A simulated GlusterFS heal ends with the next event, so the recovery is repeated. */
+/** The state once the elements are back and the verification passes. A simulated GlusterFS heal ends with the next event, so the last is repeated. */
+export function afterRecovery(before: Analysis, ids: readonly ElementId[]): Analysis {
+  return [...ids, ...ids.slice(-1)].reduce(
+    (state, elementId) => afterEvent(state, { type: 'recover', elementId }),
+    before,
+  );
+}
+
 export function afterReboot(before: Analysis, elementId: ElementId): Analysis {
-  const types = ['fail', 'recover', 'recover'] as const;
-  return types.reduce((state, type) => afterEvent(state, { type, elementId }), before);
+  return afterRecovery(afterEvent(before, { type: 'fail', elementId }), [elementId]);
 }
 
 /** The servers that a fence device has powered off. `fenced` of the simulation lacks those that had already failed. */

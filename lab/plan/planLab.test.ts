@@ -4,6 +4,7 @@ import { missingPrerequisites } from '../prerequisites.ts';
 import { bundleDesign } from '../../src/api/bundleDesign.ts';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import { engine } from '../../src/engine/engine.ts';
+import { serverEvents } from '../stages/faults.ts';
 import { testedServices } from '../stages/serviceData.ts';
 import { afterEvent, afterReboot, faultOf, fencedIn, isWritable, outcomesOf } from './faultPlan.ts';
 import { labDesign } from './labDesign.ts';
@@ -40,6 +41,19 @@ describe('the plan of a lab', () => {
       expect(plan.writers.map((writer) => isWritable(writer, state))).toEqual([true]);
     }
   });
+
+  test.each(['drbd-single-primary', 'drbd-cross-link', 'drbd-dual-primary', 'san', 'nas', 'glusterfs'])(
+    '%s is writable after each kill in turn',
+    (id) => {
+      const plan = planLab(designOf(id, ['smtp']));
+      let state = plan.analysis;
+      for (const guest of plan.guests) {
+        for (const next of serverEvents({ plan, guests: [] }, 'kill', state.index.get(guest.id)))
+          [state] = next(state).outcomes;
+        expect(new Set(plan.writers.map((writer) => isWritable(writer, state)))).toEqual(new Set([true]));
+      }
+    },
+  );
 
   test('each guest gets only its own packages', () => {
     const packages = planLab(designOf('glusterfs')).guests.map(({ packageSets }) => packageSets.flat());

@@ -2,7 +2,15 @@ import { DRILL_SCRIPT } from '../../src/bundle/runbook/phases.ts';
 import type { ElementBase } from '../../src/core/model/element.ts';
 import type { Analysis } from '../../src/engine/analysis.ts';
 import { setRoutedLink, setNetwork, setServerLinks } from '../hosts/network.ts';
-import { afterEvent, afterReboot, faultOf, fencedIn, outcomesOf, type Fault } from '../plan/faultPlan.ts';
+import {
+  afterEvent,
+  afterReboot,
+  afterRecovery,
+  faultOf,
+  fencedIn,
+  outcomesOf,
+  type Fault,
+} from '../plan/faultPlan.ts';
 import type { UpdatePlan } from '../plan/updatePlan.ts';
 import type { FaultName } from '../support/faultNames.ts';
 import { measurePhases } from './failoverPhases.ts';
@@ -13,6 +21,7 @@ import { splitBrainEvents } from './splitBrain.ts';
 import { guestOf, type Check, type Lab } from './stage.ts';
 import { updateHost } from './update.ts';
 import { Subnet } from '#kinds/common/index.ts';
+import { Brick } from '#kinds/gluster/index.ts';
 
 /** The events that cause and end a fault. There are none if the design lacks the part that fails. */
 export function faultEvents(lab: Lab, name: FaultName): readonly NextEvent[] {
@@ -101,20 +110,18 @@ function failure(lab: Lab, name: FaultName, fault: Fault, before: Analysis): Eve
   };
 }
 
-/** Ends the fault, and boots the servers that were fenced because of it. */
+/** Ends the fault, boots the servers that were fenced because of it, and waits until the bricks have healed. */
 function recovery(lab: Lab, fault: Fault, before: Analysis): Event {
-  const after = [...new Set([...fault.failedIds, ...fencedIn(before)])].reduce(
-    (state, elementId) => afterEvent(state, { type: 'recover', elementId }),
-    before,
-  );
+  const brickServers = lab.guests.filter(({ plan }) => before.index.by(Brick, 'serverId', plan.id).length > 0);
   return {
     title: `${TITLES[fault.action][1]} ${fault.element.name}`,
-    outcomes: [after],
+    outcomes: [afterRecovery(before, [...new Set([...fault.failedIds, ...fencedIn(before)])])],
     cause: async () => {
       if (fault.action === 'cut' || fault.action === 'isolate') await setLinks(lab, fault, true);
       for (const guest of lab.guests) guest.isHeld = false;
       await Promise.all(lab.guests.map((guest) => guest.start()));
       await Promise.all(lab.guests.map((guest) => guest.waitForSsh()));
+      await Promise.all(brickServers.map(awaitVerification));
     },
   };
 }

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { simulateDesign } from '#api/simulateDesign.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
+import { describeScenario } from '#core/model/describeScenario.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { engine } from '#engine/engine.ts';
 import { generator } from '#engine/generator.ts';
@@ -259,6 +260,9 @@ describe('a remote copy', () => {
         works(design, service, events),
       ),
     ).toEqual([false, true, false, true]);
+    expect(describeScenario(back, engine.analyze(design).index)).toMatch(
+      /^Production fails, then (.+) takes over, then Production recovers, then \1 goes back to standby$/,
+    );
     expect(engine.analyze(design, back.slice(0, -1)).simulation.failed).toContain('server-alice');
     expect(
       simulateDesign(design, { fail: ['subnet-replication', 'Production'], takeOver: ['Recovery'] }).report,

@@ -10,19 +10,21 @@ const WORDS = {
   reconnect: 'is reconnected',
 } as const;
 
-/** An event of a scenario in words: "alice fails", "North is cut off from South". */
-export function titleOfEvent(event: ScenarioEvent, index: DesignIndex): string {
+/** An event of a scenario in words: "alice fails", "North is cut off from South". A recovery also ends a takeover. */
+export function titleOfEvent(event: ScenarioEvent, scenario: readonly ScenarioEvent[], index: DesignIndex): string {
+  const isStandby = scenario.some(({ type, elementId }) => type === 'take-over' && elementId === event.elementId);
   const nameOf = (id: string): string => {
     const element = index.get(id);
     if (!element) return 'a deleted element';
     const [name, parent] = [element.name || 'unnamed', index.parentOf(element)];
-    return parent && event.type !== 'take-over' ? `${name} (${parent.name || 'unnamed'})` : name;
+    return parent && !isStandby ? `${name} (${parent.name || 'unnamed'})` : name;
   };
   const other = 'fromId' in event ? ` ${event.type === 'isolate' ? 'from' : 'to'} ${nameOf(event.fromId)}` : '';
-  return `${nameOf(event.elementId)} ${WORDS[event.type]}${other}`;
+  const words = isStandby && event.type === 'recover' ? 'goes back to standby' : WORDS[event.type];
+  return `${nameOf(event.elementId)} ${words}${other}`;
 }
 
 /** A scenario in words: "alice fails, then bob is cut off". */
 export function describeScenario(events: readonly ScenarioEvent[], index: DesignIndex): string {
-  return events.map((event) => titleOfEvent(event, index)).join(', then ');
+  return events.map((event) => titleOfEvent(event, events, index)).join(', then ');
 }

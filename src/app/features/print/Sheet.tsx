@@ -102,7 +102,7 @@ function SheetScenario({ analysis: { events, simulation, index } }: { readonly a
           const steps = simulation.steps.filter((step) => step.event === at);
           return (
             <li key={at}>
-              <p>{titleOfEvent(event, index)}</p>
+              <p>{titleOfEvent(event, events, index)}</p>
               {steps.length === 0 && <p>No further effects.</p>}
               <ul>
                 {steps.map((step, position) => (

@@ -104,7 +104,7 @@ function framesOf(design: Design, { serviceId, elementIds }: Scenario): readonly
     if (!subject) return [];
     const steps = group.simulation.steps.filter((step) => step.event === at);
     return [
-      { events, text: `${titleOfEvent(event, group.index)}.`, details: [], elementIds: [event.elementId] },
+      { events, text: `${titleOfEvent(event, events, group.index)}.`, details: [], elementIds: [event.elementId] },
       ...steps.map(({ text, why, elementIds: ids }) => ({
         events,
         text,

@@ -36,7 +36,7 @@ export function ScenarioList({
     <ol ref={list} className="relative flex min-h-36 flex-1 flex-col gap-3 overflow-y-auto pb-3" aria-label="Events">
       {events.map((event, at) => {
         const steps = simulation.steps.filter((step) => step.event === at);
-        const title = titleOfEvent(event, index);
+        const title = titleOfEvent(event, events, index);
         return (
           <li key={at} className="shrink-0 overflow-hidden rounded-lg border border-line">
             <header className="flex items-center gap-2 bg-sunken py-0.5 pr-0.5 pl-2.5">

@@ -1,5 +1,7 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { printDesign } from '#core/model/printDesign.ts';
 import { soundDesign } from '../arbitraries/nearDesign.ts';
 import { isFull, isInSlice, sampleRuns } from '../support/full.ts';
 import { hasTools } from './hasTools.ts';
@@ -17,27 +19,27 @@ const tools = [...new Set(offlineValidators.flatMap((judge) => judge.tools))];
 describe.skipIf(!hasTools(...tools))('any design', () => {
   test('without errors is accepted by every applicable validator', { timeout: RUNS * 30_000 }, async () => {
     const judged = new Map(offlineValidators.map(({ id }) => [id, 0]));
-    let drawn = 0;
-    let hasFailed = false;
+    const { seed = Date.now() } = fc.readConfigureGlobal();
+    const designs = fc.sample(soundDesign, { numRuns: RUNS, seed });
     // Designs with the same title have many files in common, which a slice validates only once.
-    const titles: string[] = [];
-    await fc.assert(
-      fc.asyncProperty(soundDesign, async (design) => {
-        const judges = SLOW_EVERY > 0 && drawn % SLOW_EVERY === 0 ? offlineValidators : fastValidators;
-        drawn += 1;
-        const files = bundleFiles(design);
-        for (const { id, appliesTo } of judges) if (appliesTo(files)) judged.set(id, (judged.get(id) ?? 0) + 1);
-        if (!titles.includes(design.title)) titles.push(design.title);
-        // After a failure, fast-check shrinks the design, and each attempt has to be validated.
-        if (!hasFailed && !isInSlice(design, titles.indexOf(design.title))) return;
-        const complaints = await validateFiles(files, judges);
-        hasFailed ||= complaints.length > 0;
-        expect(complaints).toEqual([]);
-      }),
-      { numRuns: RUNS, endOnFailure: process.env['QUORATE_RUNS'] !== undefined },
-    );
+    const titles = [...new Set(designs.map(({ title }) => title))];
+    for (const [at, design] of designs.entries()) {
+      const judges = SLOW_EVERY > 0 && at % SLOW_EVERY === 0 ? offlineValidators : fastValidators;
+      const files = bundleFiles(design);
+      for (const { id, appliesTo } of judges) if (appliesTo(files)) judged.set(id, (judged.get(id) ?? 0) + 1);
+      if (!isInSlice(design, titles.indexOf(design.title))) continue;
+      // A run takes long, so it reports every rejected design, and does not shrink them.
+      const complaints = await validateFiles(files, judges);
+      const path = `test-results/rejected-${seed}-${at}.quorate.json`;
+      if (complaints.length > 0) {
+        mkdirSync('test-results', { recursive: true });
+        writeFileSync(path, printDesign(design));
+        console.error(path, complaints);
+      }
+      expect.soft(complaints, path).toEqual([]);
+    }
     const counts = [...judged].map(([id, count]) => `  ${String(count).padStart(6)}  ${id}`);
-    console.log(`${drawn} designs without errors had files for\n${counts.join('\n')}`);
+    console.log(`${RUNS} designs without errors had files for\n${counts.join('\n')}`);
     // A handful of designs cannot reach every tool.
     const unused = [...judged].filter(([, count]) => count === 0);
     if (RUNS >= 50) expect(unused.length).toBeLessThan(isFull ? 1 : 4);

@@ -1,6 +1,8 @@
 import { execute, linesIn } from './execute.ts';
 import { filesLike, type BundleFile, type OfflineValidator } from './offlineValidator.ts';
 
+const YAML = /\.ya?ml$/;
+
 /** Playbooks need no document marks, and names of packages make long lines. */
 const CONFIG =
   '{extends: default, rules: {line-length: {max: 160}, document-start: disable, truthy: {check-keys: false}}}';
@@ -10,6 +12,7 @@ export const yaml: OfflineValidator = {
   id: 'yamllint',
   title: 'YAML files: `yamllint`',
   tools: ['yamllint'],
+  reads: YAML,
   appliesTo: (files) => yamlOf(files).length > 0,
   judge: async (folder, files) => {
     const paths = yamlOf(files).map(({ path }) => path);
@@ -19,5 +22,5 @@ export const yaml: OfflineValidator = {
 };
 
 function yamlOf(files: readonly BundleFile[]): readonly BundleFile[] {
-  return filesLike(files, /\.ya?ml$/);
+  return filesLike(files, YAML);
 }

@@ -32,6 +32,7 @@ import { rule as goalNotMet } from './goal-not-met/rule.ts';
 import { rule as hostNameDiffers } from './host-name-differs/rule.ts';
 import { rule as hostNameDuplicate } from './host-name-duplicate/rule.ts';
 import { rule as hostNameMalformed } from './host-name-malformed/rule.ts';
+import { rule as ipVersionMismatch } from './ip-version-mismatch/rule.ts';
 import { rule as iscsiLunDuplicate } from './iscsi-lun-duplicate/rule.ts';
 import { rule as iscsiTargetIncomplete } from './iscsi-target-incomplete/rule.ts';
 import { rule as iscsiTargetNameDuplicate } from './iscsi-target-name-duplicate/rule.ts';
@@ -130,6 +131,7 @@ export const rules: readonly Rule[] = [
   hostNameDiffers,
   hostNameDuplicate,
   hostNameMalformed,
+  ipVersionMismatch,
   iscsiLunDuplicate,
   iscsiTargetIncomplete,
   iscsiTargetNameDuplicate,

@@ -20,6 +20,7 @@ export const rule = defineRule({
   sources: [{ title: 'ip-address(8)' }],
   appliesTo: [Address],
   scope: 'design',
+  yieldsTo: ['common/ip-version-mismatch'],
   check(address, { index }) {
     const network = subnetOf(address, index);
     if (!network || !parseSubnet(network.cidr) || canonicalIp(address.ip) === undefined) return [];

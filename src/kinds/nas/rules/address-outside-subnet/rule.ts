@@ -12,6 +12,7 @@ export const rule = defineRule({
   remedy: 'Choose an address in the subnet, or select another network.',
   sources: [{ title: 'ip-address(8)' }],
   appliesTo: [Filer],
+  yieldsTo: ['common/ip-version-mismatch'],
   check(filer, { index }) {
     const network = subnetOf(filer, index);
     if (!network || !parseSubnet(network.cidr)) return [];

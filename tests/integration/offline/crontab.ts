@@ -1,4 +1,5 @@
 import { asHost } from './asHost.ts';
+import { drbdVersion } from './drbd.ts';
 import { linesIn } from './execute.ts';
 import { filesLike, hostsWith, type BundleFile, type OfflineValidator } from './offlineValidator.ts';
 
@@ -18,7 +19,10 @@ export const crontab: OfflineValidator = {
         const alone = text.replaceAll(/^((?:\S+\s+){5})\S+\s+/gm, '$1');
         const [table, ...outcomes] = await asHost(folder, host, [
           `crontab -n - <<'END-OF-TABLE'\n${alone.replace(/\n$/, '')}\nEND-OF-TABLE`,
-          ...jobs.flatMap(([, , user, command = '']) => [`getent passwd '${user}'`, dryRun(command)]),
+          ...jobs.flatMap(([, , user, command = '']) => [
+            `getent passwd '${user}'`,
+            dryRun(command, drbdVersion(files)),
+          ]),
         ]);
         return [
           // cron(8) skips a file with a dot in its name, and one that does not end with a newline.
@@ -37,7 +41,9 @@ function cronHosts(files: readonly BundleFile[]): readonly string[] {
   return hostsWith(files, /^etc\/cron\.d\//);
 }
 
-function dryRun(command: string): string {
+function dryRun(command: string, version: string): string {
   const [, rest = ''] = /^\/usr\/sbin\/drbdadm (.+)$/.exec(command) ?? [];
-  return rest === '' ? `echo 'no judge knows: ${command}'; false` : `drbdadm --dry-run ${rest}`;
+  return rest === ''
+    ? `echo 'no judge knows: ${command}'; false`
+    : `DRBD_DRIVER_VERSION_OVERRIDE=${version} drbdadm --dry-run ${rest}`;
 }

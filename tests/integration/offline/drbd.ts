@@ -1,6 +1,6 @@
 import { asHost } from './asHost.ts';
 import { linesIn } from './execute.ts';
-import { hostsWith, textOf, type Complaint, type OfflineValidator } from './offlineValidator.ts';
+import { hostsWith, textOf, type BundleFile, type Complaint, type OfflineValidator } from './offlineValidator.ts';
 
 const READ = ['drbdadm dump', 'drbdadm -d up all', 'drbdadm -d create-md all'];
 
@@ -16,7 +16,7 @@ export const drbd: OfflineValidator = {
   judge: async (folder, files) => {
     const said = await Promise.all(
       drbdHosts(files).map(async (host) => {
-        const version = textOf(files, 'drbd-version').trim() || '9.1.13';
+        const version = drbdVersion(files);
         const commands = version.startsWith('8.')
           ? READ
           : [...READ, 'FAKE_DRBDSETUP_SHOW=/dev/null drbdadm -d adjust all'];
@@ -45,7 +45,12 @@ export const drbd: OfflineValidator = {
   },
 };
 
-function drbdHosts(files: Parameters<typeof hostsWith>[0]): readonly string[] {
+/** The version of the kernel module, by which drbdadm chooses its syntax. */
+export function drbdVersion(files: readonly BundleFile[]): string {
+  return textOf(files, 'drbd-version').trim() || '9.1.13';
+}
+
+function drbdHosts(files: readonly BundleFile[]): readonly string[] {
   return hostsWith(files, /^etc\/drbd\.conf$/);
 }
 

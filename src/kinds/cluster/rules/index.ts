@@ -25,6 +25,7 @@ import { rule as fenceDeviceInRingNetwork } from './fence-device-in-ring-network
 import { rule as fenceDeviceSharesPower } from './fence-device-shares-power/rule.ts';
 import { rule as fenceDeviceValueMalformed } from './fence-device-value-malformed/rule.ts';
 import { rule as fenceDeviceWithoutTarget } from './fence-device-without-target/rule.ts';
+import { rule as fenceParameterInvalid } from './fence-parameter-invalid/rule.ts';
 import { rule as fenceRace } from './fence-race/rule.ts';
 import { rule as fenceScsiOnMultipath } from './fence-scsi-on-multipath/rule.ts';
 import { rule as fencingFailed } from './fencing-failed/rule.ts';
@@ -136,6 +137,7 @@ export const rules: readonly Rule[] = [
   fenceDeviceSharesPower,
   fenceDeviceValueMalformed,
   fenceDeviceWithoutTarget,
+  fenceParameterInvalid,
   fenceRace,
   fenceScsiOnMultipath,
   fencingFailed,

@@ -15,13 +15,13 @@ interface Options {
   readonly cwd?: string;
   readonly input?: string;
   readonly env?: Readonly<Record<string, string>>;
-  /** Seconds after which the command is ended. */
+  /** Seconds after which the command counts as hung. Dozens of tools can share two cores. */
   readonly seconds?: number;
 }
 
 /** Runs a command to its end, without a terminal. */
 export function execute(command: string, args: readonly string[], options: Options = {}): Promise<Outcome> {
-  const { cwd, input = '', env = {}, seconds = 120 } = options;
+  const { cwd, input = '', env = {}, seconds = 500 } = options;
   return new Promise((resolve) => {
     const child = spawn(command, args, { cwd, env: { ...ENVIRONMENT, ...env }, stdio: 'pipe' });
     let [stdout, stderr] = ['', ''];
@@ -39,7 +39,9 @@ export function execute(command: string, args: readonly string[], options: Optio
       resolve({ code, stdout, stderr: stderr + words });
     };
     child.on('error', (error) => finish(127, error.message));
-    child.on('close', (code) => finish(isLate ? 124 : (code ?? 1), ''));
+    child.on('close', (code) =>
+      isLate ? finish(124, `\n${command} did not end within ${seconds} s.`) : finish(code ?? 1, ''),
+    );
   });
 }
 

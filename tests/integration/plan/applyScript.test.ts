@@ -234,7 +234,7 @@ describe.concurrent.skipIf(!hasTools(...PLAN_LAB_TOOLS))('apply.sh', () => {
       ),
       title: text,
     };
-    const options = [{ name: 'comment', value: text }];
+    const options = [{ name: 'debug_file', value: text }];
     const changes = {
       'cluster-kolab': { extraProperties: options },
       'fence-bob': { parameters: options },
@@ -249,7 +249,7 @@ describe.concurrent.skipIf(!hasTools(...PLAN_LAB_TOOLS))('apply.sh', () => {
         'crm_resource -r fence_bob -g',
         'crm_resource -r p_web --meta -g',
       ])
-        expect(await hosts.run('alice', `${query} comment`)).toBe(`${text}\n`);
+        expect(await hosts.run('alice', `${query} debug_file`)).toBe(`${text}\n`);
       expect(await hosts.apply(['--undo', '--yes'])).toMatchObject({ code: 0 });
       await hosts.run('alice', '[ ! -e /shared/ran ]');
     };

@@ -9,6 +9,9 @@ const STAND_INS =
   `apt-get attrd_updater chattr chronyc corosync corosync-cfgtool corosync-quorumtool crm_node crm_resource dpkg-query drbdadm drbdsetup
   exportfs findmnt ip modinfo modprobe mount mountpoint ping systemctl timedatectl umount`.split(/\s+/);
 
+/** Only ends a script that hangs. A plan can start pcs dozens of times, while several labs share a core. */
+const HANG_SECONDS = '500';
+
 export const PLAN_LAB_TOOLS = ['unshare', 'nsenter', 'cibadmin', 'crm_simulate', 'pcs', 'crm', 'drbdadm', 'corosync'];
 
 /** Hosts without daemons, whose Pacemaker tools work on one file. Nothing that they write outlives them. Needs root on Linux. */
@@ -44,7 +47,7 @@ export async function withPlanLab<T>(hosts: readonly string[], use: (lab: PlanLa
     const pid = await childOf(child.pid ?? 0);
     await until(() => existsSync(join(folder, 'ready')));
     const inside = (...words: string[]): Promise<Outcome> =>
-      execute('nsenter', ['-t', `${pid}`, ...namespaces, 'timeout', '-k', '2', '240', ...words]);
+      execute('nsenter', ['-t', `${pid}`, ...namespaces, 'timeout', '-k', '2', HANG_SECONDS, ...words]);
     return await use({
       shared,
       rootOf: (host) => `/proc/${pid}/root${folder}/roots/${host}/root`,

@@ -23,7 +23,8 @@ export const SETUPS = [
   { imports: 'current', os: 'sles-15' },
 ];
 
-const MAX_ATTEMPTS = 400;
+/** Some edits suit only one attempt in several hundred, such as the removal of an export. */
+const MAX_ATTEMPTS = 4_000;
 
 /** Ends an attempt whose design does not suit the edit. */
 class Unsuitable extends Error {}
@@ -33,9 +34,11 @@ function assume(condition) {
 }
 
 function pickerOf(seed) {
-  const numbers = fc.sample(fc.noBias(fc.nat()), { seed, numRuns: MAX_ATTEMPTS * 20 });
+  let numbers = [];
+  let batch = 0;
   return (items) => {
     assume(items.length > 0);
+    if (numbers.length === 0) numbers = fc.sample(fc.noBias(fc.nat()), { seed: seed + batch++, numRuns: 8_000 });
     return items[numbers.pop() % items.length];
   };
 }

@@ -109,8 +109,20 @@ describe.concurrent.skipIf(!hasTools(...PLAN_LAB_TOOLS))('apply.sh', () => {
       await hosts.run('alice', 'crm_standby --node alice --delete && crm_resource --wait');
       const before = hosts.files();
       const { code, output } = await hosts.apply(['--yes']);
-      expect(output).toMatch(/crm_simulate: Move +p_web[^]*more than the plan says/);
+      expect(output).toMatch(/crm_simulate: Move +p_web[^]*can change this prediction[^]*more than the plan says/);
       expect(code).toBe(1);
+      expect(hosts.files()).toEqual(before);
+    }));
+
+  test('explains a prediction that fails, and stops before the step if it fails again', () =>
+    withPlan(STICKINESS, async (hosts) => {
+      const query = 'crm_resource --resource p_missing --query-xml';
+      await hosts.run('alice', `sed -i '/^step_1_preview()/a ${query}' /shared/plan/steps/run.sh`);
+      const before = hosts.files();
+      const { code, output } = await hosts.apply(['--yes']);
+      expect(code).toBe(1);
+      for (const text of ['p_missing', 'No prediction yet', 'step 1 cannot be prepared'])
+        expect(output).toContain(text);
       expect(hosts.files()).toEqual(before);
     }));
 

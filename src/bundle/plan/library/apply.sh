@@ -173,7 +173,10 @@ apply() {
   for step in "${!TITLES[@]}"; do
     [[ ${FLAGS[$step]} == *preview* ]] || continue
     say "Prediction for step $step: ${TITLES[$step]}"
-    preview "$step" "$(pending "$step")" || say '  The steps before it can change this prediction. It is repeated before the step runs.'
+    preview "$step" "$(pending "$step")" || case $? in
+      3) say '  The steps before it can change this prediction. It is repeated before the step runs.' ;;
+      *) say '  No prediction yet. This error is expected if the step needs something that an earlier one adds. If the error remains, the script stops before this step.' ;;
+    esac
   done
   [ "$MODE" = apply ] || { say 'The plan can be applied. No step was run.'; return 0; }
   for step in "${!TITLES[@]}"; do

@@ -6,6 +6,7 @@ import type { ElementId } from '#core/model/element.ts';
 import { quoteShell } from '#formats/shell.ts';
 import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
 import { isBelow } from '../../model/storage/dataMount.ts';
+import { externalClientFields } from '../../model/storage/externalClients.ts';
 import { Mount } from '../../model/elements/mount.ts';
 import { Service } from '../../model/elements/service.ts';
 import { isOtherVolume, successorOf } from './findMoves.ts';
@@ -136,5 +137,5 @@ function needsRemount({ before: from, after: to, elementIds }: LineChange, { aft
 /** True if the source of a mount only gains or loses external clients. */
 function concernsOnlyOthers({ sourceId }: Mount, { changes }: ChangeContext): boolean {
   const fields = changes.find(({ id }) => id === sourceId)?.fields ?? [];
-  return fields.length > 0 && fields.every((field) => field === 'externalClients' || field === 'clientBoxIds');
+  return fields.length > 0 && fields.every((field) => Object.hasOwn(externalClientFields, field));
 }

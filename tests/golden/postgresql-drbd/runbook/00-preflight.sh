@@ -11,7 +11,7 @@ require_same_design
 if step 'Check that the operating system is Debian 12' alice bob && check; then (
   set -e
   { grep -Eq '^ID="?debian"?$' /etc/os-release && grep -Eq '^VERSION_ID="?12([.].*)?"?$' /etc/os-release; } || \
-      fail 'this bundle was generated for Debian 12'
+      fail 'this host does not run the target OS, Debian 12'
 ); noted $?; fi
 
 if step 'Check free disk space for packages' alice bob; then check need_free_space 1024; fi

@@ -22,7 +22,7 @@ export function systemSteps(index: DesignIndex): readonly RunbookStep[] {
       stage: 'target-os',
       title: `Check that the operating system is ${TARGET_OS[targetOs]}`,
       requires: `Install ${TARGET_OS[targetOs]}, and set the hostname (uname -n) to the one in the design.`,
-      run: `{ ${isSystem(targetOs)}; } || fail ${quoteShell(`this bundle was generated for ${TARGET_OS[targetOs]}`)}`,
+      run: `{ ${isSystem(targetOs)}; } || fail ${quoteShell(`this host does not run the target OS, ${TARGET_OS[targetOs]}`)}`,
     },
     {
       ...common,

@@ -113,7 +113,7 @@ function writeRegions(blocks: readonly Block[], depth: number, writer: Writer): 
     const region = own[0].regions[depth];
     if (!region) return writeBlock(own[0], writer);
     const statements = [...frameStyle(region, writer), ...writeRegions(own, depth + 1, writer)];
-    return [{ statement: 'subgraph', name: clusterName(region), statements }];
+    return [{ statement: 'subgraph', name: clusterName(region), statements, partId: region.id }];
   });
 }
 
@@ -141,18 +141,24 @@ function writeBlock(block: Block, writer: Writer): DotStatement[] {
       cardTable(card, column, slots, writer),
     );
     const html = withPortsBelow(table, card, lines);
-    return { statement: 'node', name: card.elementId, attributes: [['class', card.role]], html };
+    const [name, cellIds] = [card.elementId, [undefined, ...slots.map((rows) => rows[column]?.id)]];
+    return { statement: 'node', name, attributes: [['class', card.role]], html, partId: name, cellIds };
   });
   const framed = whole.reduceRight<DotStatement[]>(
     (inside, span) => [
-      { statement: 'subgraph', name: clusterName(span), statements: [...frameStyle(span, writer), ...inside] },
+      {
+        statement: 'subgraph',
+        name: clusterName(span),
+        partId: span.id,
+        statements: [...frameStyle(span, writer), ...inside],
+      },
     ],
     [...nodes, ...sameRank(cards), ...buses.map((bus) => writeBus(bus.network, writer))],
   );
   const linked = new Set(lines.map(({ gap }) => gap));
   const lineEdges = lines.map((line): DotStatement => {
     const attributes = [...lineAttributes(line, lines, writer.step), ...lineStyle(line.link, line.isBack, writer)];
-    return { statement: 'edge', tail: line.left.cardId, head: line.right.cardId, attributes };
+    return { statement: 'edge', tail: line.left.cardId, head: line.right.cardId, attributes, partId: line.link.id };
   });
   const busEdges = buses
     .flatMap((bus) => bus.links)
@@ -162,6 +168,7 @@ function writeBlock(block: Block, writer: Writer): DotStatement[] {
         tail: link.from.cardId,
         head: link.to.cardId,
         attributes: lineStyle(link, false, writer),
+        partId: link.id,
       };
     });
   return [
@@ -206,7 +213,12 @@ function writeBus(network: Card, { palette }: Writer): DotStatement {
     color,
     label: dotText(singleLine(networkText(network))),
   };
-  return { statement: 'node', name: network.elementId, attributes: Object.entries(attributes) };
+  return {
+    statement: 'node',
+    name: network.elementId,
+    attributes: Object.entries(attributes),
+    partId: network.elementId,
+  };
 }
 
 function writeBox(card: Card, writer: Writer): DotStatement {
@@ -222,7 +234,7 @@ function writeBox(card: Card, writer: Writer): DotStatement {
     fillcolor: fill,
     label: dotText(lines.join('\n')),
   };
-  return { statement: 'node', name: card.elementId, attributes: Object.entries(attributes) };
+  return { statement: 'node', name: card.elementId, attributes: Object.entries(attributes), partId: card.elementId };
 }
 
 function frameTable(span: FrameSpan, inner: string, { palette }: Writer): string {
@@ -287,7 +299,7 @@ function writeEdge(
   // Graphviz cannot end an edge at a cluster that holds its other end.
   const borders = uppers.some((block) => lowers.includes(block)) ? [] : [...tail.border, ...head.border];
   const attributes = [...borders, ...label, ...length, ...lineStyle(link, isUpward, writer)];
-  return { statement: 'edge', tail: tail.node, head: head.node, attributes };
+  return { statement: 'edge', tail: tail.node, head: head.node, attributes, partId: link.id };
 }
 
 function labelOf({ label }: Link): string {

@@ -77,7 +77,7 @@ function writeInside(parentId: ElementId | undefined, writer: Writer): DotStatem
     const name = names.nodeOf(box.elementId);
     const status = diagram.status.get(box.elementId) ?? {};
     const attributes = pen.box(box, { status, name, common });
-    return { statement: 'node', name, attributes };
+    return { statement: 'node', name, attributes, partId: box.elementId };
   });
   const groups = tree.groupsIn(parentId).map((group) => writeGroup(group, writer));
   if (parentId === undefined) return [...groups, ...nodes];
@@ -98,6 +98,7 @@ function writeGroup(group: DrawnGroup, writer: Writer): DotStatement {
   return {
     statement: 'subgraph',
     name: names.clusterOf(group.elementId),
+    partId: group.elementId,
     statements: [
       ...assignments([...pen.group(group, diagram), ...optional('margin', margin)]),
       ...(isEmpty ? [point(names.nodeOf(group.elementId))] : writeInside(group.elementId, writer)),
@@ -128,7 +129,7 @@ function writeArrow(arrow: DrawnArrow, { diagram, pen, names, tree, flowOf }: Wr
     if (end === enclosing) return borderNode(end, names);
     return names.nodeOf(flow?.[end === arrow.from ? 'from' : 'to'] ?? tree.anchorOf(end, side));
   };
-  return { statement: 'edge', tail: nodeAt(tail, 'last'), head: nodeAt(head, 'first'), attributes };
+  return { statement: 'edge', tail: nodeAt(tail, 'last'), head: nodeAt(head, 'first'), attributes, partId: arrow.id };
 }
 
 /**

@@ -15,22 +15,30 @@ export interface DotAssignment {
   readonly value: string;
 }
 
-export interface DotNodeStatement {
+/** A statement that draws something. */
+interface Drawn {
+  /** The id of the part of a diagram that it stands for. It is not printed, and invisible helpers have none. */
+  readonly partId?: string;
+}
+
+export interface DotNodeStatement extends Drawn {
   readonly statement: 'node';
   readonly name: string;
   readonly attributes: DotAttributes;
   /** An HTML-like label. Text in it goes through `dotHtml` first. */
   readonly html?: string;
+  /** The same as `partId` for each filled cell of that label, in order. */
+  readonly cellIds?: readonly (string | undefined)[];
 }
 
-export interface DotEdgeStatement {
+export interface DotEdgeStatement extends Drawn {
   readonly statement: 'edge';
   readonly tail: string;
   readonly head: string;
   readonly attributes: DotAttributes;
 }
 
-export interface DotSubgraphStatement {
+export interface DotSubgraphStatement extends Drawn {
   readonly statement: 'subgraph';
   /** The subgraph's name. Absent for anonymous braces. */
   readonly name?: string;

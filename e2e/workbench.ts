@@ -53,8 +53,18 @@ export class Workbench {
     await expect(this.part(testIds.saveState)).toBeVisible();
   }
 
-  /** Starts from one of the cards of the empty page. */
+  /** Starts from one of the cards of the empty page, as a user who has chosen the Workbench style before. */
   async startFrom(title: string): Promise<void> {
+    await this.preferWorkbench();
+    await this.startAsNewUser(title);
+  }
+
+  async preferWorkbench(): Promise<void> {
+    await this.page.evaluate(() => localStorage.setItem('quorate-style', 'workbench'));
+  }
+
+  /** A basic template then opens in Graphviz. */
+  async startAsNewUser(title: string): Promise<void> {
     await this.part(testIds.start)
       .getByRole('button', { name: new RegExp(`^${title}`) })
       .click();
@@ -85,6 +95,16 @@ export class Workbench {
     await expect(this.part(testIds.start)).toHaveCount(0);
     await this.editorLoaded();
     await expect(this.part(testIds.diagram).locator('[aria-busy="true"]')).toHaveCount(0);
+  }
+
+  /** The radio button of a style in the toolbar. */
+  style(name: 'Workbench' | 'Docs' | 'Graphviz'): Locator {
+    return this.part(testIds.diagram).getByRole('radio', { name });
+  }
+
+  async chooseStyle(name: 'Workbench' | 'Docs' | 'Graphviz'): Promise<void> {
+    await this.style(name).locator('..').click();
+    await this.diagramDrawn();
   }
 
   figure(): Locator {

@@ -6,16 +6,17 @@ import { engine } from '#engine/engine.ts';
 import { figureOf } from '#figures/figure.ts';
 import { layOutFigure } from '#figures/layOutFigure.ts';
 import { paragraph, printDocumentHtml, type HtmlFigure } from '#formats/document.ts';
-import { layoutDiagram } from '#platform/layout/layoutDiagram.ts';
 import { reviewOf } from '#review/review.ts';
-import { valueOf } from './renderDesign.ts';
+import { layOutInThread, valueOf } from './renderDesign.ts';
 
 /** A design review as a standalone HTML page. The first view follows the verdict, and the others follow the summary. */
 export async function printReview(design: Design, report: ResilienceReport, date: string): Promise<string> {
   const figures: HtmlFigure[] = [];
   for (const view of viewsOf(design)) {
-    const { layout, diagram, style } = valueOf(await layOutFigure(figureOf(engine, design, view), layoutDiagram));
-    const { text } = printImage(layout, diagram, { style, theme: 'light' }, { hasLegend: true });
+    const { layout, diagram, style, graphviz } = valueOf(
+      await layOutFigure(figureOf(engine, design, view), layOutInThread()),
+    );
+    const { text } = printImage(layout, diagram, { style, graphviz, theme: 'light' }, { hasLegend: true });
     // The ids of elements would repeat from figure to figure.
     const isFirst = figures.length === 0;
     const svg = isFirst ? text : text.replace(/^<g id="[^"]*">$/gm, '<g>');

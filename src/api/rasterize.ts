@@ -13,6 +13,9 @@ const require = createRequire(import.meta.url);
 /** Arimo has the metrics of Helvetica, with which the diagram was laid out. */
 const FONT = 'Arimo';
 
+/** The default font of Graphviz. Tinos has its metrics. */
+const TIMES = ' font-family="Times,serif"';
+
 /** The arrows, mathematical signs, lines, shapes and check marks that are taken from DejaVu Sans. */
 const SYMBOLS = /([\u2190-\u22ff\u2500-\u269c\u26a0\u26a1\u2713-\u2718\u2794\u27a1])/g;
 
@@ -30,7 +33,7 @@ export async function rasterize(
   if (!(scale >= 0.1 && scale <= 8)) throw invalidOption('scale', 'expected a number from 0.1 to 8.');
   const tooLarge = checkPngSize(svgImage, scale);
   if (tooLarge !== undefined) throw new QuorateError('cannot-generate', [{ place: '', message: tooLarge }]);
-  const subsets = fontSubsets();
+  const subsets = fontSubsets(require('@fontsource/arimo/unicode.json'));
   const characters = new Set(
     [...svgImage.text.matchAll(/>([^<]*)<\/text>/g)].flatMap(([, text = '']) => [...text.replace(SYMBOLS, '')]),
   );
@@ -45,15 +48,23 @@ export async function rasterize(
     ...subsets.flatMap(({ name }) =>
       [400, 700].map((weight) => require.resolve(`@fontsource/arimo/files/arimo-${name}-${weight}-normal.woff2`)),
     ),
+    ...(svg.includes(TIMES) ? fontSubsets(require('@fontsource/tinos/unicode.json')) : []).map(({ name }) =>
+      require.resolve(`@fontsource/tinos/files/tinos-${name}-400-normal.woff2`),
+    ),
     ...(svg === svgImage.text
       ? []
       : [require.resolve('@fontsource/dejavu-sans/files/dejavu-sans-latin-400-normal.woff2')]),
   ];
   const builtIn = await Promise.all(files.map((file) => readFile(file)));
   const resvg = await loadResvg();
-  const renderer = new resvg.Resvg(svg, {
+  const renderer = new resvg.Resvg(svg.replaceAll(TIMES, ' font-family="Tinos"'), {
     fitTo: { mode: 'zoom', value: scale },
-    font: { fontBuffers: [...builtIn, ...fonts], defaultFontFamily: FONT, sansSerifFamily: FONT },
+    font: {
+      fontBuffers: [...builtIn, ...fonts],
+      defaultFontFamily: FONT,
+      sansSerifFamily: FONT,
+      serifFamily: SERIF_FONT,
+    },
   });
   const image = renderer.render();
   try {
@@ -82,10 +93,9 @@ function withSymbolsApart(element: string, attributes: string, text: string): st
 }
 
 /** Latin comes first: the first file is the main font, and the others are fallbacks. */
-function fontSubsets(): Subset[] {
-  const ranges = require('@fontsource/arimo/unicode.json') as Record<string, string>;
+function fontSubsets(ranges: unknown): Subset[] {
   const classOf = (list: string): string => list.replace(/(?:U\+)?([\dA-F]+),?/g, '\\u{$1}');
-  return Object.entries(ranges)
+  return Object.entries(ranges as Record<string, string>)
     .map(([name, list]) => ({ name, covers: new RegExp(`[${classOf(list)}]`, 'u') }))
     .toSorted((a, b) => Number(b.name === 'latin') - Number(a.name === 'latin'));
 }

@@ -1,7 +1,7 @@
 import { patchViews, withPatch, type ViewPatch } from '#core/edits/patchView.ts';
 import { PAGE_WIDTHS, type Design, type View } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
-import { viewName, viewsOf, viewStem } from '#core/model/views.ts';
+import { styleOf as styleOfView, viewName, viewsOf, viewStem } from '#core/model/views.ts';
 import { succeed, type Result } from '#core/result.ts';
 import { printDiagramDot } from '#diagram/dot/printDiagramDot.ts';
 import { embedDesignInPng } from '#diagram/image/extractDesignFromPng.ts';
@@ -14,8 +14,9 @@ import { withHiddenLayers } from '#diagram/model/setLayers.ts';
 import type { DiagramAppearance, DrawingStyle } from '#diagram/model/theme.ts';
 import { engine } from '#engine/engine.ts';
 import { figureOf, type Figure } from '#figures/figure.ts';
-import { layOutFigure } from '#figures/layOutFigure.ts';
+import { layOutFigure, type LayOut } from '#figures/layOutFigure.ts';
 import { PAGE_FORMATS, printFigures, type FigureFile } from '#figures/printFigures.ts';
+import { drawDot } from '#platform/layout/graphviz.ts';
 import { layoutDiagram } from '#platform/layout/layoutDiagram.ts';
 import { QuorateError } from './errors.ts';
 import { elementsNamed, invalidOption, oneOf } from './options.ts';
@@ -41,8 +42,12 @@ export async function renderDesign(source: Design, options: UncheckedRenderOptio
   const design = named ? source : withPreset(source, options.view);
   const view = withPatch(named ?? design.view, pageOf(options));
   const only = options.only && elementsNamed(design, 'only', options.only).flatMap((all) => all.map(({ id }) => id));
+  const style = styleOf(options);
+  // Without a name, a view is arranged unless the caller asks otherwise, as it was before views could choose Graphviz.
+  const graphviz = graphvizOf(options) ?? (style === undefined && named?.graphviz === true);
   const figure = figureOf(engine, design, view, {
-    style: styleOf(options) ?? view.style ?? (named || format === 'drawio' ? 'workbench' : 'docs'),
+    style: style ?? styleOfView(view) ?? (!graphviz && (named || format === 'drawio') ? 'workbench' : 'docs'),
+    graphviz,
     events: (options.fail ?? options.isolate) === undefined ? undefined : scenarioOf(design, options),
     only,
     hasBadges: isEnabled('badges', options.badges, true),
@@ -67,6 +72,7 @@ export async function renderViews(design: Design, options: UncheckedViewsOptions
       formats: [formatOf(options)],
       pages: pages.map((page) => oneOf('pages', page, PAGE_FORMATS)),
       style: styleOf(options),
+      graphviz: graphvizOf(options),
       hasBadges: isEnabled('badges', options.badges, true),
       print: (figure, format) => {
         const onWarning = (message: string): void => {
@@ -88,7 +94,8 @@ async function printFigure(
   options: UncheckedViewsOptions,
   metadata: string | undefined,
 ): Promise<Result<string | Uint8Array, string>> {
-  const look: DiagramAppearance = { style: figure.style, theme: oneOf('theme', options.theme, ['light', 'dark']) };
+  const { style, graphviz } = figure;
+  const look: DiagramAppearance = { style, graphviz, theme: oneOf('theme', options.theme, ['light', 'dark']) };
   const extras: ImageExtras = {
     background: oneOf('background', options.background, ['theme', 'transparent']),
     hasTitle: options.title === true,
@@ -99,7 +106,7 @@ async function printFigure(
     warn(figure);
     return succeed(printDiagramDot(figure.diagram, look));
   }
-  const laidOut = await layOutFigure(figure, (diagram, style) => layoutDiagram(diagram, style, options.onLayout));
+  const laidOut = await layOutFigure(figure, layOutInThread(options.onLayout), look.theme);
   if (!laidOut.ok) return laidOut;
   warn(laidOut.value);
   const { layout, diagram } = laidOut.value;
@@ -119,6 +126,10 @@ async function printFigure(
   if (format === 'svg') return succeed(image.text);
   const png = withPrintSize(await rasterize(image, options), image);
   return succeed(metadata === undefined ? png : embedDesignInPng(png, metadata));
+}
+
+export function layOutInThread(onLayout?: OnLayout): LayOut {
+  return { arrange: (diagram, style) => layoutDiagram(diagram, style, onLayout), drawDot };
 }
 
 /** Lays out a diagram and draws it. */
@@ -147,6 +158,14 @@ function formatOf(options: UncheckedViewsOptions): Format {
   const format = oneOf('format', options.format ?? (isPlaced ? 'dot' : undefined), FORMATS);
   if (isPlaced && format !== 'dot') throw invalidOption('placed', 'applies only to DOT.');
   return format;
+}
+
+/** Undefined leaves the choice to the view. Placed DOT and draw.io files are always arranged. */
+function graphvizOf(options: UncheckedViewsOptions): boolean | undefined {
+  const graphviz = options.graphviz === undefined ? undefined : isEnabled('graphviz', options.graphviz, false);
+  if (options.placed !== true && options.format !== 'drawio') return graphviz;
+  if (graphviz === true) throw invalidOption('graphviz', 'does not apply to placed DOT or to draw.io files.');
+  return false;
 }
 
 function pageOf({ width }: UncheckedViewsOptions): ViewPatch {

@@ -98,6 +98,11 @@ export interface RenderOptions extends SimulateOptions {
   readonly format?: 'dot' | 'svg' | 'png' | 'drawio' | undefined;
   /** Default: the style of the view. Without one, `workbench` for a named view and for draw.io, and otherwise `docs`. */
   readonly style?: 'docs' | 'workbench' | undefined;
+  /**
+   * SVG and PNG: the picture that Graphviz makes of the style's DOT, instead of Quorate's arrangement. The style is then `docs` by default.
+   * Default: as in a named view, unless `style` is given.
+   */
+  readonly graphviz?: boolean | undefined;
   /** Default: `light`. */
   readonly theme?: 'light' | 'dark' | undefined;
   /**

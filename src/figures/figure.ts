@@ -2,14 +2,15 @@ import { lazyObject } from '#core/lazy.ts';
 import { describeScenario } from '#core/model/describeScenario.ts';
 import { shownTitle, type Design, type View } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
+import { isSameValue } from '#core/model/isSameValue.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
-import { deletedNames, eventsIn } from '#core/model/views.ts';
+import { deletedNames, eventsIn, settingsOf, styleOf } from '#core/model/views.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import { describeCaveat } from '#core/simulation/caveat.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
 import type { DrawingStyle } from '#diagram/model/theme.ts';
 import type { Engine } from '#engine/addRules.ts';
-import type { Analysis } from '#engine/createEngine.ts';
+import type { Analysis, EditorEngine } from '#engine/createEngine.ts';
 import { drawPart, emptyPart } from '#engine/drawPart.ts';
 import { findCaveats } from '#engine/findCaveats.ts';
 import { describeDeleted } from './describeDeleted.ts';
@@ -18,8 +19,10 @@ import { describeDeleted } from './describeDeleted.ts';
 export interface Figure {
   readonly view: View;
   readonly style: DrawingStyle;
+  /** Whether Graphviz draws the DOT of that style. */
+  readonly graphviz: boolean;
   readonly diagram: Diagram;
-  /** With a failure scenario, the same diagram without it. Its boxes give the figure's boxes their places. */
+  /** With a failure scenario, the same diagram without it. Its boxes give the figure's boxes their places, unless Graphviz does. */
   readonly healthy: Diagram | undefined;
   /** The failure scenario in words. Empty if there is none. */
   readonly scenario: string;
@@ -32,18 +35,24 @@ export interface Figure {
 /** What replaces the view's own values. */
 export interface FigureOptions {
   readonly style?: DrawingStyle | undefined;
+  /** Default: as in the view, unless `style` is given. */
+  readonly graphviz?: boolean | undefined;
   readonly events?: readonly ScenarioEvent[] | undefined;
   readonly only?: readonly ElementId[] | undefined;
   /** Whether to mark elements that have findings. Default: true. */
   readonly hasBadges?: boolean | undefined;
 }
 
+/** An engine without the rules draws figures without badges. */
+export type FigureEngine = Pick<EditorEngine, 'analyze'> & Pick<Engine, 'draw'>;
+
 const NO_FINDINGS: readonly Finding[] = [];
 
 /** Builds the figure of a view. A view without a style has the one in which the app starts. */
-export function figureOf(engine: Engine, design: Design, view: View, options: FigureOptions = {}): Figure {
+export function figureOf(engine: FigureEngine, design: Design, view: View, options: FigureOptions = {}): Figure {
   const {
-    style = view.style ?? 'workbench',
+    graphviz = options.style === undefined && view.graphviz === true,
+    style = styleOf(view) ?? (graphviz ? 'docs' : 'workbench'),
     events = eventsIn(design, view.scenario),
     only = view.selection,
   } = options;
@@ -68,8 +77,9 @@ export function figureOf(engine: Engine, design: Design, view: View, options: Fi
   return {
     view,
     style,
+    graphviz,
     diagram: withTexts(drawn, view.name === undefined ? drawn.title : `${shownTitle(design)}: ${view.name}`, notes),
-    healthy: events.length === 0 ? undefined : draw(engine.analyze(design), false),
+    healthy: events.length === 0 || graphviz ? undefined : draw(engine.analyze(design), false),
     scenario,
     scope: only === undefined ? 'whole' : isEmpty ? 'nothing' : 'part',
     warnings: [
@@ -78,6 +88,22 @@ export function figureOf(engine: Engine, design: Design, view: View, options: Fi
       ...(events.length === 0 ? [] : new Set(findCaveats(analysis).map(describeCaveat))),
     ],
   };
+}
+
+/** What a figure shows, in place of the view's own values. */
+export interface FigureChoice extends Omit<FigureOptions, 'events'> {
+  /** Default: the whole design, with the diagram settings of its first view. */
+  readonly view?: View;
+}
+
+/** The figure of a view, in the state of an analysis. */
+export function figureIn(
+  engine: FigureEngine,
+  { design, events }: Analysis,
+  { view = settingsOf(design.view), ...options }: FigureChoice,
+): Figure {
+  const isSaved = isSameValue(events, eventsIn(design, view.scenario));
+  return figureOf(engine, design, view, { ...options, events: isSaved ? undefined : events });
 }
 
 /** Sets the title and adds notes. The style that is not drawn is still not computed. */

@@ -16,7 +16,7 @@ export interface FigureFile {
 }
 
 /** Which files to write, and how to write one. */
-export interface FigureSet<Format extends string> extends Pick<FigureOptions, 'style' | 'hasBadges'> {
+export interface FigureSet<Format extends string> extends Pick<FigureOptions, 'style' | 'graphviz' | 'hasBadges'> {
   /** The extensions of the figures. */
   readonly formats: readonly Format[];
   /** The pages that include the figures. Each adds the format that it needs. */
@@ -44,6 +44,8 @@ export async function printFigures<Format extends string>(
   for (const figure of figures) {
     const name = viewName(figure.view);
     for (const format of formats) {
+      // The page includes the DOT of such a view as it is.
+      if (format === 'placed.dot' && figure.graphviz) continue;
       const content = await set.print(figure, format);
       if (!content.ok) return fail(`View “${name}”: ${content.error}`);
       files.push({ path: `${viewStem(name)}.${format}`, content: content.value });

@@ -31,26 +31,26 @@ function withEntities(markdown: string): string {
   );
 }
 
-/** A page for Sphinx that includes the placed DOT of each figure. It needs the extension `sphinx.ext.graphviz`. */
+/** A page for Sphinx that includes the DOT of each figure, with its positions unless Graphviz draws the view. It needs the extension `sphinx.ext.graphviz`. */
 export function printGraphvizPage(title: string, figures: readonly Figure[]): string {
-  return printSections(title, figures, 'placed.dot', printGraphvizDirective);
+  return printSections(title, figures, ({ graphviz }) => (graphviz ? 'dot' : 'placed.dot'), printGraphvizDirective);
 }
 
 /** A reST page that includes the SVG file of each figure. */
 export function printRestPage(title: string, figures: readonly Figure[]): string {
-  return printSections(title, figures, 'svg', printFigureDirective);
+  return printSections(title, figures, () => 'svg', printFigureDirective);
 }
 
 function printSections(
   title: string,
   figures: readonly Figure[],
-  extension: string,
+  extensionOf: (figure: Figure) => string,
   include: typeof printFigureDirective,
 ): string {
   const sections = figures.flatMap((figure) => {
     const name = viewName(figure.view);
     const options = {
-      file: `${viewStem(name)}.${extension}`,
+      file: `${viewStem(name)}.${extensionOf(figure)}`,
       alt: altTextOf(figure),
       caption: figure.view.caption ?? '',
     };

@@ -3,6 +3,7 @@ import type { Design } from '#core/model/design.ts';
 import { filterGrid, idsIn } from '#core/model/grid.ts';
 import { gridToStore, siblingsOf, type Siblings } from '#diagram/placement/siblings.ts';
 import { moveToSlot, slotsToward } from '#diagram/placement/slots.ts';
+import { offerArrangedStyle, useDiagramStyle } from '../state/diagramStyle.ts';
 import { selectedElements } from '../state/selection.ts';
 import { shownDrawing } from '../state/shownDrawing.ts';
 import { patchShownView, shownView } from '../state/shownView.ts';
@@ -21,6 +22,7 @@ export function storeSiblings(design: Design, siblings: Siblings): Design {
 /** Moves the selected boxes by one place among their siblings. */
 export function nudgeSelected(direction: Direction): void {
   const [design, layout, selected] = [currentDesign(), shownDrawing()?.layout(), selectedElements()];
+  if (useDiagramStyle.getState().graphviz) return offerArrangedStyle();
   const siblings = layout && selected.map((id) => siblingsOf(layout, id)).find(Boolean);
   const ids = idsIn(siblings?.grid).filter((id) => selected.includes(id));
   const [first] = ids;
@@ -41,6 +43,7 @@ export function nudgeSelected(direction: Direction): void {
 
 /** Discards what the author has placed in the shown view. */
 export function autoArrange(): void {
+  if (useDiagramStyle.getState().graphviz) return offerArrangedStyle();
   const { grid, positions } = shownView(currentDesign());
   if (grid === undefined && positions === undefined) notify('The diagram is already arranged automatically.');
   else

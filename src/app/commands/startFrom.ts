@@ -1,6 +1,7 @@
 import type { Design } from '#core/model/design.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
 import { blankAppDesign, withAppDefaults } from '../state/appDefaults.ts';
+import { replaceInChosenStyle } from '../state/diagramStyle.ts';
 import { loadEditor } from '../state/editorLoader.ts';
 import { loadEngine } from '../state/loadEngine.ts';
 import { startEmpty } from '../state/shellState.ts';
@@ -8,7 +9,7 @@ import { currentDesign, notify, replaceDesign } from '../state/store.ts';
 
 /** Replaces the design by a template, as one undo step. */
 export async function startFromTemplate(templateId: string): Promise<void> {
-  await startFrom((engine) => Promise.resolve(engine.fromTemplate(templateId)));
+  await startFrom((engine) => Promise.resolve(engine.fromTemplate(templateId)), replaceInChosenStyle);
 }
 
 /** Replaces the design with a gallery example, as one undo step. */
@@ -32,11 +33,14 @@ export function startOver(): void {
   startEmpty(true);
 }
 
-async function startFrom(make: (engine: EditorEngine) => Promise<Design | undefined>): Promise<void> {
+async function startFrom(
+  make: (engine: EditorEngine) => Promise<Design | undefined>,
+  replace = replaceDesign,
+): Promise<void> {
   try {
     const [{ engine }] = await Promise.all([loadEngine(), loadEditor()]);
     const design = await make(engine);
-    if (design) replaceDesign(`Start from ${design.title}`, withAppDefaults(design));
+    if (design) replace(`Start from ${design.title}`, withAppDefaults(design));
   } catch {
     notify('The editor could not be loaded. Check your connection and try again.', 'bad');
   }

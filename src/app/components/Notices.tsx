@@ -124,6 +124,11 @@ function NoticeCard({
           <Undo2 aria-hidden="true" size={14} /> Undo
         </Button>
       )}
+      {notice?.action && (
+        <Button look="word" className="shrink-0 lg:min-h-6 lg:py-0" onClick={leave(notice.action.run)}>
+          {notice.action.label}
+        </Button>
+      )}
       {notice && (
         <IconButton
           icon={X}

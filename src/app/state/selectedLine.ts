@@ -1,17 +1,17 @@
 import type { ElementId } from '#core/model/element.ts';
-import type { DrawingItem } from '#diagram/drawing/drawing.ts';
+import type { Subject } from '#diagram/drawing/drawing.ts';
 import { engine } from '#engine/editorEngine.ts';
 import type { LineRef } from '#kinds/contract/line.ts';
 import { currentDesign, select, useEditor, type EditorState, type SelectedLine } from './store.ts';
 
 /** The line that an item of the drawing shows. Undefined for a box or frame. */
-export function lineOf({ kind, key, elementId, alsoIds = [] }: DrawingItem): LineRef | undefined {
+export function lineOf({ kind, key, elementId, alsoIds = [] }: Subject): LineRef | undefined {
   return kind === 'arrow'
     ? { elementIds: [...new Set([elementId, ...alsoIds])], key: key.slice(key.indexOf('~') + 1) }
     : undefined;
 }
 
-export function showsLine(item: DrawingItem, line: LineRef | undefined): boolean {
+export function showsLine(item: Subject, line: LineRef | undefined): boolean {
   const own = line && lineOf(item);
   return own !== undefined && own.key === line?.key && own.elementIds.includes(line.elementIds[0] ?? '');
 }

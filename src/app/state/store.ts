@@ -43,6 +43,8 @@ export interface SelectedLine extends LineRef {
 export interface Notice {
   readonly text: string;
   readonly mood: 'good' | 'bad';
+  /** A button that the notice offers. */
+  readonly action?: { readonly label: string; readonly run: () => void } | undefined;
   /** Numbers the notices, starting at 1. */
   readonly serial: number;
 }
@@ -223,8 +225,8 @@ export function setScenario(events: readonly ScenarioEvent[]): void {
 }
 
 /** Shows a temporary notice, which screen readers also announce. */
-export function notify(text: string, mood: 'good' | 'bad' = 'good'): void {
-  set(({ notice }) => ({ notice: { text: stripBidiControls(text), mood, serial: (notice?.serial ?? 0) + 1 } }));
+export function notify(text: string, mood: 'good' | 'bad' = 'good', action?: Notice['action']): void {
+  set(({ notice }) => ({ notice: { text: stripBidiControls(text), mood, action, serial: (notice?.serial ?? 0) + 1 } }));
 }
 
 function step(

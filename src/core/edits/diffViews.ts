@@ -3,10 +3,9 @@ import { memberLayoutOf, type Design, type View, type ViewSettings } from '../mo
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementId } from '../model/element.ts';
 import { filterGrid, idsIn } from '../model/grid.ts';
-import { viewName, viewsOf } from '../model/views.ts';
+import { STYLE_NAMES, styleIdOf, styleOf, viewName, viewsOf } from '../model/views.ts';
 import type { FieldChange } from './fieldChange.ts';
 
-const STYLES = { workbench: 'Workbench', docs: 'Docs' } as const;
 const DIRECTIONS = { LR: 'Left to right', TB: 'Top to bottom' } as const;
 const TITLES = { names: 'Names', roles: 'Roles (Master, Slave)' } as const;
 const LINES = { curved: 'Curved', straight: 'Straight', angular: 'Orthogonal' } as const;
@@ -47,7 +46,10 @@ function labelIn({ views }: Design, view: View, label: string): string {
 function contentChanges(old: View, now: View, index: DesignIndex): FieldChange[] {
   const fields: Readonly<Record<string, (view: View) => string | undefined>> = {
     Caption: ({ caption }) => caption,
-    Style: ({ style }) => style && STYLES[style],
+    Style: (view) => {
+      const style = styleOf(view);
+      return style && STYLE_NAMES[styleIdOf(style, view.graphviz)];
+    },
     Selection: ({ selection }) => selection?.map((id) => index.get(id)?.name ?? 'a deleted element').join(', '),
     Scenario: ({ scenario }) => scenario && describeScenario(scenario, index),
   };

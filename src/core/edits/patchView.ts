@@ -19,7 +19,10 @@ export function withPatch(view: View, patch: ViewPatch): View {
   const deleted = Object.fromEntries(Object.entries(merged.deleted ?? {}).filter(([id]) => named.has(id)));
   const entries = Object.entries({ ...merged, deleted }).filter(
     ([key, value]) =>
-      value !== undefined && value !== EMPTY_GRID && !(OMITTED_IF_EMPTY.has(key) && Object.keys(value).length === 0),
+      value !== undefined &&
+      value !== EMPTY_GRID &&
+      !(key === 'graphviz' && value === false) &&
+      !(OMITTED_IF_EMPTY.has(key) && Object.keys(value).length === 0),
   );
   const patched = Object.fromEntries(entries) as unknown as View;
   return JSON.stringify(patched) === JSON.stringify(view) ? view : patched;

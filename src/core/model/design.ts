@@ -66,6 +66,8 @@ export interface View extends ViewSettings {
   readonly name?: string;
   readonly caption?: string;
   readonly style?: 'workbench' | 'docs';
+  /** If true, Graphviz draws the DOT of the style, which is then `docs` by default. */
+  readonly graphviz?: boolean;
   /** The only elements to show, with their contents. */
   readonly selection?: readonly ElementId[];
   readonly scenario?: readonly ScenarioEvent[];

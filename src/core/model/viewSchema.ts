@@ -55,6 +55,7 @@ const fields = {
   name: name.exactOptional(),
   caption: z.string().max(MAX_CAPTION_LENGTH).exactOptional(),
   style: z.enum(['workbench', 'docs']).exactOptional(),
+  graphviz: z.boolean().exactOptional(),
   selection: z.array(id).exactOptional(),
   scenario: z.array(event).max(MAX_SCENARIO_LENGTH).exactOptional(),
   deleted: z.record(id, z.string().max(MAX_NAME_LENGTH)).exactOptional(),

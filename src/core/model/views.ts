@@ -21,9 +21,40 @@ export function viewName({ name }: Pick<View, 'name'>): string {
   return name ?? 'Main';
 }
 
+/** The style that a view has chosen, if any. */
+export function styleOf({ style, graphviz }: View): View['style'] {
+  return style ?? (graphviz === true ? 'docs' : undefined);
+}
+
+/** The names of the styles, as Quorate arranges them and as Graphviz draws their DOT. */
+export const STYLE_NAMES = {
+  workbench: 'Workbench',
+  docs: 'Docs',
+  'graphviz docs': 'Graphviz',
+  'graphviz workbench': 'Graphviz (workbench DOT)',
+} as const;
+export type StyleId = keyof typeof STYLE_NAMES;
+
+export function styleIdOf(style: NonNullable<View['style']>, graphviz: boolean | undefined): StyleId {
+  return graphviz === true ? `graphviz ${style}` : style;
+}
+
+export function styleWithId(id: StyleId): Required<Pick<View, 'style' | 'graphviz'>> {
+  return { style: id.endsWith('docs') ? 'docs' : 'workbench', graphviz: id.startsWith('graphviz') };
+}
+
 /** The diagram settings of a view, which draw the whole design. */
 export const settingsOf = memoize((view: View): ViewSettings => {
-  const { name: _n, caption: _c, style: _s, selection: _l, scenario: _e, deleted: _d, ...settings } = view;
+  const {
+    name: _n,
+    caption: _c,
+    style: _s,
+    graphviz: _g,
+    selection: _l,
+    scenario: _e,
+    deleted: _d,
+    ...settings
+  } = view;
   return Object.keys(settings).length === Object.keys(view).length ? view : settings;
 });
 

@@ -1,4 +1,4 @@
-import type { DotStatement } from '#formats/dot/dotAst.ts';
+import type { DotAst, DotStatement } from '#formats/dot/dotAst.ts';
 import { dotText } from '#formats/dot/dotText.ts';
 import { printDot } from '#formats/dot/printDot.ts';
 import type { Diagram } from '../model/diagram.ts';
@@ -7,8 +7,13 @@ import type { DiagramAppearance } from '../model/theme.ts';
 import { cardsDot } from './cardsDot.ts';
 import { docsDot } from './docsDot.ts';
 
-/** The diagram as DOT text. The notes are the label of the graph. */
-export function printDiagramDot(diagram: Diagram, { style, theme }: DiagramAppearance): string {
+/** The diagram as DOT text. */
+export function printDiagramDot(diagram: Diagram, look: DiagramAppearance): string {
+  return printDot(diagramDot(diagram, look));
+}
+
+/** The diagram as a DOT graph. The notes are its label. */
+export function diagramDot(diagram: Diagram, { style, theme }: DiagramAppearance): DotAst {
   const graph = style === 'docs' ? docsDot(diagram) : cardsDot(diagram, theme);
   const lines = notesOf(diagram, style).flatMap((note) => note.split('\n').flatMap(breakLine));
   // Set the graph label last, so that the Graphviz clusters (subgraphs) do not inherit it.
@@ -17,7 +22,7 @@ export function printDiagramDot(diagram: Diagram, { style, theme }: DiagramAppea
     name: 'label',
     value: lines.map((line) => `${dotText(line)}\\l`).join(''),
   };
-  return printDot(lines.length === 0 ? graph : { ...graph, statements: [...graph.statements, label] });
+  return lines.length === 0 ? graph : { ...graph, statements: [...graph.statements, label] };
 }
 
 /** Wraps a line at 80 characters, because Graphviz does not wrap text. */

@@ -8,12 +8,12 @@ import { accessLabel, roleLabel } from '../model/statusLabels.ts';
 import type { Palette } from '../model/theme.ts';
 import { titleOf } from '../model/titleOf.ts';
 import { describeFinding } from './drawBadge.ts';
-import type { DrawingItem } from './drawing.ts';
+import type { DrawingItem, LineSubject, Shape, Subject, Subjects } from './drawing.ts';
 import { drawPlainArrow, drawPlainBox, drawPlainGroup, type RenderContext } from './plain.ts';
 
 /** The items of a diagram in the docs style, in painting order. */
 export function drawDocs(layout: Layout, diagram: Diagram, palette: Palette): DrawingItem[] {
-  const label = createLabeler(diagram);
+  const { frames, boxes, lines } = docsSubjects(diagram);
   const look = (id: ElementId, title: string): RenderContext => ({
     palette,
     title,
@@ -21,46 +21,55 @@ export function drawDocs(layout: Layout, diagram: Diagram, palette: Palette): Dr
     isRounded: (diagram.lines ?? 'curved') === 'curved',
     status: diagram.status.get(id) ?? {},
   });
+  const itemOf = (
+    { part, elementId, parentId }: DrawnGroup | DrawnBox,
+    draw: (place: Rect) => Shape[],
+  ): DrawingItem[] => {
+    const [subject, place] = [(part === 'group' ? frames : boxes).get(elementId), layout.rects.get(elementId)];
+    if (!subject || !place) return [];
+    const [{ x, y, width, height }, parent] = [place, frames.get(parentId ?? '')];
+    return [
+      { ...subject, frame: { x, y, width, height }, ...(parent && { parentKey: parent.key }), shapes: draw(place) },
+    ];
+  };
+  const isCentered = hasCenteredTitles(diagram);
+  return [
+    ...diagram.groups.flatMap((group) =>
+      itemOf(group, (place) =>
+        drawPlainGroup(group, place, look(group.elementId, titleOf(group, diagram)), isCentered),
+      ),
+    ),
+    ...dottedArrowsOf(diagram).flatMap((arrow): DrawingItem[] => {
+      const [line, place] = [lines.get(arrow.id), layout.routes.get(arrow.id)];
+      if (!line || !place) return [];
+      const { ends, ...subject } = line;
+      const shapes = drawPlainArrow(arrow, place, look(arrow.elementId, arrow.label ?? ''));
+      return [{ ...subject, shapes, connector: { ...ends, points: place.points } }];
+    }),
+    ...diagram.boxes.flatMap((box) => itemOf(box, (place) => drawPlainBox(box, place, look(box.elementId, box.label)))),
+  ];
+}
+
+/** The keys and accessible labels of the docs style. */
+export function docsSubjects(diagram: Diagram): Subjects {
+  const label = createLabeler(diagram);
   const groupIds = new Set(diagram.groups.map((group) => group.elementId));
   const keyOf = (id: ElementId): string => `${groupIds.has(id) ? 'group' : 'box'} ${id}`;
-  const placeOf = (part: DrawnGroup | DrawnBox, { x, y, width, height }: Rect): Omit<DrawingItem, 'shapes'> => ({
-    key: keyOf(part.elementId),
-    elementId: part.elementId,
-    kind: part.part,
-    label: label(part),
-    frame: { x, y, width, height },
-    ...(part.parentId !== undefined && { parentKey: keyOf(part.parentId) }),
-  });
-  const isCentered = hasCenteredTitles(diagram);
-  const groups = diagram.groups.flatMap((group): DrawingItem[] => {
-    const place = layout.rects.get(group.elementId);
-    const context = look(group.elementId, titleOf(group, diagram));
-    return place ? [{ ...placeOf(group, place), shapes: drawPlainGroup(group, place, context, isCentered) }] : [];
-  });
-  const arrows = dottedArrowsOf(diagram).flatMap((arrow): DrawingItem[] => {
-    const place = layout.routes.get(arrow.id);
-    if (!place) return [];
-    const { elementId, from, to, toBorderOf, heads } = arrow;
-    const { points } = place;
-    const connector = { fromKey: keyOf(from), toKey: keyOf(toBorderOf ?? to), points, heads };
-    const shapes = drawPlainArrow(arrow, place, look(elementId, arrow.label ?? ''));
-    return [
-      {
-        key: `arrow ${arrow.id}`,
-        elementId,
-        alsoIds: arrow.alsoIds ?? [],
-        kind: 'arrow',
-        label: label(arrow),
-        shapes,
-        connector,
-      },
-    ];
-  });
-  const boxes = diagram.boxes.flatMap((box): DrawingItem[] => {
-    const place = layout.rects.get(box.elementId);
-    return place ? [{ ...placeOf(box, place), shapes: drawPlainBox(box, place, look(box.elementId, box.label)) }] : [];
-  });
-  return [...groups, ...arrows, ...boxes];
+  const subjectOf = (part: DrawnGroup | DrawnBox): [ElementId, Subject] => {
+    const { elementId } = part;
+    return [elementId, { key: keyOf(elementId), elementId, kind: part.part, label: label(part) }];
+  };
+  const lineOf = (arrow: DrawnArrow): [string, LineSubject] => {
+    const { id, elementId, alsoIds = [], from, to, toBorderOf, heads } = arrow;
+    const ends = { fromKey: keyOf(from), toKey: keyOf(toBorderOf ?? to), heads };
+    return [id, { key: `arrow ${id}`, elementId, alsoIds, kind: 'arrow', label: label(arrow), ends }];
+  };
+  return {
+    frames: new Map(diagram.groups.map(subjectOf)),
+    boxes: new Map(diagram.boxes.map(subjectOf)),
+    rows: new Map(),
+    lines: new Map(dottedArrowsOf(diagram).map(lineOf)),
+  };
 }
 
 const VERBS: Partial<Record<DrawnArrow['meaning'], string>> = { dependency: 'depends on', member: 'includes' };

@@ -1,14 +1,22 @@
 import { createKeyedCache } from '#core/keyedCache.ts';
 import { once } from '#core/lazy.ts';
-import type { ElementId } from '#core/model/element.ts';
 import type { Outline } from '../cards/arrangement.ts';
-import { footnoteOf } from '../cards/footnotes.ts';
 import type { BadgeSeverity } from '../model/badges.ts';
-import type { Card, CardDiagram, LinkEnd, Row } from '../model/cardDiagram.ts';
+import type { CardDiagram, LinkEnd } from '../model/cardDiagram.ts';
 import { frameTone } from '../model/looks.ts';
 import type { Palette } from '../model/theme.ts';
 import { FRAME, TITLE_LINE_HEIGHT, typesetTitle } from '../typeset/typesetTitle.ts';
-import { describeFinding, drawBadge } from './drawBadge.ts';
+import {
+  cardKey,
+  cardSubject,
+  createFindingTaker,
+  frameSubject,
+  linkSubject,
+  rowKey,
+  rowSubject,
+  spanKey,
+} from './cardSubjects.ts';
+import { drawBadge } from './drawBadge.ts';
 import { drawCardBody, drawCardHeader, drawRect, drawRow, drawText, scaled } from './drawCard.ts';
 import type { DrawingItem, Shape } from './drawing.ts';
 import { drawBus, drawLink, drawSwitch, placeSwitches } from './drawLink.ts';
@@ -23,52 +31,22 @@ export interface SceneLook {
   readonly hasBadges: boolean;
 }
 
-interface Represents {
-  readonly elementId: ElementId;
-  readonly alsoIds?: readonly ElementId[];
-}
-
-const SEVERITIES: readonly BadgeSeverity[] = ['error', 'warning'];
-
 /** The items of a diagram in the workbench style, in painting order. */
 export function drawScene(
   scene: Scene,
   { palette, isOutlined, isRounded, findings, hasBadges }: SceneLook,
 ): DrawingItem[] {
-  // The findings of an element are shown once, at the first part that represents it.
-  const shown = new Set<ElementId>();
-  const takeWorst = ({ elementId, alsoIds = [] }: Represents): BadgeSeverity | undefined => {
-    if (alsoIds.length === 0 && !findings.has(elementId)) return undefined;
-    const own = [elementId, ...alsoIds].filter((id) => !shown.has(id));
-    for (const id of own) shown.add(id);
-    return SEVERITIES.find((severity) => own.some((id) => findings.get(id) === severity));
-  };
+  const takeWorst = createFindingTaker(findings);
   const badge = (worst: BadgeSeverity | undefined): BadgeSeverity | undefined => (hasBadges ? worst : undefined);
 
   const frames = scene.spans.flatMap((placed): DrawingItem[] => {
     const { span, rect, parent } = placed;
     const worst = span.frame && takeWorst(span.frame);
-    const common = { elementId: span.frame?.elementId ?? span.id, kind: 'group' } as const;
-    const label = phrase(
-      span.frame?.name,
-      span.frame?.isFailed === true ? 'failed' : span.frame?.cutOff,
-      span.frame?.isUnavailable === true ? 'unavailable' : '',
-      within(parent),
-      describeFinding(worst),
-    );
-    const shapes = drawFrame(placed, palette, isOutlined);
+    const subject = frameSubject(span, { parent, worst });
     const title = drawFrameTitle(placed, palette, badge(worst));
     return [
-      {
-        ...common,
-        key: spanKey(span),
-        label,
-        frame: rect,
-        shapes,
-        ...parentOf(parent),
-        ...(!span.frame && { isCaption: true }),
-      },
-      { ...common, key: `caption ${span.id}`, label: span.title, shapes: title, isCaption: true },
+      { ...subject, frame: rect, shapes: drawFrame(placed, palette, isOutlined), ...parentOf(parent) },
+      { ...subject, key: `caption ${span.id}`, label: span.title, shapes: title, isCaption: true },
     ];
   });
   const cards = scene.cards.flatMap((placed) => {
@@ -82,10 +60,7 @@ export function drawScene(
     const { network, parent } = bus;
     const worst = takeWorst(network);
     return {
-      key: cardKey(network),
-      elementId: network.elementId,
-      kind: 'box',
-      label: phrase(network.name, ...network.subtitles, network.state, describeFinding(worst)),
+      ...cardSubject(network, { worst }),
       frame: bus.label,
       shapes: drawBus(bus, palette, badge(worst)),
       bus: [bus.from, bus.to],
@@ -94,13 +69,9 @@ export function drawScene(
   });
   const switches = scene.buses.flatMap((bus) =>
     placeSwitches(bus).map((one): DrawingItem => {
-      const { elementId, label, details, state } = one.row;
       const worst = takeWorst(one.row);
       return {
-        key: rowKey(one.row),
-        elementId,
-        kind: 'box',
-        label: phrase(label, ...details, state.word, `on ${bus.network.name}`, describeFinding(worst)),
+        ...rowSubject(one.row, bus.network, worst),
         frame: one.rect,
         shapes: drawSwitch(one, bus, palette, badge(worst)),
         ...parentOf(bus.parent),
@@ -118,21 +89,12 @@ export function drawScene(
   const links = scene.links.map((placed): DrawingItem => {
     const { link, points, ends } = placed;
     const worst = takeWorst(link);
-    const [from, to] = [nameOf(ends[0], link.from), nameOf(ends[1], link.to)];
-    const text =
-      link.heads === 'both'
-        ? `between ${from} and ${to}`
-        : `${from} ${link.meaning === 'dependency' ? 'depends on' : 'to'} ${to}`;
     const shapes = once(() => [
       ...drawLink(placed, { palette, isRounded }),
       ...(worst && hasBadges ? drawBadge(worst, badgePoint(placed, scene), palette) : []),
     ]);
     return {
-      key: `arrow ${link.id}`,
-      elementId: link.elementId,
-      alsoIds: link.alsoIds,
-      kind: 'arrow',
-      label: phrase(...link.label, text, link.isInterrupted ? 'interrupted' : '', describeFinding(worst)),
+      ...linkSubject(link, [nameOf(ends[0], link.from), nameOf(ends[1], link.to)], worst),
       get shapes() {
         return shapes();
       },
@@ -151,59 +113,25 @@ function drawCard(
   { palette, hasBadges }: Pick<SceneLook, 'palette' | 'hasBadges'>,
 ): DrawingItem[] {
   const { card, rect, parent } = placed;
-  const common = { elementId: card.elementId, alsoIds: card.alsoIds, kind: kindOf(card) };
-  const footnote = footnoteOf(card.title);
-  const bare = card.title.slice(0, card.title.length - footnote.length);
-  const title = bare.toLowerCase() === card.name.toLowerCase() ? '' : bare;
-  const label = phrase(
-    card.name,
-    title,
-    ...(card.role === 'box' ? card.subtitles : []),
-    card.state,
-    within(parent),
-    describeFinding(worst),
-    footnote && 'has a note',
-  );
+  const subject = cardSubject(card, { parent, worst });
   const header = drawCardHeader(placed, palette, hasBadges ? worst : undefined);
   const rows = placed.rows.map((one, at): DrawingItem => {
-    const { elementId, alsoIds, details, state, isStandby } = one.row;
     // Computed lazily, because most rows of a large diagram are out of view.
     const shapes = once(() => drawRow(one, placed, palette, hasBadges ? findings[at] : undefined));
     return {
-      key: rowKey(one.row),
-      elementId,
-      alsoIds,
-      kind: 'box',
-      label: phrase(one.row.label, ...details, state.word, `in ${card.name}`, describeFinding(findings[at])),
+      ...rowSubject(one.row, card, findings[at]),
       frame: one.rect,
       get shapes() {
         return shapes();
       },
       parentKey: cardKey(card),
-      ...(isStandby && { isStandby }),
     };
   });
   return [
-    { ...common, key: cardKey(card), label, frame: rect, shapes: drawCardBody(placed, palette), ...parentOf(parent) },
-    { ...common, key: `caption ${card.elementId}`, label: card.title, shapes: header, isCaption: true },
+    { ...subject, frame: rect, shapes: drawCardBody(placed, palette), ...parentOf(parent) },
+    { ...subject, key: `caption ${card.elementId}`, label: card.title, shapes: header, isCaption: true },
     ...rows,
   ];
-}
-
-function kindOf({ role, isGroup }: Card): 'group' | 'box' {
-  return role === 'server' || role === 'storage' || isGroup === true ? 'group' : 'box';
-}
-
-function cardKey(card: Card): string {
-  return `${kindOf(card)} ${card.elementId}`;
-}
-
-function rowKey({ id, isGroup }: Row): string {
-  return `${isGroup ? 'group' : 'box'} ${id}`;
-}
-
-function spanKey(span: Outline): string {
-  return `group ${span.id}`;
 }
 
 function keyOf(anchor: Anchor): string {
@@ -213,14 +141,6 @@ function keyOf(anchor: Anchor): string {
 
 function parentOf(span: Outline | undefined): Pick<DrawingItem, 'parentKey'> {
   return span ? { parentKey: spanKey(span) } : {};
-}
-
-function within(span: Outline | undefined): string {
-  return span?.frame ? `in ${span.frame.name}` : '';
-}
-
-function phrase(...words: readonly (string | undefined)[]): string {
-  return words.filter((word) => word !== undefined && word !== '').join(', ');
 }
 
 /** A rounded frame: dashed around a location, solid around anything else. */

@@ -37,6 +37,8 @@ export type Shape =
       readonly y: number;
       readonly text: string;
       readonly fontSize: number;
+      /** Default: `FONT_FAMILY`. */
+      readonly fontFamily?: 'Times,serif';
       readonly fontWeight?: 'bold';
       readonly textAnchor?: 'middle' | 'end';
     } & Paint);
@@ -69,6 +71,18 @@ export interface DrawingItem {
     readonly points: readonly Point[];
     readonly heads: 'forward' | 'both' | 'none';
   };
+}
+
+/** What an item stands for, whatever its shapes are. */
+export type Subject = Pick<DrawingItem, 'key' | 'elementId' | 'alsoIds' | 'kind' | 'label' | 'isCaption' | 'isStandby'>;
+
+export interface LineSubject extends Subject {
+  readonly ends: Omit<NonNullable<DrawingItem['connector']>, 'points'>;
+}
+
+/** The subjects of a diagram in one style, by the ids of its parts. */
+export interface Subjects extends Readonly<Record<'frames' | 'boxes' | 'rows', ReadonlyMap<string, Subject>>> {
+  readonly lines: ReadonlyMap<string, LineSubject>;
 }
 
 /** A finished diagram as a list of shapes. The page and the image files render the same list. */

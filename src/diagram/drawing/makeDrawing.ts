@@ -4,32 +4,35 @@ import { isRelation, type CardDiagram, type LinkEnd, type Row } from '../model/c
 import type { Diagram } from '../model/diagram.ts';
 import { notesOf } from '../model/notesOf.ts';
 import { MARGIN } from '../model/page.ts';
-import { paletteOf, type DiagramAppearance } from '../model/theme.ts';
+import { paletteFor, type DiagramAppearance } from '../model/theme.ts';
 import { describeDiagram } from './describeDiagram.ts';
 import type { Drawing } from './drawing.ts';
-import { addNotes } from './drawNotes.ts';
+import { drawGraphviz, subjectsOf, viewOfPicture, type GraphvizLayout } from './drawGraphviz.ts';
+import { addNotes, withNotes } from './drawNotes.ts';
 import type { DiagramLayout } from './parts.ts';
+
+/** Quorate's own layout of a diagram, or Graphviz's. */
+export type AnyLayout = DiagramLayout | GraphvizLayout;
 
 /** Turns a layout into shapes. `findings` replace those of the diagram, and get no badges. */
 export function makeDrawing(
-  layout: DiagramLayout,
+  layout: AnyLayout,
   diagram: Diagram,
   appearance: DiagramAppearance,
   findings?: CardDiagram['findings'],
 ): Drawing {
-  const { style, theme, contrast } = appearance;
-  const palette = paletteOf(style, theme, contrast);
-  const margin = MARGIN[style];
-  const isDocs = style === 'docs';
-  const drawing: Drawing = {
-    view: { x: -margin, y: -margin, width: layout.width + 2 * margin, height: layout.height + 2 * margin },
-    title: diagram.title,
-    description: (isDocs ? describeDiagram(diagram) : describeCards(diagram.cards)).join(' '),
-    paper: palette.paper,
-    ink: palette.ink,
-    items: layout.parts.flatMap((part) => part.draw(layout, palette, findings)),
-  };
-  return addNotes(drawing, notesOf(diagram, style), layout);
+  const { style } = appearance;
+  const palette = paletteFor(appearance);
+  const [notes, margin] = [notesOf(diagram, style), MARGIN[style]];
+  const description = (style === 'docs' ? describeDiagram(diagram) : describeCards(diagram.cards)).join(' ');
+  const common = { title: diagram.title, description, paper: palette.paper, ink: palette.ink };
+  if ('picture' in layout) {
+    const items = drawGraphviz(layout, subjectsOf(diagram, style, findings));
+    return { ...common, description: withNotes(description, notes), view: viewOfPicture(layout.picture), items };
+  }
+  const view = { x: -margin, y: -margin, width: layout.width + 2 * margin, height: layout.height + 2 * margin };
+  const items = layout.parts.flatMap((part) => part.draw(layout, palette, findings));
+  return addNotes({ ...common, view, items }, notes, layout);
 }
 
 /** The text alternative of a diagram in the workbench style: frames, cards, replication and relations. */

@@ -1,5 +1,4 @@
-import { makeDrawing } from '../drawing/makeDrawing.ts';
-import type { DiagramLayout } from '../drawing/parts.ts';
+import { makeDrawing, type AnyLayout } from '../drawing/makeDrawing.ts';
 import { addTitleAndLegend } from '../legend/addTitleAndLegend.ts';
 import { legendOf } from '../legend/legendOf.ts';
 import type { Diagram } from '../model/diagram.ts';
@@ -27,18 +26,18 @@ export interface SvgImage {
 }
 
 /** A diagram that was laid out, as a draw.io file. */
-export function printDrawio(layout: DiagramLayout, diagram: Diagram, look: DiagramAppearance): string {
+export function printDrawio(layout: AnyLayout, diagram: Diagram, look: DiagramAppearance): string {
   return writeDrawio(makeDrawing(layout, diagram, look, new Map()));
 }
 
 /** A diagram that was laid out, as DOT with its positions and routes. */
-export function printPlacedDot(layout: DiagramLayout, diagram: Diagram, look: DiagramAppearance): string {
+export function printPlacedDot(layout: AnyLayout, diagram: Diagram, look: DiagramAppearance): string {
   return writePlacedDot(makeDrawing(layout, diagram, look, new Map()));
 }
 
 /** A diagram that was laid out, as an SVG file. */
 export function printImage(
-  layout: DiagramLayout,
+  layout: AnyLayout,
   diagram: Diagram,
   look: DiagramAppearance,
   { hasTitle = false, hasLegend = false, ...extras }: ImageExtras = {},

@@ -2,7 +2,7 @@ import { cleanText } from '#formats/dot/dotText.ts';
 import type { Drawing, Shape } from '../drawing/drawing.ts';
 import { roundCoordinate } from '../layout/geometry.ts';
 import { fitText, measureText } from '../model/measureText.ts';
-import { paletteOf, type DiagramAppearance } from '../model/theme.ts';
+import { paletteFor, type DiagramAppearance } from '../model/theme.ts';
 import { drawSample, SAMPLE } from './drawSample.ts';
 import type { LegendEntry } from './legendOf.ts';
 
@@ -27,7 +27,7 @@ export function addTitleAndLegend(
   { title, legend }: TitleAndLegend,
   look: DiagramAppearance,
 ): Drawing {
-  const palette = paletteOf(look.style, look.theme, look.contrast);
+  const palette = paletteFor(look);
   const shown = cleanText(title).replace(/\s+/g, ' ').trim();
   if (shown === '' && legend.length === 0) return drawing;
   const width = Math.max(drawing.view.width, NARROWEST);

@@ -4,9 +4,15 @@ import type { RowState } from './cardParts.ts';
 export type DrawingStyle = 'docs' | 'workbench';
 export type DrawingTheme = 'light' | 'dark';
 
-/** The style, theme and contrast of a diagram. */
-export interface DiagramAppearance {
+/** A style, and who places its boxes. */
+export interface DiagramStyle {
   readonly style: DrawingStyle;
+  /** True for the picture that Graphviz makes of the style's DOT. Otherwise Quorate arranges the style. */
+  readonly graphviz?: boolean | undefined;
+}
+
+/** The style, theme and contrast of a diagram. */
+export interface DiagramAppearance extends DiagramStyle {
   readonly theme: DrawingTheme;
   /** High contrast: at least 7:1 for text and 4.5:1 for frames (WCAG 2.2, 1.4.6). */
   readonly contrast?: 'normal' | 'more';
@@ -151,6 +157,19 @@ export function paletteOf(style: DrawingStyle, theme: DrawingTheme, contrast?: '
   if (style === 'docs') return theme === 'dark' ? docsDark : docsLight;
   const palette = theme === 'dark' ? workbenchDark : workbenchLight;
   return contrast === 'more' ? strengthen(palette, theme) : palette;
+}
+
+/** The docs style as DOT has no dark form, and has Graphviz's own green and red. */
+const docsInGraphviz: Palette = {
+  ...docsLight,
+  good: { line: '#00ff00', fill: '#00ff00', ink: BLACK },
+  bad: { line: '#ff0000', fill: '#ff0000', ink: BLACK },
+};
+
+/** The palette of a picture, which its title and legend share. DOT has no high-contrast form. */
+export function paletteFor({ style, graphviz, theme, contrast }: DiagramAppearance): Palette {
+  if (!graphviz) return paletteOf(style, theme, contrast);
+  return style === 'docs' ? docsInGraphviz : paletteOf(style, theme);
 }
 
 /** The color of the network or fabric with this index. */

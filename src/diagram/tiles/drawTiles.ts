@@ -2,7 +2,6 @@ import { createKeyedCache } from '#core/keyedCache.ts';
 import { memoize, once } from '#core/lazy.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
-import { nearestShown } from '#core/model/nearestShown.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import type { DrawingItem } from '../drawing/drawing.ts';
 import { addNotes } from '../drawing/drawNotes.ts';
@@ -15,6 +14,7 @@ import { MARGIN } from '../model/page.ts';
 import { placeFindings } from '../model/placeFindings.ts';
 import type { DiagramSection, SectionedDiagram } from '../model/sections.ts';
 import { paletteOf, type DiagramAppearance, type DrawingStyle } from '../model/theme.ts';
+import { itemsById, shownAs } from './itemsById.ts';
 import type { DrawnTile, TiledDrawing } from './tiledDrawing.ts';
 import { ownersIn, type Tile } from './tilesOf.ts';
 
@@ -47,7 +47,7 @@ export function drawTiles(
     const owners = ownersIn(section, style);
     return {
       worst: groupBy(placeFindings(own, section.index, owners), ([id]) => owners.get(id)?.tile),
-      all: groupBy(own, ({ elementId }) => owners.get(shownAs(elementId, section, style) ?? '')?.tile),
+      all: groupBy(own, ({ elementId }) => owners.get(shownIn(section, elementId, style) ?? '')?.tile),
     };
   });
   const drawn = tiles.map((tile, at): DrawnTile => {
@@ -86,7 +86,7 @@ export function drawTiles(
     layout: once(() => joinLayouts(layouts, size)),
     locate: (elementId) => {
       const section = diagram.sectionOf(elementId);
-      const id = shownAs(elementId, section, style) ?? '';
+      const id = shownIn(section, elementId, style) ?? '';
       const owner = ownersIn(section, style).get(id);
       const tile = owner && drawn[tiles.indexOf(owner.tile)];
       const item = tile && itemsById(tile.items()).get(id);
@@ -104,20 +104,15 @@ export function drawTiles(
   };
 }
 
-/** The element itself if it is drawn, or else the drawn element that stands in for it. */
-function shownAs(elementId: ElementId, section: DiagramSection, style: DrawingStyle): ElementId | undefined {
+function shownIn(section: DiagramSection, elementId: ElementId, style: DrawingStyle): ElementId | undefined {
   const owners = ownersIn(section, style);
-  return nearestShown(section.index, elementId, (id) =>
-    owners.has(id) ? id : section.index.children(id).find((child) => owners.get(child.id)?.isLine === true)?.id,
+  return shownAs(
+    section.index,
+    elementId,
+    (id) => owners.has(id),
+    (id) => owners.get(id)?.isLine === true,
   );
 }
-
-/** The first box of each element, or else its first line. */
-const itemsById = memoize((items: readonly DrawingItem[]): ReadonlyMap<ElementId, DrawingItem> => {
-  const all = items.filter((item) => !item.isCaption && !item.isStandby).toReversed();
-  const ranked = [...all.filter((item) => item.kind === 'arrow'), ...all.filter((item) => item.kind !== 'arrow')];
-  return new Map(ranked.flatMap((item) => [item.elementId, ...(item.alsoIds ?? [])].map((id) => [id, item] as const)));
-});
 
 interface PlacedTile {
   readonly layout: Layout;

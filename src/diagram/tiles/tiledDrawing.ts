@@ -37,7 +37,7 @@ export interface TiledDrawing extends Pick<Drawing, 'view' | 'title'> {
    * Undefined if there is none.
    */
   locate(elementId: ElementId): TileItem | undefined;
-  /** The geometry of all tiles, in the coordinates of the drawing. */
-  layout(): Layout;
+  /** The geometry of all tiles, in the coordinates of the drawing. Undefined if Graphviz has placed the boxes. */
+  layout(): Layout | undefined;
   legend(): readonly LegendEntry[];
 }

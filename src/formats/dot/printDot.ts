@@ -1,27 +1,50 @@
 import type { DotAst, DotAttributes, DotStatement } from './dotAst.ts';
 import { quoteDot } from './dotText.ts';
 
-/** Prints the graph as deterministic DOT text, with one statement per line and four spaces per level. */
-export function printDot({ name, statements }: DotAst): string {
-  return `digraph ${quoteDot(name)} {\n${statements.map((statement) => printStatement(statement, '    ')).join('')}}\n`;
+/** A line of DOT text, with the part of a diagram that it is about. */
+export interface DotLine {
+  readonly text: string;
+  readonly partId?: string | undefined;
 }
 
-function printStatement(statement: DotStatement, indent: string): string {
+const INDENT = '    ';
+
+/** Prints the graph as deterministic DOT text, with one statement per line and four spaces per level. */
+export function printDot(graph: DotAst): string {
+  return dotLines(graph)
+    .map(({ text }) => `${text}\n`)
+    .join('');
+}
+
+export function dotLines({ name, statements }: DotAst): DotLine[] {
+  return [{ text: `digraph ${quoteDot(name)} {` }, ...statements.flatMap((one) => linesOf(one, INDENT)), { text: '}' }];
+}
+
+/** `ownerId` is the part of the subgraph around the statement. */
+function linesOf(statement: DotStatement, indent: string, ownerId?: string): DotLine[] {
+  const line = (text: string, partId: string | undefined): DotLine => ({ text: `${indent}${text}`, partId });
   switch (statement.statement) {
     case 'assignment':
-      return `${indent}${quoteDot(statement.name)}=${quoteDot(statement.value)};\n`;
+      return [line(`${quoteDot(statement.name)}=${quoteDot(statement.value)};`, ownerId)];
     case 'defaults':
-      return `${indent}${statement.of} ${printAttributes(statement.attributes) || '[]'};\n`;
+      return [line(`${statement.of} ${printAttributes(statement.attributes) || '[]'};`, ownerId)];
     case 'node': {
-      const label = statement.html === undefined ? '' : ` [label=<${statement.html.replaceAll('\n', `\n${indent}`)}>]`;
-      return `${indent}${quoteDot(statement.name)}${spaced(statement.attributes)}${label};\n`;
+      const { name, attributes, html, partId, cellIds } = statement;
+      const [start, ...rest] = (html === undefined ? '' : ` [label=<${html}>]`).concat(';').split('\n');
+      const cells = rest.map((text, at) => line(text, cellIds?.[at] ?? partId));
+      return [line(`${quoteDot(name)}${spaced(attributes)}${start}`, partId), ...cells];
     }
-    case 'edge':
-      return `${indent}${quoteDot(statement.tail)} -> ${quoteDot(statement.head)}${spaced(statement.attributes)};\n`;
+    case 'edge': {
+      const { tail, head, attributes, partId } = statement;
+      return [line(`${quoteDot(tail)} -> ${quoteDot(head)}${spaced(attributes)};`, partId)];
+    }
     case 'subgraph': {
-      const head = statement.name === undefined ? '{' : `subgraph ${quoteDot(statement.name)} {`;
-      const body = statement.statements.map((inner) => printStatement(inner, `${indent}    `)).join('');
-      return `${indent}${head}\n${body}${indent}}\n`;
+      const { name, statements, partId } = statement;
+      return [
+        line(name === undefined ? '{' : `subgraph ${quoteDot(name)} {`, partId),
+        ...statements.flatMap((inner) => linesOf(inner, `${indent}${INDENT}`, partId)),
+        line('}', partId),
+      ];
     }
   }
 }

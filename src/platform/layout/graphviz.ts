@@ -1,6 +1,7 @@
 import { Graphviz } from '@hpcc-js/wasm/graphviz';
 import { groupBy } from '#core/model/groupBy.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
+import { readGraphviz, type GraphvizPicture } from '#diagram/drawing/readGraphviz.ts';
 import type { Ranking } from '#diagram/layout/layout.ts';
 
 /** Graphviz's captured console output, the only place where it reports the line of a syntax error. */
@@ -48,7 +49,7 @@ async function loadListening(): Promise<Graphviz> {
 /** With more connections among the boxes of one frame, Graphviz can take minutes. */
 export const MAX_RANKED_EDGES = 2_000;
 
-/** Lets Graphviz rank and order a graph whose nodes are numbers. An instance that has failed is not reused. */
+/** Lets Graphviz rank and order a graph whose nodes are numbers. */
 export async function rankGraph(dot: string): Promise<Result<Ranking, string>> {
   const edges = dot.split('->').length - 1;
   if (edges > MAX_RANKED_EDGES) {
@@ -56,21 +57,36 @@ export async function rankGraph(dot: string): Promise<Result<Ranking, string>> {
       `The diagram is too large to lay out: ${edges} connections join the boxes of one frame or page, and the limit is ${MAX_RANKED_EDGES}. Group the boxes into frames, or show a selection of them.`,
     );
   }
-  try {
-    const plain = (await loadGraphviz()).layout(dot, 'plain', 'dot');
-    const nodes = [...plain.matchAll(/^node (\d+) (\S+) (\S+)/gm)].map(([, id, x, y]) => ({
-      id: Number(id),
-      x: Number(x),
-      y: Number(y),
-    }));
+  return withGraphviz((graphviz) => {
+    const nodes = [...graphviz.layout(dot, 'plain', 'dot').matchAll(/^node (\d+) (\S+) (\S+)/gm)].map(
+      ([, id, x, y]) => ({ id: Number(id), x: Number(x), y: Number(y) }),
+    );
     if (nodes.length === 0) throw new Error('Graphviz returned no layout.');
     const ranks = groupBy(
       nodes.sort((a, b) => b.y - a.y || a.x - b.x),
       ({ y }) => y,
     );
-    return succeed([...ranks.values()].map((rank) => rank.map(({ id }) => id)));
+    return [...ranks.values()].map((rank) => rank.map(({ id }) => id));
+  });
+}
+
+/** Lets Graphviz lay out and draw a whole graph. */
+export async function drawDot(dot: string): Promise<Result<GraphvizPicture, string>> {
+  const edges = dot.split(' -> ').length - 1;
+  if (edges > MAX_RANKED_EDGES) {
+    return fail(
+      `The diagram is too large for Graphviz: it has ${edges} edges, and the limit is ${MAX_RANKED_EDGES}. Use the Workbench or Docs style, or show a selection.`,
+    );
+  }
+  return withGraphviz((graphviz) => readGraphviz(graphviz.layout(dot, 'json', 'dot')));
+}
+
+/** An instance that has failed is not reused. */
+async function withGraphviz<T>(run: (graphviz: Graphviz) => T): Promise<Result<T, string>> {
+  try {
+    return succeed(run(await loadGraphviz()));
   } catch (error) {
-    await freshGraphviz();
+    loading = undefined;
     return fail(`Diagram layout failed. ${error instanceof Error ? error.message : String(error)}`);
   }
 }

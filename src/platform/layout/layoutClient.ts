@@ -1,5 +1,6 @@
 import { once } from '#core/lazy.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
+import type { GraphvizPicture } from '#diagram/drawing/readGraphviz.ts';
 import type { LayoutGraph, Ranking, Rankings } from '#diagram/layout/layout.ts';
 import type { DotGraph } from '#formats/dot/dotGraph.ts';
 import { createLatestQueue } from '../workers/latestQueue.ts';
@@ -14,6 +15,9 @@ export const LAYOUT_TIMEOUT_MS = 5000;
 const SLOW_LAYOUT = 200;
 
 const MAX_RANKINGS = 2_000;
+
+/** The latest pictures are kept up to this total length of their DOT, because the browser prints without waiting for a worker. */
+const MAX_DRAWN_LENGTH = 500_000;
 
 export type LayoutPort = WorkerPort<LayoutRequest, LayoutResponse>;
 
@@ -31,6 +35,10 @@ export interface LayoutClient {
     rankings: Rankings,
     asker?: string,
   ): Promise<Result<Rankings, string | undefined>>;
+  /** The picture of a graph, if it was drawn recently. It sends no request. */
+  drawn(dot: string): GraphvizPicture | undefined;
+  /** Lets Graphviz draw a graph. It fails like `rank`. */
+  draw(dot: string, asker?: string): Promise<Result<GraphvizPicture, string | undefined>>;
   /** Parses untrusted DOT text. */
   readDot(dot: string): Promise<Result<DotGraph, string>>;
 }
@@ -38,6 +46,7 @@ export interface LayoutClient {
 /** Creates a client for the workers that `spawn` starts. A spare worker is started during a slow layout. */
 export function createLayoutClient(spawn: () => LayoutPort, stored?: () => Rankings): LayoutClient {
   const cache = once(() => new Map(stored?.()));
+  const pictures = new Map<string, GraphvizPicture>();
   const pool = createWorkerPool(spawn, { spareAfter: SLOW_LAYOUT });
   const queue = createLatestQueue(pool, {
     longest: LAYOUT_TIMEOUT_MS,
@@ -74,6 +83,18 @@ export function createLayoutClient(spawn: () => LayoutPort, stored?: () => Ranki
       if (answer?.ask !== 'place') return fail(problem);
       for (const [at, graph] of graphs.entries()) cacheEntryOf(graph).layout ??= answer.layouts[at];
       return succeed(rankings);
+    },
+    drawn: (dot) => pictures.get(dot),
+    draw: async (dot, asker) => {
+      const known = pictures.get(dot);
+      if (known) return succeed(known);
+      const { answer, problem } = await queue.submit({ ask: 'draw', dot }, { asker });
+      if (answer?.ask !== 'draw') return fail(problem);
+      let length = dot.length;
+      for (const old of [...pictures.keys()].toReversed())
+        if ((length += old.length) > MAX_DRAWN_LENGTH) pictures.delete(old);
+      if (answer.picture.ok) pictures.set(dot, answer.picture.value);
+      return answer.picture;
     },
     readDot: async (dot) => {
       const { answer, problem } = await queue.submit({ ask: 'read', dot });

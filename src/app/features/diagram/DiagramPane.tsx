@@ -10,7 +10,7 @@ import {
   type RefObject,
 } from 'react';
 import { drawSample, SAMPLE } from '#diagram/legend/drawSample.ts';
-import { paletteOf, type DiagramAppearance, type DrawingTheme } from '#diagram/model/theme.ts';
+import { paletteFor, type DiagramAppearance, type DrawingTheme } from '#diagram/model/theme.ts';
 import { frameOf } from '#diagram/tiles/frameOf.ts';
 import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
 import { lineElement } from '../../commands/focusBox.ts';
@@ -37,6 +37,7 @@ import { useLongPress } from '../../ui/useLongPress.ts';
 import { badgesOf } from './badgesOf.ts';
 import { DiagramTools } from './DiagramTools.tsx';
 import { DiagramView } from './DiagramView.tsx';
+import { DrawingProblem } from './DrawingProblem.tsx';
 import { FullScreenNotices } from './FullScreenNotices.tsx';
 import { Shapes } from './Shapes.tsx';
 import { useDrawing } from './useDrawing.ts';
@@ -83,14 +84,20 @@ function DiagramLegend({
   readonly look: DiagramAppearance;
 }) {
   const entries = useMemo(() => drawing?.legend() ?? [], [drawing]);
-  const palette = paletteOf(look.style, look.theme, look.contrast);
+  const palette = paletteFor(look);
   const [width, height] = [SAMPLE.width + 2 * EDGE, SAMPLE.height + 2 * EDGE];
   return (
     <div className="flex shrink-0 items-end gap-2 border-t border-line bg-surface px-3 py-1.5 text-xs">
       <ul aria-label="Legend" className="flex grow flex-wrap items-center gap-x-4 gap-y-1 self-center">
         {entries.map((entry) => (
           <li key={entry.sample} className="flex items-center gap-1.5">
-            <svg aria-hidden="true" width={width} height={height} className="shrink-0 forced-color-adjust-none">
+            <svg
+              aria-hidden="true"
+              width={width}
+              height={height}
+              className="shrink-0 forced-color-adjust-none"
+              style={look.graphviz ? { background: palette.paper } : undefined}
+            >
               <Shapes shapes={drawSample(entry, { x: EDGE, y: height / 2 }, { style: look.style, palette })} />
             </svg>
             {entry.words}
@@ -116,8 +123,9 @@ export function DiagramPane({
   readonly editing?: Editing;
 }) {
   const isFixed = editing === undefined;
-  const { style, hasLegend } = useDiagramStyle();
-  const { drawing, design, isStale, isDraft, problem, retry } = useDrawing({ style, theme, contrast }, !isFixed);
+  const { style, graphviz, hasLegend } = useDiagramStyle();
+  const look = { style, graphviz, theme, contrast };
+  const { drawing, design, isStale, isDraft, problem, retry } = useDrawing(look, !isFixed);
   const selection = useEditor((state) => state.selection);
   const isSimulating = useEditor((state) => state.events.length > 0);
   const hasViews = useEditor((state) => state.history.present.views !== undefined);
@@ -153,6 +161,7 @@ export function DiagramPane({
       {hasViews && <ViewTabs isEditable={!isFixed} />}
       <DiagramTools
         style={style}
+        graphviz={graphviz}
         scale={controls.viewport.scale}
         zoomBy={controls.zoomBy}
         fit={controls.fit}
@@ -174,7 +183,7 @@ export function DiagramPane({
             selection={selection}
             design={design}
             isStale={isStale}
-            hasBadges={style === 'workbench'}
+            hasBadges={style === 'workbench' || graphviz}
           />
         ) : null}
         {drawing && isSimulating && <OutageOverlay drawing={drawing} viewport={controls.viewport} />}
@@ -193,17 +202,12 @@ export function DiagramPane({
         ) : null}
         {editing && <editing.Editor pane={pane} drawing={drawing} isStale={isStale} controls={controls} />}
         {isFull && <FullScreenNotices />}
-        {problem === undefined ? null : (
-          <div className="absolute inset-x-3 bottom-3 flex items-center gap-3 rounded-md bg-bad-soft px-3 py-2 text-sm text-bad">
-            <p role="alert" className="grow">
-              {problem}
-            </p>
-            <Button onClick={retry}>Try again</Button>
-          </div>
+        {problem !== undefined && (
+          <DrawingProblem problem={problem} isOutdated={drawing !== undefined} onRetry={retry} />
         )}
       </div>
       {(caption ?? shownIds ?? scenario) !== undefined && <ViewNotes isEditable={!isFixed} />}
-      {hasLegend && !isEmpty && <DiagramLegend drawing={drawing} look={{ style, theme, contrast }} />}
+      {hasLegend && !isEmpty && <DiagramLegend drawing={drawing} look={look} />}
     </div>
   );
 }

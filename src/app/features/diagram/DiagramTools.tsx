@@ -1,5 +1,6 @@
 import { Expand, Info, Maximize, PanelsTopLeft, Shrink, ZoomIn, ZoomOut } from 'lucide-react';
 import { memo, type ComponentType } from 'react';
+import { STYLE_NAMES } from '#core/model/views.ts';
 import type { DrawingStyle } from '#diagram/model/theme.ts';
 import { setDiagramStyle, toggleLegend, useDiagramStyle } from '../../state/diagramStyle.ts';
 import { openDialog } from '../../state/shellState.ts';
@@ -9,13 +10,11 @@ import { toggleFullScreen } from './fullScreen.ts';
 import { ZOOM_STEP } from './useViewRegistration.ts';
 import type { ViewportControls } from './useViewport.ts';
 
-const STYLES: readonly (readonly [DrawingStyle, string])[] = [
-  ['workbench', 'Workbench'],
-  ['docs', 'Docs'],
-];
+const STYLES = ['workbench', 'docs', 'graphviz docs'] as const;
 
 interface Props extends Pick<ViewportControls, 'zoomBy' | 'fit'> {
   readonly style: DrawingStyle;
+  readonly graphviz: boolean;
   readonly scale: number;
   readonly extra: ComponentType | undefined;
   /** True while there are no tabs, which have their own button for it. */
@@ -23,13 +22,21 @@ interface Props extends Pick<ViewportControls, 'zoomBy' | 'fit'> {
 }
 
 /** The toolbar above the diagram: its style, the legend, zoom and full screen. */
-export const DiagramTools = memo(function DiagramTools({ style, scale, zoomBy, fit, extra: Extra, canAddView }: Props) {
+export const DiagramTools = memo(function DiagramTools({
+  style,
+  graphviz,
+  scale,
+  zoomBy,
+  fit,
+  extra: Extra,
+  canAddView,
+}: Props) {
   const isFull = useFullScreen();
   const hasLegend = useDiagramStyle((state) => state.hasLegend);
   return (
     <div className="flex min-h-10 shrink-0 flex-wrap items-center gap-x-1 border-b border-line bg-surface px-2">
       <div role="radiogroup" aria-label="Diagram style" className="flex rounded-md bg-sunken p-0.5 text-xs">
-        {STYLES.map(([value, label]) => (
+        {STYLES.map((value) => (
           <label
             key={value}
             className="cursor-pointer rounded px-2 py-1 text-muted has-checked:bg-raised has-checked:font-semibold has-checked:text-ink has-checked:shadow-sm has-focus-visible:outline-2 has-focus-visible:outline-accent"
@@ -38,14 +45,25 @@ export const DiagramTools = memo(function DiagramTools({ style, scale, zoomBy, f
               type="radio"
               name="diagram-style"
               value={value}
-              checked={style === value}
+              checked={value === (graphviz ? 'graphviz docs' : style)}
               onChange={() => setDiagramStyle(value)}
               className="sr-only"
             />
-            {label}
+            {STYLE_NAMES[value]}
           </label>
         ))}
       </div>
+      {graphviz && (
+        <select
+          aria-label="DOT that Graphviz draws"
+          className="rounded-md bg-surface px-1 py-1 text-xs text-muted max-sm:hidden"
+          value={style}
+          onChange={({ target }) => setDiagramStyle(target.value === 'docs' ? 'graphviz docs' : 'graphviz workbench')}
+        >
+          <option value="docs">Docs DOT</option>
+          <option value="workbench">Workbench DOT</option>
+        </select>
+      )}
       <IconButton
         icon={Info}
         label="Legend"

@@ -1,120 +1,38 @@
-import { useCallback, useDeferredValue, useEffect, useMemo, useState } from 'react';
-import type { Design } from '#core/model/design.ts';
-import type { Result } from '#core/result.ts';
-import { dotsFor } from '#diagram/drawing/parts.ts';
-import type { Rankings } from '#diagram/layout/layout.ts';
-import type { DiagramAppearance, DrawingStyle } from '#diagram/model/theme.ts';
-import { drawTiles, type LaidOutTiles } from '#diagram/tiles/drawTiles.ts';
-import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
-import { tilesOf } from '#diagram/tiles/tilesOf.ts';
-import { engine } from '#engine/editorEngine.ts';
-import { layoutService, saveLayouts } from '#platform/layout/layoutService.ts';
+import { useDeferredValue, useMemo } from 'react';
+import type { DiagramAppearance } from '#diagram/model/theme.ts';
+import { graphvizTiles } from '#diagram/tiles/graphvizTiles.ts';
+import { withRenames } from '#diagram/tiles/withRenames.ts';
 import { useFindings } from '../../state/findings/checkedAnalysis.ts';
 import { useShownView } from '../../state/shownView.ts';
-import type { Tile } from '#diagram/tiles/tilesOf.ts';
-import { planLayouts } from '#diagram/tiles/planLayouts.ts';
-import { afterDiagram } from '#app/state/afterDiagram.ts';
+import { LARGE_SECTION, useArrangedDrawing, type LiveDrawing, type Wanted } from './useArrangedDrawing.ts';
+import { dotSourceOf, useGraphviz } from './useGraphviz.ts';
 import { useTypedNames } from './useTypedNames.ts';
-import { withRenames } from '#diagram/tiles/withRenames.ts';
 
-/** The diagram of the design on the screen. */
-export interface LiveDrawing {
-  /** The newest drawing that could be made; undefined until there is a first one. */
-  readonly drawing: TiledDrawing | undefined;
-  readonly design: Design | undefined;
-  /** True while the drawing shows an older state of the design. */
-  readonly isStale: boolean;
-  /** True while the drawing shows the current state, but not yet in its final layout. */
-  readonly isDraft: boolean;
-  /** Why the current state cannot be drawn. */
-  readonly problem: string | undefined;
-  /** Asks for the layout once more after a problem. */
-  readonly retry: () => void;
-}
-
-interface Answer {
-  readonly tiles: readonly Tile[];
-  readonly rankings: Result<Rankings, string | undefined>;
-}
-
-/** In the docs style, a section with more elements than this takes several frames to draw, so the rest of the page updates first. */
-const LARGE_SECTION = 200;
-
-/** Layouts are saved when the diagram has been unchanged for this many milliseconds. */
-const SAVE_DELAY = 300;
-
-/**
- * Draws the design whenever it changes. While a worker computes the layout, it gives a draft or else the old drawing. `savesLayouts` stores them
- * for the next page load.
- */
-export function useDrawing(
-  { style, theme, contrast }: Required<DiagramAppearance>,
-  savesLayouts: boolean,
-): LiveDrawing {
-  const [last, setLast] = useState<LaidOutTiles & { readonly style: DrawingStyle; readonly design: Design }>();
+/** Draws the view on the screen whenever it changes. `savesLayouts` stores the layouts for the next page load. */
+export function useDrawing(look: DiagramAppearance, savesLayouts: boolean): LiveDrawing {
   const { analysis, renames } = useTypedNames();
-  const isSlow =
-    last?.style === 'docs' && last.diagram.sections.some(({ index }) => index.elements.length > LARGE_SECTION);
   const view = useShownView();
   const wanted = useMemo(() => ({ analysis, view }), [analysis, view]);
-  const deferred = useDeferredValue(isSlow ? wanted : undefined);
-  const drawn = (isSlow ? deferred : undefined) ?? wanted;
-  const diagram = engine.drawSections(drawn.analysis, drawn.view);
-  const findings = useFindings();
-  const tiles = useMemo(() => tilesOf(diagram, style), [diagram, style]);
-  const dots = useMemo(() => dotsFor(tiles), [tiles]);
-  const [answer, setAnswer] = useState<Answer>();
-
-  const [plan, setPlan] = useState(() => ({ tiles, ...planLayouts(tiles, undefined) }));
-  const planned =
-    plan.tiles === tiles ? plan : { tiles, ...planLayouts(tiles, last?.style === style ? last : undefined) };
-  if (planned !== plan) setPlan(planned);
-  const { pending } = planned;
-
-  const answered = answer?.tiles === tiles ? answer.rankings : undefined;
-  const rankings = useMemo(() => (answered?.ok ? answered.value : layoutService.known(dots)), [dots, answered]);
-  const drafts = answered?.ok || pending.length === 0 ? undefined : planned.drafts;
-  const isWaiting = !answered && (!rankings || drafts !== undefined);
-  useEffect(() => {
-    if (!isWaiting) return undefined;
-    let isWanted = true;
-    const ask = async (): Promise<void> => {
-      const ranked = await layoutService.rank(dots, 'figure');
-      const placed = ranked.ok && isWanted ? await layoutService.place(pending, ranked.value, 'figure') : ranked;
-      if (isWanted) setAnswer({ tiles, rankings: placed });
-    };
-    // A draft is painted first.
-    const cancel = drafts?.size ? afterDiagram(() => void ask()) : void ask();
-    return () => {
-      isWanted = false;
-      cancel?.();
-    };
-  }, [tiles, dots, pending, drafts, isWaiting]);
-  useEffect(() => {
-    // Only workbench rankings are saved, because the page always opens in that style.
-    if (!savesLayouts || !rankings || style !== 'workbench') return undefined;
-    const timer = setTimeout(() => saveLayouts(rankings), SAVE_DELAY);
-    return () => clearTimeout(timer);
-  }, [savesLayouts, style, rankings]);
-
-  const { design } = drawn.analysis;
-  const isComplete = !drafts || drafts.size === pending.length;
-  const current = useMemo(
-    () => (rankings && isComplete ? { diagram, tiles, rankings, drafts, style, design } : undefined),
-    [diagram, tiles, rankings, isComplete, drafts, style, design],
-  );
-  if (current && current !== last) setLast(current);
-  const shown = current ?? last;
-  const drawing = useMemo(
-    () => shown && drawTiles(shown, findings, { style: shown.style, theme, contrast }),
-    [shown, findings, theme, contrast],
-  );
+  const arranged = useArrangedDrawing(look.graphviz ? undefined : wanted, look, savesLayouts);
+  const byGraphviz = useGraphvizDrawing(look.graphviz ? wanted : undefined, look);
+  const { drawing, isDraft, ...live } = look.graphviz ? byGraphviz : arranged;
   return {
+    ...live,
     drawing: useMemo(() => (drawing && renames ? withRenames(drawing, renames) : drawing), [drawing, renames]),
-    design: shown?.design,
-    isStale: current === undefined || drawn !== wanted,
-    isDraft: (drafts ?? renames) !== undefined,
-    problem: answered?.ok === false ? answered.error : undefined,
-    retry: useCallback(() => setAnswer(undefined), []),
+    isDraft: isDraft || renames !== undefined,
   };
+}
+
+function useGraphvizDrawing(wanted: Wanted | undefined, { style, theme }: DiagramAppearance): LiveDrawing {
+  const isSlow = wanted !== undefined && wanted.analysis.index.elements.length > LARGE_SECTION;
+  const deferred = useDeferredValue(isSlow ? wanted : undefined);
+  const asked = (isSlow ? deferred : undefined) ?? wanted;
+  const source = useMemo(
+    () => asked && dotSourceOf(asked.analysis, asked.view, { style, theme }),
+    [asked, style, theme],
+  );
+  const { drawn, isStale, problem, retry } = useGraphviz(source);
+  const findings = useFindings();
+  const drawing = useMemo(() => drawn && graphvizTiles(drawn, findings), [drawn, findings]);
+  return { drawing, design: drawn?.index.design, isStale: isStale || asked !== wanted, isDraft: false, problem, retry };
 }

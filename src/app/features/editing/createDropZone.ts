@@ -9,6 +9,7 @@ import { applyAddition, applyGesture, applyLink } from '../../commands/applyAddi
 import { duplicate } from '../../commands/copyElements.ts';
 import { findTargets } from '../../commands/findTargets.ts';
 import { focusDropped } from '../../commands/focusNewElement.ts';
+import { GRAPHVIZ_PLACES, offerArrangedStyle } from '../../state/diagramStyle.ts';
 import { openTargets, setChoiceMenu } from '../../state/elementUi.ts';
 import { selectLine } from '../../state/selectedLine.ts';
 import { currentDesign, select, whyReadOnly } from '../../state/store.ts';
@@ -126,6 +127,7 @@ function carryOut(gesture: Gesture, pointer: Pointer, { at, isCopy }: Release): 
   const plan = planOf(gesture, pointer, isCopy);
   if (!plan) return offerAdditions(gesture.box, pointer);
   if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
+  if (!plan.verdict.ok && plan.verdict.why === GRAPHVIZ_PLACES) return offerArrangedStyle();
   applyOrAsk(plan.verdict, at, (verdict) => {
     if (gesture.kind === 'link') applyLink(verdict, gesture.box.id);
     else if (applyGesture(verdict)) select(ids.filter((id) => currentDesign().elements[id]));

@@ -69,7 +69,8 @@ function placeAt(
 ): { readonly siblings: Siblings; readonly slot: Slot } | undefined {
   const [hit] = targetId === undefined ? [] : hitBoxes(drawing, point);
   if (hit?.id !== targetId || (hit && point.y < hit.y + TITLE_HEIGHT)) return undefined;
-  const siblings = siblingsIn(drawing.layout()).get(hit ? nodeIdOf(hit) : PAGE);
+  const layout = drawing.layout();
+  const siblings = layout && siblingsIn(layout).get(hit ? nodeIdOf(hit) : PAGE);
   return siblings && idsIn(siblings.grid).length > 0
     ? { siblings, slot: slotAt(siblings, [point.x, point.y]) }
     : undefined;

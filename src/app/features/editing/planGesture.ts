@@ -12,6 +12,7 @@ import type { LineRef } from '#kinds/contract/line.ts';
 import { deletedBy, addDeletionsToLabel } from '../../commands/addDeletionsToLabel.ts';
 import { storeSiblings } from '../../commands/arrangeBoxes.ts';
 import { moveTogether } from '../../commands/moveTogether.ts';
+import { GRAPHVIZ_PLACES } from '../../state/diagramStyle.ts';
 import { distanceFrom, hitArrow, hitBoxes, insertionAt } from './hitBoxes.ts';
 import { landingOf, withPlacement, type Pointer } from './placeArrivals.ts';
 import { planDrop, planLink, type DropPlan } from './planDrop.ts';
@@ -72,7 +73,8 @@ export function planMove(pointer: Pointer, box: Box, along: readonly ElementId[]
   const stay: GesturePlan = { targetId: parent?.id, verdict: allow('', (same) => same), hint: '' };
   // Addresses, fence devices and standby rows are drawn on a card that is not their container.
   const isGuest = parent !== undefined && parent.id !== homeId;
-  const isPlaceable = siblingsOf(drawing.layout(), nodeIdOf(box)) !== undefined;
+  const layout = drawing.layout();
+  const isPlaceable = !layout || siblingsOf(layout, nodeIdOf(box)) !== undefined;
   const isGuestRow = isGuest && !isPlaceable;
   if (distanceFrom(box, point) === 0 || (isGuestRow && distanceFrom(parent, point) === 0)) return stay;
 
@@ -194,8 +196,9 @@ function planAmong(pointer: Pointer, box: Box, along: readonly ElementId[], chai
 /** Moves boxes to the slot under the pointer. A box that is alone in its frame takes the frame along, once the pointer has left it. */
 function planArrangement(pointer: Pointer, box: Box, along: readonly ElementId[]): GesturePlan {
   const { design, drawing, point } = pointer;
-  const { parent } = box;
-  const siblings = siblingsOf(drawing.layout(), nodeIdOf(box));
+  const [{ parent }, layout] = [box, drawing.layout()];
+  if (!layout) return refusal(GRAPHVIZ_PLACES);
+  const siblings = siblingsOf(layout, nodeIdOf(box));
   const isGuest = parent?.id !== engine.nesting(design).containerOf(box.id);
   if (parent && isGuest && typeof siblings?.grid === 'string' && distanceFrom(parent, point) > 0)
     return planArrangement(pointer, parent, []);

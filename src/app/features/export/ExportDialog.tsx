@@ -1,17 +1,19 @@
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { printAsciidoc, printMarkdownImage, printRestructuredText } from '#diagram/dot/printRestructuredText.ts';
-import type { DrawingStyle } from '#diagram/model/theme.ts';
+import type { DiagramAppearance, DiagramStyle } from '#diagram/model/theme.ts';
 import { downloadFile } from '#platform/files.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { CopyButton, DownloadButton, Row } from '../../components/ExportRow.tsx';
 import { notify } from '../../state/store.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
+import { dotSourceOf } from '../diagram/useGraphviz.ts';
 import { layOutAll, sheetFigures } from '../print/sheetFigures.ts';
 import { knownReport, requestReport } from '../resilience/service/requestReport.ts';
 import { DesignRows } from './DesignRows.tsx';
 import { useDiagramOptions } from './diagramOptions.ts';
 import { ScopeChoice, useDiagramScope, type DiagramScope } from './diagramScope.tsx';
 import { dotOf } from './dotOf.ts';
+import { DotPreview } from './DotPreview.tsx';
 import { fileStem } from './fileStem.ts';
 import { useImageContent } from './imageContent.ts';
 import { ImageRows } from './ImageRows.tsx';
@@ -39,8 +41,9 @@ export function ExportDialog({ at, onClose }: { readonly at: 'link' | undefined;
         <p className="pb-2 text-sm text-warn">The diagram shows the current failure scenario.</p>
       )}
       <ImageRows scope={scope} choice={choice} />
-      <PageRow scope={scope} style={choice.style} />
-      <Row label="DOT" hint="For editing by hand; Graphviz arranges it">
+      <PageRow scope={scope} choice={choice} />
+      {!choice.graphviz && dot !== '' && <ScopePreview scope={scope} choice={choice} />}
+      <Row label="DOT" hint="For editing by hand; Graphviz draws it as shown above">
         <CopyButton name="DOT" text={dot} />
         <DownloadButton name="DOT" onClick={() => downloadFile(`${name}.dot`, dot, 'text/vnd.graphviz')} />
       </Row>
@@ -79,13 +82,25 @@ function Section({ title, children }: { readonly title: string; readonly childre
   );
 }
 
+/** The DOT as Graphviz draws it, for the styles whose images Quorate arranges. */
+function ScopePreview({
+  scope: { analysis, view, only },
+  choice,
+}: {
+  readonly scope: DiagramScope;
+  readonly choice: DiagramAppearance;
+}) {
+  const source = useMemo(() => dotSourceOf(analysis, view, choice, only), [analysis, view, choice, only]);
+  return <DotPreview source={source} theme={choice.theme} className="mt-2 h-40 rounded-md border border-line" />;
+}
+
 /** The design review as a standalone page. Closing the dialog cancels its analysis. */
 function PageRow({
   scope: { analysis, view, only },
-  style,
+  choice: { style, graphviz },
 }: {
   readonly scope: DiagramScope;
-  readonly style: DrawingStyle;
+  readonly choice: DiagramStyle;
 }) {
   const [progress, setProgress] = useState<number>();
   const closing = useRef(new AbortController());
@@ -95,7 +110,7 @@ function PageRow({
   }, []);
   const save = async (): Promise<void> => {
     const { hasBadges } = useImageContent.getState();
-    const figures = await layOutAll(sheetFigures(analysis, { view, style, only, hasBadges }));
+    const figures = await layOutAll(sheetFigures(analysis, { view, style, graphviz, only, hasBadges }));
     if (!figures.ok) return notify(figures.error, 'bad');
     const { pageOf } = await import('../print/pageOf.tsx');
     const { design } = analysis;

@@ -1,15 +1,18 @@
 import { Copy, Download } from 'lucide-react';
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
+import { STYLE_NAMES } from '#core/model/views.ts';
 import type { Result } from '#core/result.ts';
 import { printDrawio, printPlacedDot, type SvgImage } from '#diagram/image/printImage.ts';
 import type { DiagramAppearance } from '#diagram/model/theme.ts';
 import type { Analysis } from '#engine/createEngine.ts';
+import { engine } from '#engine/engine.ts';
+import { figureIn } from '#figures/figure.ts';
 import { downloadFile } from '#platform/files.ts';
 import { CopyButton, DownloadButton, Row } from '../../components/ExportRow.tsx';
 import { notify } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { PNG_SCALES, pngOf } from '../diagram/pngOf.ts';
-import { figureIn, layOut, svgOf, type ImageOptions } from '../diagram/svgOf.ts';
+import { layOut, svgOf, type ImageOptions } from '../diagram/svgOf.ts';
 import { INPUT_CLASSES } from '../inspector/TextBox.tsx';
 import { copyAsPng } from './copyDiagram.ts';
 import type { DiagramScope } from './diagramScope.tsx';
@@ -17,6 +20,7 @@ import { downloadFigures } from './downloadFigures.ts';
 import { fileStem } from './fileStem.ts';
 import { useImageContent } from './imageContent.ts';
 import { PageFit } from './PageFit.tsx';
+import { SvgPreview } from './SvgPreview.tsx';
 
 const PAPER = { light: 'bg-white', dark: 'bg-[#14181d]' };
 /** A checkerboard that indicates transparency. */
@@ -28,36 +32,6 @@ const SQUARES = {
 const EMBEDDED =
   'SVG and PNG files contain the whole design, including fence (IPMI) addresses, hidden layers and notes. Anyone who has the file can read it.';
 const NOT_EMBEDDED = 'The design is not embedded. SVG and PNG files cannot be reopened in Quorate.';
-
-/** How long an object URL stays valid after its image was replaced, in milliseconds. */
-const READING_MS = 30_000;
-
-/** Previews the exact file in an `img` element, where its content cannot run scripts, load resources or be clicked. */
-function ImagePreview({
-  svgImage,
-  look,
-  isTransparent,
-}: {
-  readonly svgImage: SvgImage;
-  readonly look: DiagramAppearance;
-  readonly isTransparent: boolean;
-}) {
-  const image = useRef<HTMLImageElement>(null);
-  useEffect(() => {
-    const url = URL.createObjectURL(new Blob([svgImage.text], { type: 'image/svg+xml' }));
-    if (image.current) image.current.src = url;
-    return () => {
-      // The browser may still be loading the URL when the dialog closes or the image changes.
-      setTimeout(() => URL.revokeObjectURL(url), READING_MS);
-    };
-  }, [svgImage]);
-  const surface = (isTransparent ? SQUARES : PAPER)[look.theme];
-  return (
-    <div className={`mb-2 flex h-52 items-center justify-center rounded-md border border-line p-2 ${surface}`}>
-      <img ref={image} alt="Preview of the exported diagram" className="max-h-full max-w-full" />
-    </div>
-  );
-}
 
 export function ImageRows({
   scope: { analysis, view, only },
@@ -96,24 +70,32 @@ export function ImageRows({
     downloadFile(`${name}.png`, png.value, 'image/png');
   };
   const saveAs = async (extension: string, type: string, print: typeof printDrawio): Promise<void> => {
-    const laidOut = await layOut(figureIn(analysis, { style: choice.style, view, only }));
+    const laidOut = await layOut(figureIn(engine, analysis, { style: choice.style, view, only }));
     if (!laidOut.ok) return notify(laidOut.error, 'bad');
     const { layout, diagram } = laidOut.value;
-    downloadFile(`${name}.${extension}`, print(layout, diagram, choice), type);
+    downloadFile(`${name}.${extension}`, print(layout, diagram, { ...choice, graphviz: false }), type);
   };
+  const surface = (isTransparent ? SQUARES : PAPER)[
+    choice.graphviz && choice.style === 'docs' ? 'light' : choice.theme
+  ];
+  const arranged = `Arranged as in the ${STYLE_NAMES[choice.style]} style, not as in the preview`;
   return (
     <>
-      <ImagePreview svgImage={svgImage} look={choice} isTransparent={isTransparent} />
-      <PageFit view={view} style={choice.style} image={svgImage} />
+      <div className={`mb-2 h-52 rounded-md border border-line p-2 ${surface}`}>
+        <SvgPreview svg={svgImage.text} alt="Preview of the exported diagram" />
+      </div>
+      <PageFit view={view} choice={choice} image={svgImage} />
       <div className="flex flex-wrap gap-x-5 pb-2">
         <Tick label="Title" checked={hasTitle} onChange={setTitle} />
         <Tick label="Legend" checked={hasLegend} onChange={setLegend} />
         <Tick label="Transparent background" checked={isTransparent} onChange={setTransparent} />
-        <Tick
-          label="Finding badges"
-          checked={hasBadges}
-          onChange={(checked) => useImageContent.setState({ hasBadges: checked })}
-        />
+        {!choice.graphviz && (
+          <Tick
+            label="Finding badges"
+            checked={hasBadges}
+            onChange={(checked) => useImageContent.setState({ hasBadges: checked })}
+          />
+        )}
         {isWhole && (
           <Tick
             label="Embed design"
@@ -161,13 +143,16 @@ export function ImageRows({
         </Button>
         <DownloadButton name="PNG" disabled={isOld} onClick={() => void savePng()} />
       </Row>
-      <Row label="draw.io" hint="Editable shapes and connectors; the design is not embedded">
+      <Row
+        label="draw.io"
+        hint={choice.graphviz ? arranged : 'Editable shapes and connectors; the design is not embedded'}
+      >
         <DownloadButton
           name="draw.io file"
           onClick={() => void saveAs('drawio', 'application/vnd.jgraph.mxfile', printDrawio)}
         />
       </Row>
-      <Row label="Placed DOT" hint="Graphviz draws it as in the preview, without icons">
+      <Row label="Placed DOT" hint={choice.graphviz ? arranged : 'Graphviz draws it as in the preview, without icons'}>
         <DownloadButton
           name="placed DOT"
           onClick={() => void saveAs('placed.dot', 'text/vnd.graphviz', printPlacedDot)}
@@ -213,8 +198,20 @@ function useSvgImage(
   analysis: Analysis,
   wish: ImageOptions,
 ): { readonly drawn: Result<SvgImage, string>; readonly isOld: boolean } | undefined {
-  const { view, style, theme, background, only, hasTitle, hasLegend, hasBadges, embedsDesign } = wish;
-  const asked = [analysis, view, style, theme, background, only, hasTitle, hasLegend, hasBadges, embedsDesign];
+  const { view, style, graphviz, theme, background, only, hasTitle, hasLegend, hasBadges, embedsDesign } = wish;
+  const asked = [
+    analysis,
+    view,
+    style,
+    graphviz,
+    theme,
+    background,
+    only,
+    hasTitle,
+    hasLegend,
+    hasBadges,
+    embedsDesign,
+  ];
   const [svgImage, setImage] = useState<{
     readonly drawn: Result<SvgImage, string>;
     readonly asked: readonly unknown[];

@@ -17,18 +17,18 @@ export async function downloadFigures(
   extras: Pick<ImageExtras, 'background' | 'hasTitle' | 'hasLegend'> = {},
 ): Promise<void> {
   const design = currentDesign();
-  const { style, theme } = useDiagramOptions.getState();
+  const { style, graphviz, theme } = useDiagramOptions.getState();
   const warnings = new Set<string>();
   const files = await printFigures(engine, design, {
     formats: [],
     pages: ['md', 'rst'],
-    // The only view of a design need not have a style.
-    style: design.views ? undefined : (design.view.style ?? style),
+    // The only view of a design has the style that the dialog shows.
+    ...(!design.views && { style, graphviz }),
     hasBadges: useImageContent.getState().hasBadges,
     print: async (figure, format) => {
-      const look = { style: figure.style, theme };
+      const look = { style: figure.style, graphviz: figure.graphviz, theme };
       if (format === 'dot') return succeed(printDiagramDot(figure.diagram, look));
-      const laidOut = await layOut(figure);
+      const laidOut = await layOut(figure, theme);
       if (!laidOut.ok) return laidOut;
       for (const warning of laidOut.value.warnings) warnings.add(`${viewName(figure.view)}: ${warning}`);
       const { layout, diagram } = laidOut.value;

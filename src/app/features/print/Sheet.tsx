@@ -68,8 +68,8 @@ function SheetFigure({ figure, heading }: { readonly figure: Figure | LaidOutFig
 }
 
 /** The diagram and its legend on a light background. */
-function SheetDiagram({ figure: { diagram, style, layout } }: { readonly figure: LaidOutFigure }) {
-  const look = { style, theme: 'light' } as const;
+function SheetDiagram({ figure: { diagram, style, graphviz, layout } }: { readonly figure: LaidOutFigure }) {
+  const look = { style, graphviz, theme: 'light' } as const;
   const around = { title: '', legend: legendOf(diagram, style) };
   const drawing = addTitleAndLegend(makeDrawing(layout, diagram, look), around, look);
   const { x, y, width, height } = drawing.view;

@@ -9,13 +9,15 @@ import {
   MAX_SCENARIO_LENGTH,
   MAX_VIEW_NAME_LENGTH,
   MAX_VIEWS,
+  STYLE_NAMES,
+  styleIdOf,
+  styleWithId,
   viewName,
   viewsOf,
   viewStem,
   whyNotViewName,
 } from '#core/model/views.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
-import type { DrawingStyle } from '#diagram/model/theme.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { useDiagramStyle } from '../../state/diagramStyle.ts';
 import { savedScenario } from '../../state/followViews.ts';
@@ -37,13 +39,13 @@ export function ViewDialog({ isNew, onClose }: { readonly isNew: boolean; readon
   const { design, index, events } = useAnalysis();
   const { selection, viewPosition } = useEditor();
   const shown = useShownView();
-  const shownStyle = useDiagramStyle((state) => state.style);
+  const shownStyle = useDiagramStyle(({ style, graphviz }) => styleIdOf(style, graphviz));
   const others = viewsOf(design).filter((_view, at) => isNew || at !== viewPosition);
   const isSimulationSaved = isSameValue(events, savedScenario(design, viewPosition));
 
   const [name, setName] = useState(isNew ? freeName(others) : viewName(shown));
   const [caption, setCaption] = useState(isNew ? '' : (shown.caption ?? ''));
-  const [style, setStyle] = useState<DrawingStyle>(shownStyle);
+  const [style, setStyle] = useState(shownStyle);
   const [elements, setElements] = useState<Source>(() => {
     // A single element is usually selected for another reason, such as to fail it.
     if (isNew && selection.length > 1) return 'current';
@@ -63,7 +65,7 @@ export function ViewDialog({ isNew, onClose }: { readonly isNew: boolean; readon
     const patch: ViewPatch = {
       name: !isNew && name.trim() === viewName(shown) ? shown.name : name.trim(),
       caption: caption.replace(/\s+/g, ' ').trim(),
-      style,
+      ...styleWithId(style),
       selection: { none: undefined, saved: shown.selection, current: selection }[elements],
       scenario: { none: undefined, saved: shown.scenario, current: events.slice(0, MAX_SCENARIO_LENGTH) }[scenario],
     };
@@ -71,7 +73,7 @@ export function ViewDialog({ isNew, onClose }: { readonly isNew: boolean; readon
     const kept =
       design.views || shownStyle === 'workbench'
         ? others
-        : others.map((view) => withPatch(view, { style: shownStyle }));
+        : others.map((view) => withPatch(view, styleWithId(shownStyle)));
     const all = kept.toSpliced(position, 0, withPatch(shown, patch));
     if (
       !applyVerdict(allow(`${isNew ? 'Add' : 'Change'} the view ${name.trim()}`, (present) => withViews(present, all)))
@@ -123,12 +125,7 @@ export function ViewDialog({ isNew, onClose }: { readonly isNew: boolean; readon
             onChange={(event) => setCaption(event.target.value)}
           />
         </FieldRow>
-        <LabeledSelect
-          label="Style"
-          value={style}
-          options={{ workbench: 'Workbench', docs: 'Docs' }}
-          onChoose={setStyle}
-        />
+        <LabeledSelect label="Style" value={style} options={STYLE_NAMES} onChoose={setStyle} />
         <LabeledSelect
           label="Elements"
           {...(selection.length === 0 && {

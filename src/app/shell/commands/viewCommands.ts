@@ -1,9 +1,11 @@
+import { STYLE_NAMES, type StyleId } from '#core/model/views.ts';
 import { describePreset, LAYER_PRESETS, PRESET_NAMES } from '#diagram/model/layerPresets.ts';
 import { autoArrange } from '../../commands/arrangeBoxes.ts';
 import type { Command } from '../../commands/command.ts';
 import { showPreset } from '../../commands/showLayers.ts';
 import { stepFinding } from '../../commands/stepFinding.ts';
 import { toggleFullScreen } from '../../features/diagram/fullScreen.ts';
+import { setDiagramStyle } from '../../state/diagramStyle.ts';
 import { findImprovements } from '../../state/improving.ts';
 import {
   openDialog,
@@ -154,6 +156,14 @@ export const viewCommands: readonly Command[] = [
     keys: ['Alt+Shift+V'],
     run: () => setTool('select'),
   },
+  ...(Object.keys(STYLE_NAMES) as StyleId[]).map((id): Command => ({
+    id: `style-${id.replace(' ', '-')}`,
+    group: 'View',
+    label: `Diagram style: ${STYLE_NAMES[id]}`,
+    words: id.startsWith('graphviz') ? 'live dot picture' : 'arranged',
+    keys: [],
+    run: () => setDiagramStyle(id),
+  })),
   ...PRESET_NAMES.map((view): Command => ({
     id: `view-${view}`,
     group: 'View',

@@ -1,0 +1,218 @@
+import { Graphviz } from '@hpcc-js/wasm/graphviz';
+import { strFromU8, unzipSync } from 'fflate';
+import { testIds } from '../src/app/ui/testIds.ts';
+import { everyNth, sample } from '../tests/support/full.ts';
+import { template, templateIds } from './examples.ts';
+import { dragTo, emptyCorner, restOf } from './gestures.ts';
+import { sketcher } from './sketcher.ts';
+import { expect, exportButton, test, Workbench } from './workbench.ts';
+
+/** The ellipses of an SVG that Graphviz wrote or that Quorate exported, relative to the first, in reading order. */
+function ellipsesIn(svg) {
+  const found = [...svg.matchAll(/<ellipse [^>]*>/g)].map(([tag]) =>
+    ['cx', 'cy', 'rx'].map((name) => Number(new RegExp(` ${name}="([^"]*)"`).exec(tag)[1])),
+  );
+  return normalized(found);
+}
+
+function normalized(places) {
+  const [left, top] = [0, 1].map((axis) => Math.min(...places.map((place) => place[axis])));
+  return places.map(([x, y, ...size]) => [x - left, y - top, ...size]);
+}
+
+function expectSamePlaces(actual, expected) {
+  expect(actual).toHaveLength(expected.length);
+  const isNear = (a) => (b) => a.every((value, at) => Math.abs(value - b[at]) < 0.5);
+  expect(expected.filter((place) => !actual.some(isNear(place)))).toEqual([]);
+}
+
+/** Compares the boxes and frames on the screen with a call of Graphviz on the exported DOT. */
+async function expectDrawnByGraphviz(workbench, dot) {
+  const { objects } = JSON.parse((await Graphviz.load()).layout(dot, 'json', 'dot'));
+  const expected = objects.flatMap(({ name, bb, pos, width, height, style }) => {
+    if (pos === undefined) {
+      const [left, bottom, right, top] = bb?.split(',').map(Number) ?? [];
+      return name.startsWith('cluster') && style !== 'invis' ? [[left, -top, right - left, top - bottom]] : [];
+    }
+    const [x, y] = pos.split(',').map(Number);
+    return style === 'invis' ? [] : [[x - 36 * width, -y - 36 * height, 72 * width, 72 * height]];
+  });
+  await workbench.diagramDrawn();
+  const shown = await workbench.figure().evaluate((svg) => {
+    const { a: zoom } = svg.querySelector('g').getCTM();
+    // The first shape after the selection ring is the outline.
+    return [...svg.querySelectorAll('[data-kind="box"] > rect + *, [data-kind="group"] > rect + *')].map((shape) => {
+      const [{ e, f }, { x, y, width, height }] = [shape.getCTM(), shape.getBBox()];
+      return [e / zoom + x, f / zoom + y, width, height];
+    });
+  });
+  expectSamePlaces(normalized(shown), normalized(expected));
+}
+
+/** Downloads DOT, SVG and the bundle, and compares the first two with Graphviz. Returns the files of the bundle. */
+async function exportAll(workbench) {
+  const { page } = workbench;
+  const dot = (await workbench.exportAs('DOT')).bytes.toString();
+  const svg = (await workbench.exportAs('SVG')).bytes.toString();
+  await page.keyboard.press('Escape');
+  await expectDrawnByGraphviz(workbench, dot);
+  expectSamePlaces(ellipsesIn(svg), ellipsesIn((await Graphviz.load()).layout(dot, 'svg', 'dot')));
+  await page.getByRole('button', { name: 'Download bundle…' }).first().click();
+  const zip = await workbench.download(() => page.getByRole('button', { name: 'Download', exact: true }).click());
+  const files = Object.entries(unzipSync(zip.bytes));
+  return (ending) => strFromU8(files.find(([path]) => path.endsWith(ending))[1]);
+}
+
+test('in Graphviz, from an empty page to a master/slave pair, its dual-primary error and the exports @core', async ({
+  workbench,
+  page,
+}) => {
+  const { drop, move, box } = sketcher(workbench);
+  await workbench.startEmpty();
+  await workbench.chooseStyle('Graphviz');
+  await drop('cluster');
+  await drop('server', 'Cluster 1, Cluster');
+  await drop('server');
+  await move('bob, Server', 'Cluster 1, Cluster');
+  await expect(box('bob, Server in Cluster 1')).toBeVisible();
+  await drop('disk-data', 'alice, Server');
+  await drop('disk-data', 'bob, Server');
+  await move('Data Disk, Disk in alice', 'Data Disk, Disk in bob');
+  await drop('service-web', 'Data Disk, Disk in alice');
+
+  await workbench.drawn(/^One-Way Replication/).getByText('One-Way Replication').click();
+  await page.getByLabel('Mode', { exact: true }).selectOption('dual-primary');
+  await workbench.part(testIds.findingsBadge).filter({ hasText: '×' }).first().click();
+  const error = workbench.finding('drbd/dual-primary-with-local-filesystem');
+  await error.getByRole('button', { name: /GFS2/ }).click();
+  await page.getByRole('button', { name: 'Apply', exact: true }).click();
+  await expect(workbench.part(testIds.findingsCount)).toContainText('0 errors');
+  await expect(workbench.part(testIds.findingsBadge).filter({ hasText: '×' })).toHaveCount(0);
+
+  expect((await exportAll(workbench))('r0.res')).toContain('allow-two-primaries');
+});
+
+test('in Graphviz, from an empty page to a GlusterFS pool with a client and the exports', async ({ workbench }) => {
+  const { drop, link } = sketcher(workbench);
+  await workbench.startEmpty();
+  await workbench.chooseStyle('Graphviz');
+  await drop('gluster-pool');
+  for (const name of ['alice', 'bob', 'charlie']) {
+    await drop('server', workbench.box(/, GlusterFS pool/));
+    await drop('disk-data', `${name}, Server`);
+  }
+  await drop('gluster-volume', workbench.box(/, GlusterFS pool/));
+  await drop('server');
+  await link(workbench.box(/, Server$/), workbench.box(/, GlusterFS volume/));
+  await expect(workbench.part(testIds.findingsCount)).toContainText('0 errors');
+  expect((await exportAll(workbench))('fstab')).toMatch(/xfs|glusterfs/);
+});
+
+for (const id of sample(templateIds(), everyNth(9, 4))) {
+  test(`each box of ${id} is where Graphviz puts it`, async ({ workbench, page }) => {
+    await workbench.openDesign(JSON.parse(template(id)));
+    await workbench.chooseStyle('Graphviz');
+    await page.keyboard.press('Shift+1');
+    const dot = (await workbench.exportAs('DOT')).bytes.toString();
+    await page.keyboard.press('Escape');
+    await expectDrawnByGraphviz(workbench, dot);
+  });
+}
+
+test('a template opens in Graphviz, which is loaded ahead, lasts through a reload and a link, and yields to a choice @fresh', async ({
+  workbench,
+  page,
+  context,
+}) => {
+  await expect.poll(() => page.workers().map((worker) => worker.url())).toContainEqual(expect.stringMatching(/layoutWorker/));
+  await workbench.startAsNewUser('DRBD, single-primary');
+  await expect(workbench.style('Graphviz')).toBeChecked();
+  await workbench.waitUntilSaved();
+  await page.reload();
+  await expect(workbench.figure().getByText('One-Way Replication')).toHaveAttribute('font-family', 'Times,serif');
+
+  await workbench.editorLoaded();
+  await exportButton(page).click();
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.getByRole('button', { name: /^Copy view-only link/i }).click();
+  const viewer = new Workbench(await context.newPage());
+  await viewer.page.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  await expect(viewer.page.getByText('One-Way Replication')).toHaveAttribute('font-family', 'Times,serif');
+  await viewer.page.close();
+  await page.keyboard.press('Escape');
+
+  await workbench.chooseStyle('Workbench');
+  await page.getByRole('button', { name: 'File', exact: true }).click();
+  await page.getByRole('menuitem', { name: /^New/ }).first().click();
+  await workbench.startAsNewUser('NAS');
+  await expect(workbench.style('Workbench')).toBeChecked();
+});
+
+test('the Graphviz picture is edited and follows a failure, and a drag that places a box offers the Docs style', async ({
+  workbench,
+  page,
+}) => {
+  const { box, pointOn } = sketcher(workbench);
+  await workbench.startAsNewUser('NAS');
+  const name = '<b>a</b> & "b" \\N';
+  await box('OS Disk, Disk in Kolab Server 1').dblclick();
+  await page.keyboard.type(`${name}\n`);
+  await expect(workbench.figure().getByText(name, { exact: true })).toBeVisible();
+  await page.keyboard.press('Delete');
+  await expect(workbench.figure().getByText(name)).toHaveCount(0);
+
+  await workbench.clickCard(/^Kolab Server 1/);
+  await workbench.part(testIds.inspector).getByRole('button', { name: 'Simulate failure' }).click();
+  await expect(workbench.figure().getByText(/^Scenario: /)).toBeVisible();
+  await workbench.expectAccessibleInAllLooks(`[data-test="${testIds.diagram}"]`);
+
+  const before = await workbench.part(testIds.undo).getAttribute('aria-label');
+  await dragTo(page, await pointOn('Kolab Server 2, Server'), await emptyCorner(page));
+  await expect(workbench.part(testIds.status)).toContainText('Graphviz decides where the boxes go.');
+  await expect(workbench.part(testIds.undo)).toHaveAttribute('aria-label', before);
+  await page.getByRole('button', { name: 'Switch to Docs' }).click();
+  await expect(workbench.style('Docs')).toBeChecked();
+});
+
+test('the DOT tab and the export dialog show Graphviz’s picture, and the tab marks the lines of the selection', async ({
+  workbench,
+  page,
+}) => {
+  await workbench.startFrom('NAS');
+  await workbench.openTab('DOT');
+  const picture = page.getByRole('img', { name: 'The DOT source, drawn by Graphviz' });
+  const width = () => picture.evaluate((image) => image.naturalWidth);
+  await expect.poll(width).toBeGreaterThan(0);
+  const before = await width();
+  await sketcher(workbench).drop('server');
+  await expect.poll(width).toBeGreaterThan(before);
+  await workbench.drawn(/^NFS Mount,/).first().click();
+  await expect(workbench.part(testIds.dotText).locator('mark').first()).toContainText('NFS Mount');
+  await expect(workbench.part(testIds.dotText).locator('mark').first()).toBeInViewport();
+  await exportButton(page).click();
+  await expect(page.getByRole('dialog').locator(picture)).toBeVisible();
+});
+
+test('if Graphviz fails, the last picture is marked as outdated and the edit is kept @fresh', async ({
+  workbench,
+  page,
+}) => {
+  await workbench.startAsNewUser('NAS');
+  await restOf(workbench.figure());
+  // The next request never arrives, as if Graphviz hung.
+  await page.clock.install();
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (request) {
+      if (request.question?.ask === 'draw') Worker.prototype.postMessage = postMessage;
+      else postMessage.call(this, request);
+    };
+  });
+  await workbench.palette('server').click();
+  await expect(workbench.part(testIds.diagram).locator('[aria-busy="true"]')).toBeVisible();
+  await page.clock.fastForward(6_000);
+  await expect(page.getByRole('alert')).toHaveText(/timed out\. The picture is outdated\./);
+  await expect(workbench.box(/, Server/)).toHaveCount(2);
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await expect(workbench.box(/, Server/)).toHaveCount(3);
+});

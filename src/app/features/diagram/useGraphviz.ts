@@ -1,0 +1,82 @@
+import { useCallback, useEffect, useId, useMemo, useState } from 'react';
+import type { View } from '#core/model/design.ts';
+import type { ElementId } from '#core/model/element.ts';
+import { succeed, type Result } from '#core/result.ts';
+import { diagramDot } from '#diagram/dot/printDiagramDot.ts';
+import type { GraphvizPicture } from '#diagram/drawing/readGraphviz.ts';
+import type { DiagramAppearance } from '#diagram/model/theme.ts';
+import type { DrawnDot } from '#diagram/tiles/graphvizTiles.ts';
+import type { Analysis } from '#engine/createEngine.ts';
+import { engine } from '#engine/editorEngine.ts';
+import { figureIn, type FigureEngine } from '#figures/figure.ts';
+import type { DotAst } from '#formats/dot/dotAst.ts';
+import { printDot } from '#formats/dot/printDot.ts';
+import { layoutService } from '#platform/layout/layoutService.ts';
+
+/** The DOT of a view, as it is exported. */
+export interface DotSource extends Omit<DrawnDot, 'layout'> {
+  readonly graph: DotAst;
+  readonly text: string;
+}
+
+/** DOT shows no findings, so it does not wait for the rules. */
+const withoutRules: FigureEngine = {
+  analyze: engine.analyze,
+  draw: (analysis, findings = [], view) => engine.draw(analysis, findings, view),
+};
+
+export function dotSourceOf(
+  analysis: Analysis,
+  view: View,
+  { style, theme }: DiagramAppearance,
+  only?: readonly ElementId[],
+): DotSource {
+  const { diagram } = figureIn(withoutRules, analysis, { view, style, only, graphviz: true, hasBadges: false });
+  const graph = diagramDot(diagram, { style, theme });
+  return { diagram, style, index: analysis.index, graph, text: printDot(graph) };
+}
+
+export interface LiveGraphviz {
+  /** The newest picture that Graphviz could draw; undefined until there is a first one. */
+  readonly drawn: DrawnDot | undefined;
+  /** True while the picture shows an older source. */
+  readonly isStale: boolean;
+  /** Why the current source cannot be drawn. */
+  readonly problem: string | undefined;
+  readonly retry: () => void;
+}
+
+/** Has the worker draw a source whenever its text changes. */
+export function useGraphviz(source: DotSource | undefined): LiveGraphviz {
+  const asker = useId();
+  const text = source?.text;
+  const [answer, setAnswer] = useState<{
+    readonly text: string;
+    readonly picture: Result<GraphvizPicture, string | undefined>;
+  }>();
+  const known = text === undefined ? undefined : layoutService.drawn(text);
+  const answered = known ? succeed(known) : answer?.text === text ? answer?.picture : undefined;
+  const isWaiting = answered === undefined;
+  useEffect(() => {
+    if (text === undefined || !isWaiting) return undefined;
+    let isWanted = true;
+    void layoutService.draw(text, asker).then((picture) => isWanted && setAnswer({ text, picture }));
+    return () => {
+      isWanted = false;
+    };
+  }, [text, isWaiting, asker]);
+
+  const picture = answered?.ok ? answered.value : undefined;
+  const current = useMemo(
+    () => source && picture && { ...source, layout: { graph: source.graph, picture } },
+    [source, picture],
+  );
+  const [last, setLast] = useState(current);
+  if ((current !== undefined || !source) && current !== last) setLast(current);
+  return {
+    drawn: current ?? last,
+    isStale: current === undefined,
+    problem: answered?.ok === false ? answered.error : undefined,
+    retry: useCallback(() => setAnswer(undefined), []),
+  };
+}

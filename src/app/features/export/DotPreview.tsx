@@ -1,0 +1,38 @@
+import { useMemo } from 'react';
+import { makeDrawing } from '#diagram/drawing/makeDrawing.ts';
+import { writeSvg } from '#diagram/image/writeSvg.ts';
+import type { DrawingTheme } from '#diagram/model/theme.ts';
+import { Skeleton } from '../../ui/Skeleton.tsx';
+import { DrawingProblem } from '../diagram/DrawingProblem.tsx';
+import { useGraphviz, type DotSource } from '../diagram/useGraphviz.ts';
+import { SvgPreview } from './SvgPreview.tsx';
+
+/** The picture that Graphviz makes of a DOT source. `className` gives it its size. */
+export function DotPreview({
+  source,
+  theme,
+  className,
+}: {
+  readonly source: DotSource;
+  readonly theme: DrawingTheme;
+  readonly className: string;
+}) {
+  const { drawn, isStale, problem, retry } = useGraphviz(source);
+  const svg = useMemo(
+    () => drawn && writeSvg(makeDrawing(drawn.layout, drawn.diagram, { style: drawn.style, theme, graphviz: true })),
+    [drawn, theme],
+  );
+  return (
+    <div
+      aria-busy={isStale && problem === undefined}
+      className={`relative p-2 ${className}`}
+      style={{ background: drawn?.layout.picture.paper }}
+    >
+      <div className={`size-full ${problem === undefined ? '' : 'opacity-50'}`}>
+        {svg !== undefined && <SvgPreview svg={svg} alt="The DOT source, drawn by Graphviz" />}
+        {svg === undefined && problem === undefined && <Skeleton label="Drawing the DOT source" />}
+      </div>
+      {problem !== undefined && <DrawingProblem problem={problem} isOutdated={svg !== undefined} onRetry={retry} />}
+    </div>
+  );
+}

@@ -1,0 +1,139 @@
+import type { ElementId } from '#core/model/element.ts';
+import { arrangeCards } from '../cards/arrangeCards.ts';
+import type { Outline } from '../cards/arrangement.ts';
+import { footnoteOf } from '../cards/footnotes.ts';
+import type { BadgeSeverity } from '../model/badges.ts';
+import type { Card, CardDiagram, Link, LinkEnd, Row } from '../model/cardDiagram.ts';
+import { describeFinding } from './drawBadge.ts';
+import type { LineSubject, Subject, Subjects } from './drawing.ts';
+
+/** The keys and accessible labels of the workbench style. `worst` is the finding that a label mentions. */
+interface Context {
+  readonly parent?: Outline | undefined;
+  readonly worst: BadgeSeverity | undefined;
+}
+
+const SEVERITIES: readonly BadgeSeverity[] = ['error', 'warning'];
+
+/** Gives the worst finding of each part. The findings of an element are shown once, at the first part that is asked for. */
+export function createFindingTaker(
+  findings: CardDiagram['findings'],
+): (part: Pick<Subject, 'elementId' | 'alsoIds'>) => BadgeSeverity | undefined {
+  const shown = new Set<ElementId>();
+  return ({ elementId, alsoIds = [] }) => {
+    if (alsoIds.length === 0 && !findings.has(elementId)) return undefined;
+    const own = [elementId, ...alsoIds].filter((id) => !shown.has(id));
+    for (const id of own) shown.add(id);
+    return SEVERITIES.find((severity) => own.some((id) => findings.get(id) === severity));
+  };
+}
+
+export function frameSubject(span: Outline, { parent, worst }: Context): Subject {
+  const { frame } = span;
+  const label = phrase(
+    frame?.name,
+    frame?.isFailed === true ? 'failed' : frame?.cutOff,
+    frame?.isUnavailable === true ? 'unavailable' : '',
+    within(parent),
+    describeFinding(worst),
+  );
+  const elementId = frame?.elementId ?? span.id;
+  return { key: spanKey(span), elementId, kind: 'group', label, ...(!frame && { isCaption: true }) };
+}
+
+export function cardSubject(card: Card, { parent, worst }: Context): Subject {
+  const { elementId, alsoIds, name, role, subtitles, state } = card;
+  const footnote = footnoteOf(card.title);
+  const bare = card.title.slice(0, card.title.length - footnote.length);
+  const label =
+    role === 'network'
+      ? phrase(name, ...subtitles, state, describeFinding(worst))
+      : phrase(
+          name,
+          bare.toLowerCase() === name.toLowerCase() ? '' : bare,
+          ...(role === 'box' ? subtitles : []),
+          state,
+          within(parent),
+          describeFinding(worst),
+          footnote && 'has a note',
+        );
+  return { key: cardKey(card), elementId, alsoIds, kind: kindOf(card), label };
+}
+
+export function rowSubject(row: Row, card: Card, worst: BadgeSeverity | undefined): Subject {
+  const { elementId, alsoIds, details, state, isStandby } = row;
+  const place = `${card.role === 'network' ? 'on' : 'in'} ${card.name}`;
+  const label = phrase(row.label, ...details, state.word, place, describeFinding(worst));
+  return { key: rowKey(row), elementId, alsoIds, kind: 'box', label, ...(isStandby && { isStandby }) };
+}
+
+export function linkSubject(
+  link: Link,
+  [from, to]: readonly [string, string],
+  worst: BadgeSeverity | undefined,
+): Subject {
+  const ends =
+    link.heads === 'both'
+      ? `between ${from} and ${to}`
+      : `${from} ${link.meaning === 'dependency' ? 'depends on' : 'to'} ${to}`;
+  const label = phrase(...link.label, ends, link.isInterrupted ? 'interrupted' : '', describeFinding(worst));
+  return { key: `arrow ${link.id}`, elementId: link.elementId, alsoIds: link.alsoIds, kind: 'arrow', label };
+}
+
+/** The subjects of all parts of a diagram, for a layout that is not Quorate's own. */
+export function cardSubjects(diagram: CardDiagram, findings: CardDiagram['findings']): Subjects {
+  const parts = arrangeCards(diagram);
+  const takeWorst = createFindingTaker(findings);
+  const [frames, boxes, rows] = [new Map<string, Subject>(), new Map<string, Subject>(), new Map<string, Subject>()];
+  const blocks = parts.flatMap((part) => part.blocks);
+  for (const { regions, spans, cards, buses } of blocks) {
+    const around = (first: number, last: number): Outline[] => [
+      ...regions,
+      ...spans.filter((span) => span.first <= first && last <= span.last),
+    ];
+    around(0, cards.length - 1).forEach((span, at, all) => {
+      if (frames.has(span.id)) return;
+      frames.set(span.id, frameSubject(span, { parent: all[at - 1], worst: span.frame && takeWorst(span.frame) }));
+    });
+    [...cards, ...buses.map(({ network }) => network)].forEach((card, at) => {
+      boxes.set(card.elementId, cardSubject(card, { parent: around(at, at).at(-1), worst: takeWorst(card) }));
+      for (const row of card.rows) rows.set(row.id, rowSubject(row, card, row.isStandby ? undefined : takeWorst(row)));
+    });
+  }
+  const names = new Map([...diagram.frames, ...diagram.cards].map(({ elementId, name }) => [elementId, name]));
+  const keyOf = ({ cardId, rowId = '' }: LinkEnd): string =>
+    (rows.get(rowId) ?? boxes.get(cardId) ?? frames.get(cardId))?.key ?? '';
+  const lineOf = (link: Link): LineSubject => ({
+    ...linkSubject(link, [names.get(link.from.cardId) ?? '', names.get(link.to.cardId) ?? ''], takeWorst(link)),
+    ends: { fromKey: keyOf(link.from), toKey: keyOf(link.to), heads: link.heads },
+  });
+  const links = [
+    ...blocks.flatMap((block) => [...block.links, ...block.buses.flatMap((bus) => bus.links)]),
+    ...parts.flatMap(({ edges }) => edges.map(({ link }) => link)),
+  ];
+  return { frames, boxes, rows, lines: new Map(links.map((link) => [link.id, lineOf(link)])) };
+}
+
+function kindOf({ role, isGroup }: Card): 'group' | 'box' {
+  return role === 'server' || role === 'storage' || isGroup === true ? 'group' : 'box';
+}
+
+export function cardKey(card: Card): string {
+  return `${kindOf(card)} ${card.elementId}`;
+}
+
+export function rowKey({ id, isGroup }: Row): string {
+  return `${isGroup ? 'group' : 'box'} ${id}`;
+}
+
+export function spanKey(span: Outline): string {
+  return `group ${span.id}`;
+}
+
+function within(span: Outline | undefined): string {
+  return span?.frame ? `in ${span.frame.name}` : '';
+}
+
+function phrase(...words: readonly (string | undefined)[]): string {
+  return words.filter((word) => word !== undefined && word !== '').join(', ');
+}

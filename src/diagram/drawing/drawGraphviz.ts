@@ -1,0 +1,103 @@
+import type { DotAst, DotNodeStatement, DotStatement } from '#formats/dot/dotAst.ts';
+import { distance, pointOnCurve } from '../layout/geometry.ts';
+import type { Point, Rect } from '../layout/layout.ts';
+import { boundsAround, centerOf } from '../layout/rects.ts';
+import type { CardDiagram } from '../model/cardDiagram.ts';
+import type { Diagram } from '../model/diagram.ts';
+import { withWorstFindings } from '../model/placeFindings.ts';
+import type { DrawingStyle } from '../model/theme.ts';
+import { cardSubjects } from './cardSubjects.ts';
+import { docsSubjects } from './drawDocs.ts';
+import type { Drawing, DrawingItem, Shape, Subjects } from './drawing.ts';
+import { edgeName, type GraphvizObject, type GraphvizPicture } from './readGraphviz.ts';
+
+/** The DOT of a diagram, and what Graphviz made of it. */
+export interface GraphvizLayout {
+  readonly graph: DotAst;
+  readonly picture: GraphvizPicture;
+}
+
+/** Graphviz's default `pad`, in points. */
+const PAD = 4;
+/** The number of straight pieces that stand for one piece of a curve in hit tests. */
+const STEPS = 4;
+
+export function viewOfPicture({ width, height }: GraphvizPicture): Drawing['view'] {
+  return { x: -PAD, y: -PAD, width: width + 2 * PAD, height: height + 2 * PAD };
+}
+
+/** What the statements of a diagram's DOT stand for. `findings` replace those of the diagram. */
+export function subjectsOf(diagram: Diagram, style: DrawingStyle, findings?: CardDiagram['findings']): Subjects {
+  if (style === 'workbench') return cardSubjects(diagram.cards, findings ?? diagram.cards.findings);
+  return docsSubjects(findings ? { ...diagram, status: withWorstFindings(diagram.status, findings) } : diagram);
+}
+
+/** Gives Graphviz's shapes to the elements that they stand for. It adds, moves and changes none. */
+export function drawGraphviz({ graph, picture }: GraphvizLayout, subjects: Subjects): DrawingItem[] {
+  const [frames, boxes]: [DrawingItem[], DrawingItem[]] = [[], []];
+  const edges: (readonly [string | undefined, GraphvizObject | undefined])[] = [];
+  const uses = new Map<string, number>();
+  const visit = (statement: DotStatement, parent: Pick<DrawingItem, 'parentKey'>): void => {
+    if (statement.statement === 'edge') {
+      const name = edgeName(statement.tail, statement.head);
+      const at = uses.get(name) ?? 0;
+      uses.set(name, at + 1);
+      edges.push([statement.partId, picture.edges.get(name)?.[at]]);
+    } else if (statement.statement === 'node') {
+      const [subject, drawn] = [subjects.boxes.get(statement.partId ?? ''), picture.objects.get(statement.name)];
+      if (subject && drawn) boxes.push(...withRows({ ...subject, ...drawn, ...parent }, statement, subjects));
+    } else if (statement.statement === 'subgraph') {
+      const [subject, drawn] = [subjects.frames.get(statement.partId ?? ''), picture.objects.get(statement.name ?? '')];
+      if (subject && drawn) frames.push({ ...subject, ...drawn, ...parent });
+      for (const inner of statement.statements) visit(inner, subject ? { parentKey: subject.key } : parent);
+    }
+  };
+  for (const statement of graph.statements) visit(statement, {});
+  const places = new Map([...frames, ...boxes].map(({ key, frame }) => [key, frame]));
+  const arrows = edges.flatMap(([id = '', drawn]): DrawingItem[] => {
+    const line = subjects.lines.get(id);
+    if (!line || !drawn?.curve?.length) return [];
+    const { ends, ...subject } = line;
+    const points = leadingFrom(places.get(ends.fromKey), places.get(ends.toKey), flatten(drawn.curve));
+    return [{ ...subject, shapes: drawn.shapes, connector: { ...ends, points } }];
+  });
+  const notes = {
+    key: 'notes',
+    elementId: '',
+    kind: 'box',
+    label: '',
+    shapes: picture.label,
+    isCaption: true,
+  } as const;
+  return [...frames, ...boxes, ...arrows, ...(picture.label.length > 0 ? [notes] : [])];
+}
+
+/** Splits a table into its card and its rows. Graphviz starts each cell with its filled background. */
+function withRows(box: DrawingItem, { cellIds }: DotNodeStatement, { rows }: Subjects): DrawingItem[] {
+  if (!cellIds) return [box];
+  const starts = box.shapes.flatMap((shape, at) => (shape.tag === 'polygon' && shape.fill !== 'none' ? [at] : []));
+  const items = starts.flatMap((start, at): DrawingItem[] => {
+    const [subject, shapes] = [rows.get(cellIds[at] ?? ''), box.shapes.slice(start, starts[at + 1])];
+    return subject ? [{ ...subject, shapes, frame: boundsOf(shapes[0]), parentKey: box.key }] : [];
+  });
+  const taken = new Set(items.flatMap(({ shapes }) => shapes));
+  return [{ ...box, shapes: box.shapes.filter((shape) => !taken.has(shape)) }, ...items];
+}
+
+function boundsOf(shape: Shape | undefined): Rect {
+  const pairs = shape?.tag === 'polygon' ? shape.points.split(' ') : [];
+  return boundsAround(pairs.map((pair) => pair.split(',').map(Number)).map(([x = 0, y = 0]): Point => [x, y]));
+}
+
+function flatten(curve: readonly Point[]): Point[] {
+  const count = STEPS * Math.floor(curve.length / 3);
+  return Array.from({ length: count + 1 }, (_, at) => pointOnCurve(curve, at / count) ?? [0, 0]);
+}
+
+/** A statement can name the ends of a line in either order, to rank them. */
+function leadingFrom(from: Rect | undefined, to: Rect | undefined, points: readonly Point[]): readonly Point[] {
+  const [first, last] = [points[0], points.at(-1)];
+  if (!from || !to || !first || !last) return points;
+  const detour = (start: Point, end: Point): number => distance(centerOf(from), start) + distance(centerOf(to), end);
+  return detour(first, last) <= detour(last, first) ? points : points.toReversed();
+}

@@ -58,6 +58,10 @@ export function manyPairs(count: number): DesignFile {
 
 const templates = new Map<string, string>();
 
+export function templateIds(): string[] {
+  return execFileSync(process.execPath, [CLI, 'templates'], { encoding: 'utf8' }).trim().split('\n');
+}
+
 /** The design file of any template, from the built command. */
 export function template(id: string): string {
   if (!templates.has(id)) templates.set(id, execFileSync(process.execPath, [CLI, 'new', id], { encoding: 'utf8' }));

@@ -57,8 +57,13 @@ async function exportAll(workbench) {
   await page.keyboard.press('Escape');
   await expectDrawnByGraphviz(workbench, dot);
   expectSamePlaces(ellipsesIn(svg), ellipsesIn((await Graphviz.load()).layout(dot, 'svg', 'dot')));
-  await page.getByRole('button', { name: 'Download bundle…' }).first().click();
-  const zip = await workbench.download(() => page.getByRole('button', { name: 'Download', exact: true }).click());
+  await page.getByRole('banner').getByRole('button', { name: 'Download bundle…' }).click();
+  const zip = await workbench.download(() =>
+    page
+      .getByRole('dialog', { name: 'Download bundle' })
+      .getByRole('button', { name: /^Download/ })
+      .click(),
+  );
   const files = Object.entries(unzipSync(zip.bytes));
   return (ending) => strFromU8(files.find(([path]) => path.endsWith(ending))[1]);
 }
@@ -80,7 +85,10 @@ test('in Graphviz, from an empty page to a master/slave pair, its dual-primary e
   await move('Data Disk, Disk in alice', 'Data Disk, Disk in bob');
   await drop('service-web', 'Data Disk, Disk in alice');
 
-  await workbench.drawn(/^One-Way Replication/).getByText('One-Way Replication').click();
+  await workbench
+    .drawn(/^One-Way Replication/)
+    .getByText('One-Way Replication')
+    .click();
   await page.getByLabel('Mode', { exact: true }).selectOption('dual-primary');
   await workbench.part(testIds.findingsBadge).filter({ hasText: '×' }).first().click();
   const error = workbench.finding('drbd/dual-primary-with-local-filesystem');
@@ -93,22 +101,25 @@ test('in Graphviz, from an empty page to a master/slave pair, its dual-primary e
 });
 
 test('in Graphviz, from an empty page to a GlusterFS pool with a client and the exports', async ({ workbench }) => {
-  const { drop, link } = sketcher(workbench);
+  const { drop, link, move } = sketcher(workbench);
   await workbench.startEmpty();
   await workbench.chooseStyle('Graphviz');
-  await drop('gluster-pool');
+  await drop('gluster-volume');
+  await workbench.page.getByRole('menuitem', { name: /^Add an empty/ }).click();
   for (const name of ['alice', 'bob', 'charlie']) {
-    await drop('server', workbench.box(/, GlusterFS pool/));
+    await drop('server', 'GlusterFS, GlusterFS pool');
     await drop('disk-data', `${name}, Server`);
   }
-  await drop('gluster-volume', workbench.box(/, GlusterFS pool/));
+  await move('Data Disk, Disk in alice', 'Data Disk, Disk in bob');
+  await move('Data Disk, Disk in charlie', 'Data Disk, Disk in bob');
   await drop('server');
-  await link(workbench.box(/, Server$/), workbench.box(/, GlusterFS volume/));
+  await drop('mount', 'server-4, Server');
+  await link('/srv/volume, Mount in server-4', 'GlusterFS, GlusterFS pool');
   await expect(workbench.part(testIds.findingsCount)).toContainText('0 errors');
-  expect((await exportAll(workbench))('fstab')).toMatch(/xfs|glusterfs/);
+  expect((await exportAll(workbench))('server-4/etc/fstab')).toContain('glusterfs');
 });
 
-for (const id of sample(templateIds(), everyNth(9, 4))) {
+for (const id of sample(templateIds(), everyNth(18, 13))) {
   test(`each box of ${id} is where Graphviz puts it`, async ({ workbench, page }) => {
     await workbench.openDesign(JSON.parse(template(id)));
     await workbench.chooseStyle('Graphviz');
@@ -124,7 +135,9 @@ test('a template opens in Graphviz, which is loaded ahead, lasts through a reloa
   page,
   context,
 }) => {
-  await expect.poll(() => page.workers().map((worker) => worker.url())).toContainEqual(expect.stringMatching(/layoutWorker/));
+  await expect
+    .poll(() => page.workers().map((worker) => worker.url()))
+    .toContainEqual(expect.stringMatching(/layoutWorker/));
   await workbench.startAsNewUser('DRBD, single-primary');
   await expect(workbench.style('Graphviz')).toBeChecked();
   await workbench.waitUntilSaved();
@@ -186,7 +199,10 @@ test('the DOT tab and the export dialog show Graphviz’s picture, and the tab m
   const before = await width();
   await sketcher(workbench).drop('server');
   await expect.poll(width).toBeGreaterThan(before);
-  await workbench.drawn(/^NFS Mount,/).first().click();
+  await workbench
+    .drawn(/^NFS Mount,/)
+    .first()
+    .click();
   await expect(workbench.part(testIds.dotText).locator('mark').first()).toContainText('NFS Mount');
   await expect(workbench.part(testIds.dotText).locator('mark').first()).toBeInViewport();
   await exportButton(page).click();

@@ -63,7 +63,6 @@ export async function rasterize(
       fontBuffers: [...builtIn, ...fonts],
       defaultFontFamily: FONT,
       sansSerifFamily: FONT,
-      serifFamily: SERIF_FONT,
     },
   });
   const image = renderer.render();

@@ -44,10 +44,13 @@ export function drawGraphviz({ graph, picture }: GraphvizLayout, subjects: Subje
       uses.set(name, at + 1);
       edges.push([statement.partId, picture.edges.get(name)?.[at]]);
     } else if (statement.statement === 'node') {
-      const [subject, drawn] = [subjects.boxes.get(statement.partId ?? ''), picture.objects.get(statement.name)];
+      const [subject, drawn] = [subjects.boxes.get(statement.partId ?? ''), picture.nodes.get(statement.name)];
       if (subject && drawn) boxes.push(...withRows({ ...subject, ...drawn, ...parent }, statement, subjects));
     } else if (statement.statement === 'subgraph') {
-      const [subject, drawn] = [subjects.frames.get(statement.partId ?? ''), picture.objects.get(statement.name ?? '')];
+      const [subject, drawn] = [
+        subjects.frames.get(statement.partId ?? ''),
+        picture.clusters.get(statement.name ?? ''),
+      ];
       if (subject && drawn) frames.push({ ...subject, ...drawn, ...parent });
       for (const inner of statement.statements) visit(inner, subject ? { parentKey: subject.key } : parent);
     }

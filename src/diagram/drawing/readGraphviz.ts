@@ -19,8 +19,9 @@ export interface GraphvizPicture extends Size {
   readonly paper: string;
   /** The label of the graph. */
   readonly label: readonly Shape[];
-  /** The nodes and clusters by name. */
-  readonly objects: ReadonlyMap<string, GraphvizObject>;
+  /** By name. A node can have the name of a cluster. */
+  readonly clusters: ReadonlyMap<string, GraphvizObject>;
+  readonly nodes: ReadonlyMap<string, GraphvizObject>;
   /** The edges by `edgeName`, in the order of their statements. */
   readonly edges: ReadonlyMap<string, readonly GraphvizObject[]>;
 }
@@ -69,6 +70,8 @@ export function readGraphviz(json: string): GraphvizPicture {
   const flip = ([x, y]: Point): Point => [roundCoordinate(x), roundCoordinate(height - y)];
   const shapesOf = (drawn: Drawn): Shape[] => LISTS.flatMap((list) => paint(drawn[list] ?? [], flip));
   const { objects = [] } = graph;
+  const byName = (some: readonly JsonObject[]): Map<string, GraphvizObject> =>
+    new Map(some.map((one) => [one.name, { shapes: shapesOf(one), frame: frameOf(one, flip) }]));
   const edges = new Map<string, GraphvizObject[]>();
   for (const edge of (graph.edges ?? []).toSorted(({ _gvid: a }, { _gvid: b }) => a - b)) {
     const name = edgeName(objects[edge.tail]?.name ?? '', objects[edge.head]?.name ?? '');
@@ -80,7 +83,8 @@ export function readGraphviz(json: string): GraphvizPicture {
     height,
     paper: paint(graph['_draw_'] ?? [], flip)[0]?.fill ?? '#ffffff',
     label: paint(graph['_ldraw_'] ?? [], flip),
-    objects: new Map(objects.map((one) => [one.name, { shapes: shapesOf(one), frame: frameOf(one, flip) }])),
+    clusters: byName(objects.filter(({ pos }) => pos === undefined)),
+    nodes: byName(objects.filter(({ pos }) => pos !== undefined)),
     edges,
   };
 }
@@ -176,8 +180,8 @@ function textOf(text: string, [x, y]: Point, textAnchor: 'middle' | 'end' | unde
     tag: 'text',
     x,
     y,
-    // SVG would collapse the spaces for which Graphviz has left room.
-    text: text.replace(/(?<=^| ) | $/g, '\u00a0'),
+    // Graphviz doubles backslashes here. SVG would collapse the spaces for which it has left room.
+    text: text.replaceAll('\\\\', '\\').replace(/(?<=^| ) | $/g, '\u00a0'),
     fontSize: pen.fontSize,
     ...(pen.isSerif && { fontFamily: 'Times,serif' }),
     ...(pen.isBold && { fontWeight: 'bold' }),

@@ -26,7 +26,7 @@ export const LAYERS = {
   ],
   'src/core': [
     'model',
-    ['claims', 'network'],
+    ['claims', 'network', 'search'],
     ['edits', 'storage'],
     'resources',
     'simulation',

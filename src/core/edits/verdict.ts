@@ -104,4 +104,6 @@ export interface PaletteItem {
   readonly icon: string;
   readonly section: (typeof PALETTE_SECTIONS)[number];
   readonly hint: string;
+  /** Additional search terms, which are not shown. */
+  readonly words?: string;
 }

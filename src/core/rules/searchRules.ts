@@ -1,28 +1,9 @@
+import { matchWords } from '../search/matchWords.ts';
 import type { Rule } from './rule.ts';
 
-/** Groups of lower-case synonyms. A search for one term also finds the other terms of its group. */
-const SYNONYMS: readonly (readonly string[])[] = [
-  ['stonith', 'fencing', 'fence'],
-  ['vip', 'virtual ip', 'floating', 'ipaddr2'],
-  ['spof', 'single point of failure', 'single points of failure'],
-  ['hostname', 'host name', 'host-name'],
-  ['master', 'primary', 'promoted'],
-  ['slave', 'secondary', 'unpromoted'],
-  ['master/slave', 'primary/secondary', 'active/passive', 'single-primary', 'primary', 'secondary'],
-  ['active/active', 'multi-master', 'dual-primary'],
-  ['splitbrain', 'split-brain', 'split brain'],
-  ['tiebreaker', 'tie-breaker', 'tie breaker'],
-  ['qdevice', 'qnetd', 'quorum device'],
-  ['mpio', 'multipath'],
-];
-
-/** Makes a test for whether a lower-case text contains every word of the query, or a synonym of it. */
+/** Makes a test for whether a text contains every word of the query, or a synonym of it. */
 export function queryMatcher(query: string): (text: string) => boolean {
-  const terms = wordsOf(query).map((word) => {
-    const singular = word.replace(/s$/, '');
-    return SYNONYMS.find((group) => group.includes(word) || group[0] === singular) ?? [word];
-  });
-  return (text) => terms.every((synonyms) => synonyms.some((term) => text.includes(term)));
+  return (text) => matchWords(text, query) > 0;
 }
 
 /** The searchable form of a text: lower case, and without the line breaks that would split a phrase. */

@@ -5,7 +5,8 @@ export const templateInfo = {
   drbdSinglePrimary: {
     id: 'drbd-single-primary',
     title: 'DRBD, single-primary',
-    summary: 'One-way replication. The primary runs all services, and the secondary takes over if it fails.',
+    summary:
+      'One-way replication, also called master/slave. The primary runs all services, and the secondary takes over if it fails.',
   },
   drbdCrossLink: {
     id: 'drbd-cross-link',

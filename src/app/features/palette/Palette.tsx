@@ -11,6 +11,7 @@ import { paletteTestId } from '../../ui/testIds.ts';
 import { useRovingFocus, type RovingFocus } from '../../ui/useRovingFocus.ts';
 import { useGesture } from '../editing/gesture.ts';
 import { defaultDropTarget } from './defaultDropTarget.ts';
+import { searchPalette } from './searchPalette.ts';
 import { useGhost, usePaletteDrag } from './usePaletteDrag.ts';
 
 /** These items are told apart by their icons, so a wide page shows them without labels to save room. */
@@ -154,14 +155,4 @@ function DragGhost() {
     </div>,
     document.body,
   );
-}
-
-/** The items whose label contains every search word. If there are none, sections and hints are searched too. */
-function searchPalette(items: readonly PaletteItem[], search: string): readonly PaletteItem[] {
-  const words = search.toLowerCase().split(/\s+/);
-  const matches = (text: string): boolean => words.every((word) => text.toLowerCase().includes(word));
-  const byLabel = items.filter(({ label }) => matches(label));
-  return byLabel.length > 0
-    ? byLabel
-    : items.filter(({ label, section, hint }) => matches(`${label} ${section} ${hint}`));
 }

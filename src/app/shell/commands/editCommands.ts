@@ -88,7 +88,7 @@ export const addCommands: readonly Command[] = engine.palette.map((item) => ({
   id: `add-${item.id}`,
   group: 'Add',
   label: `Add ${item.label}`,
-  words: `${item.section} ${item.hint}`,
+  words: `${item.section} ${item.hint} ${item.words ?? ''}`,
   keys: ADD_KEYS[item.id] ?? [],
   run: () => add(item.id),
 }));

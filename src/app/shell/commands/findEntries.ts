@@ -1,3 +1,5 @@
+import { rankEntry } from '#core/search/matchWords.ts';
+
 export interface ListEntry {
   /** The heading that the entry is listed under. */
   readonly group: string;
@@ -57,30 +59,4 @@ function isNameAndType({ name, detail }: ListEntry, search: string): boolean {
 
 function wordsOf({ label, detail, name, words }: ListEntry): string[] {
   return [label, detail ?? '', ...(name === undefined ? [] : [name]), words ?? ''];
-}
-
-/**
- * Scores a text against a query: 1 for a prefix match, less for a match inside, 0 if a word is missing. With `fromBeginnings`, a
- * match inside must start a word.
- */
-export function matchWords(text: string, search: string, fromBeginnings = false): number {
-  const [haystack, needle] = [text.toLowerCase(), search.trim().toLowerCase()];
-  const isWithin = (word: string): boolean =>
-    fromBeginnings ? ` ${haystack}`.includes(` ${word}`) : haystack.includes(word);
-  if (haystack.startsWith(needle)) return 1;
-  if (isWithin(needle)) return 0.8;
-  return needle.split(/\s+/).every(isWithin) ? 0.5 : 0;
-}
-
-/**
- * Scores an entry whose first term is its label: 1 if a term equals the query, less for a match in the label, and least for a
- * match in another term.
- */
-export function rankEntry(words: readonly string[], search: string, fromBeginnings = false): number {
-  const needle = search.trim().toLowerCase();
-  if (words.some((word) => word.toLowerCase() === needle)) return 1;
-  return Math.max(
-    0.9 * matchWords(words[0] ?? '', search, fromBeginnings),
-    0.4 * matchWords(words.join(' '), search, fromBeginnings),
-  );
 }

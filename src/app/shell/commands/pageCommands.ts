@@ -28,7 +28,15 @@ const UNDO: readonly Command[] = [
 
 const FILE: readonly Command[] = [
   { id: 'new', group: 'File', label: 'New design', keys: [], run: startNew },
-  { id: 'open', group: 'File', label: 'Open a file…', keys: ['Ctrl+O'], whileTyping: true, run: openFilePicker },
+  {
+    id: 'open',
+    group: 'File',
+    label: 'Open a file…',
+    words: 'import DOT',
+    keys: ['Ctrl+O'],
+    whileTyping: true,
+    run: openFilePicker,
+  },
   {
     id: 'save',
     group: 'File',
@@ -77,7 +85,14 @@ const FILE: readonly Command[] = [
   },
   { id: 'diff', group: 'File', label: 'Find differences…', keys: [], run: () => openDialog({ name: 'diff' }) },
   { id: 'plan', group: 'File', label: 'Plan change…', keys: [], run: () => openDialog({ name: 'plan' }) },
-  { id: 'paste', group: 'File', label: 'Paste text…', keys: [], run: () => openDialog({ name: 'paste' }) },
+  {
+    id: 'paste',
+    group: 'File',
+    label: 'Paste text…',
+    words: 'import DOT',
+    keys: [],
+    run: () => openDialog({ name: 'paste' }),
+  },
   {
     id: 'export',
     group: 'File',

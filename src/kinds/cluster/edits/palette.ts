@@ -8,6 +8,7 @@ export const palette: readonly PaletteItem[] = [
     icon: 'cluster',
     section: 'Servers and disks',
     hint: 'A group of servers that monitor each other and fail over services (Pacemaker and Corosync). Drop it onto a server, then drag the others into it.',
+    words: 'promoted unpromoted active/passive active/active',
   },
   {
     id: 'fence-device',

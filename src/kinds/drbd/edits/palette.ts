@@ -6,6 +6,6 @@ export const palette: readonly PaletteItem[] = [
     label: 'DRBD resource',
     icon: 'drbd-resource',
     section: 'Replication',
-    hint: 'Replicates a data disk between two servers. Drop it onto a data disk, or drag one data disk to another.',
+    hint: 'Replicates a data disk from a primary server to a secondary. Drop it onto a data disk, or drag one data disk to another.',
   },
 ];

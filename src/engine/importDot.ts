@@ -78,7 +78,8 @@ function importStorage(
 
 /** The label of a graph is its title, except in an export, where it holds the notes. */
 function emptyDraft({ name, label, direction, frames, nodes }: Sketch): Draft {
-  const hasNotes = label !== '' && [...frames, ...nodes].some(({ classes }) => isMarkedAsSketch(classes));
+  const isExport = [...frames, ...nodes].some(({ classes }) => isMarkedAsSketch(classes));
+  const hasNotes = label !== '' && isExport;
   const title = (hasNotes ? '' : label) || (name === '' ? 'Imported design' : `${name.slice(0, 100)} (imported)`);
   const message = hasNotes
     ? 'Notes are not imported.'
@@ -87,7 +88,8 @@ function emptyDraft({ name, label, direction, frames, nodes }: Sketch): Draft {
     title: cleanText(title.slice(0, MAX_NAME_LENGTH)),
     elements: [],
     problems: message === false ? [] : [{ place: 'the label of the graph', message }],
-    view: { direction },
+    // An export has the direction of one style, which does not apply to the other.
+    view: { direction, ...(direction === 'LR' && !isExport && { workbenchDirection: direction }) },
   };
 }
 

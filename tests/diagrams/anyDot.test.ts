@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { importDot, QuorateError, render } from '../../src/api/index.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Arrow, Box, Frame } from '../../src/kinds/common/index.ts';
+import { drawingOf } from './drawingOf.ts';
 import { importedDot } from './importedDot.ts';
 import { defects, readPicture } from './svgGeometry.ts';
 
@@ -32,9 +33,29 @@ describe('a node', () => {
     [
       'a table',
       'a [label=<<table><tr><td><b>One</b> &lt;1&gt;</td><td>Tw&ouml;<br/>3</td></tr></table>>]',
-      'One <1>',
-      'Twö\n3',
+      'One <1> | Twö',
+      '3',
     ],
+    [
+      'rows of a table',
+      'a [label=<<TABLE> <TR><TD COLSPAN="3">alice</TD></TR> <HR/> <TR><TD>CPU</TD><VR/><TD> </TD><TD><I>8</I></TD></TR> </TABLE>>]',
+      'alice',
+      'CPU | 8',
+    ],
+    [
+      'cells of several lines',
+      'a [label=<<table><tr><td>bob</td></tr><tr><td>eno1<br/>eno2</td><td>up<br/>down</td></tr></table>>]',
+      'bob',
+      'eno1 | up\neno2 | down',
+    ],
+    [
+      'a nested table',
+      'a [label=<<table><tr><td>bob</td><td><table><tr><td>sda</td><td>OS</td></tr><tr><td>sdb</td><td>r0</td></tr></table></td></tr></table>>]',
+      'bob',
+      'sda | OS\nsdb | r0',
+    ],
+    ['rows of a record', 'a [shape=record, label="{bob|{sda|OS}|{sdb|r0}}"]', 'bob', 'sda | OS\nsdb | r0'],
+    ['rows of a turned record', 'rankdir=LR; a [shape=Mrecord, label="bob|{sda|OS}|sdb"]', 'bob', 'sda | OS\nsdb'],
     ['a label that replaces an HTML default', 'node [label=<x>]; a [label=One, xlabel=Two]', 'One', 'Two'],
     ['a point', 'a [shape=point]', '', undefined],
   ])('with %s keeps its text', async (_what, statement, name, description) => {
@@ -199,4 +220,40 @@ test('placed DOT is refused, because its nodes are not elements', async () => {
   const { design } = await imported('digraph { a -> b }');
   await expect(importDot(await render(design, { placed: true }))).rejects.toThrow('holds only a picture');
   await expect(render(design, { placed: true, format: 'svg' })).rejects.toThrow('only to DOT');
+});
+
+describe.each(['docs', 'workbench'] as const)('in the %s style', (style) => {
+  test.each([
+    ['LR', 'x', 'y'],
+    ['TB', 'y', 'x'],
+  ])('with rankdir=%s, the contents of each frame are lined up across the flow', async (rankdir, along, across) => {
+    const { design, boxes } = await imported(`digraph {
+      rankdir=${rankdir}
+      subgraph cluster_office { label=Office; laptop; phone }
+      subgraph cluster_hall {
+        label=Hall
+        subgraph cluster_mail { label=Mail; alice; bob }
+        subgraph cluster_files { label=Files; charlie }
+      }
+      laptop -> alice; phone -> bob; phone -> charlie
+    }`);
+    const { items } = await drawingOf(design, [], style);
+    const spansOf = (names: string[], axis: string) =>
+      names.map((name) => {
+        const { id } = boxes.find((box) => box.name === name);
+        const { frame } = items.find((item) => item.frame && item.elementId === id);
+        return { start: frame[axis], end: frame[axis] + frame[axis === 'x' ? 'width' : 'height'] };
+      });
+    const ranks = [
+      ['laptop', 'phone'],
+      ['alice', 'bob', 'charlie'],
+    ];
+    for (const names of ranks) {
+      const spans = spansOf(names, along);
+      expect(Math.max(...spans.map(({ start }) => start))).toBeLessThan(Math.min(...spans.map(({ end }) => end)));
+      expect(new Set(spansOf(names, across).map(({ start }) => start)).size).toBe(names.length);
+    }
+    const [laptop, alice] = spansOf(['laptop', 'alice'], along);
+    expect(alice.start).toBeGreaterThan(laptop.end);
+  });
 });

@@ -98,13 +98,15 @@ function automaticGrid(
   const hasPeers = id !== PAGE && ranks.flat().some(({ nodes }) => nodes.length > 1);
   const heading = hasPeers ? ranks.flat().filter((unit) => unit.nodes[0].isRound && !linked.includes(unit)) : [];
   const grids = stored ?? ranks.map((rank) => rank.filter((unit) => !heading.includes(unit)).map(gridOf));
+  // Peers are side by side in either direction, and the rest of their rank stays beside them.
+  const isFlat = ranks.length === 1 && (id === PAGE || ranks.flat().some(({ nodes }) => nodes[0].peers !== undefined));
   const rows =
     isPartial &&
     ranks.flat().every(({ nodes }) => nodes[0].peers !== undefined) &&
     direction === 'TB' &&
     ranks.length === 1
       ? grids.flat().map((grid) => [grid])
-      : direction === 'TB' || ranks.length === 1
+      : direction === 'TB' || isFlat
         ? grids.flatMap((rank, at) =>
             wrap(
               rank,
@@ -121,7 +123,7 @@ function automaticGrid(
 function inColumns(ranks: readonly Grid[][], wrap: (items: readonly Grid[], isKept?: boolean) => Grid[][]): Grid[][] {
   const columns = ranks.map((rank) => joinGrids('column', rank));
   return wrap(columns, true).flatMap((row) =>
-    row.length === 1 ? wrap(ranks[columns.indexOf(row[0] ?? '')] ?? row) : [row],
+    row.length === 1 && columns.length > 1 ? wrap(ranks[columns.indexOf(row[0] ?? '')] ?? row) : [row],
   );
 }
 

@@ -1,6 +1,6 @@
 import { HTML_LABEL } from '#formats/dot/dotAst.ts';
 import { assign, isCluster, type DotEdge, type DotGraph, type DotSubgraph } from '#formats/dot/dotGraph.ts';
-import { labelLines, portTexts } from '#formats/dot/labelLines.ts';
+import { CELL_SEPARATOR, labelLines, portTexts } from '#formats/dot/labelLines.ts';
 import { isInvisible } from '../dotFacts.ts';
 import { classesOf } from '../ownClasses.ts';
 import { readLook, stylesOf } from './readLook.ts';
@@ -37,7 +37,7 @@ export function readSketch(graph: DotGraph): Sketch {
   return {
     name: graph.name,
     label: labelLines(graph.attributes, 'label', { name: graph.name, graph: graph.name }).join(' ').trim(),
-    direction: rankdir === 'LR' || rankdir === 'RL' ? 'LR' : 'TB',
+    direction: directionOf(graph),
     unkept: [
       ...unkeptOf(graph.attributes),
       ...(rankdir === 'RL' || rankdir === 'BT' ? [`rankdir=${rankdir}`] : []),
@@ -47,6 +47,10 @@ export function readSketch(graph: DotGraph): Sketch {
     nodes: [...nodes.values()],
     edges,
   };
+}
+
+function directionOf({ attributes }: DotGraph): Sketch['direction'] {
+  return /^(LR|RL)$/i.test(attributes['rankdir'] ?? '') ? 'LR' : 'TB';
 }
 
 /** The reader adds `fontname=Arial` to a graph that has no font. */
@@ -86,7 +90,7 @@ function readFrames(graph: DotGraph): Frames {
 function readNode(name: string, attributes: Attributes, parent: SketchFrame | undefined, graph: DotGraph): SketchNode {
   const shape = (attributes['shape'] ?? '').toLowerCase();
   const owner = { name, graph: graph.name };
-  const labeled = { ...owner, isRecord: shape.endsWith('record') };
+  const labeled = { ...owner, isRecord: shape.endsWith('record'), direction: directionOf(graph) };
   const label = labelLines({ label: '\\N', ...attributes }, 'label', labeled);
   // A point shows no label.
   const lines = [...(shape === 'point' ? [] : label), ...labelLines(attributes, 'xlabel', owner)];
@@ -117,13 +121,13 @@ function readEdge(source: DotEdge, [start, end]: readonly (SketchFrame | undefin
   };
 }
 
-/** An arrow ends at a whole box, so its label names the fields at which the edge ends. The first field is the name of the box. */
+/** An arrow ends at a whole box, so its label names the fields at which the edge ends. The first field stands for the box. */
 function withFields(edge: SketchEdge, nodes: ReadonlyMap<string, SketchNode>): SketchEdge {
   const { source, lines, unkept } = edge;
   const fields = (['tail', 'head'] as const).flatMap((end) => {
     const [node, attribute] = [nodes.get(source[end]), `${end}port`];
     const [port = ''] = (source.attributes[attribute] ?? '').split(':');
-    const [name, text] = [node?.lines.find(Boolean), node?.textAt(port)];
+    const [name, text] = [node?.lines.find(Boolean)?.split(CELL_SEPARATOR)[0], node?.textAt(port)];
     return text ? [{ attribute, line: text === name ? '' : `${name}: ${text}` }] : [];
   });
   return {

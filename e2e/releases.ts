@@ -6,6 +6,9 @@ const RELEASED = join(import.meta.dirname, '../tests/fixtures/released');
 /** The design from which each release's links and images were made. */
 export const LINKED_DESIGN = 'templates/glusterfs.quorate.json';
 
+/** The SVG exports that are not named after their design. */
+const DRAWN_FROM: Readonly<Record<string, string>> = { 'recovery-site.svg': 'drbd-recovery-site.quorate.json' };
+
 /** The files that one release wrote. */
 export interface Release {
   readonly name: string;
@@ -34,7 +37,7 @@ export const releases: readonly Release[] = readdirSync(RELEASED, { withFileType
       designs: files.filter((path) => path.endsWith('.quorate.json')).sort(),
       read,
       designIn: (path) => {
-        const design = path.replace('.svg', '.quorate.json');
+        const design = DRAWN_FROM[path] ?? path.replace('.svg', '.quorate.json');
         return read(files.includes(design) ? design : `templates/${design}`);
       },
     };

@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect } from 'vitest';
 import { contentOf, releasesWith, releasesWithExports } from '../../e2e/releases.ts';
 import { load } from '../../src/api/index.ts';
@@ -25,6 +27,7 @@ const GRAPHS = {
     },
     notes: [],
   },
+  'recovery-site.dot': { template: 'drbd-recovery-site', hidden: {}, notes: [] },
   'web-application.workbench.dot': {
     template: 'web-application',
     hidden: { disks: ['db1/Data Disk 1 data', 'db2/Data Disk 1 data'] },
@@ -34,6 +37,7 @@ const GRAPHS = {
 
 const WEB = 'templates/web-application.quorate.json';
 const POSTGRESQL = 'templates/postgresql-drbd.quorate.json';
+const RECOVERY = 'templates/drbd-recovery-site.quorate.json';
 
 /** Each JSON output, with the exit status and the arguments of its command. Standard input is a changed `POSTGRESQL`. */
 const OUTPUTS = {
@@ -42,10 +46,14 @@ const OUTPUTS = {
   'simulation.json': [0, 'simulate templates/drbd-two-sites.quorate.json --isolate North'],
   'improvement.json': [0, `improve ${POSTGRESQL} --max-downtime 20`],
   'plan.json': [0, `plan ${POSTGRESQL} -`],
+  'takeover.json': [0, `simulate ${RECOVERY} --fail Production --take-over charlie`],
 } as const;
 
 /** Where a release made a file of the same name with another command. */
-const OWN_OUTPUTS = { '60c77e96': { 'simulation.json': [0, `simulate ${WEB} --fail web2`] } };
+const OWN_OUTPUTS = {
+  '60c77e96': { 'simulation.json': [0, `simulate ${WEB} --fail web2`] },
+  b6015d82: { 'analysis.json': [0, `analyze ${RECOVERY}`] },
+};
 
 describe.each(releasesWithExports)(
   'the exports of release $name',
@@ -60,6 +68,7 @@ describe.each(releasesWithExports)(
         ...Object.keys({ ...GRAPHS, ...OUTPUTS }),
         'rule-ids.txt',
         'view-files.txt',
+        'bundle-files.txt',
       ];
       expect(files.filter((path) => !tested.includes(path))).toEqual(['README.md']);
     });
@@ -100,5 +109,14 @@ test.for(releasesWith('view-files.txt'))(
   async ({ read }, { folder, quorate }) => {
     expect(await quorate('render - --all-views --page md -o .', read(WEB))).toMatchObject({ status: 0 });
     expect(folder.list()).toEqual(read('view-files.txt').trim().split('\n'));
+  },
+);
+
+test.for(releasesWith('bundle-files.txt'))(
+  'the bundle of release $name keeps its paths',
+  async ({ read }, { folder, quorate }) => {
+    expect(await quorate('bundle - -o .', read(RECOVERY))).toMatchObject({ status: 0 });
+    const released = read('bundle-files.txt').trim().split('\n');
+    expect(released.filter((path) => !existsSync(join(folder.root, path)))).toEqual([]);
   },
 );

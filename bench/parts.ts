@@ -4,6 +4,7 @@ import { benchCommands } from './commands.ts';
 import { benchConfigImport } from './configImport.ts';
 import { benchEdits } from './edits.ts';
 import { benchGestures } from './gestures.ts';
+import { benchGraphviz } from './graphviz.ts';
 import { benchHeap } from './heap.ts';
 import { table, type Report } from './report.ts';
 import { benchResilience } from './resilience.ts';
@@ -20,6 +21,7 @@ const PROGRAM = resolve('dist/cli/quorate.js');
 /** The parts of a full run, which make up the page of results. */
 export const PAGE_PARTS: Readonly<Record<string, Part>> = {
   edits: benchEdits,
+  graphviz: benchGraphviz,
   release: () => Promise.resolve(benchAgainstRelease(PROGRAM)),
   start: reportStart,
 };

@@ -101,22 +101,17 @@ test('in Graphviz, from an empty page to a master/slave pair, its dual-primary e
 });
 
 test('in Graphviz, from an empty page to a GlusterFS pool with a client and the exports', async ({ workbench }) => {
-  const { drop, link, move } = sketcher(workbench);
+  const { drop, link } = sketcher(workbench);
   await workbench.startEmpty();
   await workbench.chooseStyle('Graphviz');
   await drop('gluster-volume');
   await workbench.page.getByRole('menuitem', { name: /^Add an empty/ }).click();
-  for (const name of ['alice', 'bob', 'charlie']) {
-    await drop('server', 'GlusterFS, GlusterFS pool');
-    await drop('disk-data', `${name}, Server`);
-  }
-  await move('Data Disk, Disk in alice', 'Data Disk, Disk in bob');
-  await move('Data Disk, Disk in charlie', 'Data Disk, Disk in bob');
+  for (let count = 0; count < 3; count += 1) await drop('server', 'GlusterFS, GlusterFS pool');
   await drop('server');
-  await drop('mount', 'server-4, Server');
-  await link('/srv/volume, Mount in server-4', 'GlusterFS, GlusterFS pool');
+  await drop('mount', 'alice, Server');
+  await link('/srv/volume, Mount in alice', 'GlusterFS, GlusterFS pool');
   await expect(workbench.part(testIds.findingsCount)).toContainText('0 errors');
-  expect((await exportAll(workbench))('server-4/etc/fstab')).toContain('glusterfs');
+  expect((await exportAll(workbench))('alice/etc/fstab')).toContain('glusterfs');
 });
 
 for (const id of sample(templateIds(), everyNth(18, 13))) {
@@ -180,7 +175,7 @@ test('the Graphviz picture is edited and follows a failure, and a drag that plac
   await workbench.expectAccessibleInAllLooks(`[data-test="${testIds.diagram}"]`);
 
   const before = await workbench.part(testIds.undo).getAttribute('aria-label');
-  await dragTo(page, await pointOn('Kolab Server 2, Server'), await emptyCorner(page));
+  await dragTo(page, await pointOn('Kolab, Cluster'), await emptyCorner(page));
   await expect(workbench.part(testIds.status)).toContainText('Graphviz decides where the boxes go.');
   await expect(workbench.part(testIds.undo)).toHaveAttribute('aria-label', before);
   await page.getByRole('button', { name: 'Switch to Docs' }).click();

@@ -33,6 +33,7 @@ test('the animation of the README @full', async ({ workbench, page }) => {
   const button = (name) => page.getByRole('button', { name, exact: true });
 
   await workbench.startEmpty();
+  await workbench.chooseStyle('Graphviz');
   await drop('cluster');
   await drop('server', 'Cluster 1, Cluster');
   await drop('disk-data', 'alice, Server');
@@ -42,7 +43,7 @@ test('the animation of the README @full', async ({ workbench, page }) => {
   await drag(box('Data Disk, Disk in alice'), 'Data Disk, Disk in bob');
   await drag(workbench.palette('service-web'), 'Data Disk, Disk in alice');
 
-  await click(workbench.drawn(/^DRBD \w+, protocol/));
+  await click(workbench.figure().getByText('One-Way Replication'));
   const mode = page.getByLabel('Mode', { exact: true });
   await moveTo(await restOf(mode));
   await mode.selectOption('dual-primary');
@@ -56,6 +57,11 @@ test('the animation of the README @full', async ({ workbench, page }) => {
   await click(button('Apply'));
   await expect(workbench.part(testIds.findingsCount)).toContainText('0 errors');
   await show(1);
+
+  await click(page.getByRole('tab', { name: 'DOT' }));
+  await show(2);
+  await click(workbench.style('Workbench').locator('..'));
+  await show(2);
 
   await click(page.getByRole('tab', { name: 'Simulation' }));
   await page.getByLabel('Element to fail').selectOption({ label: 'alice' });

@@ -9,14 +9,20 @@ test('the steps of docs/guide/first-design.md @fresh @core', async ({ workbench,
   const findingsCount = workbench.part(testIds.findingsCount);
 
   await test.step('1. Start from a template', async () => {
-    await workbench.startFrom('DRBD, single-primary');
+    await workbench.startAsNewUser('DRBD, single-primary');
+    await expect(workbench.style('Graphviz')).toBeChecked();
     await expect(findingsCount).toContainText('0 errors');
-    await workbench.showLayers();
-    await restOf(workbench.box(/^alice, Server/));
-    await screenshot(workbench, 'editor');
+    await workbench.openTab('DOT');
+    await workbench.clickCard(/^Master, active/);
+    await expect(workbench.part(testIds.dotText).locator('mark')).toContainText(['label=Master']);
+    await screenshot(workbench, 'graphviz');
   });
 
   await test.step('2. Enter your hostname', async () => {
+    await page.getByRole('button', { name: 'Close panel' }).click();
+    await workbench.chooseStyle('Workbench');
+    await workbench.showLayers();
+    await restOf(workbench.box(/^alice, Server/));
     await workbench.clickCard(/^alice, active/);
     await inspector.getByLabel('Hostname', { exact: true }).fill('mail1');
     await page.keyboard.press('Enter');
@@ -53,6 +59,7 @@ test('the steps of docs/guide/first-design.md @fresh @core', async ({ workbench,
   await test.step('5. Export', async () => {
     await workbench.part(testIds.failure).getByRole('button', { name: 'Reset' }).click();
     expect((await workbench.exportAs('SVG')).bytes.toString()).toContain('<svg');
+    expect((await workbench.exportAs('DOT')).bytes.toString()).toContain('digraph');
     await screenshot(workbench, 'export');
     expect((await workbench.exportAs('design file')).bytes.toString()).toContain('"hostName": "mail1"');
     await page.keyboard.press('Escape');

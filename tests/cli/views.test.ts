@@ -33,3 +33,14 @@ test('--all-views stays in its folder, touches no other file, and --check writes
     err: expect.stringContaining('refusing to replace the input file'),
   });
 });
+
+test('--graphviz draws the DOT as SVG or PNG, which can be opened again', async ({ folder, quorate }) => {
+  folder.write('design.json', template('nas'));
+  expect((await quorate('render design.json --graphviz')).out).toContain('font-family="Times,serif"');
+  expect(await quorate('render design.json --graphviz -o nas.png')).toMatchObject({ status: 0, err: '' });
+  expect((await quorate('render nas.png')).out).toBe((await quorate('render design.json')).out);
+  expect(await quorate('render design.json --graphviz --placed')).toMatchObject({
+    status: 2,
+    err: expect.stringContaining('--graphviz'),
+  });
+});

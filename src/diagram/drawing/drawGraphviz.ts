@@ -8,8 +8,9 @@ import { withWorstFindings } from '../model/placeFindings.ts';
 import type { DrawingStyle } from '../model/theme.ts';
 import { cardSubjects } from './cardSubjects.ts';
 import { docsSubjects } from './drawDocs.ts';
-import type { Drawing, DrawingItem, Shape, Subjects } from './drawing.ts';
-import { edgeName, type GraphvizObject, type GraphvizPicture } from './readGraphviz.ts';
+import type { Drawing, DrawingItem, Subjects } from './drawing.ts';
+import { pointsOf } from './pointsOf.ts';
+import type { GraphvizPicture } from './readGraphviz.ts';
 
 /** The DOT of a diagram, and what Graphviz made of it. */
 export interface GraphvizLayout {
@@ -17,13 +18,11 @@ export interface GraphvizLayout {
   readonly picture: GraphvizPicture;
 }
 
-/** Graphviz's default `pad`, in points. */
-const PAD = 4;
 /** The number of straight pieces that stand for one piece of a curve in hit tests. */
 const STEPS = 4;
 
 export function viewOfPicture({ width, height }: GraphvizPicture): Drawing['view'] {
-  return { x: -PAD, y: -PAD, width: width + 2 * PAD, height: height + 2 * PAD };
+  return { x: 0, y: 0, width, height };
 }
 
 /** What the statements of a diagram's DOT stand for. `findings` replace those of the diagram. */
@@ -35,14 +34,10 @@ export function subjectsOf(diagram: Diagram, style: DrawingStyle, findings?: Car
 /** Gives Graphviz's shapes to the elements that they stand for. It adds, moves and changes none. */
 export function drawGraphviz({ graph, picture }: GraphvizLayout, subjects: Subjects): DrawingItem[] {
   const [frames, boxes]: [DrawingItem[], DrawingItem[]] = [[], []];
-  const edges: (readonly [string | undefined, GraphvizObject | undefined])[] = [];
-  const uses = new Map<string, number>();
+  const edgeIds: (string | undefined)[] = [];
   const visit = (statement: DotStatement, parent: Pick<DrawingItem, 'parentKey'>): void => {
     if (statement.statement === 'edge') {
-      const name = edgeName(statement.tail, statement.head);
-      const at = uses.get(name) ?? 0;
-      uses.set(name, at + 1);
-      edges.push([statement.partId, picture.edges.get(name)?.[at]]);
+      edgeIds.push(statement.partId);
     } else if (statement.statement === 'node') {
       const [subject, drawn] = [subjects.boxes.get(statement.partId ?? ''), picture.nodes.get(statement.name)];
       if (subject && drawn) boxes.push(...withRows({ ...subject, ...drawn, ...parent }, statement, subjects));
@@ -57,12 +52,12 @@ export function drawGraphviz({ graph, picture }: GraphvizLayout, subjects: Subje
   };
   for (const statement of graph.statements) visit(statement, {});
   const places = new Map([...frames, ...boxes].map(({ key, frame }) => [key, frame]));
-  const arrows = edges.flatMap(([id = '', drawn]): DrawingItem[] => {
-    const line = subjects.lines.get(id);
-    if (!line || !drawn?.curve?.length) return [];
+  const arrows = edgeIds.flatMap((id = '', at): DrawingItem[] => {
+    const [line, shapes = []] = [subjects.lines.get(id), picture.edges.get(at + 1)];
+    if (!line || shapes[0]?.tag !== 'path') return [];
     const { ends, ...subject } = line;
-    const points = leadingFrom(places.get(ends.fromKey), places.get(ends.toKey), flatten(drawn.curve));
-    return [{ ...subject, shapes: drawn.shapes, connector: { ...ends, points } }];
+    const points = leadingFrom(places.get(ends.fromKey), places.get(ends.toKey), flatten(pointsOf(shapes[0])));
+    return [{ ...subject, shapes, connector: { ...ends, points } }];
   });
   const notes = {
     key: 'notes',
@@ -81,15 +76,10 @@ function withRows(box: DrawingItem, { cellIds }: DotNodeStatement, { rows }: Sub
   const starts = box.shapes.flatMap((shape, at) => (shape.tag === 'polygon' && shape.fill !== 'none' ? [at] : []));
   const items = starts.flatMap((start, at): DrawingItem[] => {
     const [subject, shapes] = [rows.get(cellIds[at] ?? ''), box.shapes.slice(start, starts[at + 1])];
-    return subject ? [{ ...subject, shapes, frame: boundsOf(shapes[0]), parentKey: box.key }] : [];
+    return subject ? [{ ...subject, shapes, frame: boundsAround(shapes.flatMap(pointsOf)), parentKey: box.key }] : [];
   });
   const taken = new Set(items.flatMap(({ shapes }) => shapes));
   return [{ ...box, shapes: box.shapes.filter((shape) => !taken.has(shape)) }, ...items];
-}
-
-function boundsOf(shape: Shape | undefined): Rect {
-  const pairs = shape?.tag === 'polygon' ? shape.points.split(' ') : [];
-  return boundsAround(pairs.map((pair) => pair.split(',').map(Number)).map(([x = 0, y = 0]): Point => [x, y]));
 }
 
 function flatten(curve: readonly Point[]): Point[] {

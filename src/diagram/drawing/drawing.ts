@@ -1,7 +1,7 @@
 import type { ElementId } from '#core/model/element.ts';
 import type { Point } from '../layout/layout.ts';
 
-/** The SVG presentation attributes of a shape. Colors are hex values or "none". */
+/** The SVG presentation attributes of a shape. Colors are hex values or "none", and in Graphviz's picture also names. */
 export interface Paint {
   readonly fill?: string;
   readonly stroke?: string;

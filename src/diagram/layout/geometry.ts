@@ -42,3 +42,13 @@ function pointOnPiece(points: readonly Point[], share: number): Point | undefine
   const nearer = points.slice(1).map((point, at) => interpolatePoint(points[at] ?? point, point, share));
   return pointOnPiece(nearer, share);
 }
+
+/** The numbers of an SVG attribute. */
+export function numbersIn(text = ''): number[] {
+  return text.match(/-?\d+(?:\.\d+)?/g)?.map(Number) ?? [];
+}
+
+/** The points of a polygon, or of a path whose commands all take pairs. */
+export function pointsIn(text: string | undefined): Point[] {
+  return numbersIn(text).flatMap((x, at, all): Point[] => (at % 2 === 0 ? [[x, all[at + 1] ?? 0]] : []));
+}

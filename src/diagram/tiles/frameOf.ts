@@ -1,5 +1,5 @@
 import type { DrawingItem } from '../drawing/drawing.ts';
-import { pointOnCurve } from '../layout/geometry.ts';
+import { pointOnCurve, pointsIn } from '../layout/geometry.ts';
 import type { Point, Rect } from '../layout/layout.ts';
 
 /** An item's rectangle in the diagram, in points: its frame or, for an arrow, a zero-size rectangle at the middle of its line. */
@@ -18,8 +18,5 @@ export function frameOf({
 /** The point at `share` of an arrow's line, measured in segments. Undefined if it has no line. */
 export function pointOnLine({ shapes }: DrawingItem, share: number): Point | undefined {
   const line = shapes.find((shape) => shape.tag === 'path');
-  if (line?.tag !== 'path') return undefined;
-  const numbers = line.d.match(/-?\d+(?:\.\d+)?/g)?.map(Number) ?? [];
-  const points = numbers.flatMap((x, at): Point[] => (at % 2 === 0 ? [[x, numbers[at + 1] ?? 0]] : []));
-  return pointOnCurve(points, share);
+  return line?.tag === 'path' ? pointOnCurve(pointsIn(line.d), share) : undefined;
 }

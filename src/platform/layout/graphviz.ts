@@ -78,7 +78,7 @@ export async function drawDot(dot: string): Promise<Result<GraphvizPicture, stri
       `The diagram is too large for Graphviz: it has ${edges} edges, and the limit is ${MAX_RANKED_EDGES}. Use the Workbench or Docs style, or show a selection.`,
     );
   }
-  return withGraphviz((graphviz) => readGraphviz(graphviz.layout(dot, 'json', 'dot')));
+  return withGraphviz((graphviz) => readGraphviz(graphviz.layout(dot, 'svg', 'dot')));
 }
 
 /** An instance that has failed is not reused. */

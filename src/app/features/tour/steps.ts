@@ -19,6 +19,12 @@ export const STEPS: readonly TourStep[] = [
     show: () => showEditingPane('diagram'),
   },
   {
+    title: 'Draw',
+    text: 'Graphviz draws the DOT that you export, after every edit. The DOT tab shows its source. To place the boxes yourself, choose Workbench or Docs above the diagram.',
+    mark: testIds.diagram,
+    show: () => showEditingPane('diagram'),
+  },
+  {
     title: 'Connect',
     text: 'To replicate a data disk, drag it onto a disk of another server, or press L. Invalid links are rejected with a reason. Right-click or press Shift+F10 for more actions.',
     mark: testIds.diagram,

@@ -1,7 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { at, expect, test } from './workbench.ts';
 
-const TITLES = ['Build', 'Connect', 'Edit', 'Check', 'Simulate', 'Generate'];
+const TITLES = ['Build', 'Draw', 'Connect', 'Edit', 'Check', 'Simulate', 'Generate'];
 
 test('a newcomer takes the tour by keyboard; it is offered once', async ({ workbench, page }) => {
   await page.getByRole('region', { name: 'Tour' }).getByRole('button', { name: 'Take the tour' }).focus();
@@ -10,6 +10,7 @@ test('a newcomer takes the tour by keyboard; it is offered once', async ({ workb
   for (const [step, title] of TITLES.entries()) {
     await expect(card.getByRole('heading')).toHaveText(title);
     await expect(card).toBeFocused();
+    await expect(workbench.style('Graphviz')).toBeChecked();
     if (step === 0) await workbench.expectAccessibleInAllLooks(at(testIds.tour));
     await card.getByRole('button', { name: step === TITLES.length - 1 ? 'Get started' : 'Next' }).focus();
     await page.keyboard.press('Enter');
@@ -32,7 +33,7 @@ test('the tour can be skipped at any stop, and taken again on the design that is
   await page.keyboard.press('Enter');
   const card = workbench.part(testIds.tour);
   await card.getByRole('button', { name: 'Next' }).click();
-  await expect(card.getByRole('heading')).toHaveText('Connect');
+  await expect(card.getByRole('heading')).toHaveText('Draw');
   await page.keyboard.press('Escape');
   await expect(card).toHaveCount(0);
   await expect(workbench.part(testIds.palette)).toBeFocused();

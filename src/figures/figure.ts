@@ -1,4 +1,3 @@
-import { lazyObject } from '#core/lazy.ts';
 import { describeScenario } from '#core/model/describeScenario.ts';
 import { shownTitle, type Design, type View } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
@@ -8,6 +7,7 @@ import { deletedNames, eventsIn, settingsOf, styleOf } from '#core/model/views.t
 import type { Finding } from '#core/rules/rule.ts';
 import { describeCaveat } from '#core/simulation/caveat.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
+import { patchDiagram } from '#diagram/model/patchDiagram.ts';
 import type { DrawingStyle } from '#diagram/model/theme.ts';
 import type { Engine } from '#engine/addRules.ts';
 import type { Analysis, EditorEngine } from '#engine/createEngine.ts';
@@ -78,7 +78,10 @@ export function figureOf(engine: FigureEngine, design: Design, view: View, optio
     view,
     style,
     graphviz,
-    diagram: withTexts(drawn, view.name === undefined ? drawn.title : `${shownTitle(design)}: ${view.name}`, notes),
+    diagram: patchDiagram(drawn, {
+      title: view.name === undefined ? drawn.title : `${shownTitle(design)}: ${view.name}`,
+      notes: [...notes.map((text) => ({ text })), ...drawn.notes],
+    }),
     healthy: events.length === 0 || graphviz ? undefined : draw(engine.analyze(design), false),
     scenario,
     scope: only === undefined ? 'whole' : isEmpty ? 'nothing' : 'part',
@@ -104,14 +107,4 @@ export function figureIn(
 ): Figure {
   const isSaved = isSameValue(events, eventsIn(design, view.scenario));
   return figureOf(engine, design, view, { ...options, events: isSaved ? undefined : events });
-}
-
-/** Sets the title and adds notes. The style that is not drawn is still not computed. */
-function withTexts(diagram: Diagram, title: string, notes: readonly string[]): Diagram {
-  const fields = Object.keys(diagram).map((key) => [key, () => diagram[key as keyof Diagram]]);
-  return lazyObject<Diagram>({
-    ...(Object.fromEntries(fields) as Parameters<typeof lazyObject<Diagram>>[0]),
-    title: () => title,
-    notes: () => [...notes.map((text) => ({ text })), ...diagram.notes],
-  });
 }

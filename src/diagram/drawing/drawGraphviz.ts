@@ -4,6 +4,7 @@ import type { Point, Rect } from '../layout/layout.ts';
 import { boundsAround, centerOf } from '../layout/rects.ts';
 import type { CardDiagram } from '../model/cardDiagram.ts';
 import type { Diagram } from '../model/diagram.ts';
+import { patchDiagram } from '../model/patchDiagram.ts';
 import { withWorstFindings } from '../model/placeFindings.ts';
 import type { DrawingStyle } from '../model/theme.ts';
 import { cardSubjects } from './cardSubjects.ts';
@@ -28,7 +29,9 @@ export function viewOfPicture({ width, height }: GraphvizPicture): Drawing['view
 /** What the statements of a diagram's DOT stand for. `findings` replace those of the diagram. */
 export function subjectsOf(diagram: Diagram, style: DrawingStyle, findings?: CardDiagram['findings']): Subjects {
   if (style === 'workbench') return cardSubjects(diagram.cards, findings ?? diagram.cards.findings);
-  return docsSubjects(findings ? { ...diagram, status: withWorstFindings(diagram.status, findings) } : diagram);
+  return docsSubjects(
+    findings ? patchDiagram(diagram, { status: withWorstFindings(diagram.status, findings) }) : diagram,
+  );
 }
 
 /** Gives Graphviz's shapes to the elements that they stand for. It adds, moves and changes none. */

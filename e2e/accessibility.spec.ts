@@ -50,6 +50,7 @@ test('the editor is accessible on a narrow screen', async ({ workbench, page }) 
 
 test('the narrow layout, as at 400% zoom, works by keyboard alone', async ({ workbench, page }) => {
   await page.setViewportSize({ width: 360, height: 500 });
+  await workbench.preferWorkbench();
   await workbench
     .part(testIds.start)
     .getByRole('button', { name: /^DRBD, cross-link/ })

@@ -11,6 +11,7 @@ const reach = (place: Locator) => (isFull ? tabTo(place) : place.first().focus()
 
 /** Starts from a card of the start page. */
 async function start(workbench: Workbench, title: string): Promise<void> {
+  await workbench.preferWorkbench();
   await reach(workbench.part(testIds.start).getByRole('button', { name: new RegExp(`^${title}`) }));
   await workbench.page.keyboard.press('Enter');
   await expect(workbench.figure()).toBeVisible();

@@ -12,8 +12,11 @@ test('the tour works by taps, and opens each pane that a phone shows separately'
   const card = workbench.part(testIds.tour);
   await expect(card.getByRole('heading')).toHaveText('Build');
   await expect(workbench.part(testIds.palette)).toBeInViewport();
-  await card.getByRole('button', { name: 'Next' }).tap();
-  await expect(workbench.part(testIds.diagram)).toBeInViewport();
+  for (const title of ['Draw', 'Connect']) {
+    await card.getByRole('button', { name: 'Next' }).tap();
+    await expect(card.getByRole('heading')).toHaveText(title);
+    await expect(workbench.part(testIds.diagram)).toBeInViewport();
+  }
   await card.getByRole('button', { name: 'Next' }).tap();
   await expect(workbench.part(testIds.inspector)).toBeInViewport();
   await expectToFit(workbench);

@@ -1,15 +1,16 @@
 import type { Design } from '#core/model/design.ts';
+import type { StyleId } from '#core/model/views.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
 import { blankAppDesign, withAppDefaults } from '../state/appDefaults.ts';
-import { replaceInChosenStyle } from '../state/diagramStyle.ts';
+import { chosenStyle, replaceInChosenStyle } from '../state/diagramStyle.ts';
 import { loadEditor } from '../state/editorLoader.ts';
 import { loadEngine } from '../state/loadEngine.ts';
 import { startEmpty } from '../state/shellState.ts';
 import { currentDesign, notify, replaceDesign } from '../state/store.ts';
 
-/** Replaces the design by a template, as one undo step. */
+/** Replaces the design by a template, as one undo step. A new user sees it in Graphviz, as the Kolab documentation shows it. */
 export async function startFromTemplate(templateId: string): Promise<void> {
-  await startFrom((engine) => Promise.resolve(engine.fromTemplate(templateId)), replaceInChosenStyle);
+  await startFrom((engine) => Promise.resolve(engine.fromTemplate(templateId)), 'graphviz docs');
 }
 
 /** Replaces the design with a gallery example, as one undo step. */
@@ -29,18 +30,17 @@ export function startNew(): void {
 
 /** Starts an empty design. The open design stays saved in the browser. */
 export function startOver(): void {
-  if (Object.keys(currentDesign().elements).length > 0) replaceDesign('New design', blankAppDesign());
+  const { elements, view } = currentDesign();
+  if (Object.keys(elements).length > 0 || chosenStyle().graphviz !== (view.graphviz === true))
+    replaceInChosenStyle('New design', blankAppDesign());
   startEmpty(true);
 }
 
-async function startFrom(
-  make: (engine: EditorEngine) => Promise<Design | undefined>,
-  replace = replaceDesign,
-): Promise<void> {
+async function startFrom(make: (engine: EditorEngine) => Promise<Design | undefined>, style?: StyleId): Promise<void> {
   try {
     const [{ engine }] = await Promise.all([loadEngine(), loadEditor()]);
     const design = await make(engine);
-    if (design) replace(`Start from ${design.title}`, withAppDefaults(design));
+    if (design) replaceInChosenStyle(`Start from ${design.title}`, withAppDefaults(design), style);
   } catch {
     notify('The editor could not be loaded. Check your connection and try again.', 'bad');
   }

@@ -48,11 +48,17 @@ export function setDiagramStyle(id: StyleId): void {
   savePreference(KEY, id);
 }
 
-/** Opens a basic template in the style that the user chose last, or else in Graphviz, as the Kolab documentation shows it. */
-export function replaceInChosenStyle(label: string, design: Design): void {
-  const chosen = styleWithId(readPreference(KEY, Object.keys(STYLE_NAMES) as StyleId[], 'graphviz docs'));
+/** Opens a new design in the style that the user chose last. `otherwise` applies until there is such a choice. */
+export function replaceInChosenStyle(label: string, design: Design, otherwise?: StyleId): void {
+  const chosen = chosenStyle(otherwise);
+  // Several views have their own styles.
+  if (design.views) return replaceDesign(label, design);
   replaceDesign(label, chosen.graphviz ? patchView(design, chosen) : design);
   useDiagramStyle.setState(chosen);
+}
+
+export function chosenStyle(otherwise: StyleId = 'workbench'): Omit<DiagramChoices, 'hasLegend'> {
+  return styleWithId(readPreference(KEY, Object.keys(STYLE_NAMES) as StyleId[], otherwise));
 }
 
 export const GRAPHVIZ_PLACES = 'Graphviz decides where the boxes go.';

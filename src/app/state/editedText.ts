@@ -7,8 +7,10 @@ import { parseSize, printSize } from '#core/model/size.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { succeed } from '#core/result.ts';
 import { engine } from '#engine/editorEngine.ts';
+import { useDiagramStyle } from './diagramStyle.ts';
 import { endRenaming, useElementUi, type Renaming } from './elementUi.ts';
-import { commit, currentDesign, notify, useEditor } from './store.ts';
+import { patchShownView, shownView } from './shownView.ts';
+import { applyVerdict, commit, currentDesign, notify, useEditor } from './store.ts';
 import { validateName } from './validateName.ts';
 
 /** A text that is edited in place. */
@@ -40,11 +42,26 @@ export function editedText(element: ElementBase, renaming: Renaming | undefined)
         endRenaming(element.id, name);
         // Some rows show no name, so the change would go unseen.
         const { history, notice } = useEditor.getState();
-        if (renaming?.shown?.includes(element.name) === false && history !== before.history && notice === before.notice)
-          notify(`Renamed ${element.name} to ${name}.`);
+        if (history === before.history) return;
+        const said = notice && notice !== before.notice ? notice.text : `Renamed ${element.name} to ${name}.`;
+        if (isTitledByRole(element)) notify(`${said} The diagram shows roles instead of names.`, 'good', SHOW_NAMES);
+        else if (renaming?.shown?.includes(element.name) === false && notice === before.notice) notify(said);
       },
     }
   );
+}
+
+const SHOW_NAMES = {
+  label: 'Show names',
+  run: (): void =>
+    void applyVerdict(allow('Label servers with names', (design) => patchShownView(design, { titles: 'names' }))),
+};
+
+/** True if the diagram calls a server Master or Slave. */
+function isTitledByRole({ id }: ElementBase): boolean {
+  const view = shownView(currentDesign());
+  if (view.titles !== 'roles' || useDiagramStyle.getState().style !== 'docs') return false;
+  return engine.draw(engine.analyze(currentDesign()), [], view).status.get(id)?.roleTitle !== undefined;
 }
 
 function fieldText(element: ElementBase, shown: string): EditedText | undefined {

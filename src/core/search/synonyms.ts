@@ -26,6 +26,15 @@ const SYNONYMS: readonly Synonyms[] = [
   // The Kolab documentation abbreviates GlusterFS like this. GFS2 is another filesystem, and matches as typed.
   { terms: ['gfs'], alsoFinds: ['glusterfs'] },
   { terms: ['graphviz', 'dot'] },
+  { terms: ['drive', 'ssd', 'hdd', 'nvme'], alsoFinds: ['disk'] },
+  { terms: ['mirror'], alsoFinds: ['drbd resource', 'replica'] },
+  { terms: ['witness'], alsoFinds: ['quorum device', 'tiebreaker', 'arbiter'] },
+  { terms: ['datacenter', 'datacentre'], alsoFinds: ['site'] },
+  { terms: ['mysql', 'mariadb'], alsoFinds: ['database'] },
+  { terms: ['ups', 'pdu'], alsoFinds: ['power feed'] },
+  { terms: ['jbod'], alsoFinds: ['enclosure'] },
+  { terms: ['picture', 'figure', 'image'], alsoFinds: ['diagram'] },
+  { terms: ['kill', 'crash'], alsoFinds: ['failure'] },
 ];
 
 const PATTERNS: ReadonlyMap<string, RegExp> = new Map(

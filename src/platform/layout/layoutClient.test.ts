@@ -135,3 +135,14 @@ test('a late answer to a stopped request is not taken for that of a new one', as
   asked?.answer(succeed([[2]]));
   expect(await newest).toEqual(succeed(new Map([['new', [[2]]]])));
 });
+
+test('the time limit of the first layout starts when Graphviz has loaded', async () => {
+  const settled = vi.fn();
+  void client.draw('hang').then(settled);
+  await vi.advanceTimersByTimeAsync(4 * LAYOUT_TIMEOUT_MS);
+  worker(0).onmessage?.({ data: { serial: 1, progress: 'started' } });
+  await vi.advanceTimersByTimeAsync(LAYOUT_TIMEOUT_MS - 1);
+  expect(settled).not.toHaveBeenCalled();
+  await vi.advanceTimersByTimeAsync(1);
+  expect(settled).toHaveBeenCalledWith(fail('Diagram layout timed out.'));
+});

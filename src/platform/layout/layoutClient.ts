@@ -11,6 +11,9 @@ import { cacheEntryOf } from '#diagram/layout/layOutGraph.ts';
 /** The time limit for a layout, in milliseconds. Past it, the worker is replaced. */
 export const LAYOUT_TIMEOUT_MS = 5000;
 
+/** The time limit for downloading and compiling Graphviz, which is not counted as part of the first layout. */
+const START_TIMEOUT_MS = 60_000;
+
 /** After this many milliseconds a layout may be hanging, so a spare worker is started. */
 const SLOW_LAYOUT = 200;
 
@@ -19,7 +22,7 @@ const MAX_RANKINGS = 2_000;
 /** The latest pictures are kept up to this total length of their DOT, because the browser prints without waiting for a worker. */
 const MAX_DRAWN_LENGTH = 500_000;
 
-export type LayoutPort = WorkerPort<LayoutRequest, LayoutResponse>;
+export type LayoutPort = WorkerPort<LayoutRequest, LayoutResponse, 'started'>;
 
 /** Requests layouts from a worker. Only the latest request is answered, results are cached, and a hung worker is replaced. */
 export interface LayoutClient {
@@ -50,6 +53,7 @@ export function createLayoutClient(spawn: () => LayoutPort, stored?: () => Ranki
   const pool = createWorkerPool(spawn, { spareAfter: SLOW_LAYOUT });
   const queue = createLatestQueue(pool, {
     longest: LAYOUT_TIMEOUT_MS,
+    longestStart: START_TIMEOUT_MS,
     tooLong: 'Diagram layout timed out.',
     crashed: 'The layout engine crashed.',
   });

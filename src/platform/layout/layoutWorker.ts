@@ -7,9 +7,14 @@ import { readDot } from './readDot.ts';
 import { layOutGraph } from '#diagram/layout/layOutGraph.ts';
 
 // Warm up Graphviz. Its functions are compiled on first use, so the first layout is many times slower than later ones.
-void drawDot('digraph{subgraph cluster_a{label=a;0;1}subgraph cluster_b{label=b;2}0->1;0->2[label=c]}');
+const warm = drawDot('digraph{subgraph cluster_a{label=a;0;1}subgraph cluster_b{label=b;2}0->1;0->2[label=c]}');
 
-serveRequests<LayoutRequest, LayoutResponse>((question, reply) => void answer(question).then(reply.answer));
+serveRequests<LayoutRequest, LayoutResponse, 'started'>((question, reply) => {
+  void warm.then(async () => {
+    reply.progress('started');
+    reply.answer(await answer(question));
+  });
+});
 
 async function answer(question: LayoutRequest): Promise<LayoutResponse> {
   if (question.ask === 'read') return { ask: 'read', graph: await readDot(question.dot) };

@@ -24,6 +24,8 @@ export interface LatestQueue<Question, Answer, Progress = never> {
 /** The timeout in milliseconds, and the error messages for a timeout and a crash. */
 export interface QueueLimits {
   readonly longest: number;
+  /** Replaces `longest` until a worker first replies, because its code may still be downloading. Such a worker reports progress when it starts. */
+  readonly longestStart?: number;
   readonly tooLong: string;
   readonly crashed: string;
 }
@@ -38,9 +40,10 @@ interface Pending<Question, Answer, Progress> {
 /** Creates a queue in front of a worker pool. A request that times out gets its worker replaced. */
 export function createLatestQueue<Question, Answer, Progress = never>(
   pool: WorkerPool<Question, Answer, Progress>,
-  { longest, tooLong, crashed }: QueueLimits,
+  { longest, longestStart = longest, tooLong, crashed }: QueueLimits,
 ): LatestQueue<Question, Answer, Progress> {
   let serial = 0;
+  let hasStarted = longestStart === longest;
   let running: { readonly pending: Pending<Question, Answer, Progress>; readonly startedAt: number } | undefined;
   let waiting: readonly Pending<Question, Answer, Progress>[] = [];
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -57,10 +60,18 @@ export function createLatestQueue<Question, Answer, Progress = never>(
   };
   const start = (pending: Pending<Question, Answer, Progress>): void => {
     running = { pending, startedAt: Date.now() };
-    timer = setTimeout(() => finish({ problem: tooLong }), longest);
+    const startClock = (): void => {
+      clearTimeout(timer);
+      timer = setTimeout(() => finish({ problem: tooLong }), hasStarted ? longest : longestStart);
+    };
+    startClock();
     pool.ask(pending.asked, {
       onReply: (reply) => {
         if (running?.pending !== pending || reply.serial !== pending.asked.serial) return;
+        if (!hasStarted) {
+          hasStarted = true;
+          startClock();
+        }
         if ('answer' in reply) finish({ answer: reply.answer });
         else pending.report(reply.progress);
       },

@@ -1,8 +1,9 @@
 import type { Design } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { IMPORTED_LABEL } from '#platform/persistence/versions.ts';
+import { replaceInChosenStyle } from '../../state/diagramStyle.ts';
 import { saveNow } from '../../state/saving.ts';
-import { notify, replaceDesign, useEditor } from '../../state/store.ts';
+import { currentDesign, notify, useEditor } from '../../state/store.ts';
 import { saveVersion } from '../../state/versions.ts';
 import { Button } from '../../ui/Button.tsx';
 
@@ -21,8 +22,8 @@ export function ReplaceButton({
       look="accent"
       onClick={() => {
         onClose();
-        const imported = design();
-        replaceDesign(`Import ${source}`, imported);
+        replaceInChosenStyle(`Import ${source}`, design());
+        const imported = currentDesign();
         if (imported.imported) saveAsImported(imported);
         notify(`Imported ${source}.`);
       }}

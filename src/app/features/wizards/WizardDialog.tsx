@@ -6,7 +6,8 @@ import { wizards } from '#templates/wizards/index.ts';
 import { wizardVerdict, type WizardRequest } from '#templates/wizards/wizard.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { blankAppDesign } from '../../state/appDefaults.ts';
-import { applyVerdict, currentDesign, notify, replaceDesign, select, useEditor } from '../../state/store.ts';
+import { applyVerdict, currentDesign, notify, select, useEditor } from '../../state/store.ts';
+import { replaceInChosenStyle } from '../../state/diagramStyle.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { testIds } from '../../ui/testIds.ts';
@@ -103,7 +104,7 @@ function WizardPreview({ preview }: { readonly preview: Preview }) {
 function createWithWizard(request: WizardRequest): boolean {
   const blank = blankAppDesign(request.wizard.title);
   const verdict = wizardVerdict(engine, blank, request);
-  if (verdict.ok) replaceDesign(`Create ${request.wizard.title}`, verdict.edit(blank, newId));
+  if (verdict.ok) replaceInChosenStyle(`Create ${request.wizard.title}`, verdict.edit(blank, newId));
   else notify(verdict.why, 'bad');
   return verdict.ok;
 }

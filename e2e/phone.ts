@@ -13,8 +13,9 @@ export async function show({ page }: Workbench, part: 'Diagram' | 'Details'): Pr
     .tap();
 }
 
-/** Starts from one of the cards of the empty page by a tap. */
+/** Starts from one of the cards of the empty page by a tap, in the Workbench style. */
 export async function startFrom(workbench: Workbench, title: string): Promise<void> {
+  await workbench.preferWorkbench();
   await workbench
     .part(testIds.start)
     .getByRole('button', { name: new RegExp(`^${title}`) })

@@ -100,8 +100,11 @@ function inferBoxes(graph: BoxGraph, problems: ImportProblem[]): ReadonlyMap<Box
   assign((box) => arrows(box, true).some(({ edge }) => edge.label === 'fences') && 'fence');
   assign((box) => arrows(box, true).some(({ edge }) => edge.label === 'votes') && 'quorum');
   assign((box) => isIpAddress(box.name) && 'address');
-  // A path leads from a server through a switch and a controller to a LUN in the same array.
   const isSibling = (box: Box, { other }: Touch): boolean => isFramed(box) && other?.around[0] === box.around[0];
+  const isBesideItsAddress = (box: Box): boolean =>
+    arrows(box, false).some((touch) => hasRole(touch.other, 'address') && isSibling(box, touch));
+  assign((box) => isBesideItsAddress(box) && 'service');
+  // A path leads from a server through a switch and a controller to a LUN in the same array.
   assign((box) => lines(box).length > 0 && lines(box).every((line) => !line.isStart && isSibling(box, line)) && 'lun');
   assign((box) => lines(box).some(({ isStart, other }) => isStart && hasRole(other, 'lun')) && 'controller');
   assign((box) => lines(box).some(({ isStart, other }) => isStart && hasRole(other, 'controller')) && 'switch');
@@ -128,6 +131,7 @@ function inferBoxes(graph: BoxGraph, problems: ImportProblem[]): ReadonlyMap<Box
       other !== undefined &&
       isFramed(other) &&
       !hasRole(other, 'address') &&
+      !isBesideItsAddress(other) &&
       !other.around.some((frame) => frame === box.around[0]);
     const isNested = (touch: Touch): boolean => box.around[1] !== undefined && box.around[1] === touch.other?.around[0];
     const isNamedSo = /^Export( \d+)?$/.test(box.node.name);
@@ -166,6 +170,7 @@ function inferFrames(
       contents.get(frame)?.some(([, role]) => wanted.includes(role)) === true;
     const isIn = (role: PartRole): boolean => around.some((outer) => roles.get(outer) === role);
     const infer = (): PartRole | undefined => {
+      if (holds('address') && parents.has(frame)) return 'cluster';
       if (holds('lun', 'controller')) return 'array';
       if (holds('export') || isIn('server')) return 'filer';
       if (holds('disk', 'mount', 'service', 'quorum') || !parents.has(frame)) return 'server';

@@ -12,8 +12,11 @@ type BoxStyle = 'docs' | 'old-docs' | 'old-workbench';
 
 /** Reads a Quorate DOT file in which each machine is a subgraph and each of its components is a node. */
 export function readBoxes(source: DotGraph, style: BoxStyle): DrawnTopology {
-  const direction = /^(LR|RL)$/i.test(source.attributes['rankdir'] ?? '') ? 'LR' : 'TB';
-  const graph = style === 'old-workbench' && direction === 'LR' ? inDrawnOrder(source) : source;
+  const { rankdir = '', direction: stated, newrank } = source.attributes;
+  const isSideways = /^(LR|RL)$/i.test(rankdir);
+  const direction = isSideways || stated === 'LR' ? 'LR' : 'TB';
+  const isBottomUp = isSideways && (style === 'old-workbench' || newrank === 'true');
+  const graph = isBottomUp ? inDrawnOrder(source, style) : source;
   const nesting = nestingOf(graph);
   const edges = visibleEdges(graph).map((edge) => ({ ...edge, label: textOf(edge.label, '', graph.name) }));
   const boxes = graph.nodes
@@ -39,9 +42,9 @@ export function readBoxes(source: DotGraph, style: BoxStyle): DrawnTopology {
   );
   const partAt = ({ node, border }: EdgeEnd, edge: VisibleEdge): DrawnPart | undefined => {
     const frame = frames.get(border);
-    // An arrow to a volume stops at the border of the pool. In the docs style, its node is one of the volume's bricks.
+    // An arrow to a volume stops at the border of the pool. In the docs style, it names one of the volume's bricks or ends at it.
     const isBrick = frame?.role === 'pool' && edge.heads === 'forward' && style !== 'old-workbench';
-    return isBrick ? nodes.get(node) : (frame ?? nodes.get(node));
+    return isBrick ? nodes.get(edge.source.attributes['brick'] || node) : (frame ?? nodes.get(node));
   };
   const links = edges.flatMap((edge): DrawnLink[] => {
     const [from, to] = [partAt(edge.from, edge), partAt(edge.to, edge)];
@@ -65,10 +68,11 @@ export function readBoxes(source: DotGraph, style: BoxStyle): DrawnTopology {
   };
 }
 
-/** In left-to-right graphs, the old workbench style lists the contents of a subgraph from the bottom up. */
-function inDrawnOrder(graph: DotGraph): DotGraph {
+/** Left-to-right graphs list the subgraphs of a subgraph from the bottom up, and the old workbench style also its nodes. */
+function inDrawnOrder(graph: DotGraph, style: BoxStyle): DotGraph {
   const turn = (one: DotSubgraph): DotSubgraph => ({ ...one, subgraphs: one.subgraphs.map(turn).reverse() });
-  return { ...graph, nodes: graph.nodes.toReversed(), subgraphs: graph.subgraphs.map(turn) };
+  const nodes = style === 'old-workbench' ? graph.nodes.toReversed() : graph.nodes;
+  return { ...graph, nodes, subgraphs: graph.subgraphs.map(turn) };
 }
 
 function readLabel(node: DotNode, graph: DotGraph, style: BoxStyle): Pick<Box, 'name' | 'details'> {

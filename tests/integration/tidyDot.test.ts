@@ -1,46 +1,27 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import type { Design } from '../../src/core/model/design.ts';
+import { printDiagramDot } from '../../src/diagram/dot/printDiagramDot.ts';
 import { loadGraphviz } from '../../src/platform/layout/graphviz.ts';
 import { templateNamed, TEMPLATES } from '../diagrams/drawingOf.ts';
+import {
+  aspectOf,
+  collisionsOf,
+  disorderOf,
+  PICTURES,
+  pointsOf,
+  type Graph,
+  type Operation,
+  type Point,
+} from '../diagrams/graphvizGeometry.ts';
 import { exportDot, hiding } from '../diagrams/importedDot.ts';
 import { threeReplicaDesign } from '../support/drbdVariants.ts';
 
-type Point = readonly [number, number];
 type Segment = readonly [Point, Point];
-
-interface Operation {
-  readonly op: string;
-  readonly points?: readonly Point[];
-  readonly pt?: Point;
-  readonly width?: number;
-  readonly align?: string;
-  readonly text?: string;
-}
-
-interface Graph {
-  readonly objects: readonly { readonly class?: string }[];
-  readonly edges?: readonly {
-    readonly tail: number;
-    readonly head: number;
-    readonly tailport?: string;
-    readonly _draw_?: readonly Operation[];
-    readonly _ldraw_?: readonly Operation[];
-    readonly _tldraw_?: readonly Operation[];
-  }[];
-}
 
 /** A Bézier curve as short straight pieces. */
 function segmentsOf(curve: readonly Point[]): Segment[] {
-  const points = curve.slice(0, 1);
-  for (let at = 0; at + 3 < curve.length; at += 3) {
-    for (let step = 1; step <= 8; step += 1) {
-      const t = step / 8;
-      const weights = [(1 - t) ** 3, 3 * t * (1 - t) ** 2, 3 * t * t * (1 - t), t ** 3];
-      const along = (axis: 0 | 1): number => weights.reduce((sum, weight, n) => sum + weight * curve[at + n]![axis], 0);
-      points.push([along(0), along(1)]);
-    }
-  }
+  const points = pointsOf(curve, 8);
   return points.slice(1).map((point, at) => [points[at]!, point]);
 }
 
@@ -65,7 +46,7 @@ function diagonalsOf({ pt: [x, y] = [0, 0], width = 0, align }: Operation): Segm
   ];
 }
 
-function defectsOf({ objects, edges = [] }: Graph): string[] {
+function defectsOf({ objects = [], edges = [] }: Graph): string[] {
   const lines = edges.map((edge) => ({
     name: `${edge.tail} -> ${edge.head} ${edge.tailport ?? ''}`,
     segments: segmentsOf(edge._draw_?.find(({ op }) => op === 'b')?.points ?? []),
@@ -111,3 +92,15 @@ describe.each<[string, (dot: string) => Promise<string> | string]>([
     },
   );
 });
+
+test.each(PICTURES)(
+  'the installed dot draws %s in the docs style in order and without collisions',
+  (_name, diagramOf) => {
+    const diagram = diagramOf();
+    const input = printDiagramDot(diagram, { style: 'docs', theme: 'light' });
+    const { stdout, stderr } = spawnSync('dot', ['-Tjson'], { input, encoding: 'utf8', timeout: 60_000 });
+    const graph = JSON.parse(stdout) as Graph;
+    expect([stderr, ...disorderOf(diagram, graph), ...collisionsOf(graph)]).toEqual(['']);
+    expect(aspectOf(graph)).toBeLessThan(3.5);
+  },
+);

@@ -12,6 +12,7 @@ import { cardTone, frameTone, lineLook } from '../model/looks.ts';
 import { paletteOf, rowTone, seriesColor, type DrawingTheme, type Palette } from '../model/theme.ts';
 import { EDGE_FONT_SIZE, lineAttributes, placeLines, portName, withPortsBelow } from './blockLines.ts';
 import { chainNetworks, networkText } from './chainNetworks.ts';
+import { labelText } from './labelText.ts';
 import { SPLINES } from './writeDot.ts';
 
 /**
@@ -41,6 +42,9 @@ interface Writer {
   readonly hasSketch: boolean;
   /** The length that one unit of `minlen` gives an edge within a rank, in points. */
   readonly step: number;
+  /** The frames that a line crosses at their top, and at their bottom. */
+  readonly entered?: ReadonlySet<string>;
+  readonly left?: ReadonlySet<string>;
 }
 
 /**
@@ -104,7 +108,22 @@ function writePart({ blocks: arranged, edges }: Arrangement, writer: Writer): Do
   );
   const blocksAt = (id: string): Block[] =>
     (byId.get(id) ?? []).map(({ block }) => block).sort((a, b) => a.rank - b.rank);
-  return [...writeRegions(blocks, 0, writer), ...edges.map((edge) => writeEdge(edge, blocksAt, writer))];
+  // The frames that a line crosses on its way from one end to the other.
+  const crossed = (end: EdgeEnd, other: EdgeEnd): string[] => {
+    const around = ({ blockId }: EdgeEnd): string[] =>
+      blocksAt(blockId)
+        .slice(0, 1)
+        .flatMap(({ regions, spans }) => [...regions, ...spans].map(({ id }) => id));
+    const own = around(end);
+    const border = own.includes(end.blockId) ? own.indexOf(end.blockId) : blocksAt(end.blockId)[0]?.regions.length;
+    return own.slice(0, end.cardId === undefined ? border : undefined).filter((id) => !around(other).includes(id));
+  };
+  const entered = new Set(edges.flatMap(({ upper, lower }) => crossed(lower, upper)));
+  const left = new Set(edges.flatMap(({ upper, lower }) => crossed(upper, lower)));
+  return [
+    ...writeRegions(blocks, 0, { ...writer, entered, left }),
+    ...edges.map((edge) => writeEdge(edge, blocksAt, writer)),
+  ];
 }
 
 /** Writes blocks inside nested Graphviz clusters, one for each region from the given depth on. */
@@ -187,11 +206,13 @@ function frameStyle(span: Outline, writer: Writer): DotStatement[] {
   const { palette, isOutlined } = writer;
   const { frame } = span;
   const tone = frameTone(frame, palette);
+  const isEntered = writer.entered?.has(span.id) === true;
   const isSite = frame?.role === 'site';
   return assignments({
     label: dotText(singleLine(spanTitle(span))),
-    labeljust: 'l',
-    labelloc: 't',
+    // Graphviz routes lines through titles. Most lines leave from the first card.
+    labeljust: isEntered && writer.left?.has(span.id) === true ? 'r' : 'l',
+    labelloc: isEntered ? 'b' : 't',
     style: ['rounded', ...(isSite ? ['dashed'] : []), ...(isOutlined ? [] : ['filled'])].join(','),
     color: frame?.role === 'plain' ? authorsColor(frame.tint, tone.line, writer) : tone.line,
     // A cluster would otherwise inherit the class of the region around it.
@@ -232,7 +253,7 @@ function writeBox(card: Card, writer: Writer): DotStatement {
     style: 'rounded,filled',
     color: authorsColor(card.tint, line, writer),
     fillcolor: fill,
-    label: dotText(lines.join('\n')),
+    label: labelText(lines.join('\n')),
   };
   return { statement: 'node', name: card.elementId, attributes: Object.entries(attributes), partId: card.elementId };
 }

@@ -1,5 +1,4 @@
 import type { DotAst, DotAttributes } from '#formats/dot/dotAst.ts';
-import { dotText } from '#formats/dot/dotText.ts';
 import type { Diagram, DiagramStatus, DrawnBox, DrawnGroup } from '../model/diagram.ts';
 import { dottedArrowsOf } from '../model/findInterrupted.ts';
 import { isSketchArrow } from '../model/isSketchArrow.ts';
@@ -7,6 +6,7 @@ import { positionOf, splitDiagram } from '../model/splitDiagram.ts';
 import { titleOf } from '../model/titleOf.ts';
 import { sketchArrowDot, sketchBoxDot, sketchFrameDot } from './docsSketchDot.ts';
 import type { DotStyle } from './dotStyle.ts';
+import { labelText } from './labelText.ts';
 import { writeDot } from './writeDot.ts';
 
 /** The color names of the Kolab diagrams: green can be read and written, red cannot be reached. */
@@ -18,10 +18,11 @@ const docsDotStyle: DotStyle = {
     ['class', group.shape],
     ...new Map([
       ...(hasSketchFrames(diagram) ? sketchFrameDot(group) : []),
+      ...(isInMarkedFrame(group, diagram) ? [...sketchFrameDot(group), ['penwidth', '1'] as const] : []),
       ...docsFrame(group, diagram),
       ...troubledFrame(diagram.status.get(group.elementId)),
     ]),
-    ['label', dotText(titleOf(group, diagram))],
+    ['label', labelText(titleOf(group, diagram))],
   ],
   boxesOf: (boxes, { status }) =>
     boxes.length > 0 && boxes.every((box) => status.get(box.elementId)?.fillInDocs) ? [['style', 'filled']] : [],
@@ -29,13 +30,13 @@ const docsDotStyle: DotStyle = {
     box.shape === 'box'
       ? sketchBoxDot(box, status)
       : [
-          ...(box.label === name ? [] : ([['label', dotText(box.label)]] as const)),
+          ...(box.label === name ? [] : ([['label', labelText(box.label)]] as const)),
           ...docsFill(status, common.length > 0),
           ...troubledBox(box, status),
           ['class', classOf(box)],
         ],
   arrow: (arrow) => [
-    ...(arrow.label === undefined ? [] : [['label', dotText(arrow.label)] as const]),
+    ...(arrow.label === undefined ? [] : [['label', labelText(arrow.label)] as const]),
     ...(isSketchArrow(arrow) ? sketchArrowDot(arrow) : arrow.line ? [['style', arrow.line] as const] : []),
   ],
 };
@@ -43,6 +44,11 @@ const docsDotStyle: DotStyle = {
 /** Subgraphs inherit attributes, so every group in such a diagram specifies its look. */
 function hasSketchFrames({ groups }: Diagram): boolean {
   return groups.some(({ shape }) => shape === 'frame' || shape === 'tier');
+}
+
+/** The same applies in a frame whose look shows a state. */
+function isInMarkedFrame({ parentId = '' }: DrawnGroup, { status }: Diagram): boolean {
+  return status.get(parentId)?.role === 'active' || troubledFrame(status.get(parentId)).length > 0;
 }
 
 /** The DOT import reads a node's type from its class. A failure domain is drawn with the shape of another type. */

@@ -1,9 +1,9 @@
 import type { DotAttributes } from '#formats/dot/dotAst.ts';
-import { dotText } from '#formats/dot/dotText.ts';
 import type { Icon } from '../model/cardParts.ts';
 import type { DiagramStatus, DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
 import { docsLineOf, docsTint, isJunction } from '../model/docsLook.ts';
 import { paletteOf } from '../model/theme.ts';
+import { labelText } from './labelText.ts';
 
 // The classes tell the DOT import what each node, subgraph and edge is. `color` is always the color that the author chose.
 
@@ -28,7 +28,7 @@ export function sketchBoxDot(box: DrawnBox, { failed, isUnavailable }: DiagramSt
   const shape = isJunction(box) ? 'point' : (SHAPES[icon] ?? 'box');
   const styles = [shape === 'box' && 'rounded', fill && 'filled', isDown && 'dashed'].filter(Boolean);
   return specified({
-    label: dotText([label, ...description].join('\n')),
+    label: labelText([label, ...description].join('\n')),
     shape,
     style: styles.join(',') || undefined,
     color: tint,

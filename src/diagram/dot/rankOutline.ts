@@ -49,7 +49,7 @@ export function rankOutline(outline: Outline, diagram: Pick<Diagram, 'stacks' | 
   const isInner = ({ from, to }: Line): boolean => unitOf(from) === unitOf(to);
   const [inner, outer] = [ranked.filter(isInner), ranked.filter((line) => !isInner(line))];
   followLines(inner, ranker);
-  stackMachines(inner, outer, unitOf, diagram, ranker);
+  stackMachines({ inner, outer }, unitOf, diagram, ranker);
   for (const { from, to } of inner) tighten(from, to);
   // From here on, a machine moves as a whole.
   for (const { id } of leaves) {
@@ -113,8 +113,7 @@ function followLines(lines: readonly Line[], { outline, separate, top, bottom }:
  * such as the OS disk, go where no line enters or leaves.
  */
 function stackMachines(
-  inner: readonly Line[],
-  outer: readonly Line[],
+  { inner, outer }: Readonly<Record<'inner' | 'outer', readonly Line[]>>,
   unitOf: (id: string) => string,
   { stacks, direction }: Pick<Diagram, 'stacks' | 'direction'>,
   { outline, separate }: Ranker,

@@ -45,6 +45,11 @@ describe('the bundled Graphviz', () => {
     expect(aspectOf(graph)).toBeLessThan(3.5);
   });
 
+  test.each(['ha-nfs', 'web-application'])('keeps the titles of %s clear in the workbench style', async (id) => {
+    const json = (await loadGraphviz()).layout(exportDot(templateNamed(id), 'workbench'), 'json', 'dot');
+    expect(collisionsOf(JSON.parse(json) as Graph)).toEqual([]);
+  });
+
   test('keeps peers in order from top to bottom', async () => {
     const diagram = draw(patchView(DRAWN.gluster, { autoDirection: undefined, direction: 'LR' }));
     expect(printDot(docsDot(diagram))).toMatch(/^ {4}rankdir=LR/m);

@@ -319,7 +319,10 @@ function writeEdge(
     distance > 0 ? [['minlen', String(distance + (uppers.at(-1)?.buses.length ? 1 : 0))]] : [['constraint', 'false']];
   // Graphviz cannot end an edge at a cluster that holds its other end.
   const borders = uppers.some((block) => lowers.includes(block)) ? [] : [...tail.border, ...head.border];
-  const attributes = [...borders, ...label, ...length, ...lineStyle(link, isUpward, writer)];
+  // At the side of a card, a relation would cross the lines to its neighbor.
+  const hasNeighbor = lower.cardId !== undefined && (lowers[0]?.links.length ?? 0) > 0;
+  const port: DotAttributes = isRelation(link) && distance > 0 && hasNeighbor ? [['headport', 'n']] : [];
+  const attributes = [...borders, ...label, ...length, ...port, ...lineStyle(link, isUpward, writer)];
   return { statement: 'edge', tail: tail.node, head: head.node, attributes, partId: link.id };
 }
 

@@ -198,3 +198,22 @@ describeShared('the Kolab graphs', KOLAB_ORIGINALS, () => {
     expect(items.filter(({ connector }) => connector?.points.length > 1)).toHaveLength(visible.length);
   });
 });
+
+test('a failure figure names the failed server, and has the colors of its legend', async () => {
+  const options = { graphviz: true, fail: ['alice'], embed: false };
+  const design = templateNamed('drbd-single-primary');
+  const [plain, explained] = [
+    await renderDesign(design, options),
+    await renderDesign(design, { ...options, legend: true }),
+  ];
+  expect([...plain.matchAll(/>(alice|Master|Slave)<\/text>/g)].map(([, title]) => title)).toEqual(['alice', 'Master']);
+  const fillsIn = (svg) =>
+    new Set(
+      svg
+        .replaceAll('lightgrey', '#d3d3d3')
+        .replaceAll('black', '#000000')
+        .match(/ fill="[^"]*"/g),
+    );
+  expect(fillsIn(explained)).toEqual(fillsIn(plain));
+  expect(plain).not.toContain('fill="red"');
+});

@@ -1,7 +1,9 @@
 import type { DotAst, DotAttributes } from '#formats/dot/dotAst.ts';
 import type { Diagram, DiagramStatus, DrawnBox, DrawnGroup } from '../model/diagram.ts';
+import { FAILURE_TONE, showsFailure } from '../model/docsLook.ts';
 import { dottedArrowsOf } from '../model/findInterrupted.ts';
 import { isSketchArrow } from '../model/isSketchArrow.ts';
+import { patchDiagram } from '../model/patchDiagram.ts';
 import { positionOf, splitDiagram } from '../model/splitDiagram.ts';
 import { titleOf } from '../model/titleOf.ts';
 import { sketchArrowDot, sketchBoxDot, sketchFrameDot } from './docsSketchDot.ts';
@@ -22,7 +24,8 @@ const docsDotStyle: DotStyle = {
       ...docsFrame(group, diagram),
       ...troubledFrame(diagram.status.get(group.elementId)),
     ]),
-    ['label', labelText(titleOf(group, diagram))],
+    // A scenario names its servers, and one that has failed is no longer a Master or Slave.
+    ['label', labelText(isTroubled(diagram.status.get(group.elementId)) ? group.label : titleOf(group, diagram))],
   ],
   boxesOf: (boxes, { status }) =>
     boxes.length > 0 && boxes.every((box) => status.get(box.elementId)?.fillInDocs) ? [['style', 'filled']] : [],
@@ -30,9 +33,10 @@ const docsDotStyle: DotStyle = {
     box.shape === 'box'
       ? sketchBoxDot(box, status)
       : [
-          ...(box.label === name ? [] : ([['label', labelText(box.label)]] as const)),
-          ...docsFill(status, common.length > 0),
-          ...troubledBox(box, status),
+          ...(labelOf(box) === name ? [] : ([['label', labelText(labelOf(box))]] as const)),
+          ...(showsFailure(status)
+            ? failedBox(status)
+            : [...docsFill(status, common.length > 0), ...troubledBox(box, status)]),
           ['class', classOf(box)],
         ],
   arrow: (arrow) => [
@@ -48,7 +52,12 @@ function hasSketchFrames({ groups }: Diagram): boolean {
 
 /** The same applies in a frame whose look shows a state. */
 function isInMarkedFrame({ parentId = '' }: DrawnGroup, { status }: Diagram): boolean {
-  return status.get(parentId)?.role === 'active' || troubledFrame(status.get(parentId)).length > 0;
+  return status.get(parentId)?.role === 'active' || isTroubled(status.get(parentId));
+}
+
+/** The ports of an array are side by side, so their names wrap. */
+function labelOf({ shape, label }: DrawnBox): string {
+  return shape === 'controller' ? label.replace(', ', ',\n') : label;
 }
 
 /** The DOT import reads a node's type from its class. A failure domain is drawn with the shape of another type. */
@@ -66,12 +75,23 @@ function docsFrame(group: DrawnGroup, { direction, status, groups, frames }: Dia
 }
 
 /** A frame that has failed is red and dotted, and one that is cut off or unavailable is red and dashed. */
-function troubledFrame({ failed, cutOff, isUnavailable }: DiagramStatus = {}): DotAttributes {
-  if (failed !== true && cutOff === undefined && isUnavailable !== true) return [];
-  return Object.entries({ style: failed === true ? 'dotted' : 'dashed', color: 'red', penwidth: '2' });
+function troubledFrame(status: DiagramStatus = {}): DotAttributes {
+  if (!isTroubled(status)) return [];
+  return Object.entries({ style: status.failed === true ? 'dotted' : 'dashed', color: 'red', penwidth: '2' });
 }
 
-/** The same for a box, unless its fill shows the state. A stopped service counts as unavailable. */
+function isTroubled({ failed, cutOff, isUnavailable }: DiagramStatus = {}): boolean {
+  return failed === true || cutOff !== undefined || isUnavailable === true;
+}
+
+/** A box that has failed or is unavailable is also dark, because a healthy secondary is red too. */
+function failedBox({ failed }: DiagramStatus): DotAttributes {
+  const style = `filled,${failed === true ? 'dotted' : 'dashed'}`;
+  const { fill: fillcolor, ink: fontcolor } = FAILURE_TONE;
+  return Object.entries({ style, color: 'red', penwidth: '2', fillcolor, fontcolor });
+}
+
+/** Any other box has the outline of a frame, unless its fill shows the state. A stopped service counts as unavailable. */
 function troubledBox({ shape }: DrawnBox, status: DiagramStatus): DotAttributes {
   const isStopped = shape === 'service' && status.access === 'none';
   if (status.fillInDocs === true && status.access !== undefined) return [];
@@ -88,5 +108,5 @@ function docsFill({ fillInDocs, access }: DiagramStatus, isFilled: boolean): Dot
 export function docsDot(diagram: Diagram): DotAst {
   const parts = positionOf(diagram) ? splitDiagram(diagram) : [diagram];
   const [groups, boxes] = [parts.flatMap((part) => part.groups), parts.flatMap((part) => part.boxes)];
-  return writeDot({ ...diagram, arrows: dottedArrowsOf(diagram), groups, boxes }, docsDotStyle);
+  return writeDot(patchDiagram(diagram, { arrows: dottedArrowsOf(diagram), groups, boxes }), docsDotStyle);
 }

@@ -1,7 +1,7 @@
 import type { DotAttributes } from '#formats/dot/dotAst.ts';
 import type { Icon } from '../model/cardParts.ts';
 import type { DiagramStatus, DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
-import { docsLineOf, docsTint, isJunction } from '../model/docsLook.ts';
+import { docsLineOf, docsTint, FAILURE_TONE, isJunction } from '../model/docsLook.ts';
 import { paletteOf } from '../model/theme.ts';
 import { labelText } from './labelText.ts';
 
@@ -24,7 +24,7 @@ const SHAPES: Partial<Record<Icon, string>> = {
 export function sketchBoxDot(box: DrawnBox, { failed, isUnavailable }: DiagramStatus): DotAttributes {
   const { label, description = [], icon = 'none', tint } = box;
   const isDown = failed === true || isUnavailable === true;
-  const fill = isDown ? PALETTE.bad.fill : tint && docsTint(tint, PALETTE).fill;
+  const fill = isDown ? FAILURE_TONE.fill : tint && docsTint(tint, PALETTE).fill;
   const shape = isJunction(box) ? 'point' : (SHAPES[icon] ?? 'box');
   const styles = [shape === 'box' && 'rounded', fill && 'filled', isDown && 'dashed'].filter(Boolean);
   return specified({
@@ -33,6 +33,7 @@ export function sketchBoxDot(box: DrawnBox, { failed, isUnavailable }: DiagramSt
     style: styles.join(',') || undefined,
     color: tint,
     fillcolor: fill,
+    fontcolor: isDown ? FAILURE_TONE.ink : undefined,
     class: icon === 'tier' ? 'tier' : `box icon-${icon}`,
   });
 }

@@ -2,6 +2,7 @@ import { createDisjointSets, type DisjointSets } from '#core/model/disjointSets.
 import { groupBy } from '#core/model/groupBy.ts';
 import type { Diagram, DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
 import { diagramTree, enclosingEnd } from '../model/diagramTree.ts';
+import { patchDiagram } from '../model/patchDiagram.ts';
 import type { DotNames } from './dotNames.ts';
 
 /** A node of the graph: a box, or an invisible node, whose id is its DOT name. */
@@ -43,7 +44,7 @@ export interface Outline {
 const MACHINES: ReadonlySet<string | undefined> = new Set(['server', 'array', 'filer']);
 
 export function outlineOf(diagram: Diagram, names: DotNames): Outline {
-  const tree = diagramTree({ ...diagram, boxes: withServicesInside(diagram) });
+  const tree = diagramTree(patchDiagram(diagram, { boxes: withServicesInside(diagram) }));
   const bordered = new Set(diagram.arrows.flatMap((arrow) => enclosingEnd(arrow, tree) ?? []));
   const borderOf = (id: string): string => `${names.clusterOf(id)}~border`;
   const frames = new Map<string, DrawnGroup>();

@@ -86,7 +86,7 @@ function levelLength(line: Line): number {
   return line.arrow.label === undefined ? 2 : Math.ceil((labelWidth(line) + margins) / 36);
 }
 
-/** Invisible edges that keep the rows of a machine in columns, and mounts, tier members and boxes that count up ("Switch A", "Switch B") in order. */
+/** Invisible edges that keep the rows of a machine in columns, and mounts, controllers, tier members and boxes that count up ("Switch A", "Switch B") in order. */
 function planColumns(outline: RankedOutline, visible: readonly PlannedEdge[]): PlannedEdge[] {
   const { frames, nodes, parts, machineOf, rowsOf } = outline;
   const pairs = new Set(visible.flatMap(({ tail, head }) => [`${tail}\n${head}`, `${head}\n${tail}`]));
@@ -99,7 +99,8 @@ function planColumns(outline: RankedOutline, visible: readonly PlannedEdge[]): P
       return many.map((node, at) => tie(few[Math.floor((at * few.length) / many.length)] ?? node, node));
     });
   const series = groupBy(nodes, ({ id, parentId, rank, box }) => {
-    const isOrdered = box?.shape === 'mount' || frames.get(parentId ?? '')?.shape === 'tier';
+    const isOrdered =
+      box?.shape === 'mount' || box?.shape === 'controller' || frames.get(parentId ?? '')?.shape === 'tier';
     const stem = isOrdered ? '' : box?.label.replace(/(\d+|\b[A-Z])$/, '');
     return box ? [parentId ?? parts.find(id), rank, box.shape, stem].join('\n') : id;
   });

@@ -17,10 +17,11 @@ export function diagramDot(diagram: Diagram, { style, theme }: DiagramAppearance
   const graph = style === 'docs' ? docsDot(diagram) : cardsDot(diagram, theme);
   const lines = notesOf(diagram, style).flatMap((note) => note.split('\n').flatMap(breakLine));
   // Set the graph label last, so that the Graphviz clusters (subgraphs) do not inherit it.
+  // An empty line gets a blank, for the reason that `labelText` gives.
   const label: DotStatement = {
     statement: 'assignment',
     name: 'label',
-    value: lines.map((line) => `${dotText(line)}\\l`).join(''),
+    value: lines.map((line) => `${dotText(line) || ' '}\\l`).join(''),
   };
   return lines.length === 0 ? graph : { ...graph, statements: [...graph.statements, label] };
 }

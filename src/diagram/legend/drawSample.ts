@@ -59,7 +59,9 @@ export function drawSample({ sample }: LegendEntry, { x, y }: Place, { style, pa
     case 'none':
       return patch(palette.bad);
     case 'failed':
-      return style === 'docs' ? patch({ ...FAILURE_TONE, line: palette.ink }, '2 3') : patch(palette.bad, '5 3');
+      return style === 'docs'
+        ? patch({ ...FAILURE_TONE, line: palette.failure ?? palette.ink }, '2 3')
+        : patch(palette.bad, '5 3');
     case 'replication':
       return line(palette.replication, 2.2);
     case 'use':

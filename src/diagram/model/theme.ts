@@ -45,6 +45,8 @@ export interface Palette {
   readonly use: string;
   readonly path: string;
   readonly dependency: string;
+  /** The outline of what has failed, if it is not `ink`. */
+  readonly failure?: string;
 }
 
 const BLACK = '#000000';
@@ -164,6 +166,7 @@ const docsInGraphviz: Palette = {
   ...docsLight,
   good: { line: '#00ff00', fill: '#00ff00', ink: BLACK },
   bad: { line: '#ff0000', fill: '#ff0000', ink: BLACK },
+  failure: '#ff0000',
 };
 
 /** The palette of a picture, which its title and legend share. DOT has no high-contrast form. */

@@ -29,13 +29,15 @@ function expectSamePlaces(actual, expected) {
 /** Compares the boxes and frames on the screen with a call of Graphviz on the exported DOT. */
 async function expectDrawnByGraphviz(workbench, dot) {
   const { objects } = JSON.parse((await Graphviz.load()).layout(dot, 'json', 'dot'));
-  const expected = objects.flatMap(({ name, bb, pos, width, height, style }) => {
+  const expected = objects.flatMap(({ name, bb, pos, width, height, style, shape }) => {
     if (pos === undefined) {
       const [left, bottom, right, top] = bb?.split(',').map(Number) ?? [];
       return name.startsWith('cluster') && style !== 'invis' ? [[left, -top, right - left, top - bottom]] : [];
     }
     const [x, y] = pos.split(',').map(Number);
-    return style === 'invis' ? [] : [[x - 36 * width, -y - 36 * height, 72 * width, 72 * height]];
+    // The tab of a folder is above the node's bounds.
+    const tab = shape === 'folder' ? 4 : 0;
+    return style === 'invis' ? [] : [[x - 36 * width, -y - 36 * height - tab, 72 * width, 72 * height + tab]];
   });
   await workbench.diagramDrawn();
   const shown = await workbench.figure().evaluate((svg) => {

@@ -54,7 +54,7 @@ export async function benchGraphviz(browser: Browser, url: string): Promise<Repo
     title: 'The Graphviz picture',
     targets,
     method:
-      '**The Graphviz picture** has no drafts, except for a typed name: that is repainted in its old box, and Graphviz runs at the next pause. Its baseline draws the same DOT, that of the docs style. An undo can reuse the picture from before the edit.',
+      '**The Graphviz picture** has no drafts, except while typing: a name is repainted in its old box, and Graphviz runs at the next pause. Its baseline draws the same DOT, that of the docs style. An undo can reuse the picture from before the edit.',
     blocks: [table([['design', 'edit', 'Quorate', 'baseline'], ...rows])],
   };
 }

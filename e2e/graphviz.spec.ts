@@ -1,7 +1,7 @@
 import { Graphviz } from '@hpcc-js/wasm/graphviz';
 import { strFromU8, unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { everyNth, sample } from '../tests/support/full.ts';
+import { isFull } from '../tests/support/full.ts';
 import { template, templateIds } from './examples.ts';
 import { dragTo, emptyCorner, restOf } from './gestures.ts';
 import { sketcher } from './sketcher.ts';
@@ -102,7 +102,9 @@ test('in Graphviz, from an empty page to a master/slave pair, its dual-primary e
   expect((await exportAll(workbench))('r0.res')).toContain('allow-two-primaries');
 });
 
-test('in Graphviz, from an empty page to a GlusterFS pool with a client and the exports', async ({ workbench }) => {
+test('in Graphviz, from an empty page to a GlusterFS pool with a client and the exports @full', async ({
+  workbench,
+}) => {
   const { drop, link } = sketcher(workbench);
   await workbench.startEmpty();
   await workbench.chooseStyle('Graphviz');
@@ -116,7 +118,7 @@ test('in Graphviz, from an empty page to a GlusterFS pool with a client and the 
   expect((await exportAll(workbench))('alice/etc/fstab')).toContain('glusterfs');
 });
 
-for (const id of sample(templateIds(), everyNth(18, 13))) {
+for (const id of isFull ? templateIds() : []) {
   test(`each box of ${id} is where Graphviz puts it`, async ({ workbench, page }) => {
     await workbench.openDesign(JSON.parse(template(id)));
     await workbench.chooseStyle('Graphviz');
@@ -228,4 +230,16 @@ test('if Graphviz fails, the last picture is marked as outdated and the edit is 
   await expect(workbench.box(/, Server/)).toHaveCount(2);
   await page.getByRole('button', { name: 'Try again' }).click();
   await expect(workbench.box(/, Server/)).toHaveCount(3);
+});
+
+test('in a large design, Graphviz draws a typed note at the next pause @full', async ({ workbench, page }) => {
+  await workbench.openDesign(JSON.parse(template('groupware')));
+  await workbench.chooseStyle('Graphviz');
+  await page.clock.install();
+  await page.clock.pauseAt(Date.now() + 1_000);
+  await workbench.part(testIds.inspector).getByLabel('Note', { exact: true }).pressSequentially('Draft');
+  await expect(workbench.figure().getByText(/^Dr/)).toHaveCount(0);
+  await page.clock.resume();
+  await expect(workbench.figure().getByText('Draft')).toBeVisible();
+  await workbench.diagramDrawn();
 });

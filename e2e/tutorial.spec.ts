@@ -59,8 +59,8 @@ test('the steps of docs/guide/first-design.md @fresh @core', async ({ workbench,
   await test.step('5. Export', async () => {
     await workbench.part(testIds.failure).getByRole('button', { name: 'Reset' }).click();
     expect((await workbench.exportAs('SVG')).bytes.toString()).toContain('<svg');
-    expect((await workbench.exportAs('DOT')).bytes.toString()).toContain('digraph');
     await screenshot(workbench, 'export');
+    expect((await workbench.exportAs('DOT')).bytes.toString()).toContain('digraph');
     expect((await workbench.exportAs('design file')).bytes.toString()).toContain('"hostName": "mail1"');
     await page.keyboard.press('Escape');
   });

@@ -34,7 +34,7 @@ export const DiagramTools = memo(function DiagramTools({
   const isFull = useFullScreen();
   const hasLegend = useDiagramStyle((state) => state.hasLegend);
   return (
-    <div className="flex min-h-10 shrink-0 flex-wrap items-center gap-x-1 border-b border-line bg-surface px-2">
+    <div className="@container flex min-h-10 shrink-0 flex-wrap items-center gap-x-1 border-b border-line bg-surface px-2">
       <div role="radiogroup" aria-label="Diagram style" className="flex rounded-md bg-sunken p-0.5 text-xs">
         {STYLES.map((value) => (
           <label
@@ -56,7 +56,7 @@ export const DiagramTools = memo(function DiagramTools({
       {graphviz && (
         <select
           aria-label="DOT that Graphviz draws"
-          className="rounded-md bg-surface px-1 py-1 text-xs text-muted max-sm:hidden"
+          className="rounded-md bg-surface px-1 py-1 text-xs text-muted @max-4xl:hidden"
           value={style}
           onChange={({ target }) => setDiagramStyle(target.value === 'docs' ? 'graphviz docs' : 'graphviz workbench')}
         >

@@ -10,7 +10,8 @@ import { useTypedNames } from './useTypedNames.ts';
 
 /** Draws the view on the screen whenever it changes. `savesLayouts` stores the layouts for the next page load. */
 export function useDrawing(look: DiagramAppearance, savesLayouts: boolean): LiveDrawing {
-  const { analysis, renames } = useTypedNames();
+  // The DOT is made from the whole design, which takes longer than the time between two keys.
+  const { analysis, renames } = useTypedNames(look.graphviz === true);
   const view = useShownView();
   const wanted = useMemo(() => ({ analysis, view }), [analysis, view]);
   const arranged = useArrangedDrawing(look.graphviz ? undefined : wanted, look, savesLayouts);

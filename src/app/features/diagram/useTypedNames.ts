@@ -9,14 +9,23 @@ import { renamesBetween } from '#diagram/tiles/withRenames.ts';
 /** A smaller design is drawn again between two keys. */
 const MIN_ELEMENTS = 80;
 
-/** The analysis to draw. While a name is being typed in a large design, that is the one before, together with the new names. */
-export function useTypedNames(): { readonly analysis: Analysis; readonly renames: Renames | undefined } {
+const NO_RENAMES: Renames = new Map();
+
+/**
+ * The analysis to draw. While a name is being typed in a large design, that is the one before, together with the new names. With `holdsAll`,
+ * any other text waits for a pause too.
+ */
+export function useTypedNames(holdsAll: boolean): {
+  readonly analysis: Analysis;
+  readonly renames: Renames | undefined;
+} {
   const current = useAnalysis();
   const [drawn, setDrawn] = useState(current);
   const renames = useMemo(() => {
     const isHeld = isTypingEdit() && current.events === drawn.events && elementCount(current.design) >= MIN_ELEMENTS;
-    return isHeld ? renamesBetween(drawn.design, current.design) : undefined;
-  }, [drawn, current]);
+    if (!isHeld || drawn === current) return undefined;
+    return renamesBetween(drawn.design, current.design) ?? (holdsAll ? NO_RENAMES : undefined);
+  }, [drawn, current, holdsAll]);
   if (!renames && drawn !== current) setDrawn(current);
   useEffect(() => renames && afterTyping(() => setDrawn(current)), [renames, current]);
   return { analysis: renames ? drawn : current, renames };

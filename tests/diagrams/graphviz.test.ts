@@ -217,3 +217,10 @@ test('a failure figure names the failed server, and has the colors of its legend
   expect(fillsIn(explained)).toEqual(fillsIn(plain));
   expect(plain).not.toContain('fill="red"');
 });
+
+test('markup and links that Graphviz passes on do not reach the shapes', async () => {
+  const font = 'x\\" data-marker=\\"1';
+  const { nodes } = (await drawDot(`digraph { a [fontname="${font}"]; b [URL="marker.html"] }`)).value;
+  expect(nodes.get('a').shapes.map(({ tag }) => tag)).toEqual(['ellipse', 'text']);
+  expect(JSON.stringify([...nodes])).not.toContain('marker');
+});

@@ -17,7 +17,10 @@ interface DiagramChoices {
 const KEY = 'quorate-style';
 
 /** The style of the diagram on the screen, and whether its legend is shown. */
-export const useDiagramStyle = createStore<DiagramChoices>(() => ({ ...styleWithId('workbench'), hasLegend: false }));
+export const useDiagramStyle = createStore<DiagramChoices>(() => ({
+  ...styleWithId(ownStyle(useEditor.getState()) ?? 'workbench'),
+  hasLegend: false,
+}));
 
 function ownStyle({ history: { present }, viewPosition }: EditorState): StyleId | undefined {
   const view = viewAt(present, viewPosition);

@@ -39,7 +39,7 @@ export const PARTS: Readonly<Record<string, Part>> = {
 
 async function reportStart(browser: Browser, url: string): Promise<Report> {
   const start = await benchStart(browser, url);
-  const what = 'download before the first diagram, with Brotli';
+  const what = 'download before the first diagram, with Brotli and without Graphviz';
   return {
     title: 'Start',
     targets: [{ what, value: start.app.brotli / 1000, bound: 'at most', limit: 300, unit: 'kB' }],

@@ -1,3 +1,4 @@
+import { crc32 } from 'node:zlib';
 import { afterAll, describe, expect, test } from 'vitest';
 import { changedElements } from '../../src/core/model/changedElements.ts';
 import type { Design } from '../../src/core/model/design.ts';
@@ -9,11 +10,15 @@ import { runSteps } from '../../src/core/steps.ts';
 import { createChecker } from '../../src/engine/checkDesign.ts';
 import { contextOf } from '../../src/engine/contextOf.ts';
 import { engine } from '../../src/engine/engine.ts';
+import { violationsOf } from '../laws/laws.ts';
 import { deepFreeze } from '../support/deepFreeze.ts';
 import { everyNth, sample } from '../support/full.ts';
 import { sideBySide } from '../support/sideBySide.ts';
 import { inLab, type MakeDesign } from './designs.ts';
 import { rewrittenFacts } from './rewrittenFacts.ts';
+
+/** One in this many examples is checked against the laws, unless the run is full. */
+const LAW_SAMPLE = 100;
 
 /** A design that violates a rule. */
 export interface BadCase {
@@ -51,6 +56,16 @@ export function ruleCases(rule: Rule, { bad, good }: RuleTable): void {
     test.each(Object.entries(good))('accepts: %s', (_, make) => {
       expect(findingsOf(rule, designOf(make)).map(({ message }) => message)).toEqual([]);
     });
+    const named = [
+      ...Object.entries(bad).map(([name, { design }]) => [name, design] as const),
+      ...Object.entries(good),
+    ];
+    test.each(sample(named, ([name]) => crc32(rule.id + name) % LAW_SAMPLE === 0))(
+      'the laws hold for %s',
+      (_, make) => {
+        expect(violationsOf(designOf(make))).toEqual([]);
+      },
+    );
     test('gives the same result for each group as for the whole design', () => {
       const examples = [...Object.values(bad).map(({ design }) => design), ...Object.values(good)].map(designOf);
       for (const design of examples) expectSameAsUngrouped(rule, design);

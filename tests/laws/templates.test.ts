@@ -1,0 +1,8 @@
+import { expect, test } from 'vitest';
+import { everyNth, sample } from '../support/full.ts';
+import { violationsOf } from './laws.ts';
+import { spreadTemplates } from './spreadTemplates.ts';
+
+test.each(sample(spreadTemplates, everyNth(13, 2)))('the laws hold for %s', (_, make) => {
+  expect(violationsOf(make())).toEqual([]);
+});

@@ -11,7 +11,7 @@ export function compareResilience(
   onProgress?: (position: number, done: number) => void,
 ): ComparedReport[] {
   return makeComparable(designs, (design) => engine.analyze(design).index).map(({ design, ...terms }, at) => ({
-    ...analyzeResilience(engine.analyze(design), order, (done) => onProgress?.(at, done)),
+    ...analyzeResilience(engine.simulate(design), order, (done) => onProgress?.(at, done)),
     ...terms,
   }));
 }

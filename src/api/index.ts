@@ -97,7 +97,7 @@ export async function bundle(design: Design): Promise<BundleFile[]> {
 /** Finds the cut sets of each service, and estimates downtime, recovery and capacity. */
 export function analyze(design: Design, { order = 2 }: AnalyzeOptions = {}): Resilience {
   if (![1, 2, 3].includes(order)) throw invalidOption('order', 'expected 1, 2 or 3.');
-  return JSON.parse(JSON.stringify(analyzeResilience(engine.analyze(toEngineDesign(design)), order))) as Resilience;
+  return JSON.parse(JSON.stringify(analyzeResilience(engine.simulate(toEngineDesign(design)), order))) as Resilience;
 }
 
 /** Analyzes designs like for like: with the assumptions of the first, and with implied sites, racks and power feeds. */

@@ -10,7 +10,7 @@ import type { SimulateOptions, Simulation } from './types.ts';
 /** Partitions the network, then fails the named elements one after the other. */
 export function simulateDesign(design: Design, options: SimulateOptions): Simulation {
   const events = scenarioOf(design, options);
-  const analysis = engine.analyze(design, events.length === 0 ? undefined : events);
+  const analysis = engine.simulate(design, events.length === 0 ? undefined : events);
   const { failed, fenced, revoked, steps } = analysis.simulation;
   const uncertain = uncertainStatements(analysis, (one) => one.simulation.steps.map(sentenceOf));
   return {
@@ -27,6 +27,7 @@ export function simulateDesign(design: Design, options: SimulateOptions): Simula
       name: element.name,
       serverIds: [...activeHosts(element, analysis)],
     })),
+    defects: JSON.parse(JSON.stringify(analysis.defects)) as Simulation['defects'],
     caveats: findCaveats(analysis).map((caveat) => ({ ...caveat, elementIds: [...caveat.elementIds] })),
     assumed: [...uncertainElements(analysis)],
     report: printDescription(engine.describeState(analysis)),

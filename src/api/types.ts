@@ -62,6 +62,8 @@ export interface SimulateOptions {
 export interface Simulation {
   /** The servers on which each mount and service is active. */
   readonly placements: { readonly elementId: string; readonly name: string; readonly serverIds: string[] }[];
+  /** The findings that bear on the result. */
+  readonly defects: Defect[];
   /** The imported statements that the result depends on, but that are not simulated. */
   readonly caveats: Caveat[];
   /** Ids of the elements whose placement, failure or fencing depends on a placeholder for a value that an import left unknown. */
@@ -74,6 +76,20 @@ export interface Simulation {
   readonly events: readonly SimulationEvent[];
   /** The status and the events as text, as `quorate tell` prints them. */
   readonly report: string;
+}
+
+/** An error that is not waived, or another finding whose rule declares an effect. */
+export interface Defect {
+  readonly ruleId: string;
+  readonly elementId: string;
+  readonly message: string;
+  /** What is simulated. Without it, the result does not account for the finding. */
+  readonly effect?: {
+    readonly type: 'prevents-start' | 'prevents-fencing' | 'corrupts-data' | 'risks-data';
+    readonly elementIds: readonly string[];
+  };
+  /** The reason of its waiver. */
+  readonly waived?: string;
 }
 
 /** An imported statement that a result depends on, but that is not simulated. */
@@ -172,6 +188,8 @@ export interface Resilience {
   readonly order: number;
   /** Why the results may be wrong or incomplete. */
   readonly warnings: string[];
+  /** The findings that bear on the figures. */
+  readonly defects: Defect[];
   /** The imported statements that the results depend on, but that are not simulated. */
   readonly caveats: Caveat[];
   readonly services: Readonly<Record<string, unknown>>[];

@@ -1,13 +1,15 @@
 import type { Edit } from '#core/edits/edit.ts';
 import { memoize } from '#core/lazy.ts';
+import type { Defect } from '#core/model/defect.ts';
 import type { Design, View } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
+import { defectsIn } from '#core/rules/defectsIn.ts';
 import type { Finding, Rule } from '#core/rules/rule.ts';
 import { memoizeSteps, runSteps, type Steps } from '#core/steps.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
 import type { Analysis } from './analysis.ts';
-import { createChecker, type Checker } from './checkDesign.ts';
+import { createChecker, type FurtherCheck } from './checkDesign.ts';
 import type { EditorEngine } from './createEngine.ts';
 import { drawPart } from './drawPart.ts';
 import { findBreach } from './findBreach.ts';
@@ -21,7 +23,11 @@ export interface CheckedAnalysis extends Analysis {
 /** The engine with rules. It shares its caches with the editor engine that it extends. */
 export interface Engine extends EditorEngine {
   readonly rules: readonly Rule[];
-  analyze(design: Design, events?: readonly ScenarioEvent[]): CheckedAnalysis;
+  analyze(design: Design, events?: readonly ScenarioEvent[], defects?: readonly Defect[]): CheckedAnalysis;
+  /** Like `analyze`, with the effects of the design's defects. Everything that reports a state or a figure starts here. */
+  simulate(design: Design, events?: readonly ScenarioEvent[]): CheckedAnalysis;
+  /** Computes the defects in small steps. */
+  findDefects(design: Design): Steps<readonly Defect[]>;
   /** Computes the `findings` of the design's analysis in small steps, so that a caller can handle input in between. */
   checkInSteps(design: Design): Steps<readonly Finding[]>;
   /** The message of a rule with `isInvariant` that the edit would break, if there is one. */
@@ -33,13 +39,18 @@ export interface Engine extends EditorEngine {
 }
 
 /** Extends an editor engine with findings. `analyses` add those that no rule can compute. */
-export function addRules(editor: EditorEngine, rules: readonly Rule[], analyses: readonly Checker[] = []): Engine {
+export function addRules(editor: EditorEngine, rules: readonly Rule[], analyses: readonly FurtherCheck[] = []): Engine {
   const checker = createChecker(rules, analyses);
   const checkInSteps = memoizeSteps(function* (design: Design): Steps<readonly Finding[]> {
     const findings = yield* checker(editor.analyze(design));
     return findings.map((finding) => offerGestures(editor, design, finding));
   });
   const findingsOf = memoize((design: Design) => runSteps(checkInSteps(design)));
+  // The other rules cannot find a defect, and some of them simulate every failure.
+  const checkDefects = createChecker(rules.filter(({ severity, effect }) => severity === 'error' || effect));
+  const findDefects = memoizeSteps(function* (design: Design): Steps<readonly Defect[]> {
+    return defectsIn(yield* checkDefects(editor.analyze(design)));
+  });
   // Inherited rather than copied, because copying would compute every lazy property.
   const withFindings = memoize(
     (analysis: Analysis) =>
@@ -50,7 +61,9 @@ export function addRules(editor: EditorEngine, rules: readonly Rule[], analyses:
   return {
     ...editor,
     rules,
-    analyze: (design, events) => withFindings(editor.analyze(design, events)),
+    analyze: (design, events, defects) => withFindings(editor.analyze(design, events, defects)),
+    simulate: (design, events) => withFindings(editor.analyze(design, events, runSteps(findDefects(design)))),
+    findDefects,
     checkInSteps,
     findBreach: (design, edit) => findBreach(editor, rules, design, edit),
     draw,

@@ -1,4 +1,6 @@
+import { createKeyedCache } from '#core/keyedCache.ts';
 import { lazyObject, memoize, once } from '#core/lazy.ts';
+import { NO_DEFECTS, type Defect } from '#core/model/defect.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { NO_EVENTS, type ScenarioEvent, type SimulationState } from '#core/model/simulationState.ts';
@@ -24,6 +26,10 @@ export type { GroupAnalysis };
  */
 export interface Analysis extends Structure {
   readonly events: readonly ScenarioEvent[];
+  /** The findings whose effects are simulated. Rules and generators see the design without them. */
+  readonly defects: readonly Defect[];
+  /** The same design in another scenario, by default with the same defects. */
+  replay(events: readonly ScenarioEvent[], defects?: readonly Defect[]): Analysis;
   /** The independent groups. The first holds only the shared elements. Each group object is reused until an edit or event affects it. */
   readonly groups: readonly [GroupAnalysis, ...GroupAnalysis[]];
   /** The group that contains an element. For a shared or unknown element, the first group. */
@@ -36,8 +42,8 @@ export interface Analysis extends Structure {
   readonly variants: readonly Analysis[];
 }
 
-/** The same design and events give the same analysis object. */
-export type Analyze = (design: Design, events?: readonly ScenarioEvent[]) => Analysis;
+/** The same arguments give the same analysis object. */
+export type Analyze = (design: Design, events?: readonly ScenarioEvent[], defects?: readonly Defect[]) => Analysis;
 
 /** Creates the cache of analyses. Earlier calls affect only the speed of an analysis, never its result. */
 export function createAnalyzer(context: AnalysisContext): Analyze {
@@ -56,30 +62,46 @@ export function createAnalyzer(context: AnalysisContext): Analyze {
     return split;
   };
   const healthyGroup = memoize((design: Design) => analyzeGroup(context, design, subgroups.get(design)));
+  const defectiveGroups = createKeyedCache<Design, GroupAnalysis>();
+  const startOf = (design: Design, defects: readonly Defect[]): GroupAnalysis => {
+    const own = defects.filter(({ effect }) => effect?.elementIds.some((id) => Object.hasOwn(design.elements, id)));
+    if (own.length === 0) return healthyGroup(design);
+    return defectiveGroups(design, [JSON.stringify(own)], () =>
+      analyzeGroup(context, design, subgroups.get(design), own),
+    );
+  };
   const groupsIn = memoize((events: readonly ScenarioEvent[]) =>
-    memoize((design: Design) => playScenario(healthyGroup(design), events)),
+    memoize((start: GroupAnalysis) => playScenario(start, events)),
   );
   const varyPlaceholders = createVariants(context.kinds);
   const scenariosOf = memoize((design: Design) => {
     const structure = lazyStructure(context, design);
     const split = once(() => splitDesign(design));
     const variants = once(() => (design.imported ? varyPlaceholders(design, analyze(design).groups) : []));
-    return memoize((events: readonly ScenarioEvent[]) => {
-      const groupIn = groupsIn(events);
+    const inScenario = (events: readonly ScenarioEvent[], defects: readonly Defect[]): Analysis => {
+      const groupIn = (own: Design): GroupAnalysis => groupsIn(events)(startOf(own, defects));
       const analysis: Analysis = lazyObject<Analysis>({
         ...structure,
         events: () => events,
+        defects: () => defects,
+        replay:
+          () =>
+          (others, own = defects) =>
+            analyze(design, others, own),
         groups: () => [groupIn(split().shared), ...split().groups.map((group) => groupIn(group.design))],
         groupOf: () => (elementId) => groupIn(split().groupOf(elementId)?.design ?? split().shared),
         simulation: () => joinSimulations(analysis, analysis, context.behaviors),
         offers: () => resolveOffers(analysis.index, context.layers, analysis.simulation),
         view: () => viewOf(analysis),
-        variants: () => variants().map((variant) => analyze(variant, events)),
+        variants: () => variants().map((variant) => analyze(variant, events, defects)),
       });
       return analysis;
-    });
+    };
+    return memoize((events: readonly ScenarioEvent[]) =>
+      memoize((defects: readonly Defect[]) => inScenario(events, defects)),
+    );
   });
-  const analyze: Analyze = (design, events = NO_EVENTS) => scenariosOf(design)(events);
+  const analyze: Analyze = (design, events = NO_EVENTS, defects = NO_DEFECTS) => scenariosOf(design)(events)(defects);
   return analyze;
 }
 

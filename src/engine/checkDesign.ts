@@ -12,8 +12,11 @@ import { withoutUncertain } from './withoutUncertain.ts';
 /** Computes the findings of a design from its analysis without events. It yields after each element. */
 export type Checker = (healthy: Analysis) => Steps<readonly Finding[]>;
 
+/** Computes findings that no rule can, from those of the rules. */
+export type FurtherCheck = (healthy: Analysis, findings: readonly Finding[]) => Steps<readonly Finding[]>;
+
 /** Creates a checker that caches the findings of each group and of each design. `analyses` add findings that no rule can compute. */
-export function createChecker(rules: readonly Rule[], analyses: readonly Checker[] = []): Checker {
+export function createChecker(rules: readonly Rule[], analyses: readonly FurtherCheck[] = []): Checker {
   const localRulesOf = rulesByType(rules.filter(({ scope }) => scope !== 'design'));
   const designRulesOf = rulesByType(rules.filter(({ scope }) => scope === 'design'));
   const checkGroup = memoizeSteps(function* (group: GroupAnalysis): Steps<readonly Finding[]> {
@@ -29,7 +32,7 @@ export function createChecker(rules: readonly Rule[], analyses: readonly Checker
     parts.push(yield* check(healthy.groups[0].index.elements, localRulesOf, whole));
     parts.push(yield* check(healthy.index.elements, designRulesOf, whole));
     const certain = [yield* withoutUncertain(parts.flat(), rules, healthy)];
-    for (const analysis of analyses) certain.push(yield* analysis(healthy));
+    for (const analysis of analyses) certain.push(yield* analysis(healthy, withoutSuperseded(certain.flat(), rules)));
     const findings = withoutSuperseded(certain.flat(), rules);
     return completeFindings(applyOrigins(findings, rules, healthy.index), healthy.index);
   });

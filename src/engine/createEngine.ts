@@ -8,7 +8,6 @@ import type { ElementCatalog, ElementId } from '#core/model/element.ts';
 import type { LoadProblem } from '#core/model/integrity.ts';
 import { loadDesign } from '#core/model/loadDesign.ts';
 import type { Nesting } from '#core/model/nesting.ts';
-import type { ScenarioEvent } from '#core/model/simulationState.ts';
 import { settingsOf, viewAt } from '#core/model/views.ts';
 import type { Result } from '#core/result.ts';
 import type { Finding } from '#core/rules/rule.ts';
@@ -21,7 +20,7 @@ import type { Draft } from '#import/draft.ts';
 import type { Kind } from '#kinds/contract/kind.ts';
 import { createBuilder } from '#templates/builder.ts';
 import type { Template } from '#templates/template.ts';
-import { createAnalyzer, type Analysis } from './analysis.ts';
+import { createAnalyzer, type Analysis, type Analyze } from './analysis.ts';
 import { createClipboard, type Clipboard } from '#clipboard/clipboard.ts';
 import type { Part } from '#clipboard/part.ts';
 import { readPart } from '#clipboard/partText.ts';
@@ -54,8 +53,7 @@ export interface EditorEngine extends Clipboard, Omit<Gestures, 'settle' | 'fitC
   load(text: string): Result<Design, LoadProblem[]>;
   /** Parses clipboard text. */
   readPart(text: string): Result<Part, readonly LoadProblem[]>;
-  /** The same design and events give the same analysis object. */
-  analyze(design: Design, events?: readonly ScenarioEvent[]): Analysis;
+  readonly analyze: Analyze;
   /** The whole diagram of an analysis with the settings of a view, by default the first. The same arguments give the same object. */
   draw(analysis: Analysis, findings: readonly Finding[], view?: View): Diagram;
   /** Like `draw`, but without findings, and in sections that are reused across edits. A given view's selection applies. */

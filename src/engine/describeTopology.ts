@@ -1,3 +1,4 @@
+import { describeDefects } from '#core/model/defect.ts';
 import { describeDiagram } from '#diagram/drawing/describeDiagram.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
 import type { Kind } from '#kinds/contract/kind.ts';
@@ -20,6 +21,7 @@ export function describeTopology(
   // Reversed, so that storage comes first, then quorum, then the servers and services that depend on both.
   const statuses = kinds.toReversed().flatMap((kind) => kind.describeState(view));
   return [
+    { title: 'Findings', sentences: describeDefects(analysis.defects) },
     { title: 'Status', sentences: [...statuses, ...standbyStates(kinds, analysis).map(({ sentence }) => sentence)] },
     { title: 'Events', sentences: simulation.steps.map(sentenceOf) },
     { title: 'Topology', sentences: describeDiagram(diagram) },

@@ -15,7 +15,7 @@ import { designFiles } from './designFiles.ts';
 import { engine } from './engine.ts';
 import { listConnections } from './listConnections.ts';
 import { listExamples } from './listExamples.ts';
-import { describeAssumedStandbys } from './standbyStates.ts';
+import { describeAssumed, listStandbys } from './standbyStates.ts';
 import { joinNames } from '#core/rules/formatNames.ts';
 
 const MAX_LISTED = 5;
@@ -69,7 +69,12 @@ function createGenerator(engine: Engine, printing: readonly KindGenerator[]): Ge
         notes: listNotes(healthy.index),
         connections: listConnections(engine.kinds, healthy.index),
         examples: listExamples(engine, design),
-        assumptions: [...describeTiers(healthy.index), ...describeAssumedStandbys(engine.kinds, healthy.index)],
+        assumptions: [
+          ...describeTiers(healthy.index),
+          ...listStandbys(engine.kinds, healthy.index)
+            .filter(({ isConfigured }) => !isConfigured)
+            .map(describeAssumed),
+        ],
         findings: () => healthy.findings,
         files: (onDrill: OnDrill) => configs(healthy, onDrill),
         diagram: () => engine.draw(healthy),

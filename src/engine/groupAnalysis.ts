@@ -1,4 +1,5 @@
 import { memoize, lazyObject, once } from '#core/lazy.ts';
+import { NO_DEFECTS, type Defect } from '#core/model/defect.ts';
 import type { Design } from '#core/model/design.ts';
 import { indexDesign, type DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementCatalog, ElementId } from '#core/model/element.ts';
@@ -10,6 +11,7 @@ import { resolveOffers, resolvePaths, type Offers } from '#core/storage/resolveO
 import type { Kind, ViewContext } from '#kinds/contract/kind.ts';
 import { joinRuns, startRun } from './simulationRun.ts';
 import type { SimulationRun } from './simulationRun.ts';
+import { spreadDefects, withoutStart } from './spreadDefects.ts';
 import { describeDependencyChanges } from '#kinds/common/index.ts';
 
 export interface AnalysisContext {
@@ -60,9 +62,12 @@ export function lazyStructure(
 
 function simulatorOf(
   { layers, behaviors }: AnalysisContext,
-  { index, managed }: ReturnType<typeof lazyStructure>,
+  properties: ReturnType<typeof lazyStructure>,
+  defects: readonly Defect[] = NO_DEFECTS,
 ): Simulator {
-  return { index: index(), managed: managed(), layers, behaviors };
+  const structure = lazyObject<Structure>(properties);
+  const effects = spreadDefects(defects, structure);
+  return { index: structure.index, managed: withoutStart(structure.managed, effects), layers, behaviors, effects };
 }
 
 const startsIn = memoize((context: AnalysisContext) =>
@@ -73,7 +78,12 @@ const startsIn = memoize((context: AnalysisContext) =>
  * Analyzes the design of a group before any event. Its `parts` are connected only by dependencies, which do not affect where anything runs. An
  * edit or an event therefore simulates only its own part.
  */
-export function analyzeGroup(context: AnalysisContext, design: Design, parts: readonly Design[] = []): GroupAnalysis {
+export function analyzeGroup(
+  context: AnalysisContext,
+  design: Design,
+  parts: readonly Design[] = [],
+  defects: readonly Defect[] = NO_DEFECTS,
+): GroupAnalysis {
   const structure = lazyStructure(context, design);
   const inState = (
     run: () => SimulationRun,
@@ -115,12 +125,16 @@ export function analyzeGroup(context: AnalysisContext, design: Design, parts: re
     return group;
   };
   const start = once(() => {
-    const simulator = simulatorOf(context, structure);
+    const simulator = simulatorOf(context, structure, defects);
     return parts.length === 0
       ? startRun(simulator)
       : joinRuns(
           simulator,
-          parts.map((part) => startsIn(context)(part)),
+          parts.map((part) =>
+            defects.length === 0
+              ? startsIn(context)(part)
+              : startRun(simulatorOf(context, lazyStructure(context, part), defects)),
+          ),
         );
   });
   return inState(start, 0);

@@ -1,4 +1,5 @@
 import { memoize, lazyObject } from '#core/lazy.ts';
+import { collectEffects } from '#core/model/defect.ts';
 import type { ElementId } from '#core/model/element.ts';
 import {
   INITIAL_STATE,
@@ -39,6 +40,7 @@ export function joinSimulations(
         behaviors.map(({ simulation }) => simulation),
       ),
     isUnsettled: () => states().some(({ isUnsettled }) => isUnsettled) || undefined,
+    effects: () => collectEffects((type) => states().flatMap(({ effects }) => [...effects[type]])),
     placements: () => joinPlacements(whole.managed, groups),
     facts: () =>
       Object.fromEntries(

@@ -1,3 +1,4 @@
+import { describeDefects } from '#core/model/defect.ts';
 import { describeScenario } from '#core/model/describeScenario.ts';
 import { shownTitle, type Design, type View } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
@@ -44,7 +45,8 @@ export interface FigureOptions {
 }
 
 /** An engine without the rules draws figures without badges. */
-export type FigureEngine = Pick<EditorEngine, 'analyze'> & Pick<Engine, 'draw'>;
+export type FigureEngine = Pick<EditorEngine, 'analyze'> &
+  Pick<Engine, 'draw'> & { readonly simulate: EditorEngine['analyze'] };
 
 const NO_FINDINGS: readonly Finding[] = [];
 
@@ -56,7 +58,8 @@ export function figureOf(engine: FigureEngine, design: Design, view: View, optio
     events = eventsIn(design, view.scenario),
     only = view.selection,
   } = options;
-  const analysis = engine.analyze(design, events.length === 0 ? undefined : events);
+  // Without a scenario, a figure shows the design as it is meant, and badges mark its errors.
+  const analysis = events.length === 0 ? engine.analyze(design) : engine.simulate(design, events);
   const draw = (state: Analysis, hasBadges: boolean): Diagram => {
     const whole = engine.draw(state, hasBadges ? undefined : NO_FINDINGS, view);
     return only === undefined ? whole : (drawPart(whole, state.index, only) ?? emptyPart(whole));
@@ -88,6 +91,7 @@ export function figureOf(engine: FigureEngine, design: Design, view: View, optio
     warnings: [
       ...(lostElements.length > 0 ? [describeDeleted(lostElements, 'selection')] : []),
       ...problems,
+      ...describeDefects(analysis.defects),
       ...(events.length === 0 ? [] : new Set(findCaveats(analysis).map(describeCaveat))),
     ],
   };

@@ -41,7 +41,7 @@ const WORK_PER_COMPONENT = 4;
 export function createSearchSpace(start: Design, goal: Goal, onWork?: (done: number) => void): DesignSpace {
   let work = 0;
   const analyze = (design: Design, order: 1 | 2): ResilienceReport => {
-    const report = analyzeResilience(engine.analyze(design), order);
+    const report = analyzeResilience(engine.simulate(design), order);
     const count = report.components.length;
     work += count * (order === 1 ? WORK_PER_COMPONENT : count);
     onWork?.(1 - Math.exp((-2 * work) / MAX_WORK));

@@ -1,5 +1,6 @@
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import { once } from '#core/lazy.ts';
+import { describeDefects } from '#core/model/defect.ts';
 import { withGoal, type Design } from '#core/model/design.ts';
 import type { Goal } from '#core/model/goal.ts';
 import type { Metrics, Improvement, ImprovementStep } from '#core/resilience/improvement.ts';
@@ -54,7 +55,7 @@ export function improveDesign(
   if (!start || !result) throw new Error('The search returned remedies that do not apply.');
   const fixLabels = fixed.done.map(({ fix }) => fix.label).join('; ');
   const original: Variant =
-    fixLabels === '' ? start : { design, report: once(() => analyzeResilience(engine.analyze(design))) };
+    fixLabels === '' ? start : { design, report: once(() => analyzeResilience(engine.simulate(design))) };
   const { findings } = engine.analyze(result.design);
   const errors = findings.filter(isBlocking);
   const open = findings.filter(({ severity, waived }) => severity === 'warning' && waived === undefined);
@@ -66,11 +67,13 @@ export function improveDesign(
     goal,
     isMet: limits.length === 0,
     isSmallest: isSmallest && limits.length === 0,
+    defects: original.report().defects,
     before: metricsOf(original.report()),
     steps: [...(fixLabels === '' ? [] : [stepTo(start, original, `Fix the errors: ${fixLabels}`)]), ...stepsTo(result)],
     limits,
     warnings: [
-      ...result.report().warnings,
+      // `defects` and `limits` name the errors.
+      ...result.report().warnings.slice(describeDefects(result.report().defects).length),
       ...explainUnknownRto(result.report()),
       ...open.slice(0, MAX_WARNINGS).map(({ message, remedy }) => `A warning remains: ${message} ${remedy}`),
       ...(open.length > MAX_WARNINGS ? [`The findings list ${open.length - MAX_WARNINGS} more warnings.`] : []),

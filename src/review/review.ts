@@ -1,3 +1,4 @@
+import { describeDefects } from '#core/model/defect.ts';
 import { TARGET_OS } from '#core/model/design.ts';
 import { describeGoal } from '#core/model/goal.ts';
 import { groupBy } from '#core/model/groupBy.ts';
@@ -15,14 +16,14 @@ import { CONNECTION_HEADER, CONNECTION_NOTE, connectionRows } from '#formats/con
 import { paragraph, table, type Block, type Section } from '#formats/document.ts';
 import { describeShortfalls } from '#formats/resilience/describeShortfalls.ts';
 import { formatAvailability, formatDowntime, formatOutageInterval } from '#formats/resilience/figures.ts';
-import { resilienceSections, siteNotes, summaryBlocks } from '#formats/resilience/reportSections.ts';
+import { describeTakeover, resilienceSections, siteNotes, summaryBlocks } from '#formats/resilience/reportSections.ts';
+import { siteSections } from '#formats/resilience/siteSections.ts';
 import type { CheckedAnalysis, Engine } from '#engine/addRules.ts';
 import type { Analysis } from '#engine/analysis.ts';
 import { listConnections } from '#engine/listConnections.ts';
 import { billOfMaterials } from '#engine/resilience/billOfMaterials.ts';
 import { dependencyWarnings } from '#engine/resilience/dependencyWarnings.ts';
 import { hostSections } from './hostSections.ts';
-import { siteSections } from './siteSections.ts';
 
 /** The text of a design review. The app and the CLI insert the diagram between the first two parts. */
 export interface Review {
@@ -37,6 +38,7 @@ export interface Review {
 /** The most risks that fit on the first page. The details list the rest. */
 const MAX_RISKS = 3;
 const MAX_SHORTFALLS = 3;
+const MAX_DEFECTS = 2;
 /** The maximum number of elements named in one line of the bill of materials. */
 const MAX_USERS = 20;
 
@@ -53,7 +55,7 @@ export function reviewOf(
   const system = design.imported?.targetOsUnknown ? 'Unknown OS' : TARGET_OS[design.targetOs];
   const size = index.elements.length === 1 ? '1 element' : `${index.elements.length} elements`;
   const [first, ...rest] = [
-    ...siteSections(engine, analysis, report),
+    ...(report ? siteSections(report) : []),
     ...hostSections(engine, design),
     ...connectionSections(engine, analysis),
     materialSection(analysis),
@@ -67,7 +69,9 @@ export function reviewOf(
       {
         title: 'Verdict',
         blocks: [
-          ...(report ? verdictBlocks(analysis, report) : [NOT_ANALYZED]),
+          ...(report
+            ? [...describeDefects(report.defects, MAX_DEFECTS).map(paragraph), ...verdictBlocks(analysis, report)]
+            : [NOT_ANALYZED]),
           countBlock(analysis),
           ...(report ? exclusionBlocks(report) : []),
         ],
@@ -90,7 +94,9 @@ function verdictBlocks({ design: { goal }, findings }: CheckedAnalysis, report: 
     .slice(0, MAX_SHORTFALLS)
     .map(({ name, availability }) => ` For ${name}, it is ${formatAvailability(availability)}.`);
   const remarks =
-    users.join('') + (report.warnings.length > 0 ? ' The figures may be wrong or incomplete; see Resilience.' : '');
+    (worst.unavailabilityWithTakeover === null ? '' : ` ${describeTakeover(worst)}`) +
+    users.join('') +
+    (report.warnings.length > 0 ? ' The figures may be wrong or incomplete; see Resilience.' : '');
   if (!goal) return [paragraph(`No goal is set. ${estimate}${remarks}`)];
   const missed = describeShortfalls(findShortfalls(goal, report), report).map(({ text }) => text);
   const isShallow = goal.maxDowntimeMinutes !== undefined && report.services.some(({ order }) => order < 2);
@@ -116,7 +122,7 @@ function exclusionBlocks(report: ResilienceReport): readonly Block[] {
   const others = reportRows(report).slice(main.length);
   const worstOf = (role: string, what: string): readonly string[] => {
     const [worst] = others
-      .filter((one) => one.role === role)
+      .filter((one) => one.role === role && !one.isStandby)
       .toSorted((a, b) => (b.unavailability ?? 1) - (a.unavailability ?? 1));
     if (!worst) return [];
     const figures = `${formatAvailability(worst.availability)} and ${formatDowntime(worst.unavailability)} per year`;

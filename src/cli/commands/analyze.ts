@@ -7,13 +7,13 @@ import { printDocumentHtml, printDocumentText } from '#formats/document.ts';
 import { comparisonSections, type NamedReport } from '#formats/resilience/comparisonSections.ts';
 import { printOpenPsa } from '#formats/resilience/printOpenPsa.ts';
 import { resilienceSections } from '#formats/resilience/reportSections.ts';
+import { siteSections } from '#formats/resilience/siteSections.ts';
 import { today } from '#platform/today.ts';
 import { choiceOption, readArguments, textOption, UsageError } from '../arguments.ts';
 import { EXIT, printError, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { refuseToReplaceInput, writeOutput } from '../io/output.ts';
 import { progress } from '../progress.ts';
-import { siteSections } from '#review/siteSections.ts';
 
 const FORMATS = ['text', 'json', 'html', 'open-psa'] as const;
 type Format = (typeof FORMATS)[number];
@@ -40,7 +40,7 @@ export const analyze: Command = {
     const [only] = inputs;
     const showProgress = (at: number, done: number): void => progress.show(`Analyzing ${inputs[at]?.name}`, done);
     if (only && inputs.length === 1) {
-      const report = analyzeResilience(engine.analyze(only.design), order, (done) => showProgress(0, done));
+      const report = analyzeResilience(engine.simulate(only.design), order, (done) => showProgress(0, done));
       // The fault tree format cannot hold warnings, so print them to standard error.
       if (format === 'open-psa') report.warnings.forEach(printError);
       await writeOutput(output, await printOne(only.design, report, format));
@@ -62,10 +62,7 @@ async function printOne(design: Design, report: ResilienceReport, format: Format
   if (format === 'html') return (await import('#api/printReview.ts')).printReview(design, report, today());
   return format === 'open-psa'
     ? printOpenPsa(report)
-    : printDocumentText(report.title, [
-        ...resilienceSections(report),
-        ...siteSections(engine, engine.analyze(design), report),
-      ]);
+    : printDocumentText(report.title, [...resilienceSections(report), ...siteSections(report)]);
 }
 
 function printComparison(results: readonly NamedReport[], format: Format): string {

@@ -1,3 +1,4 @@
+import { NO_EFFECTS, type Effects } from './defect.ts';
 import type { ElementId } from './element.ts';
 
 /**
@@ -59,6 +60,8 @@ export interface SimulationState {
   readonly fenced: ReadonlySet<ElementId>;
   /** Servers that are fenced from storage but still powered on, with the disks that reject their writes. */
   readonly revoked: ReadonlyMap<ElementId, readonly ElementId[]>;
+  /** What the defects of the design do. No event changes it. */
+  readonly effects: Effects;
   /** Where each managed resource runs, by resource id. */
   readonly placements: ReadonlyMap<string, Placement>;
   /** The private state of each element kind, by kind id, such as replica states, pending brick heals and quorum. */
@@ -75,6 +78,7 @@ export const INITIAL_STATE: SimulationState = {
   isolations: [],
   fenced: new Set(),
   revoked: new Map(),
+  effects: NO_EFFECTS,
   placements: new Map(),
   facts: {},
   steps: [],

@@ -22,6 +22,13 @@ export function statedReliability(unavailability: number, { manualRecoveryHours 
   return { unavailability, failuresPerHour: unavailability / (manualRecoveryHours || 1) };
 }
 
+/** The reliability of a component as a service sees it, if a takeover ends each outage after some seconds. One that fails leaves it to the repair. */
+export function withTakeover(own: Reliability, seconds: number, { coveragePercent }: Assumptions): Reliability {
+  const shortened = Math.min(own.unavailability, (own.failuresPerHour * seconds) / 3_600);
+  const share = coveragePercent / 100;
+  return { ...own, unavailability: share * shortened + (1 - share) * own.unavailability };
+}
+
 /** A single failure that a service survives after a pause. */
 export interface Interruption {
   readonly componentId: string;

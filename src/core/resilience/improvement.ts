@@ -1,3 +1,4 @@
+import type { Defect } from '../model/defect.ts';
 import type { Design } from '../model/design.ts';
 import type { Goal } from '../model/goal.ts';
 
@@ -26,6 +27,8 @@ export interface Improvement {
   readonly isMet: boolean;
   /** True if no smaller set of remedies meets the goal. False if the goal is not met, or if there were too many sets to try. */
   readonly isSmallest: boolean;
+  /** The findings that bear on `before`. */
+  readonly defects: readonly Defect[];
   readonly before: Metrics;
   readonly steps: readonly ImprovementStep[];
   /** If the goal is not met: the requirements that are missed, and why. */

@@ -1,4 +1,5 @@
 import type { Assumptions, ComponentClass } from '../model/assumptions.ts';
+import type { Defect } from '../model/defect.ts';
 import type { ElementId } from '../model/element.ts';
 import type { Caveat } from '../simulation/caveat.ts';
 import type { CutSet } from './cutSets.ts';
@@ -33,14 +34,19 @@ export interface ResilienceReport {
   readonly title: string;
   /** The requested maximum number of failures in a cut set. */
   readonly order: number;
+  /** The findings that bear on the figures. */
+  readonly defects: readonly Defect[];
   readonly services: readonly ServiceResilience[];
+  /** For each site, what its loss does to each service that works without a failure. */
+  readonly siteLosses: readonly SiteLoss[];
+  readonly standbys: readonly StandbySummary[];
   readonly capacity: readonly Capacity[];
   /** All components whose failure was simulated. */
   readonly components: readonly Component[];
   /** The classes of the components that an import assumed to exist. Their failures are not counted. */
   readonly unknownClasses: readonly ComponentClass[];
   readonly assumptions: Assumptions;
-  /** Why the results may be wrong or incomplete. They include the caveats as text. */
+  /** Why the results may be wrong or incomplete. They include the defects and the caveats as text. */
   readonly warnings: readonly string[];
   readonly caveats: readonly Caveat[];
 }
@@ -66,6 +72,30 @@ export interface SingleFailure {
   readonly status: ServiceStatus;
   /** How long the failure interrupts the service. Null if the service does not come back by itself. */
   readonly interruptionSeconds: number | null;
+  /** Present if an operator can end the outage by switching to a standby: the stated takeover time, or else that of a manual recovery. */
+  readonly takeoverSeconds?: number;
+}
+
+/** A remote copy or a standby link. */
+export interface StandbySummary {
+  readonly id: ElementId;
+  /** The name of what takes over. */
+  readonly name: string;
+  /** Present if the replication and the takeover are assumed. */
+  readonly remark?: string;
+}
+
+/** What the loss of a site does to a service. For each figure that is null, `reasons` says why. */
+export interface SiteLoss {
+  readonly siteId: ElementId;
+  readonly siteName: string;
+  readonly serviceId: ElementId;
+  /** With `takeover`, an operator switches to standbys. With `rebuild`, they have the data but do not start the service. */
+  readonly outcome: 'continues' | 'failover' | 'takeover' | 'rebuild' | 'stops';
+  readonly standbyIds: readonly ElementId[];
+  readonly rtoSeconds: number | null;
+  readonly rpoSeconds: number | null;
+  readonly reasons: Partial<Readonly<Record<'rtoSeconds' | 'rpoSeconds', string>>>;
 }
 
 /**
@@ -79,6 +109,8 @@ export interface ServiceResilience {
   readonly id: ElementId;
   readonly name: string;
   readonly role: SubjectRole;
+  /** Present if it only stands by for production. It then counts neither toward a goal nor as the worst service. */
+  readonly isStandby?: true;
   /** If this client or tier member is identical to an earlier one, the id of the first. Reports show them as one row. */
   readonly sameAs: ElementId | null;
   /** Services with the same number belong to one independent cluster, and have the same `failures`. */
@@ -96,6 +128,8 @@ export interface ServiceResilience {
   readonly availability: number | null;
   /** The sum of the unavailability from cut sets and from failovers. */
   readonly unavailability: number | null;
+  /** The unavailability if an operator switches to a standby wherever that ends an outage. Null if that helps with no single failure. */
+  readonly unavailabilityWithTakeover: number | null;
   readonly staticUnavailability: number | null;
   readonly failoverUnavailability: number | null;
   /** The most that larger cut sets can add to `unavailability`. */

@@ -37,6 +37,7 @@ const REMEDIES: Readonly<Record<ComponentClass, string>> = {
   fenceDevice: 'Add a second fencing method, such as SBD.',
 };
 
+const REHEARSE = 'A takeover by the standby ends this outage. Rehearse it regularly.';
 const SPARES = 'Keep spare hardware to shorten repairs.';
 const TEST_FAILOVER = 'Test the failover regularly, and shorten repairs.';
 
@@ -61,14 +62,17 @@ export function largestRisks(
   { components }: ResilienceReport,
 ): readonly Risk[] {
   const byId = new Map(components.map((component) => [component.id, component]));
-  const risks = services.flatMap(({ contributions, singlePointsOfFailure }) =>
+  const risks = services.flatMap(({ contributions, singlePointsOfFailure, failures }) =>
     contributions.flatMap(({ elementId, unavailability }): readonly Risk[] => {
       const component = byId.get(elementId);
       if (!component) return [];
       const isSinglePoint = singlePointsOfFailure.includes(elementId);
-      const remedy = component.class
-        ? ((isSinglePoint ? undefined : IF_REDUNDANT[component.class]) ?? REMEDIES[component.class])
-        : 'Add a second one as a tier, or agree on a higher availability.';
+      const hasStandby = failures.some((one) => one.elementId === elementId && one.takeoverSeconds !== undefined);
+      const remedy = hasStandby
+        ? REHEARSE
+        : component.class
+          ? ((isSinglePoint ? undefined : IF_REDUNDANT[component.class]) ?? REMEDIES[component.class])
+          : 'Add a second one as a tier, or agree on a higher availability.';
       return [{ componentId: elementId, name: component.name, unavailability, isSinglePoint, remedy }];
     }),
   );

@@ -6,6 +6,7 @@ import type { ElementBase, ElementId, ElementType } from '../model/element.ts';
 import type { SourceLine } from '../model/imported.ts';
 import type { SimulationState } from '../model/simulationState.ts';
 import type { ManagedResource, ResourceManager } from '../resources/managedResource.ts';
+import type { Defect, Effect } from '../model/defect.ts';
 import type { Steps } from '../steps.ts';
 import type { Cycles } from '../storage/findCycles.ts';
 import type { Offer, PathContext } from '../storage/offer.ts';
@@ -71,6 +72,8 @@ export interface Violation {
   readonly gestures?: readonly Gesture[];
   /** Set if a value is merely not entered yet. The app lists that as to do, and draws no badge. */
   readonly isMissingValue?: true;
+  /** Replaces the rule's effect. Null if this violation has none. */
+  readonly effect?: Effect | null;
   /** The field of the element in which the user can resolve it. Default: that of the rule. */
   readonly field?: string;
 }
@@ -83,6 +86,10 @@ export interface Rule<T extends ElementBase = ElementBase> {
   readonly severity: Severity;
   /** Severity in the `lab` profile, where it differs. */
   readonly labSeverity?: Severity;
+  /** What a finding does to its element. The simulation and the analysis apply it, so they need not repeat the check. */
+  readonly effect?: Effect;
+  /** What suffers the effect instead: the element that this field refers to, or with `related` those of the violation. */
+  readonly affects?: string;
   /** Set if imported files show the problem directly, as a fault in status output or as a contradiction. Such findings are listed first. */
   readonly isObserved?: true;
   /** Set for a rule on ownership, authority or arbitration. The app suggests no edit that would break it. */
@@ -136,6 +143,7 @@ export interface Finding {
   readonly suggestions?: readonly Fix[];
   readonly gestures?: readonly Gesture[];
   readonly isMissingValue?: true;
+  readonly effect?: NonNullable<Defect['effect']>;
   /** The field of the element in which the user can resolve it. */
   readonly field?: string;
   /** The line of an imported configuration file that the finding is about. */

@@ -1,6 +1,7 @@
 import { waiverKey, type Design, type Waiver } from '../model/design.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementId } from '../model/element.ts';
+import { fieldValue } from '../model/fieldValue.ts';
 import { stripBidiControls } from '../model/stripBidiControls.ts';
 import { applyOrigins } from './applyOrigins.ts';
 import type { Finding, Rule, RuleContext, Severity, Violation } from './rule.ts';
@@ -15,6 +16,8 @@ export function checkElement(rule: Rule, element: ElementBase, context: RuleCont
 
 export function toFinding(rule: Rule, element: ElementBase, violation: Violation, design: Design): Finding {
   const field = violation.field ?? rule.field;
+  const { effect = rule.effect } = violation;
+  const affected = rule.affects === 'related' ? violation.related : fieldValue(element, rule.affects ?? 'id');
   return {
     ruleId: rule.id,
     title: rule.title,
@@ -33,6 +36,7 @@ export function toFinding(rule: Rule, element: ElementBase, violation: Violation
     ...(violation.suggestions?.length ? { suggestions: violation.suggestions } : {}),
     ...(violation.gestures && { gestures: violation.gestures }),
     ...(violation.isMissingValue && { isMissingValue: true, title: 'Value not entered yet' }),
+    ...(effect && { effect: { type: effect, elementIds: [affected ?? element.id].flat() as ElementId[] } }),
     ...(field !== undefined && { field }),
   };
 }

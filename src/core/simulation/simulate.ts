@@ -1,3 +1,4 @@
+import { NO_EFFECTS, type Effects } from '../model/defect.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementId } from '../model/element.ts';
 import {
@@ -20,13 +21,14 @@ export interface Simulator {
   readonly layers: StorageLayers;
   readonly managed: readonly ManagedResource[];
   readonly behaviors: readonly { readonly kindId: string; readonly simulation: SimulationBehavior }[];
+  readonly effects?: Effects;
   /** If true, only the state is computed. The event log of this state and all later states is then incomplete. */
   readonly isQuiet?: boolean;
 }
 
 /** The state of a deployment that has started without failures. */
 export function simulateStart(engine: Simulator): SimulationState {
-  return advance(engine, INITIAL_STATE, undefined, -1);
+  return advance(engine, { ...INITIAL_STATE, effects: engine.effects ?? NO_EFFECTS }, undefined, -1);
 }
 
 /** The state after one more event, which is at index `at` of the scenario. */

@@ -1,4 +1,5 @@
 import { lazyObject, once } from '../lazy.ts';
+import { NO_EFFECTS, type Effects } from '../model/defect.ts';
 import type { ElementId } from '../model/element.ts';
 import type { ScenarioEvent, SimulationState } from '../model/simulationState.ts';
 import { resolveOffers } from '../storage/resolveOffers.ts';
@@ -9,9 +10,12 @@ import type { Simulator } from './simulate.ts';
 type ReadContext = Read<SimulationContext>;
 
 /** A simulation context without an event log. It reads each scenario-dependent value through `read` on first use, to track dependencies. */
-export function trackContext({ index, layers, managed, behaviors }: Simulator, read: ReadContext): SimulationContext {
+export function trackContext(
+  { index, layers, managed, behaviors, effects = NO_EFFECTS }: Simulator,
+  read: ReadContext,
+): SimulationContext {
   const kindIds = behaviors.map(({ kindId }) => kindId);
-  const simulation = trackState(kindIds, read);
+  const simulation = trackState(kindIds, effects, read);
   const offers = once(() => resolveOffers(index, layers, simulation));
   const event = once(() => trackEvent(read));
   return {
@@ -42,7 +46,7 @@ function trackEvent(read: ReadContext): ScenarioEvent | undefined {
   };
 }
 
-function trackState(kindIds: readonly string[], read: ReadContext): SimulationState {
+function trackState(kindIds: readonly string[], effects: Effects, read: ReadContext): SimulationState {
   const field =
     <K extends keyof SimulationState>(key: K) =>
     () =>
@@ -54,6 +58,7 @@ function trackState(kindIds: readonly string[], read: ReadContext): SimulationSt
     isolations: field('isolations'),
     fenced: field('fenced'),
     revoked: field('revoked'),
+    effects: () => effects,
     placements: field('placements'),
     facts: () => lazyObject(Object.fromEntries(kindIds.map((kindId) => [kindId, factsOf(kindId)]))),
     steps: field('steps'),

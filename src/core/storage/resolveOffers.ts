@@ -21,7 +21,9 @@ export function resolveOffers(index: DesignIndex, layers: StorageLayers, simulat
     const layer = element && layerOf(layers, element);
     if (!element || !layer) return noOffer('block', 'No storage is connected.');
     if (onCycle.has(element.id)) return noOffer('block', `${element.name} has a circular storage dependency.`);
-    return layer.offer(element, serverId, { index, simulation, offerOf });
+    const offer = layer.offer(element, serverId, { index, simulation, offerOf });
+    const why = simulation.effects['prevents-start'].get(element.id);
+    return why === undefined ? offer : { ...offer, access: 'none', why };
   });
   return { offerOf, onCycle };
 }

@@ -1,26 +1,33 @@
+import { memoizeText, once } from '#core/lazy.ts';
 import type { Assumptions } from '#core/model/assumptions.ts';
+import { describeDefects } from '#core/model/defect.ts';
 import { shownTitle } from '#core/model/design.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import { incompleteElements } from '#core/model/unknownFields.ts';
 import { assumptionsOf } from '#core/resilience/assumptions.ts';
-import type { Capacity, Component, ResilienceReport } from '#core/resilience/report.ts';
+import type { Capacity, Component, ResilienceReport, ServiceResilience, SiteLoss } from '#core/resilience/report.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import { describeCaveat } from '#core/simulation/caveat.ts';
 import { runSteps } from '#core/steps.ts';
 import type { PathContext } from '#core/storage/offer.ts';
+import { Site } from '#kinds/common/index.ts';
 import type { Estimate } from '#kinds/contract/kindResilience.ts';
+import { kinds } from '#kinds/index.ts';
 import { resilienceOfKinds } from '#kinds/resilience.ts';
 import type { Analysis } from '../analysis.ts';
 import { findCaveats } from '../findCaveats.ts';
+import { describeAssumed, listStandbys } from '../standbyStates.ts';
 import { assessServices } from './assessServices.ts';
 import { classOf, describeComponents, isPlaceholderHardware } from './components.ts';
 import { dependencyWarnings } from './dependencyWarnings.ts';
+import { recoverFrom, type Comeback } from './recoverFrom.ts';
 import { searchGroup, searchSize } from './searchGroup.ts';
-import { reportSubjectsOf } from './subjects.ts';
+import { isStandby, reportSubjectsOf, type ReportSubject } from './subjects.ts';
 
 export type Order = 1 | 2 | 3;
 
-/** Finds the cut sets of every service up to an order, and estimates downtime, recovery and capacity. `healthy` has no events. */
+/** Finds the cut sets of every service up to an order, and estimates downtime, recovery and capacity. `healthy` has no events, and comes from
+ * `engine.simulate`, so that it has the design's defects. */
 export function analyzeResilience(
   healthy: Analysis,
   order: Order = 2,
@@ -30,7 +37,24 @@ export function analyzeResilience(
   const groups = healthy.groups.filter(({ paths }) => reportSubjectsOf(paths).length > 0);
   const components = new Map<string, Component>();
   const caveats = findCaveats(healthy);
-  const warnings = [...caveats.map(describeCaveat), ...dependencyWarnings(healthy.index)];
+  const standbys = listStandbys(kinds, healthy.index);
+  const comebackFrom = memoizeText((componentId) => recoverFrom(healthy, componentId, assumptions));
+  const takeoverSeconds = (subject: ReportSubject, componentId: string): number | undefined => {
+    const comeback = standbys.length === 0 ? undefined : comebackFrom(componentId)(subject);
+    if (comeback?.outcome !== 'takeover') return undefined;
+    return comeback.rto.ok ? comeback.rto.value : assumptions.manualRecoveryHours * 3_600;
+  };
+  const warnings = [
+    ...describeDefects(healthy.defects),
+    ...caveats.map(describeCaveat),
+    ...dependencyWarnings(healthy.index),
+  ];
+  const untimed = standbys.flatMap(({ element, standby }) => (element.takeoverMinutes === undefined ? standby : []));
+  if (untimed.length > 0) {
+    warnings.push(
+      `The takeover time of ${formatNames([...new Set(untimed)])} is not specified, so the downtime with a takeover assumes ${assumptions.manualRecoveryHours} h.`,
+    );
+  }
   const incomplete = incompleteElements(healthy.index);
   if (incomplete.length > 0)
     warnings.push(`The estimates use placeholders for the unknown values of ${formatNames(incomplete)}.`);
@@ -51,12 +75,29 @@ export function analyzeResilience(
       );
     }
     if (search.isUnsettled) warnings.push(`A simulation did not converge. The results for ${names} may be wrong.`);
-    return assessServices(group, search, own, assumptions).map((service) => ({ ...service, group: at }));
+    return assessServices(group, { search, components: own, assumptions, takeoverSeconds }).map(
+      (service): ServiceResilience => ({
+        ...service,
+        ...(isStandby(service.id, healthy.index) && { isStandby: true }),
+        group: at,
+      }),
+    );
   });
+  const siteLosses = once(() => siteLossesOf(healthy, services, comebackFrom));
   return {
     title: shownTitle(healthy.design),
     order,
+    defects: healthy.defects,
     services,
+    // The search for a goal analyzes hundreds of designs, and does not read this.
+    get siteLosses() {
+      return siteLosses();
+    },
+    standbys: standbys.map((pair) => ({
+      id: pair.element.id,
+      name: pair.standby.name,
+      ...(!pair.isConfigured && { remark: describeAssumed(pair) }),
+    })),
     capacity: healthy.groups.flatMap(({ index, paths }) =>
       index.elements.flatMap((element) => capacityOf(element, paths, assumptions)),
     ),
@@ -68,8 +109,43 @@ export function analyzeResilience(
   };
 }
 
+function siteLossesOf(
+  { index, groups }: Analysis,
+  services: readonly ServiceResilience[],
+  comebackFrom: (componentId: string) => (subject: ReportSubject) => Comeback,
+): SiteLoss[] {
+  const working = new Set(services.flatMap((one) => (one.availability === null || one.isStandby ? [] : one.id)));
+  const subjects = groups
+    .flatMap(({ paths }) => reportSubjectsOf(paths))
+    .filter(({ element }) => working.has(element.id));
+  return index
+    .all(Site)
+    .filter(({ scale }) => scale === 'site')
+    .flatMap((site) =>
+      subjects.map((subject) => {
+        const { rto, rpo, ...comeback } = comebackFrom(site.id)(subject);
+        return {
+          siteId: site.id,
+          siteName: site.name,
+          serviceId: subject.element.id,
+          ...comeback,
+          rtoSeconds: valueOf(rto),
+          rpoSeconds: valueOf(rpo),
+          reasons: reasonsOf({ rtoSeconds: rto, rpoSeconds: rpo }),
+        };
+      }),
+    );
+}
+
+function valueOf(estimate: Estimate): number | null {
+  return estimate.ok ? estimate.value : null;
+}
+
+function reasonsOf(estimates: Readonly<Record<string, Estimate>>): Readonly<Record<string, string>> {
+  return Object.fromEntries(Object.entries(estimates).flatMap(([key, one]) => (one.ok ? [] : [[key, one.error]])));
+}
+
 function capacityOf(element: ElementBase, paths: PathContext, assumptions: Assumptions): Capacity[] {
-  const valueOf = (estimate: Estimate): number | null => (estimate.ok ? estimate.value : null);
   return resilienceOfKinds
     .flatMap((kind) => kind.capacity?.(element, paths, assumptions) ?? [])
     .map(({ rawBytes, usableBytes, resyncSeconds }) => ({
@@ -78,10 +154,6 @@ function capacityOf(element: ElementBase, paths: PathContext, assumptions: Assum
       rawBytes: valueOf(rawBytes),
       usableBytes: valueOf(usableBytes),
       resyncSeconds: valueOf(resyncSeconds),
-      reasons: Object.fromEntries(
-        Object.entries({ rawBytes, usableBytes, resyncSeconds }).flatMap(([key, estimate]) =>
-          estimate.ok ? [] : [[key, estimate.error]],
-        ),
-      ),
+      reasons: reasonsOf({ rawBytes, usableBytes, resyncSeconds }),
     }));
 }

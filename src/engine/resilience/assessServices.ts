@@ -1,16 +1,23 @@
 import type { Assumptions } from '#core/model/assumptions.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { isA, type ElementId } from '#core/model/element.ts';
+import type { ElementId } from '#core/model/element.ts';
 import type { CutSet } from '#core/resilience/cutSets.ts';
-import { estimateDowntime, reliabilityOf, statedReliability } from '#core/resilience/downtime.ts';
+import {
+  estimateDowntime,
+  reliabilityOf,
+  statedReliability,
+  withTakeover,
+  type Downtime,
+} from '#core/resilience/downtime.ts';
 import { truncationBound } from '#core/resilience/faultTree.ts';
-import { NO_DATA, type Component, type ServiceResilience } from '#core/resilience/report.ts';
+import type { Component, ServiceResilience } from '#core/resilience/report.ts';
 import { isOutage, type ServiceStatus } from '#core/resilience/serviceStatus.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import { eventOfComponent } from '#core/simulation/isolations.ts';
-import { isStateless, Service, tiersOf, type ServiceSubject } from '#kinds/common/index.ts';
-import { resilienceOfKinds } from '#kinds/resilience.ts';
+import { tiersOf, type ServiceSubject } from '#kinds/common/index.ts';
+import type { Estimate } from '#kinds/contract/kindResilience.ts';
 import type { GroupAnalysis } from '../groupAnalysis.ts';
+import { compositeLoss, storageLoss, subjectLoss } from './dataLoss.ts';
 import { createRecoveryTimer, type RecoveryTime } from './recoveryTime.ts';
 import type { GroupSearch } from './searchGroup.ts';
 import { statusOf } from './serviceStatus.ts';
@@ -33,12 +40,18 @@ interface Outcome {
 
 type Assessment = Omit<ServiceResilience, 'group'>;
 
+export interface AssessmentInput {
+  readonly search: GroupSearch;
+  readonly components: readonly Component[];
+  readonly assumptions: Assumptions;
+  /** The seconds after which an operator has ended an outage by switching to a standby, if that works. */
+  takeoverSeconds(subject: ReportSubject, componentId: string): number | undefined;
+}
+
 /** The figures for each service of a group. */
 export function assessServices(
   group: GroupAnalysis,
-  search: GroupSearch,
-  components: readonly Component[],
-  assumptions: Assumptions,
+  { search, components, assumptions, takeoverSeconds }: AssessmentInput,
 ): Assessment[] {
   const subjects = reportSubjectsOf(group.paths);
   // Assess one component at a time, so that only one simulated state is in memory.
@@ -73,19 +86,24 @@ export function assessServices(
     const scenarios: readonly CutSet[] = search.cutSets[at] ?? [];
     const own = outcomes.flatMap((row) => row[at] ?? []);
     const status = statusOf(subject, group);
-    const downtime = isOutage(status)
-      ? undefined
-      : estimateDowntime(
-          scenarios.map(({ elementIds }) => elementIds),
-          own.flatMap(({ elementId, recovery }) => (recovery ? [{ componentId: elementId, ...recovery }] : [])),
-          (id) => reliabilities.get(id) ?? reliabilityOf(undefined, assumptions),
-          assumptions,
-        );
+    const points = scenarios.flatMap(({ elementIds }) => (elementIds.length === 1 ? elementIds : []));
+    const takeovers = new Map(points.filter(canFail).map((id) => [id, takeoverSeconds(subject, id)]));
+    const estimate = (isTakenOver: boolean): Downtime =>
+      estimateDowntime(
+        scenarios.map(({ elementIds }) => elementIds),
+        own.flatMap(({ elementId, recovery }) => (recovery ? [{ componentId: elementId, ...recovery }] : [])),
+        (id) => {
+          const [plain, seconds] = [reliabilities.get(id) ?? reliabilityOf(undefined, assumptions), takeovers.get(id)];
+          return isTakenOver && seconds !== undefined ? withTakeover(plain, seconds, assumptions) : plain;
+        },
+        assumptions,
+      );
+    const downtime = isOutage(status) ? undefined : estimate(false);
+    const hasTakeover = [...takeovers.values()].some((seconds) => seconds !== undefined);
     const { reasons, ...objectives } =
       'required' in subject ? compositeObjectives(subject, group, own) : recoveryObjectives(subject, group, own);
-    const unavailability = downtime
-      ? Math.min(1, downtime.staticUnavailability + downtime.failoverUnavailability)
-      : null;
+    const unavailability = downtime ? totalOf(downtime) : null;
+    const whyDown = downtime ? '' : explainOutage(subject, group);
     const worst = downtime && worstRecovery(objectives, own, canFail);
     return {
       id: element.id,
@@ -94,12 +112,20 @@ export function assessServices(
       sameAs: null,
       status,
       order: search.order,
-      singlePointsOfFailure: scenarios.flatMap(({ elementIds }) => (elementIds.length === 1 ? elementIds : [])),
+      singlePointsOfFailure: points,
       cutSets: scenarios.map(({ elementIds }) => elementIds.toSorted()),
       scenarios,
-      failures: own.map(({ recovery, ...outcome }) => ({ ...outcome, interruptionSeconds: recovery?.seconds ?? null })),
+      failures: own.map(({ recovery, ...outcome }) => {
+        const seconds = takeovers.get(outcome.elementId);
+        return {
+          ...outcome,
+          interruptionSeconds: recovery?.seconds ?? null,
+          ...(seconds !== undefined && { takeoverSeconds: seconds }),
+        };
+      }),
       availability: unavailability === null ? null : 1 - unavailability,
       unavailability,
+      unavailabilityWithTakeover: hasTakeover ? totalOf(estimate(true)) : null,
       staticUnavailability: downtime?.staticUnavailability ?? null,
       failoverUnavailability: downtime?.failoverUnavailability ?? null,
       truncationBound: bound,
@@ -109,7 +135,7 @@ export function assessServices(
       worstRtoSeconds: worst?.recovery?.seconds ?? null,
       worstRtoCauseId: worst?.elementId ?? null,
       worstRtoPhases: worst?.recovery?.phases ?? [],
-      reasons: downtime ? reasons : { unavailability: NOT_RUNNING, rtoSeconds: NOT_RUNNING, rpoSeconds: NOT_RUNNING },
+      reasons: downtime ? reasons : { unavailability: whyDown, rtoSeconds: whyDown, rpoSeconds: whyDown },
       ...(!downtime && { rtoSeconds: null, rtoPhases: [], rpoSeconds: null }),
     };
   });
@@ -136,7 +162,15 @@ function linkIdenticalClients(
   });
 }
 
-const NOT_RUNNING = 'It is not available even without a failure.';
+function totalOf({ staticUnavailability, failoverUnavailability }: Downtime): number {
+  return Math.min(1, staticUnavailability + failoverUnavailability);
+}
+
+function explainOutage({ element: { id } }: ReportSubject, { simulation: { effects } }: GroupAnalysis): string {
+  const [corrupted, stopped] = [effects['corrupts-data'].get(id), effects['prevents-start'].get(id)];
+  if (corrupted !== undefined) return `Its data is corrupted even without a failure. ${corrupted}`;
+  return ['It is not available even without a failure.', stopped ?? []].flat().join(' ');
+}
 
 type Objectives = Pick<ServiceResilience, 'activeServerId' | 'rtoSeconds' | 'rtoPhases' | 'rpoSeconds' | 'reasons'>;
 
@@ -165,15 +199,7 @@ function compositeObjectives(
   const [worst] = outcomes
     .filter(({ elementId }) => subject.serverIds.includes(elementId))
     .sort((a, b) => secondsOf(b) - secondsOf(a));
-  const losses = subject.required.map((one) => {
-    const why = recoveryObjectives(one, group, []).reasons.rpoSeconds;
-    const [tier] = tiersOf(one.element, index);
-    const hasOwnData = why === NO_DATA ? isA(Service, one.element) && !isStateless(one.element) : why !== undefined;
-    if (tier && hasOwnData) return `The replication within ${tier.name} is assumed, so its data loss is not known.`;
-    return why === undefined || why === NO_DATA ? why : `${one.element.name}: ${why}`;
-  });
-  const whyLost =
-    losses.find((why) => why !== undefined && why !== NO_DATA) ?? (losses.includes(undefined) ? undefined : NO_DATA);
+  const loss = compositeLoss(subject, group, (one) => typicalLoss(one, group));
   const whyDown = worst
     ? `It does not recover automatically from the loss of ${formatName(index, worst.elementId)}.`
     : 'It depends on no server of the design.';
@@ -181,10 +207,10 @@ function compositeObjectives(
     activeServerId: worst?.elementId ?? subject.element.id,
     rtoSeconds: worst?.recovery?.seconds ?? null,
     rtoPhases: worst?.recovery?.phases ?? [],
-    rpoSeconds: whyLost === undefined ? 0 : null,
+    rpoSeconds: loss.ok ? loss.value : null,
     reasons: {
       ...(!worst?.recovery && { rtoSeconds: whyDown }),
-      ...(whyLost !== undefined && { rpoSeconds: whyLost }),
+      ...(!loss.ok && { rpoSeconds: loss.error }),
     },
   };
 }
@@ -195,32 +221,31 @@ function recoveryObjectives(
   group: GroupAnalysis,
   outcomes: readonly Outcome[],
 ): Objectives {
-  const serverId = hostOf(subject, group) ?? subject.serverIds[0] ?? subject.element.id;
+  const serverId = activeServerOf(subject, group);
   const typical = outcomes.find(({ elementId }) => elementId === serverId);
   const recovery = typical?.recovery;
   const server = formatName(group.index, serverId);
-  const hasOtherCopy =
-    subject.storageIds.every((id) => group.paths.reaches(id).some((other) => other !== serverId)) ||
-    subject.stack.every((storage) => !('serverId' in storage) || storage.serverId !== serverId);
-  const [whyLost] = [
-    ...(subject.storageIds.length === 0 ? [NO_DATA] : []),
-    ...(hasOtherCopy ? [] : [`Its only copy is on ${server}, so the loss depends on the last backup.`]),
-    ...subject.stack.flatMap((storage) =>
-      resilienceOfKinds.flatMap((kind) => kind.whyWritesAreLost?.(storage, serverId, group) ?? []),
-    ),
-  ];
+  const loss = typicalLoss(subject, group);
   return {
     activeServerId: serverId,
     rtoSeconds: recovery?.seconds ?? null,
     rtoPhases: recovery?.phases ?? [],
-    rpoSeconds: whyLost === undefined ? 0 : null,
+    rpoSeconds: loss.ok ? loss.value : null,
     reasons: {
       ...(!recovery && {
         rtoSeconds: typical
           ? `It does not recover automatically from the loss of ${server}.`
           : 'The imported files do not show what serves it.',
       }),
-      ...(whyLost !== undefined && { rpoSeconds: whyLost }),
+      ...(!loss.ok && { rpoSeconds: loss.error }),
     },
   };
+}
+
+function activeServerOf(subject: ServiceSubject | StorageSubject, group: GroupAnalysis): ElementId {
+  return hostOf(subject, group) ?? subject.serverIds[0] ?? subject.element.id;
+}
+
+function typicalLoss(subject: ServiceSubject | StorageSubject, group: GroupAnalysis): Estimate {
+  return subjectLoss(subject, group, (id) => storageLoss(id, activeServerOf(subject, group), group));
 }

@@ -1,7 +1,8 @@
 import { findShortfalls } from '#core/resilience/shortfalls.ts';
+import { defectsIn } from '#core/rules/defectsIn.ts';
 import { goalNotMet } from '#core/rules/goalNotMet.ts';
 import type { Finding } from '#core/rules/rule.ts';
-import { toFinding } from '#core/rules/runRules.ts';
+import { completeFindings, toFinding } from '#core/rules/runRules.ts';
 import type { Steps } from '#core/steps.ts';
 import { describeShortfalls } from '#formats/resilience/describeShortfalls.ts';
 import type { Analysis } from '../analysis.ts';
@@ -10,12 +11,13 @@ import { searchGroup } from './searchGroup.ts';
 import { reportSubjectsOf } from './subjects.ts';
 
 /** A warning for each way in which the design misses its stored goal. */
-export function* goalFindings(healthy: Analysis): Steps<readonly Finding[]> {
-  const { design, groups, index } = healthy;
+export function* goalFindings(checked: Analysis, findings: readonly Finding[]): Steps<readonly Finding[]> {
+  const { design, index, events } = checked;
   if (!design.goal) return [];
+  const healthy = checked.replay(events, defectsIn(completeFindings(findings, index)));
   // Only the downtime depends on combinations of failures.
   const order = design.goal.maxDowntimeMinutes === undefined ? 1 : 2;
-  for (const group of groups) if (reportSubjectsOf(group.paths).length > 0) yield* searchGroup(group, order);
+  for (const group of healthy.groups) if (reportSubjectsOf(group.paths).length > 0) yield* searchGroup(group, order);
   const report = analyzeResilience(healthy, order);
   return describeShortfalls(findShortfalls(design.goal, report), report).flatMap(({ serviceIds, text }) => {
     const [first, ...related] = serviceIds;

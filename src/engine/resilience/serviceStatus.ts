@@ -5,6 +5,7 @@ import { isOutage, worstOf, type ServiceStatus } from '#core/resilience/serviceS
 import {
   isServedByStandby,
   directUsersOf,
+  isCorrupted,
   isDependent,
   membersOf,
   Mount,
@@ -66,10 +67,12 @@ function compositeStatusOf({ element }: CompositeSubject, view: ViewContext): Se
 }
 
 function ownStatusOf(subject: ServiceSubject | StorageSubject, view: ViewContext): ServiceStatus {
+  if (isCorrupted(subject.element, view)) return 'data-lost';
   if (isServedByStandby(subject.element, view)) return 'degraded';
   const data = worstOf(subject.storageIds.map(dataStatusIn(view)));
   if (runsTwice(subject, view)) return 'split-brain';
   if (data === 'split-brain' || data === 'data-lost') return data;
+  if (view.simulation.effects['prevents-start'].has(subject.element.id)) return 'unavailable';
   const works = 'served' in subject ? subject.served.hostsIn(view).length > 0 : worksByItself(subject.element, view);
   if (!works) return 'unavailable';
   return resilienceOfKinds.some((kind) => kind.isDegraded?.(subject, view)) ? 'degraded' : data;
@@ -86,17 +89,23 @@ export function describePartitionImpact(view: ViewContext): readonly string[] {
   return resilienceOfKinds.flatMap((kind) => kind.describeDivision?.(view) ?? []);
 }
 
-const dataStatusIn = memoize((view: ViewContext) => {
+const dataStatusIn = memoize((view: ViewContext) => createDataStatus(view, () => false));
+
+/** Finds the state of the data on each storage element, if some storage is destroyed besides what the simulation has broken. */
+export function createDataStatus(
+  view: ViewContext,
+  isDestroyed: (id: ElementId) => boolean,
+): (id: ElementId) => DataStatus {
   const known = new Map<ElementId, DataStatus>();
   const dataStatusOf = (id: ElementId): DataStatus => {
     const storage = view.index.get(id);
     if (!storage || known.has(id)) return known.get(id) ?? 'available';
     // A provisional entry, which ends the recursion if storage depends on itself.
     known.set(id, 'available');
-    let status: DataStatus | undefined;
+    let status: DataStatus | undefined = isDestroyed(id) ? 'data-lost' : undefined;
     for (const kind of resilienceOfKinds) status ??= kind.dataStatus?.(storage, view, dataStatusOf);
     known.set(id, (status ??= worstOf(view.paths.restsOn(id).map(dataStatusOf)) as DataStatus));
     return status;
   };
   return dataStatusOf;
-});
+}

@@ -1,15 +1,20 @@
 import { memoize } from '#core/lazy.ts';
+import { ancestorsOf } from '#core/model/ancestorsOf.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import type { SubjectRole } from '#core/resilience/report.ts';
 import { formatQualifiedName } from '#core/rules/formatNames.ts';
 import type { PathContext } from '#core/storage/offer.ts';
 import {
+  belongsToEnd,
   Box,
   currentHost,
   isEntryPoint,
   membersOf,
   Mount,
+  Site,
   stackOf,
+  standbyPairs,
   subjectsOf,
   Tier,
   tiersOf,
@@ -74,6 +79,15 @@ export function roleOf(subject: ReportSubject, paths: PathContext): SubjectRole 
   if ('required' in subject) return isA(Tier, subject.element) ? 'tier' : 'users';
   if (tiersOf(subject.element, paths.index).length > 0) return 'member';
   return isClient(subject, paths) ? 'client' : 'service';
+}
+
+/** True for a subject at the standby end of a link, unless it is also production, as with two that stand by for each other. */
+export function isStandby(id: ElementId, index: DesignIndex): boolean {
+  const pairs = standbyPairs(index);
+  const line = pairs.length === 0 ? [] : ancestorsOf(index, id);
+  const isAt = (end: ElementBase): boolean =>
+    line[0] !== undefined && (belongsToEnd(line[0], end, index) || (!isA(Site, end) && line.includes(end)));
+  return pairs.some(({ standby }) => isAt(standby)) && !pairs.some(({ production }) => isAt(production));
 }
 
 function isClient({ stack, serverIds }: ServiceSubject, paths: PathContext): boolean {

@@ -1,4 +1,11 @@
-import type { Capacity, ComparedReport, ResilienceReport, ServiceResilience } from '#core/resilience/report.ts';
+import {
+  NO_DATA,
+  type Capacity,
+  type ComparedReport,
+  type ResilienceReport,
+  type ServiceResilience,
+  type SiteLoss,
+} from '#core/resilience/report.ts';
 import { mainSubjects } from '#core/resilience/reportRows.ts';
 import type { ServiceStatus } from '#core/resilience/serviceStatus.ts';
 import type { Block, Section } from '../document.ts';
@@ -11,21 +18,27 @@ export interface NamedReport {
   readonly report: ComparedReport;
 }
 
+const TAKEOVER = 'with a takeover';
+
 type Row = readonly [label: string, valueOf: (report: ResilienceReport) => string];
 
 /** Compares several designs side by side: overall, and for each service name that occurs in more than one design. */
 export function comparisonSections(designs: readonly NamedReport[]): Section[] {
+  const hasStandby = designs.some(({ report }) => report.standbys.length > 0);
   const table = (rows: readonly Row[]): Block => ({
     type: 'table',
     rows: [
       ['Figure', ...designs.map(({ name }) => name)],
-      ...rows.map(([label, valueOf]) => [label, ...designs.map(({ report }) => valueOf(report))]),
+      ...rows
+        .filter(([label]) => hasStandby || !label.includes(TAKEOVER))
+        .map(([label, valueOf]) => [label, ...designs.map(({ report }) => valueOf(report))]),
     ],
   });
   const paragraph = (text: string): Block => ({ type: 'paragraph', text });
   const names = designs.flatMap(({ report }) => [...new Set(report.services.map(({ name }) => name))]);
   const common = [...new Set(names.filter((name, at) => names.indexOf(name) !== at))];
   const notes = [
+    ...designs.flatMap(({ name, report }) => report.warnings.map((warning) => `${name}: ${warning}`)),
     ESTIMATE_NOTE,
     `All designs are analyzed with the assumptions of ${designs[0]?.name}.`,
     ...designs.flatMap(({ name, report: { implied, hadOtherAssumptions } }) => {
@@ -35,7 +48,6 @@ export function comparisonSections(designs: readonly NamedReport[]): Section[] {
       ];
       return terms.length === 0 ? [] : [`${name}: ${terms.join(' ')}`];
     }),
-    ...designs.flatMap(({ name, report }) => report.warnings.map((warning) => `${name}: ${warning}`)),
   ];
   const byService = common.flatMap((name) =>
     serviceRows(`${name}: `, ({ services }) => services.filter((service) => service.name === name)),
@@ -72,20 +84,43 @@ const DESIGN_ROWS: readonly Row[] = [
 function serviceRows(prefix: string, pick: (report: ResilienceReport) => readonly ServiceResilience[]): Row[] {
   const row = (
     label: string,
-    key: 'unavailability' | 'rtoSeconds' | 'worstRtoSeconds' | 'rpoSeconds',
+    valueOf: (service: ServiceResilience, report: ResilienceReport) => number | null,
     format: (value: number | null) => string,
   ): Row => [
     `${prefix}${label}`,
     (report) =>
-      pick(report).length === 0 ? 'not in the design' : format(largest(pick(report).map((service) => service[key]))),
+      pick(report).length === 0
+        ? 'not in the design'
+        : format(largest(pick(report).map((service) => valueOf(service, report)))),
   ];
   return [
-    row('availability', 'unavailability', (value) => formatAvailability(value === null ? null : 1 - value)),
-    row('downtime per year', 'unavailability', formatDowntime),
-    row('RTO', 'rtoSeconds', formatDuration),
-    row('worst RTO', 'worstRtoSeconds', formatDuration),
-    row('RPO', 'rpoSeconds', formatDuration),
+    row(
+      'availability',
+      (one) => one.unavailability,
+      (value) => formatAvailability(value === null ? null : 1 - value),
+    ),
+    row('downtime per year', (one) => one.unavailability, formatDowntime),
+    row(`downtime per year ${TAKEOVER}`, (one) => one.unavailabilityWithTakeover ?? one.unavailability, formatDowntime),
+    row('RTO', (one) => one.rtoSeconds, formatDuration),
+    row('worst RTO', (one) => one.worstRtoSeconds, formatDuration),
+    row('RPO', (one) => one.rpoSeconds, formatDuration),
+    row(
+      'site-loss RTO',
+      ({ id }, report) =>
+        largest(siteLossesOf(id, report).map((one) => (one.outcome === 'stops' ? Infinity : one.rtoSeconds))),
+      (value) => (value === Infinity ? 'until the site is back' : formatDuration(value)),
+    ),
+    row(
+      'site-loss RPO',
+      ({ id }, report) =>
+        largest(siteLossesOf(id, report).map((one) => (one.reasons.rpoSeconds === NO_DATA ? 0 : one.rpoSeconds))),
+      formatDuration,
+    ),
   ];
+}
+
+function siteLossesOf(id: string, { siteLosses }: ResilienceReport): readonly SiteLoss[] {
+  return siteLosses.filter(({ serviceId }) => serviceId === id);
 }
 
 function countCutSets({ services }: ResilienceReport, wanted: ServiceStatus): string {
@@ -109,7 +144,7 @@ function sumOf(capacity: readonly Capacity[], key: 'rawBytes' | 'usableBytes'): 
 
 /** The figures that decide between types of storage, a row each. */
 export function storageFigures(reports: readonly (ResilienceReport | undefined)[]): string[][] {
-  return DESIGN_ROWS.filter(([label]) => /downtime|: RTO|Single points|capacity/.test(label)).map(
+  return DESIGN_ROWS.filter(([label]) => /per year$|: RTO|Single points|capacity/.test(label)).map(
     ([label, valueOf]) => [label, ...reports.map((report) => (report ? valueOf(report) : '…'))],
   );
 }

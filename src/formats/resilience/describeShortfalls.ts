@@ -27,6 +27,7 @@ export function describeShortfalls(
 function predicateOf(shortfall: Shortfall, nameOf: NameOf, isOne: boolean): string {
   const { service } = shortfall;
   const [has, does, is] = isOne ? ['has', 'does', 'is'] : ['have', 'do', 'are'];
+  if (service.status === 'data-lost') return `${has} corrupted data even without a failure.`;
   if (service.unavailability === null) return `${is} not available even without a failure.`;
   if ('causeIds' in shortfall) {
     if (shortfall.causeIds.length > 0)

@@ -1,6 +1,7 @@
+import { groupBy } from '#core/model/groupBy.ts';
 import type { ResilienceReport, ServiceResilience } from '#core/resilience/report.ts';
 import { mainSubjects } from '#core/resilience/reportRows.ts';
-import { joinNames } from '#core/rules/formatNames.ts';
+import { joinFirstNames } from '#core/rules/formatNames.ts';
 import { formatDowntime, createNameLookup } from './figures.ts';
 
 const MAX_CAUSES = 3;
@@ -27,13 +28,18 @@ export function explainDifferences(designs: readonly Side[]): string[] {
   return others
     .filter(({ total }) => total > best.total)
     .map(({ name, total, causes }) => {
+      const sumOf = (some: readonly Cause[] = []): number => some.reduce((sum, one) => sum + one.unavailability, 0);
       const larger = [...causes]
-        .map(([cause, own]) => ({ cause, more: own - (best.causes.get(cause) ?? 0) }))
+        .map(([key, own]) => ({
+          own,
+          others: best.causes.get(key) ?? [],
+          more: sumOf(own) - sumOf(best.causes.get(key)),
+        }))
         .filter(({ more }) => more > (total - best.total) * MIN_SHARE)
         .sort((a, b) => b.more - a.more)
         .slice(0, MAX_CAUSES)
-        .map(({ cause, more }) => `${cause} (+${formatDowntime(more)})`);
-      const why = larger.length === 0 ? '' : ` Largest causes: ${joinNames(larger)}.`;
+        .map(({ own, others: theirs, more }) => describeCause(own, theirs, more));
+      const why = larger.length === 0 ? '' : ` Largest causes: ${larger.join('; ')}.`;
       return `${name} has ${formatDowntime(total - best.total)} more downtime per year than ${best.name}.${why}`;
     });
 }
@@ -42,12 +48,42 @@ function worstServiceOf(report: ResilienceReport): ServiceResilience | undefined
   return mainSubjects(report).toSorted((a, b) => (b.unavailability ?? 1) - (a.unavailability ?? 1))[0];
 }
 
-/** The unavailability that each component causes, keyed by name, because ids differ between designs. */
-function causesOf({ contributions }: ServiceResilience, report: ResilienceReport): ReadonlyMap<string, number> {
+interface Cause {
+  readonly name: string;
+  readonly unavailability: number;
+  readonly isSinglePoint: boolean;
+}
+
+/** The unavailability that each component causes, by its class. Ids and names differ between designs. */
+function causesOf(
+  { contributions, singlePointsOfFailure }: ServiceResilience,
+  report: ResilienceReport,
+): ReadonlyMap<string, readonly Cause[]> {
   const nameOf = createNameLookup(report);
-  const causes = new Map<string, number>();
-  for (const { elementId, unavailability } of contributions) {
-    causes.set(nameOf(elementId), (causes.get(nameOf(elementId)) ?? 0) + unavailability);
-  }
-  return causes;
+  const classes = new Map(report.components.map((one) => [one.id, one.class ?? one.name]));
+  return groupBy(
+    contributions.map(({ elementId, unavailability }) => ({
+      elementId,
+      name: nameOf(elementId),
+      unavailability,
+      isSinglePoint: singlePointsOfFailure.includes(elementId),
+    })),
+    ({ elementId }) => classes.get(elementId) ?? elementId,
+  );
+}
+
+/** Names the components of one class that cost more than in the other design, and says how they cause downtime. */
+function describeCause(own: readonly Cause[], others: readonly Cause[], more: number): string {
+  const costly = own.filter(
+    ({ name, unavailability }) => unavailability > (others.find((one) => one.name === name)?.unavailability ?? 0),
+  );
+  const points = costly.filter(({ isSinglePoint }) => isSinglePoint);
+  const how =
+    points.length > 0
+      ? 'single point of failure'
+      : own.length > others.length
+        ? 'more parts whose failure interrupts the service, or stops it together with another'
+        : 'longer interruptions or more double failures';
+  const names = joinFirstNames((points.length > 0 ? points : costly).map(({ name }) => name));
+  return `${names} (+${formatDowntime(more)}, ${how})`;
 }

@@ -1,3 +1,4 @@
+import { describeDefects } from '#core/model/defect.ts';
 import type { Metrics, Improvement } from '#core/resilience/improvement.ts';
 import { paragraph, type Block } from '../document.ts';
 import { formatDuration, formatNumber } from './figures.ts';
@@ -7,7 +8,7 @@ const NOT_COUNTED =
 
 /** The verdict, each step with its gain and hardware, and what limits a goal that is out of reach. */
 export function improvementBlocks(improvement: Improvement): readonly Block[] {
-  const { before, steps, limits, warnings } = improvement;
+  const { defects, before, steps, limits, warnings } = improvement;
   const rows = steps.map(({ label, hardware, savedMinutes, after }, at) => [
     `${at + 1}. ${label}`,
     hardware.join(', ') || 'none',
@@ -23,6 +24,7 @@ export function improvementBlocks(improvement: Improvement): readonly Block[] {
     'Single points of failure',
   ];
   return [
+    ...describeDefects(defects).map(paragraph),
     paragraph(verdictOf(improvement)),
     { type: 'table', rows: [header, ['Now', '', '', ...metricCells(before)], ...rows] },
     ...[...limits, ...warnings, NOT_COUNTED].map(paragraph),

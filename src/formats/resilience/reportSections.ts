@@ -47,7 +47,7 @@ export function resilienceSections(report: ResilienceReport): Section[] {
     {
       title: 'Resilience',
       blocks: [
-        ...[ESTIMATE_NOTE, ...report.warnings].map(paragraph),
+        ...[...report.warnings, ESTIMATE_NOTE].map(paragraph),
         ...summaryBlocks(report),
         ...siteNotes(report).map(paragraph),
         ...[...alike.values()].flatMap((services): Block[] => [
@@ -90,11 +90,22 @@ export function siteNotes({ components }: ResilienceReport): readonly string[] {
 /** One row of figures for each service, storage and set of identical clients. Equal rows are merged. */
 export function summaryBlocks(report: ResilienceReport, rows = reportRows(report)): Block[] {
   const nameOf = createNameLookup(report);
-  const header = ['Service', 'Availability', 'Downtime per year', 'An outage', 'Typical RTO', 'Worst RTO', 'RPO'];
+  const hasTakeover = rows.some(({ unavailabilityWithTakeover }) => unavailabilityWithTakeover !== null);
+  const header = [
+    'Service',
+    'Availability',
+    'Downtime per year',
+    ...(hasTakeover ? ['With a takeover'] : []),
+    'An outage',
+    'Typical RTO',
+    'Worst RTO',
+    'RPO',
+  ];
   const figures = rows.map((service) => [
     service.name,
     formatAvailability(service.availability),
     formatDowntime(service.unavailability),
+    ...(hasTakeover ? [formatDowntime(service.unavailabilityWithTakeover ?? service.unavailability)] : []),
     formatOutageInterval(service.outagesPerYear),
     formatDuration(service.rtoSeconds),
     formatWorstRto(service, nameOf),
@@ -105,6 +116,11 @@ export function summaryBlocks(report: ResilienceReport, rows = reportRows(report
     ...alike[0].slice(1),
   ]);
   return [...table(header, merged), ...(rows.some(({ role }) => role === 'client') ? [paragraph(CLIENT_NOTE)] : [])];
+}
+
+/** What a standby gains, for a service that has a downtime with a takeover. */
+export function describeTakeover({ unavailability, unavailabilityWithTakeover }: ServiceResilience): string {
+  return `If an operator switches to the standby in every long outage, the downtime is ${formatDowntime(unavailabilityWithTakeover)} per year instead of ${formatDowntime(unavailability)}.`;
 }
 
 /** How the downtime is made up, and how much the search may have missed. */
@@ -125,6 +141,7 @@ export function explainRecovery(
   { id, role, activeServerId, rtoSeconds, rpoSeconds, reasons }: ServiceResilience,
   nameOf: NameOf,
 ): string {
+  if (reasons.unavailability !== undefined) return 'RTO and RPO unknown.';
   const rto =
     reasons.rtoSeconds === undefined ? `RTO ${formatDuration(rtoSeconds)}.` : `RTO unknown. ${reasons.rtoSeconds}`;
   const rpo =

@@ -107,6 +107,7 @@ export {
   isClusterMount,
   isFloating,
   mountContaining,
+  mountsOfService,
 } from './model/storage/dataMount.ts';
 export { activeHosts, currentHost } from './simulation/currentHost.ts';
 export { isExternal, isExternalAtBoot, sourceOffer } from './simulation/externalStorage.ts';
@@ -214,6 +215,7 @@ export { subnetFormat, addressFormat, hostNameFormat, hostOrAddressFormat } from
 export { pathFormat } from './model/values/pathFormat.ts';
 export {
   isAvailable,
+  isCorrupted,
   worksByItself,
   runsInSeveralPartitions,
   separationTest,
@@ -248,6 +250,7 @@ export { networkBetween, linksBetween, subnetsOfNetwork } from './model/servers/
 export { subnetOf } from './model/links/subnetOf.ts';
 export { servicePorts } from './generate/runbook/servers/ports.ts';
 export {
+  isWholeEnd,
   standbyPairs,
   REMOTE_COPY,
   belongsToEnd,

@@ -32,7 +32,7 @@ export interface Recovery {
   /** What failed over: the subject, and the mounts of its storage. */
   readonly moves: readonly { readonly element: ElementBase; readonly fromId: ElementId; readonly toId: ElementId }[];
   readonly assumptions: Assumptions;
-  /** How long the server's cluster takes to detect and fence the peers that it lost. Empty if it lost none. */
+  /** How long the server's cluster takes to detect and fence the peers that it lost. Empty if it lost none, and infinite if fencing fails. */
   peerLossPhases(serverId: ElementId): readonly RecoveryPhase[];
 }
 

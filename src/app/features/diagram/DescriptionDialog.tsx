@@ -7,7 +7,8 @@ import { useAnalysis } from '../../state/useAnalysis.ts';
 
 /** A text description of the topology and its simulated state, for screen readers and for quoting. */
 export function DescriptionDialog({ onClose }: { readonly onClose: () => void }) {
-  const sections = engine.describeState(useAnalysis(), useShownView());
+  const { design, events } = useAnalysis();
+  const sections = engine.describeState(engine.simulate(design, events), useShownView());
   return (
     <Dialog title="Topology description" isText onClose={onClose}>
       <div className="flex flex-col gap-3 text-sm">

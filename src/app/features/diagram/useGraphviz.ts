@@ -19,18 +19,18 @@ export interface DotSource extends Omit<DrawnDot, 'layout'> {
   readonly text: string;
 }
 
-/** DOT shows no findings, so it does not wait for the rules. */
-const withoutRules: FigureEngine = {
-  analyze: engine.analyze,
-  draw: (analysis, findings = [], view) => engine.draw(analysis, findings, view),
-};
-
 export function dotSourceOf(
   analysis: Analysis,
   view: View,
   { style, theme }: DiagramAppearance,
   only?: readonly ElementId[],
 ): DotSource {
+  // DOT shows no findings, so it does not wait for the rules.
+  const withoutRules: FigureEngine = {
+    analyze: engine.analyze,
+    simulate: (_design, events = []) => analysis.replay(events),
+    draw: (state, findings = [], own) => engine.draw(state, findings, own),
+  };
   const { diagram } = figureIn(withoutRules, analysis, { view, style, only, graphviz: true, hasBadges: false });
   const graph = diagramDot(diagram, { style, theme });
   return { diagram, style, index: analysis.index, graph, text: printDot(graph) };

@@ -26,7 +26,7 @@ export function DotPanel() {
   const choice = useDiagramOptions();
   const position = useEditor((state) => state.viewPosition);
   const source = useMemo(
-    () => design && dotSourceOf(engine.analyze(design, events), viewAt(design, position), choice),
+    () => design && dotSourceOf(engine.simulate(design, events), viewAt(design, position), choice),
     [design, events, choice, position],
   );
   if (!design || !source) return <Skeleton label="Checking the design" />;

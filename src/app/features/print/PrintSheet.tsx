@@ -18,7 +18,7 @@ export function PrintSheet() {
   // Analyze synchronously, because the browser does not wait for a worker before it prints.
   const report =
     knownReport(design) ??
-    (index.elements.length <= MAX_ANALYZED ? analyzeResilience(engine.analyze(design)) : undefined);
+    (index.elements.length <= MAX_ANALYZED ? analyzeResilience(engine.simulate(design)) : undefined);
   return createPortal(
     <div data-test={testIds.printSheet} className="sheet print-sheet">
       <Sheet analysis={analysis} figures={figuresToPrint()} report={report} />

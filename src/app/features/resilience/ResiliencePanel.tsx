@@ -1,5 +1,5 @@
 import { Columns2, ShieldCheck, Target } from 'lucide-react';
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { ElementId } from '#core/model/element.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
 import { mainSubjects, reportRows } from '#core/resilience/reportRows.ts';
@@ -7,6 +7,7 @@ import { findShortfalls } from '#core/resilience/shortfalls.ts';
 import type { Order } from '#engine/resilience/analyzeResilience.ts';
 import { createNameLookup, createRemarkLookup } from '#formats/resilience/figures.ts';
 import { capacitySections, ESTIMATE_NOTE, siteNotes } from '#formats/resilience/reportSections.ts';
+import { siteSections } from '#formats/resilience/siteSections.ts';
 import { DocumentSections } from '../../components/DocumentSections.tsx';
 import { findImprovements, stopImproving, useImprovementsWanted } from '../../state/improving.ts';
 import { useSinglePoints } from '../../state/singlePoints.ts';
@@ -25,8 +26,6 @@ import './resilience.css';
 import { ScenarioPlayer, type Scenario } from './ScenarioPlayer.tsx';
 import { ServiceSummary } from './ServiceSummary.tsx';
 import { useReport } from './useReport.ts';
-import { siteSections } from '#review/siteSections.ts';
-import { engine } from '#engine/editorEngine.ts';
 
 /** What can take each service down, and for how long. */
 export function ResiliencePanel() {
@@ -80,11 +79,6 @@ function Analysis() {
 function Results({ report, isCurrent }: { readonly report: ResilienceReport; readonly isCurrent: boolean }) {
   const [chosenId, setChosenId] = useState<ElementId>();
   const [scenario, setScenario] = useState<Scenario>();
-  const design = useEditor((state) => state.history.present);
-  const sites = useMemo(
-    () => (isCurrent ? siteSections(engine, engine.analyze(design), report) : []),
-    [design, report, isCurrent],
-  );
   const services = reportRows(report);
   const worst = mainSubjects(report).toSorted((a, b) => (b.unavailability ?? 1) - (a.unavailability ?? 1))[0];
   const service = services.find(({ id }) => id === chosenId) ?? worst;
@@ -98,7 +92,7 @@ function Results({ report, isCurrent }: { readonly report: ResilienceReport; rea
   return (
     <>
       {!isCurrent && <p className="text-xs text-muted">These results are from before the last change.</p>}
-      {report.warnings.map((warning) => (
+      {[...new Set(report.warnings)].map((warning) => (
         <p key={warning} className="text-warn">
           {warning}
         </p>
@@ -117,7 +111,7 @@ function Results({ report, isCurrent }: { readonly report: ResilienceReport; rea
       />
       <FailureMatrix services={services} service={service} nameOf={nameOf} onPlay={setScenario} />
       <CutSetList service={service} nameOf={nameOf} onPlay={setScenario} />
-      <DocumentSections sections={[...sites, ...capacitySections(report)]} />
+      <DocumentSections sections={[...siteSections(report), ...capacitySections(report)]} />
       <h2>Assumptions</h2>
       <p className="text-xs text-muted">
         {[ESTIMATE_NOTE, ...siteNotes(report)].join(' ')} The defaults are planning values, not measurements. An MTBF of

@@ -1,5 +1,6 @@
 import { X } from 'lucide-react';
 import { useEffect, useMemo, useRef, useState } from 'react';
+import type { Defect } from '#core/model/defect.ts';
 import { titleOfEvent } from '#core/model/describeScenario.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
@@ -9,6 +10,7 @@ import { eventOfComponent } from '#core/simulation/isolations.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { describePartitionImpact, statusOf } from '#engine/resilience/serviceStatus.ts';
 import { reportSubjectsOf } from '#engine/resilience/subjects.ts';
+import { useDefects } from '../../state/findings/checkedAnalysis.ts';
 import { select, setScenario, useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
@@ -31,7 +33,8 @@ interface Frame {
 /** Steps through a failure scenario and shows each step in the diagram. */
 export function ScenarioPlayer({ scenario, onClose }: { readonly scenario: Scenario; readonly onClose: () => void }) {
   const design = useEditor((state) => state.history.present);
-  const frames = useMemo(() => framesOf(design, scenario), [design, scenario]);
+  const defects = useDefects();
+  const frames = useMemo(() => framesOf(design, defects, scenario), [design, defects, scenario]);
   const [wanted, setWanted] = useState(0);
   const at = Math.min(wanted, frames.length - 1);
   const frame = frames[at];
@@ -95,11 +98,11 @@ export function ScenarioPlayer({ scenario, onClose }: { readonly scenario: Scena
 }
 
 /** For each failure: the failure, its consequences one by one, and the resulting status. */
-function framesOf(design: Design, { serviceId, elementIds }: Scenario): readonly Frame[] {
+function framesOf(design: Design, defects: readonly Defect[], { serviceId, elementIds }: Scenario): readonly Frame[] {
   const all = elementIds.map(eventOfComponent).filter(({ elementId }) => Object.hasOwn(design.elements, elementId));
   return all.flatMap((event, at): Frame[] => {
     const events = all.slice(0, at + 1);
-    const group = engine.analyze(design, events).groupOf(serviceId);
+    const group = engine.analyze(design, events, defects).groupOf(serviceId);
     const subject = reportSubjectsOf(group.paths).find(({ element }) => element.id === serviceId);
     if (!subject) return [];
     const steps = group.simulation.steps.filter((step) => step.event === at);

@@ -14,6 +14,7 @@ import {
 } from '#formats/resilience/figures.ts';
 import {
   CLIENT_NOTE,
+  describeTakeover,
   explainDowntime,
   explainRecovery,
   explainWorstRecovery,
@@ -73,13 +74,14 @@ export function ServiceSummary({ services, service, nameOf, remarkOf, onChoose, 
           {Boolean(outagesPerYear) && `, an outage ${formatOutageInterval(outagesPerYear)}`}
         </span>
       </div>
+      {service.unavailabilityWithTakeover !== null && <p>{describeTakeover(service)}</p>}
       {service.rtoSeconds !== null && (
         <p>{`RTO: typical ${formatDuration(service.rtoSeconds)}, worst ${formatWorstRto(service, nameOf)}`}</p>
       )}
       <p className="text-xs text-muted">{explainDowntime(service)}</p>
       {service.role === 'client' && <p className="text-xs text-muted">{CLIENT_NOTE}</p>}
       <h2>Single points of failure</h2>
-      {singlePointsOfFailure.length === 0 && <p>{service.status === 'unavailable' ? 'Unknown.' : 'None.'}</p>}
+      {singlePointsOfFailure.length === 0 && <p>{service.availability === null ? 'Unknown.' : 'None.'}</p>}
       <ul aria-label="Single points of failure">
         {singlePointsOfFailure.map((id) => (
           <SinglePoint

@@ -1,11 +1,13 @@
 import { RotateCcw, ShieldCheck, Zap } from 'lucide-react';
 import { useMemo, useState } from 'react';
+import { describeDefects } from '#core/model/defect.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import { describeCaveat } from '#core/simulation/caveat.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { findCaveats } from '#engine/findCaveats.ts';
 import { uncertainElements } from '#engine/findUncertain.ts';
+import { useDefects } from '../../state/findings/checkedAnalysis.ts';
 import { isFailed, toggleFailure } from '../../state/scenario.ts';
 import { setScenario, useEditor } from '../../state/store.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
@@ -21,7 +23,8 @@ import { TakeoverControls } from './TakeoverControls.tsx';
 
 /** Simulates failures and network partitions one after the other, and lists their effects with the reasons. */
 export function FailurePanel() {
-  const analysis = useAnalysis();
+  const shown = useAnalysis();
+  const analysis = shown.replay(shown.events, useDefects());
   const { index, simulation, events, groups } = analysis;
   const assumed = useMemo(() => uncertainElements(analysis).map((id) => index.get(id)), [analysis, index]);
   const selection = useEditor((state) => state.selection);
@@ -47,6 +50,11 @@ export function FailurePanel() {
   const caveats = [...new Set(findCaveats(engine.analyze(index.design)).map(describeCaveat))];
   return (
     <div data-test={testIds.failure} className="flex h-full flex-col gap-2 p-3 pb-0">
+      {[...new Set(describeDefects(analysis.defects))].map((defect) => (
+        <p key={defect} className="text-sm text-bad">
+          {defect}
+        </p>
+      ))}
       <ServiceStateList groups={groups} />
       {assumed.length > 0 && (
         <p className="text-sm text-muted">

@@ -8,6 +8,7 @@ import { joinNames } from '#core/rules/formatNames.ts';
 import { engine } from '#engine/engine.ts';
 import { changedMaterials } from '#engine/resilience/billOfMaterials.ts';
 import { makeComparable } from '#engine/resilience/makeComparable.ts';
+import { describeDefects } from '#core/model/defect.ts';
 import { storageFigures } from '#formats/resilience/comparisonSections.ts';
 import { newId } from '#platform/newId.ts';
 import { storageTypes } from '#templates/wizards/index.ts';
@@ -97,6 +98,11 @@ function StoragePreview({ before, after }: { readonly before: Design; readonly a
     formatTypes(Object.values(from.elements).filter(({ id }) => !design.elements[id])) || 'nothing';
   return (
     <div className="flex flex-col gap-3 text-sm [&_td]:border-t [&_td]:border-line [&_td]:py-1 [&_td]:pr-2 [&_th]:text-left">
+      {[...new Set(reports.flatMap(({ report }) => describeDefects(report?.defects ?? [])))].map((defect) => (
+        <p key={defect} className="text-bad">
+          {defect}
+        </p>
+      ))}
       <DocumentBlock
         block={{ type: 'table', rows: [['Estimate or hardware', 'Before', 'After'], ...figures, ...hardware] }}
       />

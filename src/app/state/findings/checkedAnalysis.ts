@@ -1,4 +1,6 @@
+import { NO_DEFECTS, type Defect } from '#core/model/defect.ts';
 import type { Design } from '#core/model/design.ts';
+import { defectsIn } from '#core/rules/defectsIn.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import type { CheckedAnalysis, Engine } from '#engine/addRules.ts';
 import { afterDiagram } from '../afterDiagram.ts';
@@ -20,6 +22,11 @@ let engineWithRules: Engine | undefined;
 /** The findings to display. They may belong to an earlier design, so they must not enable a download or a fix. */
 export function useFindings(): readonly Finding[] {
   return useCheckedAnalysis(({ analysis }) => analysis?.findings ?? NO_FINDINGS);
+}
+
+/** The defects among the displayed findings. A component that does not want them is not rendered again when they change. */
+export function useDefects(isWanted = true): readonly Defect[] {
+  return useCheckedAnalysis(({ analysis }) => (analysis && isWanted ? defectsIn(analysis.findings) : NO_DEFECTS));
 }
 
 /** The findings of exactly this design; undefined until the rules have run on it. */

@@ -8,7 +8,7 @@ import { Address, isSeparated, Server, wiringOf } from '#kinds/common/index.ts';
 import { Cluster, FenceDevice, Member, QuorumDevice } from '../model/elements.ts';
 import { clusterState } from '../simulation/facts.ts';
 import { o2cbPhases } from './o2cbPhases.ts';
-import { peerLossPhases } from './peerLossPhases.ts';
+import { phasesUntilFenced } from './peerLossPhases.ts';
 import { recoveryPhases } from './recoveryPhases.ts';
 import { remedies } from './remedies.ts';
 
@@ -30,7 +30,7 @@ export const resilience: KindResilience = {
       return voters.some((a) => voters.some((b) => isSeparated(wiringOf(index, simulation), a, b)));
     }),
   recoveryPhases: (recovery) => [...recoveryPhases(recovery), ...o2cbPhases(recovery)],
-  peerLossPhases,
+  peerLossPhases: phasesUntilFenced,
   describeDivision: describePartitions,
 };
 

@@ -54,6 +54,13 @@ export function peerLossPhases(serverId: ElementId, recovery: Recovery): readonl
   ];
 }
 
+/** Like `peerLossPhases`, but without end if a lost member cannot be fenced. */
+export function phasesUntilFenced(serverId: ElementId, recovery: Recovery): readonly RecoveryPhase[] {
+  const { index, simulation } = recovery.after;
+  const { unclean = [] } = clusterState(simulation, index.by(Member, 'serverId', serverId)[0]?.clusterId ?? '') ?? {};
+  return unclean.length > 0 ? [{ phase: 'fencing', seconds: Infinity, basis: '' }] : peerLossPhases(serverId, recovery);
+}
+
 /** The seconds spent waiting for the quorum device. With ffsplit, qnetd votes only after every client has reported or been dropped. */
 function deviceWait({ cluster, lostId }: Loss, { index, simulation }: ViewContext): number {
   const device = quorumDeviceOf(cluster.id, index);

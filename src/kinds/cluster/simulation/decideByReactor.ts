@@ -70,12 +70,13 @@ function placeLists(
   }
   for (const list of lists) {
     const winner = whoPromotes(list, { cluster, running }, context);
-    if (winner === undefined) continue;
+    const resources = list.units.flatMap((unit) => unit.resources);
+    const stopped = context.simulation.effects['prevents-start'];
+    // If one unit fails to start, drbd-reactor stops the others and demotes.
+    if (winner === undefined || resources.some(({ elementIds }) => stopped.has(elementIds[0] ?? ''))) continue;
     const { startedOn } = placements.get(list.data.id) ?? { startedOn: [] };
     placements.set(list.data.id, { startedOn, promotedOn: [winner] });
-    for (const { id } of list.units.flatMap(({ resources }) => resources)) {
-      placements.set(id, { startedOn: [winner], promotedOn: [] });
-    }
+    for (const { id } of resources) placements.set(id, { startedOn: [winner], promotedOn: [] });
   }
   return placements;
 }

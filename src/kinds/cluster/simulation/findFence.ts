@@ -82,6 +82,8 @@ const networkLookup = memoizePerIndex((index) =>
 function problemOf(device: FenceDevice, target: ElementId, runner: ElementId, state: FenceState): string | undefined {
   const { index, simulation } = state;
   if (simulation.failed.has(device.id)) return `${device.name} has failed.`;
+  const defect = simulation.effects['prevents-fencing'].get(device.id);
+  if (defect !== undefined) return defect;
   const networks = networksTo(device, index);
   if (networks.length > 0 && networks.every(({ id }) => !hasLink(runner, id, index, simulation))) {
     return `${device.name} is unreachable.`;

@@ -4,7 +4,7 @@ import { placementOf } from '#core/model/simulationState.ts';
 import type { PathContext } from '#core/storage/offer.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import type { Subject } from '#kinds/contract/kindResilience.ts';
-import { candidateServersOf, dataMountOf } from '../model/storage/dataMount.ts';
+import { candidateServersOf, dataMountOf, mountsOfService } from '../model/storage/dataMount.ts';
 import { dependenciesOf, tiersOf, type Dependent } from '../model/services/dependencies.ts';
 import { Subnet, Box, Mount, Service, Tier } from '../model/elements/index.ts';
 import { wiringOf } from '../model/servers/isConnected.ts';
@@ -30,7 +30,8 @@ export const subjectsOf = memoize((paths: PathContext): readonly ServiceSubject[
     ...services.flatMap(({ stack }) => stack.map(({ id }) => id)),
     ...index
       .all(Service)
-      .flatMap((service) => service.standbyIds.map((id) => dataMountOf(service, id, index)?.sourceId)),
+      .flatMap((service) => service.standbyIds.flatMap((id) => mountsOfService(service, id, index)))
+      .map(({ sourceId }) => sourceId),
   ]);
   const mounts = index.all(Mount).filter(({ sourceId }) => sourceId === undefined || !used.has(sourceId));
   return [...services, ...mounts.map((mount) => subjectOf(mount, paths))];
@@ -38,8 +39,9 @@ export const subjectsOf = memoize((paths: PathContext): readonly ServiceSubject[
 
 function subjectOf(element: Service | Mount, paths: PathContext): ServiceSubject {
   const { index } = paths;
-  const mount = isA(Service, element) ? dataMountOf(element, element.serverId, index) : element;
-  const storageIds = [mount?.sourceId ?? [], isA(Service, element) ? rawStorageOf(element) : []].flat();
+  const mounts = isA(Service, element) ? mountsOfService(element, element.serverId, index) : [element];
+  const sourceIds = mounts.flatMap(({ sourceId }) => sourceId ?? []);
+  const storageIds = [...sourceIds, ...(isA(Service, element) ? rawStorageOf(element) : [])];
   return { element, serverIds: candidateServersOf(element), storageIds, stack: stackOf(storageIds, paths) };
 }
 
@@ -85,12 +87,18 @@ function isSplit(element: Dependent, state: State): boolean {
 
 /** Like `isAvailable`, but regardless of dependencies and members. */
 export function worksByItself(element: Dependent | Mount, state: State): boolean {
+  if (isCorrupted(element, state)) return false;
   if (isA(Tier, element) || isServedByStandby(element, state)) return true;
   if (isA(Box, element)) return !state.simulation.failed.has(element.id) && !isCutOff(element, element.id, state);
   return (
     activeHosts(element, state).some((id) => hasStorage(element, id, state) && !isCutOff(element, id, state)) &&
     !(isA(Service, element) ? unreachableIn(state).has(element.id) : isMountCutOff(element, state))
   );
+}
+
+/** True if a defect of the design corrupts the data of a storage element, mount or service. */
+export function isCorrupted({ id }: ElementBase, { simulation }: Pick<State, 'simulation'>): boolean {
+  return simulation.effects['corrupts-data'].has(id);
 }
 
 /** True if clients cannot reach a box, or a service on its server. Never true for a mount, which serves only its own server. */

@@ -18,6 +18,7 @@ export function currentHost(
 
 /** All servers on which a mount or service is active: several for a clone, or in a split brain. */
 export function activeHosts(element: Mount | Service, running: PlacementContext): readonly ElementId[] {
+  if (running.simulation.effects['prevents-start'].has(element.id)) return [];
   const started = startedOn(element.id, running);
   const remote =
     started?.length === 0

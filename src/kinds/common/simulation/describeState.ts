@@ -7,6 +7,7 @@ import { Mount, Server, Service } from '../model/elements/index.ts';
 import { formatMountSource } from '../model/storage/formatStorageName.ts';
 import { isCloned } from '../model/services/servicePlacement.ts';
 import { activeHosts, currentHost } from './currentHost.ts';
+import { isCorrupted } from './availability.ts';
 import { describeDependencies } from './describeDependencies.ts';
 import { describeUnreachable } from './describeReachability.ts';
 import { isExternal, sourceOffer } from './externalStorage.ts';
@@ -56,6 +57,7 @@ function describeMounts(context: ViewContext): readonly string[] {
         ? ['these servers write independently (split brain)']
         : []),
       ...(cutOff.length > 0 ? [`${formatAllNames(index, cutOff)} cannot access it`] : []),
+      ...(isCorrupted(alike[0], context) ? ['its data is corrupted'] : []),
       ...new Set(places.flatMap(({ mount }) => formatStandIn(mount, hosts, context))),
     ];
     return `${clauses.join('; ')}.`;
@@ -71,6 +73,8 @@ function describeServices(context: ViewContext): readonly string[] {
     const { serverId, runs } = currentHost(service, context);
     if (!runs) return 'stopped';
     const hosts = activeHosts(service, context);
+    if (isCorrupted(service, context))
+      return `unusable on ${formatAllNames(context.index, hosts)}, because of corrupted data`;
     if (hosts.length > 1 || isCloned(service, context.index)) {
       const waiting = hosts.filter((id) => !hasStorage(service, id, context));
       const twice = isCloned(service, context.index) ? '' : ' at the same time (split brain)';
@@ -98,7 +102,7 @@ function describeTogether<T>(
 /** Names the server that would take over after the next failure, unless it is one of the current `hosts`. */
 function formatStandIn(element: Mount | Service, hosts: readonly ElementId[], context: ViewContext): readonly string[] {
   const next = standbyOf(element, context);
-  if (next === undefined || hosts.includes(next)) return [];
+  if (next === undefined || isCorrupted(element, context) || hosts.includes(next)) return [];
   const host = formatName(context.index, currentHost(element, context).serverId);
   return [`${formatName(context.index, next)} takes over if ${host} fails`];
 }

@@ -3,12 +3,19 @@ import { identify } from '#core/model/identifiers.ts';
 import type { ManagedOperation, ManagedResource } from '#core/resources/managedResource.ts';
 import type { Need, PathContext } from '#core/storage/offer.ts';
 import { areBindsInFstab, bindResource, dataBinds } from '../model/services/dataBinds.ts';
-import { dataMountOf, isClusterMount, isDlmMount, mountOptionsOf } from '../model/storage/dataMount.ts';
-import type { Mount, Service } from '../model/elements/index.ts';
+import {
+  dataMountOf,
+  isClusterMount,
+  isDlmMount,
+  mountOptionsOf,
+  mountsOfService,
+} from '../model/storage/dataMount.ts';
+import { Service, type Mount } from '../model/elements/index.ts';
 import { isIscsiTarget } from '../model/services/iscsiTarget.ts';
 import { DLM_ID, GROUP_RANK } from '../model/services/managedIds.ts';
 import { migratesLive, rawStorageOf } from '../model/storage/rawVolumes.ts';
 import {
+  groupOf,
   groupServices,
   idPart,
   serviceIds,
@@ -31,7 +38,7 @@ export function managed(index: DesignIndex, paths: PathContext): readonly Manage
   const { groups, clones } = groupServices(index);
   const fixedIds = [...clones.map((clone) => clone.id), ...groups.map((group) => `p_fs_${group.name}`)];
   const unique = uniqueNames([...fixedIds, ...[...serviceIds(index).values()].map(({ id }) => id)]);
-  return [
+  const resources = [
     ...manageLvmLocks(index),
     ...manageLinkMonitors(index),
     ...clones.map((clone) => manageClone(clone, index, paths)),
@@ -48,6 +55,18 @@ export function managed(index: DesignIndex, paths: PathContext): readonly Manage
       ...manageServices(group, paths, unique),
     ]),
   ];
+  return resources.map((resource) => withLogMount(resource, resources, index));
+}
+
+/** Ties a service to the mount of its log, if that is a clone or in another group. */
+function withLogMount(resource: ManagedResource, all: readonly ManagedResource[], index: DesignIndex): ManagedResource {
+  const service = index.find(Service, resource.elementIds[0]);
+  if (service?.logPath === undefined || resource.isAuxiliary) return resource;
+  const log = mountsOfService(service, service.serverId, index).at(-1);
+  const mount = log && all.find(({ elementIds }) => elementIds.includes(log.id));
+  if (!mount || groupOf(service.id, index)?.mounts.includes(log)) return resource;
+  const others = resource.needs.filter(({ managedId }) => managedId !== mount.id);
+  return { ...resource, needs: [...others, { managedId: mount.id, action: 'start' }] };
 }
 
 /**

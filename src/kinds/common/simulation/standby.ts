@@ -1,12 +1,12 @@
 import { isA, type ElementId } from '#core/model/element.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
-import { dataMountOf } from '../model/storage/dataMount.ts';
+import { candidateServersOf, mountsOfService } from '../model/storage/dataMount.ts';
 import { Service, type Mount } from '../model/elements/index.ts';
 import { rawStorageOf } from '../model/storage/rawVolumes.ts';
 import { activeHosts, currentHost, type PlacementContext } from './currentHost.ts';
 import { sourceOffer } from './externalStorage.ts';
 
-/** True if a mount or service on the server can access its data. A service also needs its mount to be there. */
+/** True if a mount or service on the server can access its data. A service also needs its mounts to be there. */
 export function hasStorage(
   element: Mount | Service,
   serverId: ElementId,
@@ -14,10 +14,18 @@ export function hasStorage(
 ): boolean {
   const rawIds = isA(Service, element) ? rawStorageOf(element) : [];
   if (rawIds.some((id) => context.offerOf(id, serverId).access === 'none')) return false;
-  const mount = isA(Service, element) ? dataMountOf(element, serverId, context.index) : element;
-  if (!mount) return true;
-  if (!activeHosts(mount, context).includes(serverId)) return false;
-  return sourceOffer(mount, serverId, context).access !== 'none';
+  // A server outside the cluster has no mounts of its own. A takeover starts those of the preferred server there.
+  const ownId = candidateServersOf(element).includes(serverId) ? serverId : element.serverId;
+  const mountsOn = (id: ElementId): readonly Mount[] =>
+    isA(Service, element) ? mountsOfService(element, id, context.index) : [element];
+  const mounts = mountsOn(ownId);
+  // On a server that lacks one of its mounts, a service would find an empty directory.
+  const lacks = ({ sourceId }: Mount): boolean => !mounts.some((mount) => mount.sourceId === sourceId);
+  if (ownId !== element.serverId && mountsOn(element.serverId).some(lacks)) return false;
+  return mounts.every(
+    (mount) =>
+      activeHosts(mount, context).includes(serverId) && sourceOffer(mount, serverId, context).access !== 'none',
+  );
 }
 
 /**

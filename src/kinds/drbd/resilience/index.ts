@@ -92,7 +92,7 @@ function describeDivision({ index, simulation }: ViewContext): readonly string[]
 }
 
 function capacityOf(volume: Volume, { index, sizeOf }: PathContext, { resyncPercent }: Assumptions): CapacityFigures {
-  const sizes = diskfulReplicas(volume.resourceId, index)
+  const sizes = [...diskfulReplicas(volume.resourceId, index), ...remoteCopiesOf(volume.resourceId, index)]
     .flatMap(({ disks }) => disks.filter(({ volumeId }) => volumeId === volume.id))
     .map(({ backingId }) => sizeOf(backingId));
   const usable = deviceSize(volume.id, index);

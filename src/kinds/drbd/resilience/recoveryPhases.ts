@@ -8,6 +8,8 @@ import { primariesOf } from '../simulation/primaries.ts';
 /** The defaults of `ping-int` and `ping-timeout`, in seconds (drbd.conf(5)). */
 const PING_INTERVAL = 10;
 const PING_TIMEOUT = 0.5;
+/** The default `--timeout` of crm-fence-peer.sh, after which it stops waiting for a peer to be fenced. */
+const HANDLER_TIMEOUT = 90;
 
 /** The recovery phases that DRBD adds: promoting a secondary, or the I/O stall of a primary that has lost a peer. */
 export function recoveryPhases(recovery: Recovery): readonly RecoveryPhase[] {
@@ -51,6 +53,12 @@ function stallOf(resource: Resource, recovery: Recovery): RecoveryPhase[] {
     return waiting === 0 ? [] : [{ phase: 'stall', seconds: waiting, basis: 'DRBD ping-int and ping-timeout' }];
   }
   const fencing = recovery.peerLossPhases(primaryId).reduce((sum, { seconds }) => sum + seconds, 0);
+  if (fencing === Infinity) {
+    const seconds = waiting + HANDLER_TIMEOUT + assumptions.fenceHandlerSeconds;
+    return [
+      { phase: 'stall', seconds, basis: 'the timeout of the fence-peer handler, because the peer cannot be fenced' },
+    ];
+  }
   const seconds = waiting + Math.max(0, fencing - detection) + assumptions.fenceHandlerSeconds;
   const cause = fencing > detection ? 'fencing of the peer' : 'DRBD ping-int and ping-timeout';
   return [{ phase: 'stall', seconds, basis: `${cause}, and the fence-peer handler` }];

@@ -16,8 +16,10 @@ import type { DrbdFacts } from './facts.ts';
 
 type State = Pick<SimulationContext, 'index' | 'simulation'>;
 
-function isUp({ serverId, disks }: RemoteCopy, { simulation: { failed } }: State): boolean {
-  return ![serverId, ...disks.flatMap(storageUnder)].some((id) => failed.has(id));
+function isUp({ id: copyId, serverId, disks }: RemoteCopy, { simulation: { failed, effects } }: State): boolean {
+  return (
+    !effects['prevents-start'].has(copyId) && ![serverId, ...disks.flatMap(storageUnder)].some((id) => failed.has(id))
+  );
 }
 
 /** True if an operator has promoted the copy, and it works. */

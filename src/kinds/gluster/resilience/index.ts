@@ -33,10 +33,6 @@ export const resilience: KindResilience = {
   recoveryPhases,
   capacity: (element, paths, assumptions) =>
     isA(GlusterVolume, element) ? capacityOf(element, paths, assumptions) : undefined,
-  whyWritesAreLost: (storage, lostId, { index }) =>
-    isA(GlusterVolume, storage) && brickSetsOf(index, storage).some((set) => isLostWith(storage, set, lostId))
-      ? `Some files of ${storage.name} cannot be read without ${formatName(index, lostId)}, so the loss depends on the last backup.`
-      : undefined,
   describeDivision,
 };
 
@@ -69,11 +65,6 @@ function setStatus(
 
 function neededBricks({ form, redundancy }: GlusterVolume, { bricks }: BrickSet): number {
   return form === 'disperse' ? Math.max(1, bricks.length - redundancy) : 1;
-}
-
-function isLostWith(volume: GlusterVolume, set: BrickSet, lostId: ElementId): boolean {
-  const others = set.bricks.filter((brick) => brick.serverId !== lostId && brick !== set.arbiter);
-  return others.length < neededBricks(volume, set);
 }
 
 function describeDivision({ index, simulation }: ViewContext): readonly string[] {

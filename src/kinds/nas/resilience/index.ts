@@ -29,7 +29,7 @@ export const resilience: KindResilience = {
     if (!isA(Export, storage) || storage.commit === 'sync') return undefined;
     const server = nfsHostOf(storage, view.index);
     const mount = isA(NfsServer, server) ? view.index.find(Mount, server.mountId) : undefined;
-    const isLost = mount && currentHost(mount, view).serverId === lostServerId;
+    const isLost = (mount ? currentHost(mount, view).serverId : storage.filerId) === lostServerId;
     return isLost
       ? `${storage.name} is exported with async, so the writes in the memory of the server are lost.`
       : undefined;

@@ -1,4 +1,5 @@
 import { withElements } from '#core/model/changedElements.ts';
+import type { Defect } from '#core/model/defect.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
 import { engine } from '#engine/editorEngine.ts';
@@ -8,14 +9,16 @@ import { serveRequests } from '#platform/workers/serveRequests.ts';
 export interface ResilienceRequest {
   readonly design: Design;
   readonly order: Order;
+  /** The page finds them, so that this worker need not load the rules. */
+  readonly defects: readonly Defect[];
 }
 
 let last: Design | undefined;
 
-serveRequests<ResilienceRequest, ResilienceReport, number>(({ design, order }, reply) => {
+serveRequests<ResilienceRequest, ResilienceReport, number>(({ design, order, defects }, reply) => {
   last = last ? asEditOf(last, design) : design;
   let percent = 0;
-  const report = analyzeResilience(engine.analyze(last), order, (done) => {
+  const report = analyzeResilience(engine.analyze(last, undefined, defects), order, (done) => {
     if (Math.floor(done * 100) === percent) return;
     percent = Math.floor(done * 100);
     reply.progress(done);

@@ -9,6 +9,7 @@ export const rule = definePacemakerRule({
   id: 'cluster/fence-device-address-malformed',
   title: 'Missing or invalid fence device address',
   severity: 'error',
+  effect: 'prevents-fencing',
   remedy: 'Enter the IP address or hostname of the fence device.',
   sources: [{ title: 'fence_ipmilan(8), ip' }, { title: 'fence_apc_snmp(8), ip' }, { title: 'fence_virsh(8), ip' }],
   appliesTo: [FenceDevice],

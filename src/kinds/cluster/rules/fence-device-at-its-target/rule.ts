@@ -7,6 +7,7 @@ export const rule = defineConflictRule({
   id: 'cluster/fence-device-at-its-target',
   title: 'Fence device uses the address of its target',
   severity: 'error',
+  effect: 'prevents-fencing',
   remedy: 'Enter the address of the BMC, PDU or hypervisor.',
   sources: [
     { title: 'fence_ipmilan(8), ip' },

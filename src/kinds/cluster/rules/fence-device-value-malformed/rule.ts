@@ -10,6 +10,7 @@ export const rule = definePacemakerRule({
   id: 'cluster/fence-device-value-malformed',
   title: 'Invalid fence device parameter',
   severity: 'error',
+  effect: 'prevents-fencing',
   remedy: 'Correct the value in the field that the finding names, or remove it.',
   sources: [
     { title: 'fence_apc_snmp(8), fence_virsh(8), fence_ipmilan(8)' },

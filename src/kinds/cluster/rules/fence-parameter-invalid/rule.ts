@@ -6,6 +6,7 @@ export const rule = definePacemakerRule({
   id: 'cluster/fence-parameter-invalid',
   title: 'Unknown or missing fence agent parameter',
   severity: 'error',
+  effect: 'prevents-fencing',
   remedy: 'Correct the agent parameters. If your version of the agent differs, waive this finding.',
   sources: [{ title: 'stonith_admin(8), --metadata' }],
   field: 'parameters',

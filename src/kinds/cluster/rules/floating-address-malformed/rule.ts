@@ -7,6 +7,7 @@ export const rule = defineRule({
   id: 'cluster/floating-address-malformed',
   title: 'Invalid virtual IP address',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Enter a valid IPv4 or IPv6 address.',
   sources: [{ title: 'ocf_heartbeat_IPaddr2(7), ip' }],
   appliesTo: [FloatingAddress],

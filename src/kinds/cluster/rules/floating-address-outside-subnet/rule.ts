@@ -6,6 +6,7 @@ export const rule = defineRule({
   id: 'cluster/floating-address-outside-subnet',
   title: 'Virtual IP address outside its subnet',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Choose an unused address in the subnet.',
   sources: [{ title: 'ocf_heartbeat_IPaddr2(7)' }],
   field: 'ip',

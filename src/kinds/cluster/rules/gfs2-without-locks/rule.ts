@@ -8,6 +8,7 @@ export const rule = defineRule({
   id: 'cluster/gfs2-without-locks',
   title: 'Shared GFS2 without locking',
   severity: 'error',
+  effect: 'corrupts-data',
   remedy: 'Use DLM locking (lock_dlm) for the filesystem.',
   sources: [
     { title: 'gfs2(5)', url: 'https://manpages.debian.org/bookworm/gfs2-utils/gfs2.5.en.html' },

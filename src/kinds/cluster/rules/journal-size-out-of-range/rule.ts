@@ -6,6 +6,7 @@ export const rule = defineRule({
   id: 'cluster/journal-size-out-of-range',
   title: 'GFS2 journal size out of range',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Leave the journal size empty, or set it to a value from 8 to 1024 MiB.',
   sources: [{ title: 'mkfs.gfs2(8)', url: 'https://manpages.debian.org/bookworm/gfs2-utils/mkfs.gfs2.8.en.html' }],
   appliesTo: [Filesystem],

@@ -7,6 +7,7 @@ export const rule = defineRule({
   id: 'cluster/journals-do-not-fit',
   title: 'GFS2 journals do not fit on the device',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Use fewer or smaller journals, or enlarge the filesystem.',
   sources: [{ title: 'mkfs.gfs2(8)', url: 'https://manpages.debian.org/bookworm/gfs2-utils/mkfs.gfs2.8.en.html' }],
   field: 'journals',

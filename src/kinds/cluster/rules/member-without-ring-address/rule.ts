@@ -7,6 +7,8 @@ export const rule = definePacemakerRule({
   id: 'cluster/member-without-ring-address',
   title: 'Node has no address on a Corosync link',
   severity: 'error',
+  effect: 'prevents-start',
+  affects: 'clusterId',
   remedy: 'Give the server an address on every Corosync network.',
   sources: [{ title: 'corosync.conf(5), ring0_addr' }],
   appliesTo: [Member],

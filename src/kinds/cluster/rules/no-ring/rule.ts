@@ -5,6 +5,7 @@ export const rule = definePacemakerRule({
   id: 'cluster/no-ring',
   title: 'No Corosync link',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Select the networks that carry Corosync traffic.',
   sources: [{ title: 'corosync.conf(5), nodelist' }],
   field: 'ringNetworkIds',

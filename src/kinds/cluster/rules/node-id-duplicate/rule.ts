@@ -7,6 +7,8 @@ export const rule = defineConflictRule({
   id: 'cluster/node-id-duplicate',
   title: 'Duplicate Corosync node ID',
   severity: 'error',
+  effect: 'prevents-start',
+  affects: 'clusterId',
   remedy: 'Assign a unique node ID to each node in the cluster.',
   sources: [{ title: 'corosync.conf(5), nodeid' }],
   claims: [MEMBER_NODE_ID],

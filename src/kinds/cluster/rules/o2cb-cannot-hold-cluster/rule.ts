@@ -8,6 +8,7 @@ export const rule = defineRule({
   id: 'cluster/o2cb-cannot-hold-cluster',
   title: 'Cluster settings not supported by O2CB',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Use only letters and digits in the cluster name, node IDs up to 254, and IPv4 addresses on a Corosync link.',
   sources: [
     {

@@ -6,6 +6,7 @@ export const rule = definePacemakerRule({
   id: 'cluster/quorum-device-beside-tie-breaker',
   title: 'Quorum device combined with incompatible quorum options',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Remove the quorum device, or disable “Auto tiebreaker” and “Last man standing”.',
   sources: [
     { title: 'votequorum(5)', url: 'https://manpages.debian.org/bookworm/corosync/votequorum.5.en.html' },

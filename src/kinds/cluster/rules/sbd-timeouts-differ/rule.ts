@@ -7,6 +7,7 @@ export const rule = defineConflictRule({
   id: 'cluster/sbd-timeouts-differ',
   title: 'Clusters share an SBD disk with different timeouts',
   severity: 'error',
+  effect: 'prevents-fencing',
   remedy: 'Give each cluster its own SBD disk, or the same watchdog timeout and wait time.',
   sources: [{ title: 'sbd(8), create' }],
   field: 'watchdogTimeout',

@@ -7,6 +7,8 @@ export const rule = definePacemakerRule({
   id: 'cluster/sbd-wait-too-short',
   title: 'SBD wait time not longer than the watchdog timeout',
   severity: 'error',
+  effect: 'risks-data',
+  affects: 'clusterId',
   remedy: 'Set the SBD wait time to twice the watchdog timeout, or leave it empty.',
   sources: [{ title: 'sbd(8), -4' }, { title: 'Pacemaker Explained, stonith-watchdog-timeout' }],
   appliesTo: [FenceDevice],

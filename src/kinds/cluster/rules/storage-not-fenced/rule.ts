@@ -14,6 +14,7 @@ export const rule = definePacemakerRule({
   title: 'SCSI reservations do not cover all storage',
   severity: 'error',
   labSeverity: 'warning',
+  effect: 'risks-data',
   remedy:
     'Add every LUN that the cluster writes to as a shared disk of the fence device. For other storage, use power fencing instead.',
   sources: [{ title: 'fence_scsi(8)' }, { title: 'Pacemaker Explained, Fence Devices' }],

@@ -8,6 +8,7 @@ export const rule = definePacemakerRule({
   id: 'cluster/token-too-short',
   title: 'Token timeout too short',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Leave the token timeout empty, or set it to several seconds.',
   sources: [
     {

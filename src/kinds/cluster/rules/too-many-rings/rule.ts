@@ -7,6 +7,7 @@ export const rule = definePacemakerRule({
   id: 'cluster/too-many-rings',
   title: 'Too many Corosync links',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Use at most eight Corosync links, or two with Corosync 2.',
   sources: [{ title: 'corosync.conf(5), linknumber' }],
   field: 'ringNetworkIds',

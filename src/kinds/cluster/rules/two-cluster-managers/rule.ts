@@ -23,6 +23,7 @@ export const rule = defineRule({
   id: 'cluster/two-cluster-managers',
   title: 'Storage or service under two clusters',
   severity: 'error',
+  effect: 'corrupts-data',
   remedy: 'Put all servers that can use it into one cluster, or give each cluster its own storage.',
   sources: [
     { title: 'Pacemaker Explained, Multi-Site Clusters and Tickets' },

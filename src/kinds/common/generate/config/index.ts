@@ -8,7 +8,7 @@ import { quoteFstab } from '#formats/fstab/quoteFstab.ts';
 import { quoteSystemd } from '#formats/systemd.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { areBindsInFstab, dataBinds } from '../../model/services/dataBinds.ts';
-import { candidateServersOf, dataMountOf } from '../../model/storage/dataMount.ts';
+import { candidateServersOf, dataMountOf, mountsOfService } from '../../model/storage/dataMount.ts';
 import { Address, Server, Service } from '../../model/elements/index.ts';
 import { serviceTexts } from '../../model/services/serviceTexts.ts';
 import { workloadOf } from '../../model/presets/workload.ts';
@@ -64,20 +64,20 @@ function serviceDropIns(index: DesignIndex): readonly ConfigFragment[] {
     if (unit === undefined) continue;
     const path = `etc/systemd/system/${unit}.service.d/quorate-storage.conf`;
     for (const hostId of candidateServersOf(service)) {
-      const line = requirement(service, hostId, index);
-      if (!line) continue;
+      const lines = requirements(service, hostId, index);
+      if (lines.length === 0) continue;
       const key = `${hostId} ${path}`;
       const before = files.get(key)?.lines ?? [{ text: '[Unit]', elementIds: [service.id] }];
-      files.set(key, { hostId, path, exclusive: true, lines: [...before, line] });
+      files.set(key, { hostId, path, exclusive: true, lines: [...before, ...lines] });
     }
   }
   return [...files.values()];
 }
 
-function requirement(service: Service, serverId: ElementId, index: DesignIndex): ConfigLine | undefined {
-  const mount = dataMountOf(service, serverId, index);
-  if (!mount || !isMountedAtBoot(mount, index) || !mount.path.startsWith('/')) return undefined;
-  return { text: `RequiresMountsFor=${quoteSystemd(mount.path)}`, elementIds: [service.id, mount.id] };
+function requirements(service: Service, serverId: ElementId, index: DesignIndex): readonly ConfigLine[] {
+  return mountsOfService(service, serverId, index)
+    .filter((mount) => isMountedAtBoot(mount, index) && mount.path.startsWith('/'))
+    .map((mount) => ({ text: `RequiresMountsFor=${quoteSystemd(mount.path)}`, elementIds: [service.id, mount.id] }));
 }
 
 /**

@@ -13,6 +13,7 @@ import {
   dataMountOf,
   isClusterMount,
   isFloating,
+  mountsOfService,
 } from '../storage/dataMount.ts';
 import { Mount, Service } from '../elements/index.ts';
 import { pacemakerIdSuffix } from './managedIds.ts';
@@ -142,9 +143,9 @@ function groupAround(mounts: readonly [Mount, ...Mount[]], name: string, index: 
   };
 }
 
-/** Services by the mount that holds their data on their preferred server. */
+/** Services by the failover mount that they follow: that of their data, or else that of their log. */
 const servicesOn = elementsByKey(Service, (service, index) => {
-  const mount = dataMountOf(service, service.serverId, index);
+  const mount = mountsOfService(service, service.serverId, index).find(isFloating);
   return mount ? [mount.id] : [];
 });
 
@@ -153,9 +154,13 @@ function groupClones(index: DesignIndex): readonly (readonly [Mount, ...Mount[]]
   return [...groupBy(mounts, (mount) => `${mount.sourceId} ${mount.path}`).values()];
 }
 
-/** Groups the failover mounts that have the same servers and are nested or share a volume group. Outer mounts come first. */
+/** Groups the failover mounts that have the same servers and are nested, share a volume group or serve one service. Outer mounts come first. */
 function floatingFamilies(index: DesignIndex): readonly (readonly [Mount, ...Mount[]])[] {
   const mounts = index.all(Mount).filter(isFloating);
+  const pairs = index
+    .all(Service)
+    .map((service) => mountsOfService(service, service.serverId, index))
+    .filter(({ length }) => length > 1);
   return [...groupBy(mounts, (mount) => candidateServersOf(mount).join(' ')).values()]
     .flatMap((together) => {
       const sets = createDisjointSets();
@@ -165,6 +170,8 @@ function floatingFamilies(index: DesignIndex): readonly (readonly [Mount, ...Mou
         sets.join(outer.path.length < mount.path.length ? outer.id : mount.id, mount.id);
         sets.join(movingGroupUnder(mount, index) ?? mount.id, mount.id);
       }
+      for (const [data, log] of pairs)
+        if (data && log && together.includes(data) && together.includes(log)) sets.join(data.id, log.id);
       return [...groupBy(together.toSorted(byPathLength), ({ id }) => sets.find(id)).values()];
     })
     .sort(([a], [b]) => bySiblingOrder(a, b));
@@ -179,7 +186,6 @@ function byPathLength(a: Mount, b: Mount): number {
  * its data.
  */
 function isManaged(service: Service, index: DesignIndex): boolean {
-  const mount = dataMountOf(service, service.serverId, index);
   const { agent } = workloadOf(service, index.design.targetOs);
   const isOnManagedGroup = rawStorageOf(service).some((id) => volumeGroupUse(id, index) !== 'fixed');
   return (
@@ -188,7 +194,7 @@ function isManaged(service: Service, index: DesignIndex): boolean {
     isOnManagedGroup ||
     service.runsOn === 'all' ||
     isConstrained(service, index) ||
-    (mount !== undefined && isClusterMount(mount, index))
+    mountsOfService(service, service.serverId, index).some((mount) => isClusterMount(mount, index))
   );
 }
 

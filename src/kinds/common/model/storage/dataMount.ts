@@ -33,6 +33,14 @@ export function dataMountOf(service: Service, serverId: ElementId, index: Design
   return isStateless(service) ? undefined : mountContaining(service.dataPath, serverId, index);
 }
 
+/** The mounts without which a service cannot run on a server: that of its data, then that of its log. */
+export function mountsOfService(service: Service, serverId: ElementId, index: DesignIndex): readonly Mount[] {
+  const data = dataMountOf(service, serverId, index);
+  const { logPath } = service;
+  const log = logPath === undefined || isStateless(service) ? undefined : mountContaining(logPath, serverId, index);
+  return [...(data ? [data] : []), ...(log && log !== data ? [log] : [])];
+}
+
 /** The mount that contains a path on a server: the one with the longest matching prefix. */
 export function mountContaining(path: string, serverId: ElementId, index: DesignIndex): Mount | undefined {
   return mountsByServer(index).get(serverId)?.(path);

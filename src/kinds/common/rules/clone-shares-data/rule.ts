@@ -9,6 +9,7 @@ export const rule = defineRule({
   id: 'common/clone-shares-data',
   title: 'Several instances of a service write the same data',
   severity: 'error',
+  effect: 'corrupts-data',
   remedy: 'Run the service on one server at a time.',
   sources: [{ title: 'Pacemaker Explained, clones' }],
   appliesTo: [Service],

@@ -8,6 +8,7 @@ export const rule = defineRule({
   id: 'common/cluster-filesystem-not-on-target',
   title: 'Cluster filesystem not available on the target OS',
   severity: 'error',
+  effect: 'prevents-start',
   remedy:
     'Choose another target OS, or use a local filesystem with a single mount that fails over between the servers.',
   sources: [

@@ -8,6 +8,7 @@ export const rule = defineConflictRule({
   id: 'common/device-duplicate',
   title: 'Duplicate device path on a server',
   severity: 'error',
+  effect: 'corrupts-data',
   remedy: 'Assign a unique device path to each disk.',
   sources: [{ title: 'drbd.conf(5), disk' }],
   field: 'device',

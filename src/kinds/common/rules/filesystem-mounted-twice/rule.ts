@@ -9,6 +9,7 @@ export const rule = defineRule({
   id: 'common/filesystem-mounted-twice',
   title: 'Local filesystem mounted on two servers',
   severity: 'error',
+  effect: 'corrupts-data',
   remedy: 'Use a single mount that fails over between the servers, or use a cluster filesystem.',
   sources: [
     { title: 'gfs2(5)' },

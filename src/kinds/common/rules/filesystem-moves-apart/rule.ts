@@ -10,6 +10,7 @@ export const rule = defineRule({
   id: 'common/filesystem-moves-apart',
   title: 'Mounts of one filesystem fail over independently',
   severity: 'error',
+  effect: 'risks-data',
   remedy: 'Assign the same servers to both mounts, in the same order.',
   sources: [{ title: 'Pacemaker Explained, groups' }, { title: 'mount(8)' }],
   appliesTo: [Filesystem],

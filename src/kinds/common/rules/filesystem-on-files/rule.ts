@@ -5,6 +5,7 @@ export const rule = defineRule({
   id: 'common/filesystem-on-files',
   title: 'Filesystem placed on file storage',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Mount the export or volume directly, without a filesystem on top of it.',
   sources: [{ title: 'nfs(5)' }, { title: 'mount.glusterfs(8)' }],
   field: 'backingId',

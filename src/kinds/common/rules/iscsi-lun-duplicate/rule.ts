@@ -6,6 +6,7 @@ export const rule = defineConflictRule({
   id: 'common/iscsi-lun-duplicate',
   title: 'LUN used twice in an iSCSI target',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Give each raw volume of the target its own LUN.',
   sources: [{ title: 'ocf_heartbeat_iSCSILogicalUnit(7)' }],
   field: 'rawVolumes',

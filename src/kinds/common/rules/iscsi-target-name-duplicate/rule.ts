@@ -5,6 +5,7 @@ export const rule = defineConflictRule({
   id: 'common/iscsi-target-name-duplicate',
   title: 'Duplicate IQN of an iSCSI target',
   severity: 'error',
+  effect: 'risks-data',
   remedy: 'Enter a unique IQN for each target.',
   sources: [{ title: 'RFC 7143, iSCSI names' }],
   claims: [TARGET_IQN],

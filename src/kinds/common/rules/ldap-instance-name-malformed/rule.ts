@@ -7,6 +7,7 @@ export const rule = defineRule({
   id: 'common/ldap-instance-name-malformed',
   title: 'Invalid LDAP instance name',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Enter an instance name of at most 80 letters, digits, _ and -, without the prefix slapd-.',
   sources: [{ title: '389 Directory Server, lib389/instance/setup.py' }],
   appliesTo: [Service],

@@ -9,6 +9,7 @@ export const rule = defineRule({
   id: 'common/link-monitor-incomplete',
   title: 'Link monitor has nothing to check',
   severity: 'error',
+  effect: 'prevents-start',
   remedy:
     'For ping, enter IP addresses as targets. For ethmonitor, enter the same interface on the address of each server.',
   sources: [{ title: 'ocf_heartbeat_ethmonitor(7)' }, { title: 'ocf_pacemaker_ping(7)' }],

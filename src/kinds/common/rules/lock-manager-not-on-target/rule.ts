@@ -9,6 +9,7 @@ export const rule = defineRule({
   id: 'common/lock-manager-not-on-target',
   title: 'Shared volume group not available on the target OS',
   severity: 'error',
+  effect: 'prevents-start',
   remedy:
     'Choose another target OS. Otherwise, give each guest a LUN or DRBD volume without a volume group, or turn off live migration.',
   sources: [

@@ -11,6 +11,7 @@ export const rule = defineRule<Filesystem | Service>({
   id: 'common/logical-volume-malformed',
   title: 'Invalid or duplicate logical volume name',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Enter a name that is unique in the volume group and consists of letters, digits and + _ . -.',
   sources: [{ title: 'lvm(8), valid names' }],
   appliesTo: [Filesystem, Service],

@@ -6,6 +6,7 @@ export const rule = defineRule({
   id: 'common/mount-of-raw-storage',
   title: 'Mounted device has no filesystem',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Add a filesystem to the device and mount the filesystem.',
   sources: [{ title: 'mount(8)' }],
   field: 'sourceId',

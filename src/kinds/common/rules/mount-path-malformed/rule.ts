@@ -7,6 +7,7 @@ export const rule = defineRule({
   id: 'common/mount-path-malformed',
   title: 'Invalid mount point',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Enter an absolute path other than /, such as /srv/kolab.',
   sources: [{ title: 'fstab(5)' }, { title: 'ocf_heartbeat_Filesystem(7), directory' }],
   appliesTo: [Mount],

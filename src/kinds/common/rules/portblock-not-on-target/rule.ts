@@ -9,6 +9,7 @@ export const rule = defineRule({
   id: 'common/portblock-not-on-target',
   title: 'Port blocking does not work on the target OS',
   severity: 'error',
+  effect: 'prevents-start',
   remedy:
     'Turn off port blocking. The virtual IP address starts after the LUNs, so initiators do not reach an incomplete target.',
   sources: [

@@ -10,6 +10,7 @@ export const rule = defineRule({
   id: 'common/service-setting-malformed',
   title: 'Invalid unit, agent or other service setting',
   severity: 'error',
+  effect: 'prevents-start',
   remedy:
     'A custom service needs a systemd unit or an OCF agent. Correct an invalid value, or clear it to use the default.',
   sources: [{ title: 'systemd.unit(5)' }, { title: 'Pacemaker Explained, resource standards' }],

@@ -10,6 +10,7 @@ export const rule = defineRule({
   id: 'common/storage-used-twice',
   title: 'Block device used more than once',
   severity: 'error',
+  effect: 'corrupts-data',
   remedy:
     'Use a separate block device for each purpose. Filesystems and raw volumes can share a DRBD volume or LUN that has a volume group.',
   sources: [

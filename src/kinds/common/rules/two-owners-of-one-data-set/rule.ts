@@ -8,6 +8,7 @@ export const rule = defineRule({
   id: 'common/two-owners-of-one-data-set',
   title: 'Two active services use the same data directory',
   severity: 'error',
+  effect: 'corrupts-data',
   remedy:
     'Run a single service that fails over between the servers, or give each service its own data and use application-level replication.',
   sources: [

@@ -10,6 +10,7 @@ export const rule = defineRule({
   id: 'common/volume-group-too-small',
   title: 'Logical volumes do not fit in their volume group',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Reduce the sizes of the logical volumes, or enlarge the block device.',
   sources: [{ title: 'lvcreate(8)' }, { title: 'vgcreate(8), --physicalextentsize' }],
   appliesTo: 'all',

@@ -13,6 +13,7 @@ export const rule = defineRule({
   id: 'drbd/after-sb-violent',
   title: 'Resync can overwrite a mounted primary',
   severity: 'error',
+  effect: 'risks-data',
   remedy: 'Set the policy to disconnect and resolve conflicts manually.',
   sources: [
     { title: 'drbd.conf(5), after-sb-1pri: violently-as0p' },

@@ -7,6 +7,8 @@ export const rule = defineRule({
   id: 'drbd/backing-is-drbd',
   title: 'Replica backed by a DRBD volume',
   severity: 'error',
+  effect: 'prevents-start',
+  affects: 'resourceId',
   remedy: 'Use a block device other than DRBD as the backing disk. For more copies, add replicas to the resource.',
   sources: [
     {

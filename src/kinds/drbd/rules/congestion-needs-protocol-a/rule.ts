@@ -6,6 +6,7 @@ export const rule = defineRule({
   id: 'drbd/congestion-needs-protocol-a',
   title: 'Congestion policy requires protocol A',
   severity: 'error',
+  effect: 'risks-data',
   remedy: 'Set the congestion policy to block (on-congestion block), or use protocol A.',
   sources: [{ title: 'drbd.conf(5), on-congestion' }, { title: 'drbdsetup(8), on-congestion: only with protocol A' }],
   appliesTo: [Resource],

@@ -6,6 +6,7 @@ export const rule = defineRule({
   id: 'drbd/dual-primary-needs-protocol-c',
   title: 'Dual-primary requires protocol C',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Set the protocol to C.',
   sources: [
     { title: 'drbd.conf(5), protocol' },

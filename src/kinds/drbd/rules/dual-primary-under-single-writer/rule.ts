@@ -9,6 +9,7 @@ export const rule = defineRule({
   id: 'drbd/dual-primary-under-single-writer',
   title: 'Single-writer storage on a dual-primary volume',
   severity: 'error',
+  effect: 'corrupts-data',
   remedy:
     'Place GlusterFS bricks and other replicas on local disks, and use only GFS2 or OCFS2 on a dual-primary volume.',
   sources: [

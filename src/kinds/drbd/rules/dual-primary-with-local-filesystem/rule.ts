@@ -15,6 +15,7 @@ export const rule = defineRule({
   id: 'drbd/dual-primary-with-local-filesystem',
   title: 'Local filesystem on a dual-primary resource',
   severity: 'error',
+  effect: 'corrupts-data',
   remedy: 'Change the filesystem to GFS2 or OCFS2, or make the resource single-primary.',
   sources: [
     { title: 'drbd.conf(5), allow-two-primaries' },

@@ -8,6 +8,7 @@ export const rule = defineRule({
   id: 'drbd/filesystem-larger-than-device',
   title: 'Filesystem larger than its DRBD device',
   severity: 'error',
+  effect: 'prevents-start',
   remedy:
     'Reduce the filesystem to the size of the device (shrink an existing one before create-md), enlarge the backing disks, or use external metadata.',
   sources: [

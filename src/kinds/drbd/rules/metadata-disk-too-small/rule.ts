@@ -13,6 +13,8 @@ export const rule = defineRule({
   id: 'drbd/metadata-disk-too-small',
   title: 'Metadata device too small',
   severity: 'error',
+  effect: 'risks-data',
+  affects: 'resourceId',
   remedy: 'Use a metadata device that is large enough for the volume, and at least 1 MiB.',
   sources: [
     {

@@ -6,6 +6,8 @@ export const rule = defineConflictRule({
   id: 'drbd/metadata-slot-taken-twice',
   title: 'Two volumes share a metadata location',
   severity: 'error',
+  effect: 'prevents-start',
+  affects: 'resourceId',
   remedy: 'Use a separate metadata device for each volume, or a unique index on a shared device.',
   sources: [
     { title: 'drbd.conf(5), meta-disk' },

@@ -6,6 +6,7 @@ export const rule = defineConflictRule({
   id: 'drbd/minor-duplicate',
   title: 'Duplicate DRBD minor number',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Assign a unique minor number to each volume on a server.',
   sources: [{ title: 'drbd.conf(5), device' }],
   claims: [VOLUME_MINOR],

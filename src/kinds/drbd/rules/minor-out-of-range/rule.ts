@@ -10,6 +10,7 @@ export const rule = defineRule({
   id: 'drbd/minor-out-of-range',
   title: 'DRBD minor number out of range',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Choose a minor number from 0 to 1048575.',
   sources: [
     {

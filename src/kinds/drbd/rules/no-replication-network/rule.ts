@@ -7,6 +7,7 @@ export const rule = defineRule({
   id: 'drbd/no-replication-network',
   title: 'No replication network',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Select a replication network for the resource.',
   sources: [{ title: 'drbd.conf(5), address' }],
   field: 'networkIds',

@@ -6,6 +6,8 @@ export const rule = defineConflictRule({
   id: 'drbd/node-id-duplicate',
   title: 'Duplicate DRBD node ID',
   severity: 'error',
+  effect: 'prevents-start',
+  affects: 'resourceId',
   remedy: 'Assign a unique node ID to each replica of the resource.',
   sources: [{ title: 'drbd.conf(5), node-id' }],
   claims: [REPLICA_NODE_ID],

@@ -7,6 +7,8 @@ export const rule = defineRule({
   id: 'drbd/node-id-out-of-range',
   title: 'DRBD node ID out of range',
   severity: 'error',
+  effect: 'prevents-start',
+  affects: 'resourceId',
   remedy: 'Choose a node ID from 0 to 31.',
   sources: [{ title: 'drbd.conf(5), node-id' }],
   appliesTo: [Replica],

@@ -8,6 +8,7 @@ export const rule = defineConflictRule({
   id: 'drbd/port-duplicate',
   title: 'Duplicate DRBD port',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Assign a unique port, 7788 or higher, to each resource.',
   sources: [
     {

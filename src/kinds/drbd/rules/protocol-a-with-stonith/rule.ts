@@ -7,6 +7,7 @@ export const rule = defineRule({
   id: 'drbd/protocol-a-with-stonith',
   title: 'Protocol A with resource-and-stonith',
   severity: 'error',
+  effect: 'risks-data',
   remedy: 'Set the protocol to C, or choose another fencing policy.',
   sources: [{ title: 'drbd.conf(5), fencing' }],
   appliesTo: [Resource],

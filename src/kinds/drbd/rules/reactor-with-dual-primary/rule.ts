@@ -6,6 +6,7 @@ export const rule = defineRule({
   id: 'drbd/reactor-with-dual-primary',
   title: 'drbd-reactor does not support dual-primary',
   severity: 'error',
+  effect: 'corrupts-data',
   remedy: 'Make the resource single-primary, or use Pacemaker as the cluster manager.',
   sources: [
     {

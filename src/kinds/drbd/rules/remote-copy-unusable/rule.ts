@@ -13,6 +13,7 @@ export const rule = defineRule({
   id: 'drbd/remote-copy-unusable',
   title: 'Remote copy cannot work',
   severity: 'error',
+  effect: 'prevents-start',
   remedy:
     'Use a single-primary DRBD 9 pair under Pacemaker, with fencing and without DRBD quorum. Give the copy a server outside any cluster, an address and large enough disks.',
   sources: [{ title: 'drbd.conf(5), connection' }],

@@ -10,6 +10,7 @@ export const rule = defineRule({
   id: 'drbd/remote-link-too-slow',
   title: 'Link to the remote copy slower than the write rate',
   severity: 'warning',
+  effect: 'risks-data',
   remedy: 'Use a faster link, or copy less data.',
   sources: [{ title: 'drbd.conf(5), on-congestion' }],
   appliesTo: [RemoteCopy],

@@ -6,6 +6,8 @@ export const rule = defineConflictRule({
   id: 'drbd/replicas-on-one-server',
   title: 'Two replicas on the same server',
   severity: 'error',
+  effect: 'prevents-start',
+  affects: 'resourceId',
   remedy: 'Move one replica to another server.',
   sources: [
     {

@@ -5,6 +5,7 @@ export const rule = defineConflictRule({
   id: 'drbd/resource-name-duplicate',
   title: 'Duplicate DRBD resource name',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Assign a unique name to each resource.',
   sources: [{ title: 'drbd.conf(5), resource' }],
   field: 'resourceName',

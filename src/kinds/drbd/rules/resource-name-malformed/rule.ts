@@ -7,6 +7,7 @@ export const rule = defineRule({
   id: 'drbd/resource-name-malformed',
   title: 'Invalid DRBD resource name',
   severity: 'error',
+  effect: 'prevents-start',
   remedy:
     'Choose a resource name other than "all", of at most 128 letters, digits, _, . and -, that starts with a letter or digit.',
   sources: [

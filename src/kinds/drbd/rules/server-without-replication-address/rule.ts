@@ -7,6 +7,8 @@ export const rule = defineRule({
   id: 'drbd/server-without-replication-address',
   title: 'Server has no address on the replication network',
   severity: 'error',
+  effect: 'prevents-start',
+  affects: 'resourceId',
   remedy: 'Give the server an address on every replication network of the resource.',
   sources: [
     { title: 'drbd.conf(5), address' },

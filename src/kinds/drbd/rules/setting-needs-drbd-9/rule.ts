@@ -9,6 +9,7 @@ export const rule = defineRule({
   id: 'drbd/setting-needs-drbd-9',
   title: 'Setting requires DRBD 9',
   severity: 'error',
+  effect: 'risks-data',
   remedy: 'Clear the setting, or use DRBD 9 for the resource.',
   sources: [{ title: 'drbdsetup-84(8), rr-conflict' }, { title: 'drbdsetup-84(8), c-max-rate' }],
   appliesTo: [Resource],

@@ -6,6 +6,7 @@ export const rule = defineRule({
   id: 'drbd/too-many-replicas-for-8-4',
   title: 'More than two servers with DRBD 8.4',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Use DRBD 9 for the resource, or reduce it to two replicas.',
   sources: [{ title: "DRBD 8.4 user's guide, features: two nodes, three by stacking" }],
   appliesTo: [Resource],

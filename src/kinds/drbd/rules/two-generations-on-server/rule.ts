@@ -7,6 +7,7 @@ export const rule = defineRule({
   id: 'drbd/two-generations-on-server',
   title: 'DRBD 8.4 and DRBD 9 on the same server',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Use the same DRBD version for all resources on a server.',
   sources: [
     {

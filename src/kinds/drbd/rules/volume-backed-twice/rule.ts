@@ -7,6 +7,8 @@ export const rule = defineRule({
   id: 'drbd/volume-backed-twice',
   title: 'Volume has two backing disks on one replica',
   severity: 'error',
+  effect: 'prevents-start',
+  affects: 'resourceId',
   remedy: 'Keep one backing disk for each volume.',
   sources: [{ title: 'drbd.conf(5), disk' }],
   field: 'disks',

@@ -5,6 +5,7 @@ export const rule = defineConflictRule({
   id: 'drbd/volume-group-duplicate',
   title: 'Duplicate volume group name on a DRBD volume',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Use a unique volume group name on each device.',
   sources: [{ title: 'vgcreate(8)' }, { title: 'lvmsystemid(7)' }],
   field: 'volumeGroup',

@@ -7,6 +7,7 @@ export const rule = defineRule({
   id: 'drbd/volume-group-malformed',
   title: 'Invalid volume group name on a DRBD volume',
   severity: 'error',
+  effect: 'prevents-start',
   remedy:
     'Choose a name of at most 127 letters, digits, _, . and - that starts with a letter or digit, or leave it empty.',
   sources: [{ title: 'lvm(8), valid names' }],

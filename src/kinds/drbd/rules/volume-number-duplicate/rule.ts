@@ -7,6 +7,8 @@ export const rule = defineConflictRule({
   id: 'drbd/volume-number-duplicate',
   title: 'Duplicate volume number',
   severity: 'error',
+  effect: 'prevents-start',
+  affects: 'resourceId',
   remedy: 'Assign a unique number to each volume of the resource.',
   sources: [{ title: 'drbd.conf(5), volume' }],
   claims: [VOLUME_NUMBER],

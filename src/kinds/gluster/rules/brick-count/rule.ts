@@ -9,6 +9,7 @@ export const rule = defineRule({
   id: 'gluster/brick-count',
   title: 'Brick count is not a multiple of the set size',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Complete the set with Brick in the palette or from the menu of the volume, or remove the extra bricks.',
   sources: [
     {

@@ -8,6 +8,8 @@ export const rule = defineRule({
   id: 'gluster/brick-inode-size',
   title: 'Inode size too small for GlusterFS',
   severity: 'error',
+  effect: 'prevents-start',
+  affects: 'volumeId',
   remedy: 'Set the XFS inode size to at least 512 bytes.',
   sources: [
     {

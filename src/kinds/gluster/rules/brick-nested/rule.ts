@@ -6,6 +6,8 @@ export const rule = defineConflictRule({
   id: 'gluster/brick-nested',
   title: 'Brick nested inside another brick',
   severity: 'error',
+  effect: 'prevents-start',
+  affects: 'volumeId',
   remedy: 'Move the brick to a directory outside all other bricks.',
   sources: [
     { title: 'glusterd 10, error "Brick may be containing or be contained by an existing brick"' },

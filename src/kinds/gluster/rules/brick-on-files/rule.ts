@@ -6,6 +6,8 @@ export const rule = defineRule({
   id: 'gluster/brick-on-files',
   title: 'Brick placed on file storage',
   severity: 'error',
+  effect: 'prevents-start',
+  affects: 'volumeId',
   remedy: 'Use a disk, logical volume or LUN for the brick.',
   sources: [
     {

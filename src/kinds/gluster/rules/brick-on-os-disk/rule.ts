@@ -7,6 +7,8 @@ export const rule = defineRule({
   id: 'gluster/brick-on-os-disk',
   title: 'Brick on the OS disk',
   severity: 'error',
+  effect: 'prevents-start',
+  affects: 'volumeId',
   remedy: 'Use a dedicated disk or logical volume for the brick.',
   sources: [
     {

@@ -6,6 +6,8 @@ export const rule = defineConflictRule({
   id: 'gluster/brick-path-duplicate',
   title: 'Duplicate brick directory',
   severity: 'error',
+  effect: 'prevents-start',
+  affects: 'volumeId',
   remedy: 'Assign a unique directory to each brick.',
   sources: [
     {

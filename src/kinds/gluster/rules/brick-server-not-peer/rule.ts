@@ -10,6 +10,8 @@ export const rule = defineRule({
   id: 'gluster/brick-server-not-peer',
   title: 'Brick on a server outside the trusted storage pool',
   severity: 'error',
+  effect: 'prevents-start',
+  affects: 'volumeId',
   remedy: 'Add the server to the pool.',
   sources: [
     {

@@ -5,6 +5,7 @@ export const rule = defineRule({
   id: 'gluster/disperse-shape',
   title: 'Invalid dispersed volume configuration',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Use 2 to 16 data bricks per set, and at least one redundancy brick but fewer than data bricks.',
   sources: [
     {

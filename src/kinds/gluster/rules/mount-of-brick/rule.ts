@@ -9,6 +9,7 @@ export const rule = defineRule({
   id: 'gluster/mount-of-brick',
   title: 'Brick mounted directly',
   severity: 'error',
+  effect: 'risks-data',
   remedy: 'Mount the volume instead of one of its bricks.',
   sources: [
     {

@@ -6,6 +6,7 @@ export const rule = defineRule({
   id: 'gluster/transport-rdma',
   title: 'RDMA transport is no longer supported',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Set the transport to TCP.',
   sources: [
     {

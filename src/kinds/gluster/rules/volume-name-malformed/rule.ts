@@ -7,6 +7,7 @@ export const rule = defineRule({
   id: 'gluster/volume-name-malformed',
   title: 'Invalid GlusterFS volume name',
   severity: 'error',
+  effect: 'prevents-start',
   remedy:
     'Choose a volume name of at most 63 letters, digits, _ and - that does not start with a hyphen and is not "all", "volume" or "help".',
   sources: [{ title: 'gluster(8), volume create' }],

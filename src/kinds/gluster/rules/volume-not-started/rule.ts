@@ -8,6 +8,7 @@ export const rule = defineRule({
   id: 'gluster/volume-not-started',
   title: 'Mounted volume is not started',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Set “Start volume” so that the volume is started during setup.',
   sources: [
     {

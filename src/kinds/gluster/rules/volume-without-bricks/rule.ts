@@ -9,6 +9,7 @@ export const rule = defineRule({
   id: 'gluster/volume-without-bricks',
   title: 'Volume has no bricks',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Add bricks with Brick in the palette or from the menu of the volume.',
   sources: [
     {

@@ -9,6 +9,7 @@ export const rule = defineRule({
   id: 'nas/fsid-zero',
   title: 'Export with fsid 0 becomes the NFSv4 root',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Set the fsid of the export to 1 or higher.',
   sources: [{ title: 'exports(5), fsid=0' }, { title: 'ganesha-export-config(8), Export_id' }],
   appliesTo: [Export],

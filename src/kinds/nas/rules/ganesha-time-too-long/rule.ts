@@ -5,6 +5,7 @@ export const rule = defineRule({
   id: 'nas/ganesha-time-too-long',
   title: 'Lease time or grace period too long for NFS-Ganesha',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Set the lease time to at most 120 seconds and the grace period to at most 180 seconds.',
   sources: [{ title: 'ganesha-core-config(8), Lease_Lifetime and Grace_Period' }],
   appliesTo: [NfsServer],

@@ -8,6 +8,7 @@ export const rule = defineRule<NfsHost>({
   id: 'nas/grace-below-lease',
   title: 'Grace period shorter than the lease time',
   severity: 'error',
+  effect: 'risks-data',
   remedy: 'Set the grace period to at least the lease time.',
   sources: [
     { title: 'nfs.conf(5), grace-time and lease-time' },

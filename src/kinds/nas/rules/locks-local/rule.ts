@@ -9,6 +9,7 @@ export const rule = defineRule({
   id: 'nas/locks-local',
   title: 'Local locking on a shared NFS export',
   severity: 'error',
+  effect: 'risks-data',
   remedy: 'Remove nolock and local_lock, or use NFS 4.1 or 4.2, which have built-in locking.',
   sources: [{ title: 'nfs(5), nolock and local_lock' }],
   appliesTo: [Mount],

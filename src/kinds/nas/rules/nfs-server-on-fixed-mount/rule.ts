@@ -7,6 +7,7 @@ export const rule = defineRule({
   id: 'nas/nfs-server-on-fixed-mount',
   title: 'NFS server exports a mount that cannot fail over',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Add another cluster node as a standby server for the mount.',
   sources: [{ title: 'ocf_heartbeat_nfsserver(7)' }, { title: 'Pacemaker Explained, groups' }],
   field: 'mountId',

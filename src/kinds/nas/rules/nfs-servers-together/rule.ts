@@ -10,6 +10,7 @@ export const rule = defineRule({
   id: 'nas/nfs-servers-together',
   title: 'NFS servers on one node cannot share a daemon',
   severity: 'error',
+  effect: 'prevents-start',
   remedy:
     'Use the kernel NFS server with the same lease time, grace period and NFSv4 domain for both. Keep only one NFS server for mounts that fail over together.',
   sources: [{ title: 'ocf_heartbeat_nfsserver(7)' }, { title: 'nfsd(7)' }],

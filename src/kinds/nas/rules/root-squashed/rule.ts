@@ -7,6 +7,8 @@ export const rule = defineRule({
   id: 'nas/root-squashed',
   title: 'Root squashing blocks a service that starts as root',
   severity: 'error',
+  effect: 'prevents-start',
+  affects: 'related',
   remedy: 'Export the directory with no_root_squash, and only to the servers that run the service.',
   sources: [{ title: 'exports(5), root_squash' }, { title: 'Postfix, master(8)' }],
   appliesTo: [Export],

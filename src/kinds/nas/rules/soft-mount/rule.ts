@@ -6,6 +6,7 @@ export const rule = defineRule({
   id: 'nas/soft-mount',
   title: 'Soft NFS mount',
   severity: 'error',
+  effect: 'risks-data',
   remedy: 'Use a hard mount.',
   sources: [{ title: 'nfs(5), soft and hard' }],
   appliesTo: [Export],

@@ -10,6 +10,7 @@ export const rule = defineRule<Export | Mount>({
   id: 'nas/udp',
   title: 'NFS over UDP',
   severity: 'error',
+  effect: 'risks-data',
   remedy: 'Use TCP.',
   sources: [{ title: 'nfs(5), using NFS over UDP on high-speed links' }, { title: 'nfs.conf(5), udp' }],
   appliesTo: [Export, Mount],

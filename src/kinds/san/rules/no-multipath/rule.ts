@@ -9,6 +9,7 @@ export const rule = defineRule({
   id: 'san/no-multipath',
   title: 'Multiple paths without multipathd',
   severity: 'error',
+  effect: 'risks-data',
   remedy: 'Enable multipath on the servers, or use a single path.',
   sources: [{ title: 'multipathd(8)' }, { title: 'Red Hat, Configuring device mapper multipath' }],
   appliesTo: [SanArray],

@@ -7,6 +7,7 @@ export const rule = defineRule({
   id: 'san/target-device-malformed',
   title: 'Invalid backstore device',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Enter a device path under /dev, such as /dev/vg_san/kolab.',
   sources: [{ title: 'targetcli(8), backstores' }],
   appliesTo: [Lun],

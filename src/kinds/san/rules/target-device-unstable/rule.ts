@@ -6,6 +6,7 @@ export const rule = defineRule({
   id: 'san/target-device-unstable',
   title: 'Backstore device name is not persistent',
   severity: 'error',
+  effect: 'risks-data',
   remedy: 'Use a logical volume or a path under /dev/disk/by-id.',
   sources: [{ title: 'udev(7), persistent names' }, { title: 'targetcli(8), backstores' }],
   field: 'targetDevice',

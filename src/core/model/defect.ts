@@ -1,0 +1,55 @@
+import type { ElementId } from './element.ts';
+
+/**
+ * What a rule's finding means for an element and for everything in it or on it:
+ * - `prevents-start`: the cluster, storage, remote copy, mount, service or address does not start;
+ * - `prevents-fencing`: the fence device cannot fence;
+ * - `corrupts-data`: the data is corrupted even without a failure;
+ * - `risks-data`: a failure corrupts the data or loses an unknown amount of it.
+ */
+export const EFFECTS = ['prevents-start', 'prevents-fencing', 'corrupts-data', 'risks-data'] as const;
+export type Effect = (typeof EFFECTS)[number];
+
+/** A finding that bears on the simulation and the analysis: an error, or any finding with an effect. */
+export interface Defect {
+  readonly ruleId: string;
+  readonly elementId: ElementId;
+  readonly message: string;
+  /** Absent if the finding is waived, or if its rule declares no effect. */
+  readonly effect?: { readonly type: Effect; readonly elementIds: readonly ElementId[] };
+  /** The author's reason for a waiver. */
+  readonly waived?: string;
+}
+
+export const NO_DEFECTS: readonly Defect[] = [];
+
+/** For each effect, the elements that suffer it, with the message of the finding. */
+export type Effects = Readonly<Record<Effect, ReadonlyMap<ElementId, string>>>;
+
+export function collectEffects(entriesOf: (type: Effect) => Iterable<readonly [ElementId, string]>): Effects {
+  return Object.fromEntries(EFFECTS.map((type) => [type, new Map(entriesOf(type))] as const)) as unknown as Effects;
+}
+
+export const NO_EFFECTS: Effects = collectEffects(() => []);
+
+const CONSEQUENCES: Readonly<Record<Effect, string>> = {
+  'prevents-start': 'What it affects does not start.',
+  'prevents-fencing': 'Fencing with this device fails.',
+  'corrupts-data': 'The data is corrupted.',
+  'risks-data': 'A failure can lose an unknown amount of data.',
+};
+
+/** The most defects that a text names. JSON lists all. */
+const MAX_NAMED = 10;
+
+/** A sentence for each defect, which stands before the results. Those with an effect come first. */
+export function describeDefects(defects: readonly Defect[], most = MAX_NAMED): readonly string[] {
+  const sentences = defects
+    .toSorted((a, b) => Number(!a.effect) - Number(!b.effect))
+    .map(({ ruleId, message, effect, waived }) => {
+      if (effect) return `${message} ${CONSEQUENCES[effect.type]} (${ruleId})`;
+      return `${message} The results may not hold ${waived === undefined ? 'until this error is fixed' : 'because of this waived error'}. (${ruleId})`;
+    });
+  const more = sentences.length - most;
+  return more > 1 ? [...sentences.slice(0, most), `The findings list ${more} more.`] : sentences;
+}

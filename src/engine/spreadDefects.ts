@@ -1,0 +1,66 @@
+import { ancestorsOf } from '#core/model/ancestorsOf.ts';
+import { isA, type ElementId } from '#core/model/element.ts';
+import type { ManagedResource } from '#core/resources/managedResource.ts';
+import { collectEffects, NO_EFFECTS, type Defect, type Effect, type Effects } from '#core/model/defect.ts';
+import { Mount, mountsOfService, rawStorageOf, Service } from '#kinds/common/index.ts';
+import type { ViewContext } from '#kinds/contract/kind.ts';
+
+type Structure = Pick<ViewContext, 'index' | 'paths' | 'managed' | 'managers'>;
+
+/** Spreads the effect of each defect to the parts of its element, and up the storage stack to the mounts and services. */
+export function spreadDefects(defects: readonly Defect[], structure: Structure): Effects {
+  if (defects.length === 0) return NO_EFFECTS;
+  return collectEffects((type) => {
+    const named = defects.flatMap(({ effect, message }) =>
+      effect?.type === type ? effect.elementIds.map((id) => [id, message] as const) : [],
+    );
+    return named.length === 0 ? [] : spread(type, new Map(named.toReversed()), structure);
+  });
+}
+
+function spread(
+  type: Effect,
+  causes: Map<ElementId, string | undefined>,
+  { index, paths, managed, managers }: Structure,
+): (readonly [ElementId, string])[] {
+  for (const { elementId, serverIds } of managers) {
+    const cause = causes.get(elementId);
+    const own = cause === undefined ? [] : managed.filter((one) => one.serverIds.some((id) => serverIds.includes(id)));
+    for (const id of own.flatMap(({ elementIds }) => elementIds)) causes.set(id, cause);
+  }
+  const named = new Map(causes);
+  const first = (ids: readonly ElementId[]): string | undefined => ids.map(causeOf).find((one) => one !== undefined);
+  const inherited = (id: ElementId): string | undefined => {
+    const element = index.get(id);
+    if (isA(Mount, element)) return first([element.sourceId ?? []].flat());
+    if (isA(Service, element))
+      return first([
+        ...mountsOfService(element, element.serverId, index).map((one) => one.id),
+        ...rawStorageOf(element),
+      ]);
+    const below = paths.restsOn(id);
+    // Replicated storage starts without some of its disks.
+    return type === 'prevents-start' && below.some((one) => causeOf(one) === undefined) ? undefined : first(below);
+  };
+  const causeOf = (id: ElementId): string | undefined => {
+    if (!causes.has(id)) {
+      const around = ancestorsOf(index, id).find((one) => named.has(one.id));
+      causes.set(id, around ? named.get(around.id) : inherited(id));
+    }
+    return causes.get(id);
+  };
+  return index.elements.flatMap(({ id }) => {
+    const cause = causeOf(id);
+    return cause === undefined ? [] : [[id, cause] as const];
+  });
+}
+
+/** The cluster resources, of which those that cannot start may run nowhere. */
+export function withoutStart(managed: readonly ManagedResource[], effects: Effects): readonly ManagedResource[] {
+  const stopped = effects['prevents-start'];
+  if (stopped.size === 0) return managed;
+  return managed.map((resource) => {
+    const why = stopped.get(resource.elementIds[0] ?? '');
+    return why === undefined ? resource : { ...resource, eligible: () => ({ score: null, why }) };
+  });
+}

@@ -1,0 +1,74 @@
+// An error is never shown as health. What an error means is read from the page of its rule, not from its code.
+import { readFileSync } from 'node:fs';
+import { simulateDesign } from '../../src/api/simulateDesign.ts';
+import { memoizeText } from '../../src/core/lazy.ts';
+import { isToDo } from '../../src/core/model/unknownFields.ts';
+import { isOutage } from '../../src/core/resilience/serviceStatus.ts';
+import { isBlocking } from '../../src/core/rules/runRules.ts';
+import { engine } from '../../src/engine/engine.ts';
+import type { Law } from './laws.ts';
+import { reportOf } from './reportOf.ts';
+
+const CLAIMS = {
+  corruption: /corrupt|overwrite each other|destroys? (the data|a local)|is destroyed/i,
+  fencing:
+    /fencing (through them )?fails|unable to fence|no failover|wrong node|fencing (\w+ )*reports success|resets the other|powers off the other/i,
+  start:
+    /(cannot|does not|do not|fails? to|refuses to|can) start|never started|no services? (run|start)|starts no|runs? (nowhere|on no node)|mount fails|cannot be (created or )?mounted|is not mounted\./i,
+};
+
+/** The rules whose page seems to make such a claim, but whose error is only named, and why. */
+const EXCEPTIONS: Record<string, string> = {};
+
+const claimsOf = memoizeText((ruleId) => {
+  const page = readFileSync(`src/kinds/${ruleId.replace('/', '/rules/')}/README.md`, 'utf8');
+  const impact = /## Impact(.*?)\n## /s.exec(page)![1]!.replace(/\s+/g, ' ');
+  return Object.entries(CLAIMS).flatMap(([claim, pattern]) => (pattern.test(impact) ? claim : []));
+});
+
+export const law: Law = (design) => {
+  const analysis = engine.analyze(design);
+  const errors = analysis.findings.filter((one) => isBlocking(one) && !isToDo(one));
+  if (errors.length === 0) return [];
+  const report = reportOf(design);
+  const simulation = simulateDesign(design, {});
+  const isFirst = [report.warnings[0], simulation.report.split('\n')[1]].every((text) =>
+    text?.includes(`(${report.defects.toSorted((a, b) => Number(!a.effect) - Number(!b.effect))[0]?.ruleId})`),
+  );
+  if (!isFirst) return ['The texts do not start with the errors.'];
+  return errors.flatMap(({ ruleId, elementId, message }) => {
+    const groups = analysis.groups.filter(({ index }) => index.get(elementId));
+    const subjects = report.services.filter(({ id }) => groups.some(({ index }) => index.get(id)));
+    if (subjects.length === 0) return [];
+    const isDown = subjects.some(({ status }) => isOutage(status));
+    const servers = groups.flatMap(({ index }) => index.elements.filter(({ type }) => type === 'server'));
+    const isShown = {
+      start: () => isDown,
+      // What only a failure corrupts has no RPO.
+      corruption: () =>
+        isDown ||
+        subjects.some(
+          ({ reasons, failures }) =>
+            report.defects.some((one) => reasons.rpoSeconds?.includes(one.message)) ||
+            failures.some(({ status }) => status === 'split-brain'),
+        ),
+      fencing: () =>
+        isDown ||
+        servers.some(({ id }) => {
+          const { events } = simulateDesign(design, { fail: [id] });
+          const uses = events.filter((one) => / fences /.test(one.message) && one.elementIds.includes(elementId));
+          return uses.length > 0;
+        }) === false,
+    };
+    const claims = ruleId in EXCEPTIONS ? [] : claimsOf(ruleId);
+    return [
+      ...(report.defects.some((one) => one.message === message) ? [] : [`${ruleId} is not named by the analysis.`]),
+      ...(simulation.defects.some((one) => one.message === message)
+        ? []
+        : [`${ruleId} is not named by the simulation.`]),
+      ...(claims.length > 0 && !claims.some((claim) => isShown[claim]())
+        ? [`${ruleId} (${claims.join(', ')}) is shown as health: ${message}`]
+        : []),
+    ];
+  });
+};

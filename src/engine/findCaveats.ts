@@ -6,11 +6,13 @@ import type { Analysis } from './analysis.ts';
 const NOT_SIMULATED = new Set(kinds.flatMap(({ unsimulatedMistakes = [] }) => unsimulatedMistakes));
 
 /** The imported statements that affect the simulation results but are not simulated. */
-export function findCaveats({ design, groups, index }: Analysis): readonly Caveat[] {
+export function findCaveats({ design, groups, index, defects }: Analysis): readonly Caveat[] {
   if (!design.imported) return [];
   return [
     ...groups.flatMap((group) => kinds.flatMap((kind) => kind.caveats?.(group) ?? [])),
-    ...index.elements.flatMap((element) => mistakesOf(element, Boolean(design.imported?.keepsStatements))),
+    ...index.elements
+      .flatMap((element) => mistakesOf(element, Boolean(design.imported?.keepsStatements)))
+      .filter((caveat) => !defects.some(({ effect, message }) => effect && caveat.message.endsWith(message))),
   ];
 }
 

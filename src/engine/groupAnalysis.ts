@@ -11,7 +11,7 @@ import { resolveOffers, resolvePaths, type Offers } from '#core/storage/resolveO
 import type { Kind, ViewContext } from '#kinds/contract/kind.ts';
 import { joinRuns, startRun } from './simulationRun.ts';
 import type { SimulationRun } from './simulationRun.ts';
-import { spreadDefects, withoutStart } from './spreadDefects.ts';
+import { spreadDefects, withBans } from './spreadDefects.ts';
 import { describeDependencyChanges } from '#kinds/common/index.ts';
 
 export interface AnalysisContext {
@@ -67,7 +67,7 @@ function simulatorOf(
 ): Simulator {
   const structure = lazyObject<Structure>(properties);
   const effects = spreadDefects(defects, structure);
-  return { index: structure.index, managed: withoutStart(structure.managed, effects), layers, behaviors, effects };
+  return { index: structure.index, managed: withBans(structure.managed, effects), layers, behaviors, effects };
 }
 
 const startsIn = memoize((context: AnalysisContext) =>

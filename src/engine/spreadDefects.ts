@@ -55,12 +55,20 @@ function spread(
   });
 }
 
-/** The cluster resources, of which those that cannot start may run nowhere. */
-export function withoutStart(managed: readonly ManagedResource[], effects: Effects): readonly ManagedResource[] {
-  const stopped = effects['prevents-start'];
-  if (stopped.size === 0) return managed;
-  return managed.map((resource) => {
-    const why = stopped.get(resource.elementIds[0] ?? '');
-    return why === undefined ? resource : { ...resource, eligible: () => ({ score: null, why }) };
+/** The cluster resources, each banned from the servers on which a defect keeps it from running. */
+export function withBans(managed: readonly ManagedResource[], effects: Effects): readonly ManagedResource[] {
+  if (effects === NO_EFFECTS) return managed;
+  return managed.map((resource): ManagedResource => {
+    const [id = ''] = resource.elementIds;
+    const [stopped, pinned] = [effects['prevents-start'].get(id), effects['prevents-failover'].get(id)];
+    if (stopped === undefined && pinned === undefined) return resource;
+    return {
+      ...resource,
+      eligible: (serverId, simulation, index) => {
+        const why = stopped ?? (serverId === resource.serverIds[0] ? undefined : pinned);
+        if (why !== undefined) return { score: null, why };
+        return resource.eligible?.(serverId, simulation, index) ?? { score: 0, why: '' };
+      },
+    };
   });
 }

@@ -12,13 +12,37 @@ import { reportOf } from './reportOf.ts';
 const CLAIMS = {
   corruption: /corrupt|overwrite each other|destroys? (the data|a local)|is destroyed/i,
   fencing:
-    /fencing (through them )?fails|unable to fence|no failover|wrong node|fencing (\w+ )*reports success|resets the other|powers off the other/i,
+    /fencing (through them )?fails|unable to fence|no failover|wrong node|fencing (\w+ )*reports success|resets the other|powers off the other|receive fencing messages/i,
   start:
     /(cannot|does not|do not|fails? to|refuses to|can) start|never started|no services? (run|start)|starts no|runs? (nowhere|on no node)|mount fails|cannot be (created or )?mounted|is not mounted\./i,
 };
 
 /** The rules whose page seems to make such a claim, but whose error is only named, and why. */
-const EXCEPTIONS: Record<string, string> = {};
+const ONE_SERVER = 'The claim is about one server. The simulation does not run it there, and the cluster uses another.';
+const EXCEPTIONS: Record<string, string> = {
+  'cluster/last-man-standing-without-wait-for-all':
+    'Corosync refuses only a combination with auto_tie_breaker. Otherwise it takes nodes that restart while cut off.',
+  'common/ip-version-mismatch':
+    'The finding does not say which address version is meant, so it is not known who is cut off.',
+  'common/raw-volume-inaccessible': ONE_SERVER,
+  'drbd/mount-on-secondary':
+    'Pacemaker promotes that replica or mounts on the primary, and the simulation does the same.',
+  'drbd/mount-without-replica': ONE_SERVER,
+  'drbd/service-on-secondary':
+    'Pacemaker promotes that replica or starts on the primary, and the simulation does the same.',
+  'drbd/two-primaries-in-single-primary-mode': ONE_SERVER,
+  'gluster/brick-on-kept-data':
+    'The scripts refuse to format the disk. What is at risk is data from before the deployment.',
+  'gluster/brick-ports-short': 'Which brick gets no port depends on the order in which they start.',
+  'gluster/extra-option-invalid':
+    'The page lists several outcomes, and most options are only refused when they are set.',
+  'san/thin-pool-without-alert':
+    'It happens when the pool is full, which depends on growth that the design does not state.',
+};
+
+/** Their pages say that it fails on some of the servers. */
+const isConditional = (ruleId: string) =>
+  /across-subnets|journals-fewer|member-without-fence-device|export-outside-mount|initiator-of-other/.test(ruleId);
 
 const claimsOf = memoizeText((ruleId) => {
   const page = readFileSync(`src/kinds/${ruleId.replace('/', '/rules/')}/README.md`, 'utf8');
@@ -43,7 +67,13 @@ export const law: Law = (design) => {
     const isDown = subjects.some(({ status }) => isOutage(status));
     const servers = groups.flatMap(({ index }) => index.elements.filter(({ type }) => type === 'server'));
     const isShown = {
-      start: () => isDown,
+      // What cannot start on a standby server turns the loss of the active one into an outage.
+      start: () =>
+        isDown ||
+        (subjects.some(
+          ({ reasons }) => reasons.rtoSeconds?.includes('does not recover') || reasons.rpoSeconds?.includes(message),
+        ) &&
+          isConditional(ruleId)),
       // What only a failure corrupts has no RPO.
       corruption: () =>
         isDown ||

@@ -7,7 +7,6 @@ import { describePartitionImpact, statusOf } from '../../src/engine/resilience/s
 import { printDocumentHtml, printDocumentText } from '../../src/formats/document.ts';
 import { resilienceSections } from '../../src/formats/resilience/reportSections.ts';
 import { subjectsOf } from '../../src/kinds/common/index.ts';
-import { resilience as glusterResilience } from '../../src/kinds/gluster/resilience/index.ts';
 import { change } from '../rules/designs.ts';
 import { designOf } from '../support/designOf.ts';
 
@@ -133,11 +132,11 @@ test('a cloned service needs no start, and is reachable through any instance', (
 test('the RPO is unknown if the lost server has the only copy of a GlusterFS brick', () => {
   const design = designOf('glusterfs');
   const volume = Object.values(design.elements).find(({ form }) => form);
-  const { whyWritesAreLost } = glusterResilience;
-  const view = (fields) => engine.analyze(change(() => design, { [volume.id]: fields })());
-  const why = (fields) => whyWritesAreLost({ ...volume, ...fields }, 'server-gluster1', view(fields));
+  const why = (fields) =>
+    reportOf(change(() => design, { [volume.id]: fields })()).services.find(({ id }) => id === volume.id).reasons
+      .rpoSeconds;
   expect(why({})).toBeUndefined();
-  expect(why({ form: 'distribute' })).toContain('cannot be read without GlusterFS Node 1');
+  expect(why({ form: 'distribute' })).toContain('No complete copy of its data exists outside GlusterFS Node 1');
 });
 
 test('a result without an input is null, with the reason', () => {

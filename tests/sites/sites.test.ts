@@ -10,11 +10,12 @@ import { printDesign } from '#core/model/printDesign.ts';
 import { engine } from '#engine/engine.ts';
 import { generator } from '#engine/generator.ts';
 import { listConnections } from '#engine/listConnections.ts';
+import { analyzeResilience } from '#engine/resilience/analyzeResilience.ts';
+import { siteSections } from '#formats/resilience/siteSections.ts';
 import { hostTable } from '#hosts/hostTable.ts';
 import { planEntry } from '#hosts/planEntry.ts';
 import { isAvailable } from '#kinds/common/index.ts';
 import { planChange } from '#plan/planChange.ts';
-import { siteSections } from '#review/siteSections.ts';
 import { edited, example, RECOVERY } from './designs.ts';
 
 const all = (design, type) => engine.analyze(design).index.elements.filter((one) => one.type === type);
@@ -33,7 +34,7 @@ const text = (design) => Object.values(files(design)).join('\n');
 const fail = (...ids) => ids.map((elementId) => ({ type: 'fail', elementId }));
 const works = (design, element, events) => isAvailable(element, engine.analyze(design, events).groupOf(element.id));
 const siteRows = (design) =>
-  siteSections(engine, engine.analyze(design), undefined)[0]
+  siteSections(analyzeResilience(engine.simulate(design), 1))[0]
     .blocks[0].rows.slice(1)
     .map((row) => row.join(' | '));
 const duplicate = (builder, ids) => builder.apply(engine.duplicateVerdict(builder.design, ids, 'beside').edit);
@@ -231,7 +232,9 @@ describe('a remote copy', () => {
       choose(builder, cluster, builder.drop('server', builder.drop('site')), /asynchronous remote copy/);
       builder.set(builder.newest('drbd-remote-copy'), 'lagSeconds', 7);
     })();
-    expect(siteRows(copied)[0]).toMatch(/plus the rebuild \| 7 s$/);
+    expect(siteRows(copied)[0]).toMatch(
+      /rebuilds what has no standby \| unknown \| 7 s \| The takeover does not start it/,
+    );
     expect(files(copied)['runbook/93-site-takeover.md']).toContain('stop and unmount what you started by hand');
   });
 

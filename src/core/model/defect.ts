@@ -3,11 +3,18 @@ import type { ElementId } from './element.ts';
 /**
  * What a rule's finding means for an element and for everything in it or on it:
  * - `prevents-start`: the cluster, storage, remote copy, mount, service or address does not start;
+ * - `prevents-failover`: it runs only on its preferred server;
  * - `prevents-fencing`: the fence device cannot fence;
  * - `corrupts-data`: the data is corrupted even without a failure;
  * - `risks-data`: a failure corrupts the data or loses an unknown amount of it.
  */
-export const EFFECTS = ['prevents-start', 'prevents-fencing', 'corrupts-data', 'risks-data'] as const;
+export const EFFECTS = [
+  'prevents-start',
+  'prevents-failover',
+  'prevents-fencing',
+  'corrupts-data',
+  'risks-data',
+] as const;
 export type Effect = (typeof EFFECTS)[number];
 
 /** A finding that bears on the simulation and the analysis: an error, or any finding with an effect. */
@@ -34,6 +41,7 @@ export const NO_EFFECTS: Effects = collectEffects(() => []);
 
 const CONSEQUENCES: Readonly<Record<Effect, string>> = {
   'prevents-start': 'What it affects does not start.',
+  'prevents-failover': 'What it affects does not fail over.',
   'prevents-fencing': 'Fencing with this device fails.',
   'corrupts-data': 'The data is corrupted.',
   'risks-data': 'A failure can lose an unknown amount of data.',

@@ -2,6 +2,7 @@ import { RotateCcw, ShieldCheck, Zap } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import { describeDefects } from '#core/model/defect.ts';
 import type { ElementBase } from '#core/model/element.ts';
+import { NO_EVENTS } from '#core/model/simulationState.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import { describeCaveat } from '#core/simulation/caveat.ts';
 import { engine } from '#engine/editorEngine.ts';
@@ -47,7 +48,7 @@ export function FailurePanel() {
   // Servers come first, because users simulate their failure most often.
   const targets = [...failable.filter(isServer), ...failable.filter((element) => !isServer(element))];
   const broken = isFailed(events, chosen);
-  const caveats = [...new Set(findCaveats(engine.analyze(index.design)).map(describeCaveat))];
+  const caveats = [...new Set(findCaveats(analysis.replay(NO_EVENTS)).map(describeCaveat))];
   return (
     <div data-test={testIds.failure} className="flex h-full flex-col gap-2 p-3 pb-0">
       {[...new Set(describeDefects(analysis.defects))].map((defect) => (

@@ -1,5 +1,4 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import type { SimulationState } from '#core/model/simulationState.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import { Address, Network, Service, type Mount } from '../model/elements/index.ts';
 import { floatingAddressesOf, type FloatingAddress } from '../model/services/floatingAddresses.ts';
@@ -22,7 +21,7 @@ export interface ServiceEndpoint {
 export function serviceEndpoints(
   context: PlacementContext & { readonly index: DesignIndex },
 ): readonly ServiceEndpoint[] {
-  const { index, simulation } = context;
+  const { index } = context;
   return index.all(Service).flatMap((service) => {
     const { serverId, runs } = currentHost(service, context);
     if (!runs) return [];
@@ -36,7 +35,7 @@ export function serviceEndpoints(
       key: `${service.id} ${address.id}`,
       service,
       address,
-      closedWhile: whyClosed(address.networkId, hostOfAddress(address, context) ?? serverId, { index, simulation }),
+      closedWhile: whyClosed(address, hostOfAddress(address, context) ?? serverId, context),
     }));
   });
 }
@@ -46,9 +45,7 @@ export function isMountCutOff(mount: Mount, context: PlacementContext & { readon
   const group = groupOf(mount.id, context.index);
   const addresses = group ? floatingAddressesOf(group, context.index) : [];
   const { serverId } = currentHost(mount, context);
-  return (
-    addresses.length > 0 && addresses.every(({ networkId }) => whyClosed(networkId, serverId, context) !== undefined)
-  );
+  return addresses.length > 0 && addresses.every((address) => whyClosed(address, serverId, context) !== undefined);
 }
 
 /** The server that currently holds an address. The address of a cloned service is on only one of its servers. */
@@ -64,10 +61,17 @@ function clientFacing(addresses: readonly (Address | FloatingAddress)[], index: 
 
 /** Why clients cannot connect through the network. Only failures count: a server without an address in the network is assumed to be in it. */
 function whyClosed(
-  networkId: string,
+  { id: addressId, networkId }: Address | FloatingAddress,
   serverId: string,
-  { index, simulation }: { readonly index: DesignIndex; readonly simulation: SimulationState },
+  context: PlacementContext & { readonly index: DesignIndex },
 ): string | undefined {
+  const { index, simulation } = context;
+  const { effects } = simulation;
+  if (
+    effects['prevents-start'].has(addressId) ||
+    (effects['prevents-failover'].has(addressId) && startedOn(addressId, context)?.length === 0)
+  )
+    return 'the address cannot start';
   if (simulation.failed.has(networkId)) return `${formatName(index, networkId)} is down`;
   if (isSeparated(wiringOf(index, simulation), serverId, ANY_CLIENT, networkId))
     return `${formatName(index, serverId)} is cut off`;

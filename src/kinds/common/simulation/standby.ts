@@ -1,6 +1,6 @@
 import { isA, type ElementId } from '#core/model/element.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
-import { candidateServersOf, mountsOfService } from '../model/storage/dataMount.ts';
+import { candidateServersOf, hasLocalLog, mountsOfService } from '../model/storage/dataMount.ts';
 import { Service, type Mount } from '../model/elements/index.ts';
 import { rawStorageOf } from '../model/storage/rawVolumes.ts';
 import { activeHosts, currentHost, type PlacementContext } from './currentHost.ts';
@@ -14,6 +14,7 @@ export function hasStorage(
 ): boolean {
   const rawIds = isA(Service, element) ? rawStorageOf(element) : [];
   if (rawIds.some((id) => context.offerOf(id, serverId).access === 'none')) return false;
+  if (isA(Service, element) && serverId !== element.serverId && hasLocalLog(element, context.index)) return false;
   // A server outside the cluster has no mounts of its own. A takeover starts those of the preferred server there.
   const ownId = candidateServersOf(element).includes(serverId) ? serverId : element.serverId;
   const mountsOn = (id: ElementId): readonly Mount[] =>

@@ -12,6 +12,7 @@ import {
   Service,
   Mount,
   mountsOf,
+  mountsOfService,
   volumeGroupOn,
   storageUsersOf,
   Network,
@@ -74,7 +75,11 @@ export function workloadAt(
   for (const own of groupBy(members, ({ group }) => group).values()) {
     if (!own.some(({ element }) => element && users.has(element.id))) continue;
     const isComplete = own.every(({ element }) =>
-      isA(Mount, element) ? mounts.includes(element) : !isA(Service, element) || rawStorageOf(element).length === 0,
+      isA(Mount, element)
+        ? mounts.includes(element)
+        : !isA(Service, element) ||
+          (rawStorageOf(element).length === 0 &&
+            mountsOfService(element, element.serverId, index).every((mount) => mounts.includes(mount))),
     );
     for (const { resource, element } of own.filter((one) => !isA(FloatingAddress, one.element)))
       (isComplete && (isA(Mount, element) || isA(Service, element)) ? started : left).push(resource);

@@ -104,7 +104,8 @@ function offerDevice(
   if (failed.has(serverId)) return noOffer('block', 'The server is down.');
   const mapped = mappedOn(element, serverId, index);
   if (mapped.length === 0) return noOffer('block', `${element.name} is not mapped to the server.`);
-  if (mapped.every((initiator) => failed.has(initiator.id))) return noOffer('block', 'The initiator is down.');
+  const stopped = simulation.effects['prevents-start'];
+  if (mapped.every(({ id }) => failed.has(id) || stopped.has(id))) return noOffer('block', 'The initiator is down.');
   const { total, alive } = pathCounter(wiringOf(index, simulation), element.arrayId)(serverId);
   if (alive === 0) return noOffer('block', `All paths to ${element.name} are down (${total} configured).`);
   if (simulation.revoked.get(serverId)?.includes(element.id)) {

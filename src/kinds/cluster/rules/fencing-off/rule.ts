@@ -10,6 +10,7 @@ export const rule = definePacemakerRule({
   title: 'Fencing is disabled',
   severity: 'error',
   labSeverity: 'warning',
+  effect: 'risks-data',
   remedy: 'Enable fencing, and add a fence device for each node.',
   sources: [{ title: 'Clusters from Scratch, fencing' }, { title: 'votequorum(5), two_node' }],
   appliesTo: [Cluster],

@@ -4,6 +4,7 @@ export const rule = defineFileRule({
   id: 'cluster/filesystem-device-wrong',
   title: 'Filesystem resource has the wrong device or type',
   severity: 'error',
+  effect: 'risks-data',
   isObserved: true,
   remedy:
     'Mount the DRBD device of the resource, with the type of the filesystem on it. Then import the files again, or waive this finding.',

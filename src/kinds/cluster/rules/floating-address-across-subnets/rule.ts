@@ -6,6 +6,7 @@ export const rule = defineRule({
   id: 'cluster/floating-address-across-subnets',
   title: 'Virtual IP address fails over between subnets',
   severity: 'error',
+  effect: 'prevents-failover',
   remedy:
     'Stretch one subnet over these servers, or remove the address and redirect the clients with DNS or a load balancer.',
   sources: [{ title: 'ocf_heartbeat_IPaddr2(7)' }],

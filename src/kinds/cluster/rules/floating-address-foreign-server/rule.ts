@@ -6,6 +6,7 @@ export const rule = defineRule({
   id: 'cluster/floating-address-foreign-server',
   title: 'Server is not on the network of a virtual IP address',
   severity: 'error',
+  effect: 'prevents-failover',
   remedy: 'Give the server an address on the network, or remove it from the servers of the resource group.',
   sources: [{ title: 'ocf_heartbeat_IPaddr2(7)' }],
   appliesTo: [FloatingAddress],

@@ -8,6 +8,7 @@ export const rule = defineRule({
   id: 'cluster/journals-fewer-than-servers',
   title: 'Fewer journals than servers',
   severity: 'error',
+  effect: 'prevents-failover',
   remedy: 'Configure one journal or slot for each server that mounts the filesystem, or leave the number empty.',
   sources: [
     { title: 'mkfs.gfs2(8)', url: 'https://manpages.debian.org/bookworm/gfs2-utils/mkfs.gfs2.8.en.html' },

@@ -10,6 +10,8 @@ export const rule = definePacemakerRule({
   title: 'Node has no fence device',
   severity: 'error',
   labSeverity: 'warning',
+  effect: 'prevents-start',
+  affects: 'clusterId',
   remedy: 'Add a fence device for the node.',
   sources: [{ title: 'Pacemaker Explained, fencing' }, { title: 'crm_verify(8): resource start-up disabled' }],
   appliesTo: [Member],
@@ -23,6 +25,8 @@ export const rule = definePacemakerRule({
     return [
       {
         message: `${cluster.name} has no fence device for ${formatName(index, member.serverId)}.`,
+        // With another device, Pacemaker starts the resources, and the simulation finds that this node cannot be fenced.
+        ...(index.by(FenceDevice, 'clusterId', cluster.id).length > 0 && { effect: null }),
         related: [member.serverId, cluster.id],
         suggestions: suggest(server && addServerFencing(cluster, server, index)),
       },

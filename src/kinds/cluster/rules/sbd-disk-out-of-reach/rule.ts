@@ -7,6 +7,7 @@ export const rule = definePacemakerRule({
   id: 'cluster/sbd-disk-out-of-reach',
   title: 'SBD disk is not accessible from all nodes',
   severity: 'error',
+  effect: 'prevents-fencing',
   remedy:
     'Use a disk that all nodes access by the same path, such as a LUN that has an alias and is mapped to all of them.',
   sources: [

@@ -41,6 +41,12 @@ export function mountsOfService(service: Service, serverId: ElementId, index: De
   return [...(data ? [data] : []), ...(log && log !== data ? [log] : [])];
 }
 
+/** True if the data of a service is on a mount, but its log is on the OS disk of its preferred server. */
+export function hasLocalLog(service: Service, index: DesignIndex): boolean {
+  const { logPath, serverId } = service;
+  return Boolean(logPath && dataMountOf(service, serverId, index) && !mountContaining(logPath, serverId, index));
+}
+
 /** The mount that contains a path on a server: the one with the longest matching prefix. */
 export function mountContaining(path: string, serverId: ElementId, index: DesignIndex): Mount | undefined {
   return mountsByServer(index).get(serverId)?.(path);

@@ -24,6 +24,20 @@ ruleCases(rule, {
       message: /can fail over to bob, but its data at \/var\/spool\/imap remains on the OS disk of alice/,
       fixable: true,
     },
+    'the log lies on the OS disk': {
+      design: change('drbd-single-primary', { 'service-database': { logPath: '/var/lib/mysql-log' } }),
+      reports: ['service-database'],
+      message: /but its log at \/var\/lib\/mysql-log remains on the OS disk of alice/,
+    },
+    'the mount of the log stays behind': {
+      design: change('drbd-cross-link', {
+        'service-database': { logPath: '/srv/imap/binlog' },
+        'service-imap': null,
+        'mount-bob-srv-imap': { serverId: 'server-alice', standbyIds: [] },
+      }),
+      reports: ['service-database'],
+      message: /where the data of \/srv\/imap is not mounted/,
+    },
     'the same volume is mounted at another path': {
       design: change('drbd-dual-primary', { 'mount-alice-srv-data': { path: '/srv/other' } }),
       reports: ['service-database', 'service-imap', 'service-ldap', 'service-smtp', 'service-web'],

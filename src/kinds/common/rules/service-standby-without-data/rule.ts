@@ -5,7 +5,7 @@ import type { ElementId } from '#core/model/element.ts';
 import { formatName, formatNames } from '#core/rules/formatNames.ts';
 import { defineRule, type RuleContext, type Violation } from '#core/rules/rule.ts';
 import { addMountStandby, addSharedMount } from '../../edits/storage/mounts.ts';
-import { candidateServersOf, dataMountOf } from '../../model/storage/dataMount.ts';
+import { candidateServersOf, dataMountOf, hasLocalLog, mountsOfService } from '../../model/storage/dataMount.ts';
 import { Mount, Service } from '../../model/elements/index.ts';
 import { mayMoveWithoutData } from '../mayMoveWithoutData.ts';
 import { moveDataToMount } from '../moveDataToMount.ts';
@@ -29,20 +29,37 @@ export const rule = defineRule({
   originFields: ['service.dataPath'],
   check(service, context) {
     const { index } = context;
-    const home = dataMountOf(service, service.serverId, index);
     if (mayMoveWithoutData(service, index)) return [leftBehind(service, context)];
-    const bare = service.standbyIds.filter((id) => id !== service.serverId && !holdsSame(service, id, home, index));
-    if (!home || bare.length === 0) return [];
-    const names = formatNames(bare.map((id) => index.get(id)));
+    const { serverId, logPath = '' } = service;
+    const others = candidateServersOf(service)
+      .slice(1)
+      .map((id) => index.get(id));
+    const hasLogMount = mountsOfService(service, serverId, index).at(-1) !== dataMountOf(service, serverId, index);
+    const message = (): string =>
+      `${service.name} can fail over to ${formatNames(others)}, but its log at ${logPath} remains on the OS disk of ${formatName(index, serverId)}.`;
     return [
-      {
-        message: `${service.name} can fail over to ${names}, where the data of ${home.name} is not mounted.`,
-        related: [home.id, ...bare],
-        fix: extendMount(service, { home, serverIds: bare }, context) ?? stayOff(service, bare, index),
-      },
+      ...lackingMount(service, context),
+      ...(hasLogMount ? lackingMount({ ...service, dataPath: logPath }, context) : []),
+      ...(others.length > 0 && hasLocalLog(service, index) ? [{ message: message(), field: 'logPath' }] : []),
     ];
   },
 });
+
+/** The finding for standby servers that lack the mount of the data directory. */
+function lackingMount(service: Service, context: RuleContext): readonly Violation[] {
+  const { index } = context;
+  const home = dataMountOf(service, service.serverId, index);
+  const bare = service.standbyIds.filter((id) => id !== service.serverId && !holdsSame(service, id, home, index));
+  if (!home || bare.length === 0) return [];
+  const names = formatNames(bare.map((id) => index.get(id)));
+  return [
+    {
+      message: `${service.name} can fail over to ${names}, where the data of ${home.name} is not mounted.`,
+      related: [home.id, ...bare],
+      fix: extendMount(service, { home, serverIds: bare }, context) ?? stayOff(service, bare, index),
+    },
+  ];
+}
 
 /** The finding for a service whose data is on the OS disk, which does not fail over. */
 function leftBehind(service: Service, context: RuleContext): Violation {

@@ -8,6 +8,7 @@ export const rule = defineRule({
   id: 'drbd/quorum-out-of-reach',
   title: 'Quorum can never be reached',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Set the quorum count and minimum redundancy to no more than the number of diskful replicas.',
   sources: [{ title: 'drbd.conf(5), quorum' }, { title: 'drbd.conf(5), quorum-minimum-redundancy' }],
   appliesTo: [Resource],

@@ -7,6 +7,8 @@ export const rule = defineRule({
   id: 'gluster/brick-path-malformed',
   title: 'Invalid brick directory',
   severity: 'error',
+  effect: 'prevents-start',
+  affects: 'volumeId',
   remedy: 'Enter a subdirectory of the mount point of the disk, such as /data/gv0/brick.',
   sources: [
     {

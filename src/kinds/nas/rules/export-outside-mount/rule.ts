@@ -8,6 +8,7 @@ export const rule = defineRule({
   id: 'nas/export-outside-mount',
   title: 'Export path outside the mount of the NFS server',
   severity: 'error',
+  effect: 'risks-data',
   remedy: 'Choose a directory within the mount that the NFS server exports.',
   sources: [{ title: 'exports(5)' }, { title: 'ocf_heartbeat_exportfs(7), directory' }],
   field: 'path',

@@ -20,6 +20,7 @@ export const rule = defineRule({
     return [
       {
         message: `${element.name} maps root to the user nobody, which blocks services that start as root: ${services.map(({ name }) => name).join(', ')}.`,
+        related: services.map(({ id }) => id).sort(),
         fix: {
           label: `Disable root squashing on ${element.name}`,
           edit: (design) => patchElement(design, element.id, { rootSquash: 'no_root_squash' }),

@@ -9,6 +9,7 @@ export const rule = defineRule({
   id: 'san/initiator-of-other-transport',
   title: 'Initiator does not match the transport of the array',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Map the LUN to an IQN on an iSCSI array, or to a WWPN on a Fibre Channel array.',
   sources: [{ title: 'RFC 7143, 4.2.7', url: 'https://www.rfc-editor.org/rfc/rfc7143' }, { title: 'iscsiadm(8)' }],
   field: 'wwn',

@@ -48,7 +48,11 @@ function lacks(design: Design, id: string, scenario): string[] {
   if (!service) return [];
   const { placements } = simulateDesign(design, scenario);
   const hostsOf = (one) => placements.find(({ elementId }) => elementId === one.id)?.serverIds ?? [];
-  const pairs = scenario.takeOver ? listStandbys(engine.kinds, index).filter(({ isConfigured }) => !isConfigured) : [];
+  const pairs = scenario.takeOver
+    ? listStandbys(engine.kinds, index).filter(
+        ({ isConfigured, element }) => !isConfigured && scenario.takeOver.includes(element.id),
+      )
+    : [];
   const standIn = (one) => pairs.find(({ production }) => production === one)?.standby ?? one;
   // The ends of other standby links do not say which service replaces which.
   if (pairs.some(({ production }) => production.type !== 'service')) return [];

@@ -3,6 +3,7 @@ import { printDesign } from '../../src/core/model/printDesign.ts';
 import { simulateStart } from '../../src/core/simulation/simulate.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
+import { storageLoss } from '../../src/engine/resilience/dataLoss.ts';
 import { describePartitionImpact, statusOf } from '../../src/engine/resilience/serviceStatus.ts';
 import { printDocumentHtml, printDocumentText } from '../../src/formats/document.ts';
 import { resilienceSections } from '../../src/formats/resilience/reportSections.ts';
@@ -133,8 +134,8 @@ test('the RPO is unknown if the lost server has the only copy of a GlusterFS bri
   const design = designOf('glusterfs');
   const volume = Object.values(design.elements).find(({ form }) => form);
   const why = (fields) =>
-    reportOf(change(() => design, { [volume.id]: fields })()).services.find(({ id }) => id === volume.id).reasons
-      .rpoSeconds;
+    storageLoss(volume.id, 'server-gluster1', engine.analyze(change(() => design, { [volume.id]: fields })()).view)
+      .error;
   expect(why({})).toBeUndefined();
   expect(why({ form: 'distribute' })).toContain('No complete copy of its data exists outside GlusterFS Node 1');
 });

@@ -14,7 +14,7 @@ import {
   Mount,
   Site,
   stackOf,
-  standbyPairs,
+  Standby,
   subjectsOf,
   Tier,
   tiersOf,
@@ -83,11 +83,12 @@ export function roleOf(subject: ReportSubject, paths: PathContext): SubjectRole 
 
 /** True for a subject at the standby end of a link, unless it is also production, as with two that stand by for each other. */
 export function isStandby(id: ElementId, index: DesignIndex): boolean {
-  const pairs = standbyPairs(index);
-  const line = pairs.length === 0 ? [] : ancestorsOf(index, id);
-  const isAt = (end: ElementBase): boolean =>
-    line[0] !== undefined && (belongsToEnd(line[0], end, index) || (!isA(Site, end) && line.includes(end)));
-  return pairs.some(({ standby }) => isAt(standby)) && !pairs.some(({ production }) => isAt(production));
+  const links = index.all(Standby);
+  const line = links.length === 0 ? [] : ancestorsOf(index, id);
+  // The index of a group may lack the other end of a link.
+  const isAt = (end: ElementBase | undefined): boolean =>
+    Boolean(end && line[0] && (belongsToEnd(line[0], end, index) || (!isA(Site, end) && line.includes(end))));
+  return links.some((one) => isAt(index.get(one.standbyId))) && !links.some((one) => isAt(index.get(one.productionId)));
 }
 
 function isClient({ stack, serverIds }: ServiceSubject, paths: PathContext): boolean {

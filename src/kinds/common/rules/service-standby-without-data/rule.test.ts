@@ -33,6 +33,7 @@ ruleCases(rule, {
       design: change('drbd-cross-link', {
         'service-database': { logPath: '/srv/imap/binlog' },
         'service-imap': null,
+        'service-smtp': null,
         'mount-bob-srv-imap': { serverId: 'server-alice', standbyIds: [] },
       }),
       reports: ['service-database'],

@@ -19,12 +19,13 @@ export function printRuleList(chapters: readonly RuleChapter[], pageOf: (rule: R
 function printChapter({ kindId, title, rules }: RuleChapter, pageOf: (rule: Rule) => string): string[] {
   const rows = rules.map((rule) => {
     const lab = rule.labSeverity === undefined ? '' : ` (${rule.labSeverity})`;
-    return `| [${rule.id}](${pageOf(rule)}) | ${rule.severity}${lab} | ${inCell(rule.title)} | ${inCell(rule.remedy)} |`;
+    const effect = rule.effect === undefined ? '' : `, \`${rule.effect}\``;
+    return `| [${rule.id}](${pageOf(rule)}) | ${rule.severity}${lab}${effect} | ${inCell(rule.title)} | ${inCell(rule.remedy)} |`;
   });
   return [
     `## ${title} (${kindId})`,
     '',
-    '| Rule | Severity | Problem | Remedy |',
+    '| Rule | Severity and effect | Problem | Remedy |',
     '| --- | --- | --- | --- |',
     ...rows,
     '',

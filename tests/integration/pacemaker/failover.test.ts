@@ -6,6 +6,7 @@ import type { ScenarioEvent } from '../../../src/core/model/simulationState.ts';
 import { engine } from '../../../src/engine/engine.ts';
 import { generator } from '../../../src/engine/generator.ts';
 import { Cluster, Member } from '../../../src/kinds/cluster/index.ts';
+import { change } from '../../rules/designs.ts';
 import { templateDesign, threeReplicaDesign } from '../../support/drbdVariants.ts';
 import { addsFeature, everyNth, sample } from '../../support/full.ts';
 import { SHARED_VOLUME_DESIGNS } from '../../support/sharedVolumeDesigns.ts';
@@ -144,4 +145,22 @@ test.skipIf(!hasTools('crm_simulate'))('the last of three members has no quorum 
     expect(simulator.fenced()).toEqual([]);
     expect(Object.values(last).flatMap(({ started }) => started)).toEqual([]);
   });
+});
+
+test.skipIf(!hasTools('crm_simulate'))('a service stays with its log on a second DRBD resource', () => {
+  const design = change('drbd-cross-link', {
+    'service-database': { logPath: '/srv/imap/binlog' },
+    'mount-bob-srv-imap': { serverId: 'server-alice', standbyIds: ['server-bob'] },
+    'drbd-imap-alice': { role: 'primary' },
+    'drbd-imap-bob': { role: 'secondary' },
+    'service-imap': null,
+    'service-smtp': null,
+  })();
+  const events = [fail('disk-alice-imap'), recover('disk-alice-imap'), fail('server-bob')];
+  const { app, pacemaker } = followCourse(design, events);
+  expect(pacemaker).toEqual(app);
+  for (const roles of app) {
+    expect(roles['p_database']?.started).toHaveLength(1);
+    expect(roles['p_drbd_imap']?.promoted).toEqual(roles['p_database']?.started);
+  }
 });

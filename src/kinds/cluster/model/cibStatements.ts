@@ -104,10 +104,8 @@ function constraintStatement(constraint: OwnedConstraint): CibLocation | CibCons
       return { id, resourceId: constraint.id, score: -INFINITY, rule: { isOr: true, expressions } };
     }
     case 'colocation': {
-      const { id, withId, score, promoted } = constraint;
-      const roleOf = (side: typeof promoted): string | undefined =>
-        promoted && (promoted === side ? 'Promoted' : 'Started');
-      const sets = [singleSet(id, roleOf('dependent')), singleSet(withId, roleOf('primary'))];
+      const { id, withId, score, roles } = constraint;
+      const sets = [singleSet(id, roles?.[0]), singleSet(withId, roles?.[1])];
       return { id: `colocation-${id}-${withId}-${score}`, type: 'colocation', score: readScore(score), sets };
     }
     case 'order': {

@@ -7,6 +7,8 @@ export interface Host {
   readonly host: string;
 }
 
+type Role = 'Promoted' | 'Started';
+
 /** A Pacemaker placement or ordering constraint, printed as CIB XML and as commands. */
 export type Constraint =
   /** A score of `-INFINITY` bans the server. */
@@ -19,8 +21,8 @@ export type Constraint =
       readonly id: string;
       readonly withId: string;
       readonly score: 'INFINITY' | '-INFINITY';
-      /** Which side of the constraint refers to the promoted role. */
-      readonly promoted?: 'dependent' | 'primary' | undefined;
+      /** The roles of the dependent and of the primary resource, if one of them is promotable. */
+      readonly roles?: readonly [Role, Role] | undefined;
     }
   | { readonly type: 'order'; readonly firstId: string; readonly thenId: string; readonly promoted: boolean };
 
@@ -50,7 +52,7 @@ export function unitConstraints(
         id,
         withId: constrainedId(needed),
         score: 'INFINITY',
-        promoted: promoted ? 'primary' : undefined,
+        roles: promoted ? ['Started', 'Promoted'] : undefined,
       },
       { type: 'order', firstId: constrainedId(needed), thenId: id, promoted },
     ];
@@ -78,7 +80,10 @@ function relations(unit: Unit, units: readonly Unit[]): readonly Constraint[] {
     if (!other || (type !== 'apart' && unit.needs.some((need) => need.unitId === unitId))) return [];
     if (type === 'after') return [{ type: 'order', firstId: constrainedId(other), thenId: id, promoted: false }];
     const score = type === 'with' ? 'INFINITY' : '-INFINITY';
-    const promoted = unit.type === 'promotable' ? 'dependent' : undefined;
-    return [{ type: 'colocation', id, withId: constrainedId(other), score, promoted }];
+    const roles =
+      unit.type === 'promotable'
+        ? (['Promoted', other.type === 'promotable' ? 'Promoted' : 'Started'] as const)
+        : undefined;
+    return [{ type: 'colocation', id, withId: constrainedId(other), score, roles }];
   });
 }

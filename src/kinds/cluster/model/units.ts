@@ -131,10 +131,14 @@ function unitNeeds(
 
 /**
  * Adds the user's constraints, except any that would close a colocation or order cycle, which Pacemaker cannot resolve. A unit's colocations are
- * passed on to the promoted resource it needs, because promotion would ignore them.
+ * passed on to the promoted resource it needs, because promotion would ignore them. For the same reason, the promoted resources that one
+ * unit needs are colocated with each other.
  */
 function withRelations(units: readonly Unit[], homes: ReadonlyMap<string, string>): readonly Unit[] {
-  if (!units.some(({ resources }) => resources.some(({ relations }) => relations))) return units;
+  const primariesOf = (unit: Unit): readonly string[] =>
+    unit.needs.flatMap(({ unitId, action }) => (action === 'promote' && isSinglePrimary(unitId, units) ? unitId : []));
+  if (!units.some((unit) => unit.resources.some(({ relations }) => relations) || primariesOf(unit).length > 1))
+    return units;
   const kept = new Map(units.map(({ id }) => [id, [] as UnitRelation[]]));
   const needs = new Map(units.map((unit) => [unit.id, unit.needs]));
   const leadsTo = (from: string, to: string, isOrder: boolean): boolean => {
@@ -154,11 +158,12 @@ function withRelations(units: readonly Unit[], homes: ReadonlyMap<string, string
     return true;
   };
   for (const unit of units) {
+    const [first = '', ...others] = primariesOf(unit);
+    for (const id of others) add(id, { type: 'with', unitId: first });
     for (const { type, managedId } of unit.resources.flatMap(({ relations = [] }) => relations)) {
       const unitId = homes.get(managedId);
       if (unitId === undefined || !add(unit.id, { type, unitId }) || type === 'after') continue;
-      for (const need of unit.needs)
-        if (need.action === 'promote' && isSinglePrimary(need.unitId, units)) add(need.unitId, { type, unitId });
+      for (const id of primariesOf(unit)) add(id, { type, unitId });
     }
   }
   return units.map((unit) => ({ ...unit, relations: kept.get(unit.id) ?? [] }));

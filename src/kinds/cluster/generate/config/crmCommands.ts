@@ -95,10 +95,9 @@ function constraintWords(constraint: OwnedConstraint): readonly string[] {
       return ['location', `location-${id}-needs-${attribute}`, id, ...rule];
     }
     case 'colocation': {
-      const { id, withId, score, promoted } = constraint;
-      const [role, withRole] = promoted === 'primary' ? ['Started', 'Promoted'] : ['Promoted', 'Started'];
-      const roles = promoted ? [`${id}:${role}`, `${withId}:${withRole}`] : [id, withId];
-      return ['colocation', `colocation-${id}-${withId}-${score}`, `${score}:`, ...roles];
+      const { id, withId, score, roles } = constraint;
+      const sides = roles ? [`${id}:${roles[0]}`, `${withId}:${roles[1]}`] : [id, withId];
+      return ['colocation', `colocation-${id}-${withId}-${score}`, `${score}:`, ...sides];
     }
     case 'order': {
       const { firstId, thenId, promoted } = constraint;

@@ -140,11 +140,11 @@ function constraintWords(constraint: OwnedConstraint, syntax: PcsSyntax): readon
       return ['location', id, 'rule', 'score=-INFINITY', ...(syntax === '0.12' ? [rule.join(' ')] : rule)];
     }
     case 'colocation': {
-      const { id, withId, promoted } = constraint;
+      const { id, withId } = constraint;
       // A bare negative score would be read as an option.
       const score = syntax === '0.12' || constraint.score !== 'INFINITY' ? `score=${constraint.score}` : 'INFINITY';
-      const role = (side: typeof promoted): readonly string[] => (promoted === side ? ['Promoted'] : []);
-      return ['colocation', 'add', ...role('dependent'), id, 'with', ...role('primary'), withId, score];
+      const role = (side: 0 | 1): readonly string[] => (constraint.roles?.[side] === 'Promoted' ? ['Promoted'] : []);
+      return ['colocation', 'add', ...role(0), id, 'with', ...role(1), withId, score];
     }
     case 'order': {
       const { firstId, thenId, promoted } = constraint;

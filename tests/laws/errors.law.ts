@@ -84,11 +84,9 @@ export const law: Law = (design) => {
         ),
       fencing: () =>
         isDown ||
-        servers.some(({ id }) => {
-          const { events } = simulateDesign(design, { fail: [id] });
-          const uses = events.filter((one) => / fences /.test(one.message) && one.elementIds.includes(elementId));
-          return uses.length > 0;
-        }) === false,
+        !servers
+          .flatMap(({ id }) => engine.simulate(design, [{ type: 'fail', elementId: id }]).simulation.steps)
+          .some(({ text, elementIds }) => text.includes(' fences ') && elementIds.includes(elementId)),
     };
     const claims = ruleId in EXCEPTIONS ? [] : claimsOf(ruleId);
     return [

@@ -1,12 +1,22 @@
 // An RTO or RPO comes from a recovery that works in the simulation.
-import { simulateDesign } from '../../src/api/simulateDesign.ts';
+import { scenarioOf } from '../../src/api/scenarioOf.ts';
 import { putElements } from '../../src/core/edits/edit.ts';
+import { memoizeFor } from '../../src/core/lazy.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { mainSubjects } from '../../src/core/resilience/reportRows.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { listStandbys } from '../../src/engine/standbyStates.ts';
 import { arrangeUnits } from '../../src/kinds/cluster/model/units.ts';
-import { dataMountOf, isFloating, Mount, Server, Service, Site, withRequired } from '../../src/kinds/common/index.ts';
+import {
+  activeHosts,
+  dataMountOf,
+  isFloating,
+  Mount,
+  Server,
+  Service,
+  Site,
+  withRequired,
+} from '../../src/kinds/common/index.ts';
 import type { Law } from './laws.ts';
 import { reportOf } from './reportOf.ts';
 
@@ -41,13 +51,17 @@ function logs(design: Design): string[] {
   });
 }
 
+const stateOf = memoizeFor((design: Design, scenario: string) =>
+  engine.simulate(design, scenarioOf(design, JSON.parse(scenario))),
+);
+
 /** What keeps a service from working in a scenario, judged by where things run. */
 function lacks(design: Design, id: string, scenario): string[] {
   const { index } = engine.analyze(design);
   const service = index.find(Service, id);
   if (!service) return [];
-  const { placements } = simulateDesign(design, scenario);
-  const hostsOf = (one) => placements.find(({ elementId }) => elementId === one.id)?.serverIds ?? [];
+  const state = stateOf(design, JSON.stringify(scenario));
+  const hostsOf = (one) => activeHosts(one, state.groupOf(one.id));
   const pairs = scenario.takeOver
     ? listStandbys(engine.kinds, index).filter(
         ({ isConfigured, element }) => !isConfigured && scenario.takeOver.includes(element.id),
@@ -97,9 +111,10 @@ function siteLoss(design: Design): string[] {
       const { outcome, rtoSeconds, rpoSeconds, reasons } = row;
       const isManual = outcome === 'takeover' || outcome === 'rebuild';
       const scenario = { fail: [site.id], ...(isManual && { takeOver: row.standbyIds }) };
-      const { report: text } = simulateDesign(design, scenario);
       const waitsForHandler =
-        /cannot be fenced/.test(text) &&
+        stateOf(design, JSON.stringify(scenario)).simulation.steps.some(({ text }) =>
+          text.includes('cannot be fenced'),
+        ) &&
         outcome === 'continues' &&
         index
           .all({ type: 'drbd-resource' })

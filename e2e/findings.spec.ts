@@ -74,7 +74,7 @@ test('groups have counts and fold; all findings of a rule are fixed as one step'
   await expect(ports).toContainText(/2\s*errors/);
   await ports.getByRole('button', { expanded: true }).click();
   await expect(workbench.finding(PORT)).toHaveCount(0);
-  await ports.getByRole('button', { name: /Fix all 2/ }).click();
+  await ports.getByRole('button', { name: /Fix all/ }).click();
   await expect(dialog(page).locator('dl')).toContainText(/TCP port.*7788/s);
   await dialog(page).getByRole('button', { name: 'Apply' }).click();
   await expect(ports).toHaveCount(0);
@@ -88,7 +88,7 @@ test('all that can be fixed is shown first and fixed as one step', async ({ work
   await openFindings(workbench, SAME_PORT);
   await expect(workbench.finding(PORT)).toHaveCount(1);
   await groupBy(page, 'By element');
-  const all = page.getByRole('search', { name: 'Findings' }).getByRole('button', { name: /^Fix all \d+…$/ });
+  const all = page.getByRole('search', { name: 'Findings' }).getByRole('button', { name: 'Fix all…' });
   await all.click();
   await expect(dialog(page)).toContainText('Resolves 2 findings');
   await dialog(page).getByRole('button', { name: 'Apply' }).click();

@@ -5,6 +5,7 @@ import type { Design, View } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
 import { defectsIn } from '#core/rules/defectsIn.ts';
+import type { Fixer, FixResult } from '#core/rules/fixDesign.ts';
 import type { Finding, Rule } from '#core/rules/rule.ts';
 import { memoizeSteps, runSteps, type Steps } from '#core/steps.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
@@ -14,6 +15,7 @@ import type { EditorEngine } from './createEngine.ts';
 import { drawPart } from './drawPart.ts';
 import { findBreach } from './findBreach.ts';
 import { offerGestures } from './offerGestures.ts';
+import { addedOutages, applySafeFixes } from './safeFixes.ts';
 
 export interface CheckedAnalysis extends Analysis {
   /** The findings of the design without events, computed on first use. They do not depend on the scenario. */
@@ -32,6 +34,10 @@ export interface Engine extends EditorEngine {
   checkInSteps(design: Design): Steps<readonly Finding[]>;
   /** The message of a rule with `isInvariant` that the edit would break, if there is one. */
   findBreach(design: Design, edit: Edit): Steps<string | undefined>;
+  /** Applies the fixes that add no error, warning or single point of failure. */
+  applySafeFixes(design: Design, options: Pick<Fixer, 'newId' | 'wants'>): FixResult;
+  /** The single points of failure and the outages that an edit adds, as sentences. It simulates every failure in the changed groups. */
+  addedOutages(before: Design, after: Design): readonly string[];
   /** Without `findings`, the rules run and the diagram shows their findings. */
   draw(analysis: Analysis, findings?: readonly Finding[], view?: View): Diagram;
   /** The part of a view's diagram that shows the given elements. Undefined if none of them is drawn. */
@@ -66,6 +72,8 @@ export function addRules(editor: EditorEngine, rules: readonly Rule[], analyses:
     findDefects,
     checkInSteps,
     findBreach: (design, edit) => findBreach(editor, rules, design, edit),
+    applySafeFixes: (design, options) => applySafeFixes(design, { ...options, runChecks: findingsOf }, editor.analyze),
+    addedOutages: (before, after) => addedOutages(editor.analyze(before), editor.analyze(after)),
     draw,
     drawPart: (analysis, ids, view) => drawPart(draw(analysis, undefined, view), analysis.index, ids),
   };

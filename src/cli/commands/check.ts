@@ -3,7 +3,6 @@ import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import type { Design } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import type { FindingsReport } from '#core/rules/findingsReport.ts';
-import { fixDesign } from '#core/rules/fixDesign.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import { isBlocking } from '#core/rules/runRules.ts';
 import { engine } from '#engine/engine.ts';
@@ -92,8 +91,7 @@ async function checkFile(path: string, options: Options): Promise<CheckedFile> {
   if (!options.isFix) return result(path, input.design, original);
 
   // Findings of severity "info" are advice, so they are not fixed automatically.
-  const { design, done } = fixDesign(input.design, {
-    runChecks: findingsOf,
+  const { design, done, withheld } = engine.applySafeFixes(input.design, {
     newId: sequentialIds(input.design.elements),
     wants: ({ severity }) => severity !== 'info',
   });
@@ -111,7 +109,10 @@ async function checkFile(path: string, options: Options): Promise<CheckedFile> {
   progress.clear();
   const verb = options.isDryRun ? 'would fix' : 'fixed';
   const lines = done.map(({ ruleId, fix }) => `${verb} ${ruleId}: ${fix.label}.`);
-  for (const line of lines.length > 0 ? lines : ['No safe fixes are available.']) {
+  const skipped = withheld.map(
+    ({ finding, harm }) => `skipped ${finding.ruleId}: ${finding.fix.label}. It would add a problem. ${harm[0]}`,
+  );
+  for (const line of [...(lines.length > 0 ? lines : ['No safe fixes are available.']), ...skipped]) {
     streams().stderr.write(`${`${options.hasSeveralFiles ? `${path}: ` : ''}${line}`.replace(/\p{Cc}+/gu, ' ')}\n`);
   }
   return result(target, design, isWritten ? text : original);

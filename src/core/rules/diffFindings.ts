@@ -17,6 +17,11 @@ export function diffFindings(before: readonly Finding[], after: readonly Finding
   return { gone: without(gone, come, byPlace), come: without(come, gone, byPlace) };
 }
 
+/** The errors and warnings that an edit adds. */
+export function addedProblems(before: readonly Finding[], after: readonly Finding[]): readonly Finding[] {
+  return diffFindings(before, after).come.filter(({ severity }) => severity !== 'info');
+}
+
 function active(findings: readonly Finding[]): readonly Finding[] {
   return findings.filter((finding) => finding.waived === undefined);
 }

@@ -1,12 +1,20 @@
 import type { NewId } from '../edits/edit.ts';
 import type { Design } from '../model/design.ts';
 import type { Finding, Fix } from './rule.ts';
+import { addedProblems } from './diffFindings.ts';
 
 /** The fixed design, the fixed findings in order, and the remaining findings. */
 export interface FixResult {
   readonly design: Design;
   readonly done: readonly FixableFinding[];
   readonly left: readonly Finding[];
+  readonly withheld: readonly WithheldFix[];
+}
+
+/** A remaining finding whose fix was not applied, with sentences on what it would have made worse. */
+export interface WithheldFix {
+  readonly finding: FixableFinding;
+  readonly harm: readonly string[];
 }
 
 export type FixableFinding = Finding & Required<Pick<Finding, 'fix'>>;
@@ -17,6 +25,8 @@ export interface Fixer {
   newId: NewId;
   /** Selects the findings to fix. By default, all that are not waived. */
   wants?(finding: Finding): boolean;
+  /** What an edit makes worse, as sentences. A fix that has any is withheld. */
+  harmOf?(before: Design, after: Design): readonly string[];
 }
 
 /** The most fixes applied in one call. A design that needs more takes several calls. */
@@ -26,26 +36,51 @@ const MAX_FIXES = 500;
  * Applies the fixes of the findings one at a time, most severe first; a fix may reveal another finding. A fix is skipped if it
  * does not resolve its finding or if it adds an error. Each finding is tried once, so the loop terminates.
  */
-export function fixDesign(start: Design, { runChecks, newId, wants = () => true }: Fixer): FixResult {
+export function fixDesign(start: Design, fixer: Fixer): FixResult {
+  const { runChecks, wants = () => true, harmOf = () => [] } = fixer;
   const tried = new Set<string>();
   const done: FixableFinding[] = [];
+  const withheld: WithheldFix[] = [];
   let design = start;
   let findings = runChecks(design);
   while (done.length < MAX_FIXES) {
-    const next = findings.find(
-      (finding): finding is FixableFinding =>
-        finding.fix !== undefined && finding.waived === undefined && wants(finding) && !tried.has(keyOf(finding)),
-    );
+    const next = findings.filter(isFixable).find((finding) => wants(finding) && !tried.has(keyOf(finding)));
     if (!next) break;
     tried.add(keyOf(next));
-    const mended = applyFix(design, next.fix, { runChecks, newId });
-    const after = mended === design ? findings : runChecks(mended);
-    if (!isBetter(next, findings, after)) continue;
-    done.push(next);
-    design = mended;
+    const mended = completeFix(design, next, fixer);
+    const after = runChecks(mended.design);
+    if (includes(after, next)) continue;
+    const harm = harmOf(design, mended.design);
+    if (harm.length > 0) withheld.push({ finding: next, harm });
+    if (harm.length > 0 || addsError(findings, after)) continue;
+    done.push(...mended.done);
+    design = mended.design;
     findings = after;
   }
-  return { design, done, left: findings };
+  return { design, done, left: findings, withheld: withheld.filter(({ finding }) => includes(findings, finding)) };
+}
+
+/** Applies the fix of a finding, and then the fixes of the errors and warnings that this adds, unless they bring the finding back. */
+export function completeFix(start: Design, finding: FixableFinding, fixer: Fixer): Pick<FixResult, 'design' | 'done'> {
+  const { runChecks } = fixer;
+  const tried = new Set<string>();
+  const done = [finding];
+  let design = applyFix(start, finding.fix, fixer);
+  while (tried.size < MAX_FIXES) {
+    const added = addedProblems(runChecks(start), runChecks(design));
+    const next = added.filter(isFixable).find((one) => !tried.has(keyOf(one)));
+    if (!next) break;
+    tried.add(keyOf(next));
+    const mended = applyFix(design, next.fix, fixer);
+    if (includes(runChecks(mended), finding) || includes(runChecks(mended), next)) continue;
+    done.push(next);
+    design = mended;
+  }
+  return { design, done };
+}
+
+export function isFixable(finding: Finding): finding is FixableFinding {
+  return finding.fix !== undefined && finding.waived === undefined;
 }
 
 /** The design after a fix and its follow-ups. A follow-up is skipped if its finding is absent or waived. */
@@ -64,12 +99,13 @@ export function fixesOf({ fix, alternatives = [], suggestions = [] }: Finding): 
   return [...(fix ? [fix] : []), ...alternatives, ...suggestions];
 }
 
-/** True if the finding is resolved and no new error appeared. */
-function isBetter(mended: Finding, before: readonly Finding[], after: readonly Finding[]): boolean {
+function includes(findings: readonly Finding[], finding: Finding): boolean {
+  return findings.some((one) => keyOf(one) === keyOf(finding));
+}
+
+function addsError(before: readonly Finding[], after: readonly Finding[]): boolean {
   const known = new Set(before.map(keyOf));
-  return after.every(
-    (finding) => keyOf(finding) !== keyOf(mended) && (finding.severity !== 'error' || known.has(keyOf(finding))),
-  );
+  return after.some((finding) => finding.severity === 'error' && !known.has(keyOf(finding)));
 }
 
 function keyOf({ ruleId, elementId, message }: Finding): string {

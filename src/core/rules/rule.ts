@@ -62,7 +62,7 @@ export interface Violation {
   readonly cause?: string;
   /** The imported file line that the violation refers to. Default: the element's source line. */
   readonly origin?: SourceLine;
-  /** A safe edit that resolves the violation. */
+  /** An edit that resolves the violation and needs no decision. It is applied automatically where it makes nothing worse. */
   readonly fix?: Fix | undefined;
   /** Other ways to resolve it. The user can choose one, but none is applied automatically. */
   readonly alternatives?: readonly Fix[];

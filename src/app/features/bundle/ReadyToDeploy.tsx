@@ -13,7 +13,7 @@ import { engine } from '#engine/editorEngine.ts';
 import { showFinding } from '../../commands/showFinding.ts';
 import { withFindings } from '../../state/findings/checkedAnalysis.ts';
 import { planFix } from '../../state/findings/planFix.ts';
-import { closeDialog } from '../../state/shellState.ts';
+import { closeDialog, openDialog } from '../../state/shellState.ts';
 import { commit } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { SchemaField } from '../inspector/SchemaField.tsx';
@@ -156,7 +156,12 @@ function ErrorItem({ finding, canFix }: { readonly finding: Finding; readonly ca
   const { elementName, message, remedy } = finding;
   const fixes = fixesOf(finding);
   const apply = (fix: Fix): void =>
-    withFindings((_, checking) => commit(fix.label, (design) => planFix(checking, design, fix).after));
+    withFindings(({ design }, checking) => {
+      const plan = planFix(checking, design, finding, fix);
+      const isSafe = plan.outages.length === 0 && plan.come.every(({ severity }) => severity === 'info');
+      if (isSafe) commit(fix.label, () => plan.after);
+      else openDialog({ name: 'fix', plan });
+    });
   const show = (): void => {
     closeDialog();
     showFinding(finding);

@@ -93,7 +93,7 @@ export function FindingsFilterBar({
             title="Preview the fixes before applying them"
             onClick={() => previewAllFixes(arrangement)}
           >
-            <Wrench aria-hidden="true" size={12} /> Fix all {fixable}…
+            <Wrench aria-hidden="true" size={12} /> Fix all…
           </Button>
         )}
         {!isEmptyFilter(filter) && (

@@ -11,9 +11,9 @@ import { testIds } from '../../ui/testIds.ts';
 import { applyFix } from './resolveFinding.ts';
 import { MAX_LISTED } from '#core/rules/formatNames.ts';
 
-/** Previews a fix: the fields and elements that it changes, and the findings that it resolves and introduces. */
+/** Previews a fix: the fields and elements that it changes, the findings that it resolves and introduces, and the single points of failure that it adds. */
 export function FixDialog({ plan, onClose }: { readonly plan: FixPlan; readonly onClose: () => void }) {
-  const { changes, gone, come } = plan;
+  const { changes, gone, come, outages, withheld } = plan;
   return (
     <Dialog title="Preview changes" onClose={onClose}>
       <div data-test={testIds.fixPreview} className="flex flex-col gap-4">
@@ -38,6 +38,11 @@ export function FixDialog({ plan, onClose }: { readonly plan: FixPlan; readonly 
           />
         )}
         {come.length === 0 && <p className="text-sm text-muted">Introduces no new findings.</p>}
+        <Sentences title="Reduces availability" sentences={outages} />
+        <Sentences
+          title="Skipped, because they would add a problem"
+          sentences={withheld.map(({ finding, harm }) => `${finding.fix.label}. ${harm[0]}`)}
+        />
         <DialogActions>
           <Button onClick={onClose}>Cancel</Button>
           {plan.before.imported && (
@@ -54,6 +59,7 @@ export function FixDialog({ plan, onClose }: { readonly plan: FixPlan; readonly 
           <Button
             look="accent"
             data-autofocus
+            disabled={plan.after === plan.before}
             onClick={() => {
               applyFix(plan);
               onClose();
@@ -87,6 +93,24 @@ export function FindingNames({ title, findings }: { readonly title: string; read
       {findings.length > MAX_LISTED && (
         <p className="mt-1 text-sm text-muted">and {findings.length - MAX_LISTED} more</p>
       )}
+    </section>
+  );
+}
+
+function Sentences({ title, sentences }: { readonly title: string; readonly sentences: readonly string[] }) {
+  if (sentences.length === 0) return null;
+  const { icon: Icon, text } = SEVERITY.warning;
+  return (
+    <section>
+      <Heading>{title}</Heading>
+      <ul className="flex flex-col gap-1 text-sm">
+        {[...new Set(sentences)].map((sentence) => (
+          <li key={sentence} className="flex items-start gap-2">
+            <Icon aria-hidden="true" size={14} className={`mt-0.5 shrink-0 ${text}`} />
+            <span className="min-w-0">{sentence}</span>
+          </li>
+        ))}
+      </ul>
     </section>
   );
 }

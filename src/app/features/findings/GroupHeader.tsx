@@ -75,7 +75,7 @@ export function GroupHeader({
           onClick={() => previewFixes(group)}
           className="shrink-0"
         >
-          <Wrench aria-hidden="true" size={12} /> Fix all {fixable}…
+          <Wrench aria-hidden="true" size={12} /> Fix all…
         </Button>
       )}
     </div>

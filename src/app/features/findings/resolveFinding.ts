@@ -21,7 +21,7 @@ export function previewFix(shown: Finding, at = 0): void {
     if (!finding) notify('This finding no longer applies.', 'bad');
     else if (finding.waived !== undefined) notify('This finding is waived. Remove the waiver before fixing it.', 'bad');
     else if (!fix) notify(`No automatic fix is available. ${finding.remedy}`, 'bad');
-    else offer(planFix(engine, design, fix));
+    else offer(planFix(engine, design, finding, fix));
   });
 }
 

@@ -11,7 +11,7 @@ const PORT = 'drbd/port-duplicate';
 
 test('a plan lists the changes and the resolved findings, and holds the resulting design', () => {
   const finding = analysis.findings.find(({ ruleId }) => ruleId === PORT);
-  const plan = finding?.fix && planFix(engine, design, finding.fix);
+  const plan = finding?.fix && planFix(engine, design, finding, finding.fix);
   expect(plan?.changes.flatMap(({ fields }) => fields)).toEqual([{ label: 'TCP port', before: '7788', after: '7789' }]);
   expect(plan?.gone.map(({ ruleId }) => ruleId)).toEqual([PORT, PORT]);
   expect(plan?.come).toEqual([]);

@@ -1,8 +1,8 @@
 import { diffDesigns, type ElementChange } from '#core/edits/diffDesigns.ts';
 import type { Design } from '#core/model/design.ts';
 import { diffFindings, type FindingsDiff } from '#core/rules/diffFindings.ts';
-import { applyFix, fixDesign, type Fixer } from '#core/rules/fixDesign.ts';
-import type { Fix } from '#core/rules/rule.ts';
+import { applyFix, completeFix, isFixable, type Fixer, type WithheldFix } from '#core/rules/fixDesign.ts';
+import type { Finding, Fix } from '#core/rules/rule.ts';
 import type { Engine } from '#engine/addRules.ts';
 import { newId } from '#platform/newId.ts';
 import type { FindingGroup } from './arrangeFindings.ts';
@@ -14,17 +14,26 @@ export interface FixPlan extends FindingsDiff {
   readonly before: Design;
   readonly after: Design;
   readonly changes: readonly ElementChange[];
+  /** The single points of failure and the outages that it adds. */
+  readonly outages: readonly string[];
+  /** The fixes that it leaves out, because they are not safe in this design. */
+  readonly withheld: readonly WithheldFix[];
 }
 
 function fixerOf(engine: Engine): Fixer {
   return { runChecks: (design) => engine.analyze(design).findings, newId };
 }
 
-export function planFix(engine: Engine, before: Design, fix: Fix): FixPlan {
-  return planOf(engine, fix.label, before, applyFix(before, fix, fixerOf(engine)));
+/** Plans one of the fixes that a finding offers. */
+export function planFix(engine: Engine, before: Design, finding: Finding, fix: Fix): FixPlan {
+  const after =
+    isFixable(finding) && fix === finding.fix
+      ? completeFix(before, finding, fixerOf(engine)).design
+      : applyFix(before, fix, fixerOf(engine));
+  return { ...planOf(engine, fix.label, before, after), outages: engine.addedOutages(before, after) };
 }
 
-/** Plans the fixes of all findings of a group, one after the other, as one step. */
+/** Plans the safe fixes of all findings of a group, one after the other, as one step. */
 export function planFixes(
   engine: Engine,
   before: Design,
@@ -35,14 +44,17 @@ export function planFixes(
       .flatMap(({ finding, alike = [] }) => [finding, ...alike])
       .map((finding) => `${finding.ruleId} ${finding.elementId}`),
   );
-  const { design, done } = fixDesign(before, {
-    ...fixerOf(engine),
+  const { design, done, withheld } = engine.applySafeFixes(before, {
+    newId,
     wants: ({ ruleId, elementId }) => wanted.has(`${ruleId} ${elementId}`),
   });
   const [first] = done;
-  if (!first) return undefined;
-  const label = done.length === 1 ? first.fix.label : `Fix ${done.length} findings: ${group.title}`;
-  return planOf(engine, label, before, design);
+  if (!first && withheld.length === 0) return undefined;
+  const label =
+    done.length > 1
+      ? `Fix ${done.length} findings: ${group.title}`
+      : (first?.fix.label ?? 'No fix is safe in this design');
+  return { ...planOf(engine, label, before, design), withheld };
 }
 
 export function planOf(engine: Engine, label: string, before: Design, after: Design): FixPlan {
@@ -52,6 +64,8 @@ export function planOf(engine: Engine, label: string, before: Design, after: Des
     before,
     after,
     changes: diffDesigns(old.index, now.index),
+    outages: [],
+    withheld: [],
     ...diffFindings(old.findings, now.findings),
   };
 }

@@ -1,0 +1,86 @@
+import type { Design } from '#core/model/design.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
+import { isOutage } from '#core/resilience/serviceStatus.ts';
+import { assumptionsOf } from '#core/resilience/assumptions.ts';
+import { groupBy } from '#core/model/groupBy.ts';
+import { addedProblems } from '#core/rules/diffFindings.ts';
+import { fixDesign, type Fixer, type FixResult } from '#core/rules/fixDesign.ts';
+import { joinNames } from '#core/rules/formatNames.ts';
+import { runSteps } from '#core/steps.ts';
+import type { Analysis } from './analysis.ts';
+import type { GroupAnalysis } from './groupAnalysis.ts';
+import { describeComponents } from './resilience/components.ts';
+import { searchGroup } from './resilience/searchGroup.ts';
+import { statusOf } from './resilience/serviceStatus.ts';
+import { nameOfSubject, reportSubjectsOf } from './resilience/subjects.ts';
+import { isFloating, Mount } from '#kinds/common/index.ts';
+
+/** Applies the fixes that add no error, warning or single point of failure to this design. */
+export function applySafeFixes(design: Design, fixer: Fixer, analyze: (design: Design) => Analysis): FixResult {
+  const findings = (before: Design, after: Design): readonly string[] =>
+    addedProblems(fixer.runChecks(before), fixer.runChecks(after)).map(({ message }) => message);
+  const outages = (before: Design, after: Design): readonly string[] => addedOutages(analyze(before), analyze(after));
+  // Simulating every failure is slow, so the fixes are judged one by one only if their sum adds an outage.
+  const all = fixDesign(design, { ...fixer, harmOf: findings });
+  if (outages(design, all.design).length === 0) return all;
+  return fixDesign(design, { ...fixer, harmOf: (...pair) => [...findings(...pair), ...outages(...pair)] });
+}
+
+/** A sentence for each new single point of failure of something that worked before an edit, and one for what no longer works at all. */
+export function addedOutages(before: Analysis, after: Analysis): readonly string[] {
+  const old = new Map(
+    changedGroups(before, after)
+      .flatMap(exposuresOf)
+      .map((one) => [one.id, one]),
+  );
+  const kept = changedGroups(after, before)
+    .flatMap(exposuresOf)
+    .filter(({ id }) => old.get(id)?.works && !isSplitMount(id, before.index, after.index));
+  const added = kept.flatMap(({ id, name, points }) =>
+    points.filter((point) => !old.get(id)?.points.some((one) => one.id === point.id)).map((point) => ({ point, name })),
+  );
+  const namesOf = (some: readonly { readonly name: string }[]): string =>
+    joinNames([...new Set(some.map(({ name }) => name))]);
+  const stopped = kept.filter(({ works }) => !works);
+  return [
+    ...(stopped.length > 0 ? [`${namesOf(stopped)} would be down even without a failure.`] : []),
+    ...[...groupBy(added, ({ point }) => point.id).values()].map(
+      (alike) => `New single point of failure for ${namesOf(alike)}: ${alike[0].point.name}.`,
+    ),
+  ];
+}
+
+/** True if a failover mount became one mount on each of its servers. Each of those ends with its server, which is no loss. */
+function isSplitMount(id: string, before: DesignIndex, after: DesignIndex): boolean {
+  const [old, now] = [before.find(Mount, id), after.find(Mount, id)];
+  if (!old || !now || !isFloating(old) || isFloating(now)) return false;
+  const twins = after.by(Mount, 'sourceId', now.sourceId ?? '');
+  return old.standbyIds.every((serverId) => twins.some((twin) => twin.serverId === serverId));
+}
+
+function changedGroups({ groups }: Analysis, other: Analysis): readonly GroupAnalysis[] {
+  const same = new Set(other.groups);
+  return groups.filter((group) => !same.has(group) && reportSubjectsOf(group.paths).length > 0);
+}
+
+interface Named {
+  readonly id: string;
+  readonly name: string;
+}
+
+/** A service, client or storage, with its single points of failure. */
+interface Exposure extends Named {
+  readonly works: boolean;
+  readonly points: readonly Named[];
+}
+
+function exposuresOf(group: GroupAnalysis): readonly Exposure[] {
+  const { cutSets } = runSteps(searchGroup(group, 1));
+  const components = describeComponents(group, assumptionsOf(group.design));
+  return reportSubjectsOf(group.paths).map((subject, at) => ({
+    id: subject.element.id,
+    name: nameOfSubject(subject, group.paths),
+    works: !isOutage(statusOf(subject, group)),
+    points: components.filter(({ id }) => cutSets[at]?.some(({ elementIds }) => elementIds.includes(id))),
+  }));
+}

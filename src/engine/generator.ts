@@ -6,7 +6,7 @@ import { listNotes } from '#core/model/listNotes.ts';
 import { incompleteElements, UNKNOWN_VALUE_RULE, unknownFields } from '#core/model/unknownFields.ts';
 import { fail, type Result } from '#core/result.ts';
 import { describeUnknown } from '#core/rules/describeUnknown.ts';
-import { Tier } from '#kinds/common/index.ts';
+import { Tier, describeAssumedFailovers } from '#kinds/common/index.ts';
 import type { KindGenerator } from '#kinds/contract/kindGenerator.ts';
 import { generators } from '#kinds/generators.ts';
 import type { Engine } from './addRules.ts';
@@ -74,6 +74,7 @@ function createGenerator(engine: Engine, printing: readonly KindGenerator[]): Ge
           ...listStandbys(engine.kinds, healthy.index)
             .filter(({ isConfigured }) => !isConfigured)
             .map(describeAssumed),
+          ...describeAssumedFailovers(healthy.index),
         ],
         findings: () => healthy.findings,
         files: (onDrill: OnDrill) => configs(healthy, onDrill),

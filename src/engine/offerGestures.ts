@@ -15,7 +15,7 @@ export function offerGestures(editor: EditorEngine, design: Design, finding: Fin
   // Few findings are on the screen, so the editor is asked only for those.
   const suggestions = once(() => {
     const offers = (finding.gestures ?? []).flatMap((gesture) => suggest(verdictOf(gesture)));
-    return [...(finding.suggestions ?? []), ...new Map(offers.map((offer) => [offer.label, offer])).values()];
+    return [...new Map(offers.map((offer) => [offer.label, offer])).values(), ...(finding.suggestions ?? [])];
   });
   return Object.defineProperty({ ...finding }, 'suggestions', { get: suggestions, enumerable: true });
 }

@@ -1,13 +1,14 @@
 import type { Design } from '../../src/core/model/design.ts';
 import { law as comparison } from './comparison.law.ts';
 import { law as errors } from './errors.law.ts';
+import { law as fixes } from './fixes.law.ts';
 import { law as recovery } from './recovery.law.ts';
 
 /** A property of every design. It returns a sentence for each violation. */
 export type Law = (design: Design) => readonly string[];
 
 /** Each law lists its exceptions, with their reasons. */
-export const laws = Object.entries({ errors, comparison, recovery });
+export const laws = Object.entries({ errors, fixes, comparison, recovery });
 
 export function violationsOf(design: Design): readonly string[] {
   return laws.flatMap(([name, law]) => law(design).map((violation) => `${name}: ${violation}`));

@@ -81,8 +81,8 @@ function runningPlace({ managed, simulation, index }: GroupAnalysis, element: El
   const home = 'serverId' in element && 'standbyIds' in element ? String(element.serverId) : undefined;
   if (home === undefined) return undefined;
   const manager = managed.find(({ form, elementIds }) => form.type !== 'promotable' && elementIds[0] === element.id);
-  if (!manager) return undefined;
-  const { startedOn } = placementOf(simulation, manager.id);
+  if (!manager && !simulation.placements.has(element.id)) return undefined;
+  const { startedOn } = placementOf(simulation, manager?.id ?? element.id);
   if (startedOn.includes(home)) return undefined;
   const [first] = startedOn;
   return first === undefined ? 'nowhere' : (index.get(first)?.name ?? first);

@@ -49,12 +49,6 @@ export function analyzeResilience(
     ...caveats.map(describeCaveat),
     ...dependencyWarnings(healthy.index),
   ];
-  const untimed = standbys.flatMap(({ element, standby }) => (element.takeoverMinutes === undefined ? standby : []));
-  if (untimed.length > 0) {
-    warnings.push(
-      `The takeover time of ${formatNames([...new Set(untimed)])} is not specified, so the downtime with a takeover assumes ${assumptions.manualRecoveryHours} h.`,
-    );
-  }
   const incomplete = incompleteElements(healthy.index);
   if (incomplete.length > 0)
     warnings.push(`The estimates use placeholders for the unknown values of ${formatNames(incomplete)}.`);

@@ -1,10 +1,25 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
+import { assumptionsOf } from '#core/resilience/assumptions.ts';
 import { MAX_LISTED, formatName, formatNames } from '#core/rules/formatNames.ts';
-import { Arrow, Box, dependenciesOf, directUsersOf, isEntryPoint, Tier, tiersOf } from '#kinds/common/index.ts';
+import {
+  Arrow,
+  Box,
+  dependenciesOf,
+  describeAssumedFailovers,
+  directUsersOf,
+  isEntryPoint,
+  Tier,
+  tiersOf,
+} from '#kinds/common/index.ts';
+import { kinds } from '#kinds/index.ts';
+import { listStandbys } from '../standbyStates.ts';
 
-/** What the figures assume about tiers, and which boxes and arrows they leave out. */
+/** What the figures assume about tiers, takeovers and other software, and which boxes and arrows they leave out. */
 export function dependencyWarnings(index: DesignIndex): string[] {
   const tiers = index.all(Tier);
+  const untimed = listStandbys(kinds, index).flatMap((one) =>
+    one.element.takeoverMinutes === undefined ? one.standby : [],
+  );
   const boxes = index.all(Box);
   const required = boxes.filter((box) => directUsersOf(box, index).length + tiersOf(box, index).length > 0);
   const uncounted = [...required, ...boxes.filter((box) => box.icon !== 'users' && isEntryPoint(box, index))].filter(
@@ -19,6 +34,12 @@ export function dependencyWarnings(index: DesignIndex): string[] {
     ...(tiers.length > 0
       ? [
           `Replication and load balancing within ${formatNames(tiers, MAX_LISTED)} are assumed. The bundle does not configure them.`,
+        ]
+      : []),
+    ...describeAssumedFailovers(index),
+    ...(untimed.length > 0
+      ? [
+          `The takeover time of ${formatNames([...new Set(untimed)])} is not specified, so the downtime with a takeover assumes ${assumptionsOf(index.design).manualRecoveryHours} h.`,
         ]
       : []),
     ...(uncounted.length > 0

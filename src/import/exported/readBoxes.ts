@@ -77,7 +77,10 @@ function inDrawnOrder(graph: DotGraph, style: BoxStyle): DotGraph {
 
 function readLabel(node: DotNode, graph: DotGraph, style: BoxStyle): Pick<Box, 'name' | 'details'> {
   const label = node.attributes['label'] ?? '\\N';
-  if (style !== 'old-workbench') return { name: textOf(label, node.name, graph.name), details: [] };
+  if (style !== 'old-workbench') {
+    const [name = '', ...details] = textOf(label, node.name, graph.name).split(/ (?=failover by .{1,40} \(assumed\)$)/);
+    return { name, details };
+  }
   const [name = '', ...rest] = readDotText(label, { name: node.name, graph: graph.name })
     .slice(0, MAX_NAME_LENGTH)
     .split('\n');

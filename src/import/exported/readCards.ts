@@ -15,7 +15,7 @@ import { expandClients, plainText, readCardTable, type CardTable, type TableRow 
 const STANDBY = /^(standby|unavailable)$/;
 const STATE =
   /^(active|passive|failed|fenced|cut off|running|stopped|standby|unavailable|read-write|read-only|no access)$/;
-const SERVICE_DETAIL = /^(on|LV|LUN|with|apart from|after|needs) |^live migration$/;
+const SERVICE_DETAIL = /^(on|LV|LUN|with|apart from|after|needs|failover by) |^live migration$/;
 
 /** Reads a Quorate DOT file in the workbench style, where each machine is a table with one row per component. */
 export function readCards(source: DotGraph): DrawnTopology {

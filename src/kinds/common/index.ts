@@ -117,6 +117,16 @@ export { mountingServers } from './model/storage/mountingServers.ts';
 export { removeOptions } from './edits/removeOptions.ts';
 export { mountsOf } from './model/storage/mountsOf.ts';
 export { FloatingAddress, floatingAddressesOf } from './model/services/floatingAddresses.ts';
+export { drawnFailover } from './import/drawnFailover.ts';
+export { isConfigured } from './model/services/configuredServices.ts';
+export {
+  describeAssumedFailovers,
+  failoverLabels,
+  leaveToOtherSoftware,
+  otherSoftwareOf,
+} from './model/services/otherFailover.ts';
+export { placeByOtherSoftware } from './simulation/placeByOtherSoftware.ts';
+export { hostOfAddress } from './simulation/serviceEndpoints.ts';
 export { requireMonitoredLink } from './simulation/manageLinkMonitors.ts';
 export {
   clonedServiceNeeds,

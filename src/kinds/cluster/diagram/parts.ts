@@ -1,8 +1,14 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { placementOf } from '#core/model/simulationState.ts';
-import type { ManagedResource } from '#core/resources/managedResource.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
-import { FloatingAddress, floatingRows, isLayerShown, frameMembers } from '#kinds/common/index.ts';
+import {
+  FloatingAddress,
+  floatingRows,
+  isLayerShown,
+  frameMembers,
+  failoverLabels,
+  hostOfAddress,
+  serversOfAddress,
+} from '#kinds/common/index.ts';
 import type { DrawContext, ViewContext } from '#kinds/contract/kind.ts';
 import { Cluster, FenceDevice, QuorumDevice } from '../model/elements.ts';
 import { fenceAddress } from '../model/fenceAddress.ts';
@@ -14,7 +20,6 @@ import { usedDeviceFilter } from './usedDeviceFilter.ts';
 /** A cluster is a frame. Its fence devices, quorum device and virtual IP addresses are rows on the servers. */
 export function diagram(context: DrawContext): readonly DiagramPart[] {
   const { index } = context;
-  const managedAs = new Map(context.managed.flatMap((one) => one.elementIds.map((id) => [id, one] as const)).reverse());
   return [
     ...index.all(Cluster).map((cluster) => clusterFrame(cluster, index)),
     ...index.all(FenceDevice).filter(usedDeviceFilter(index)).flatMap(fenceParts),
@@ -25,7 +30,7 @@ export function diagram(context: DrawContext): readonly DiagramPart[] {
       .all(QuorumDevice)
       .filter(usedDeviceFilter(index))
       .flatMap((device) => quorumParts(device, index)),
-    ...index.all(FloatingAddress).flatMap((address) => addressParts(address, managedAs.get(address.id), context)),
+    ...index.all(FloatingAddress).flatMap((address) => addressParts(address, context)),
   ];
 }
 
@@ -119,25 +124,25 @@ function quorumParts(device: QuorumDevice, index: DesignIndex): DiagramPart[] {
   ];
 }
 
-function addressParts(
-  address: FloatingAddress,
-  resource: ManagedResource | undefined,
-  { index, simulation }: ViewContext,
-): DiagramPart[] {
-  const candidates = resource?.serverIds ?? memberServers(index, address.clusterId).map((server) => server.id);
-  const [current] = resource ? placementOf(simulation, resource.id).startedOn : [];
+function addressParts(address: FloatingAddress, context: ViewContext): DiagramPart[] {
+  const { index } = context;
+  const own = serversOfAddress(address, index);
+  const candidates = own.length > 0 ? own : memberServers(index, address.clusterId ?? '').map((server) => server.id);
+  const current = hostOfAddress(address, context);
   const { id: elementId, networkId, followsId } = address;
   const layer = 'floating-addresses';
+  const label = address.ip === '' ? address.name : address.ip;
+  const [remark] = address.failoverBy ? failoverLabels(address, index) : [];
   const rows = floatingRows(
     {
       elementId,
       section: 'service',
       icon: 'address',
-      label: address.ip === '' ? address.name : address.ip,
-      details: ['VIP'],
+      label,
+      details: ['VIP', ...(remark ? [remark] : [])],
       state: current === undefined ? { word: 'stopped', tone: 'bad' } : { word: 'active', tone: 'active' },
       layer,
-      docs: { inside: [address.clusterId] },
+      docs: { inside: [address.clusterId ?? []].flat(), ...(remark && { label: `${label}\n${remark}`, name: label }) },
     },
     current ?? candidates[0],
     candidates,

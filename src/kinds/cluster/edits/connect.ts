@@ -13,6 +13,7 @@ import {
   Server,
   Service,
   nextFreeAddress,
+  serversOfAddress,
 } from '#kinds/common/index.ts';
 import { laterStep } from '#kinds/contract/composeGestures.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
@@ -64,7 +65,9 @@ function moveAddress(address: FloatingAddress, network: Network, index: DesignIn
     `Change ${address.name} to ${ip} in ${network.name}`,
     buildEdit(index.catalog, (builder) => {
       builder.patch(address, { networkId: network.id, ip, ...(address.name === address.ip && { name: ip }) });
-      for (const { id } of memberServers(index, address.clusterId)) assignAddress(builder, id, network.id);
+      const members = memberServers(index, address.clusterId ?? '').map(({ id }) => id);
+      for (const id of members.length > 0 ? members : serversOfAddress(address, index))
+        assignAddress(builder, id, network.id);
     }),
   );
 }

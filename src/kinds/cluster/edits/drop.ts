@@ -14,6 +14,7 @@ import {
   addServerAmong,
   serversAt,
   mountsOf,
+  isConfigured,
 } from '#kinds/common/index.ts';
 import { addingMissing, afterAdding } from '#kinds/contract/composeGestures.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
@@ -169,6 +170,7 @@ function dropFloatingAddress(target: ElementBase | undefined, context: EditConte
   if (isA(Mount, target) || isA(Service, target) || isA(Server, target)) {
     const server = isA(Server, target) ? target : index.find(Server, target.serverId);
     const cluster = server && clusterOf(index, server.id);
+    if (isA(Service, target) && !isConfigured(target)) return addFloatingAddress(undefined, target, context);
     if (!cluster) {
       const label = `Add a cluster with a virtual IP address for ${target.name}`;
       return (
@@ -224,7 +226,7 @@ function follow(
   if (!isA(Mount, target) && !isA(Service, target)) return undefined;
   if (address.followsId === target.id) return refuse(`${address.name} is already colocated with ${target.name}.`);
   const cluster = clusterOf(index, target.serverId);
-  if (cluster?.id !== address.clusterId)
+  if (address.clusterId !== undefined && cluster?.id !== address.clusterId)
     return refuse(
       `${target.name} is not in the same cluster as ${address.name}. Drag its server into that cluster first.`,
     );

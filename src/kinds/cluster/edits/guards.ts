@@ -14,6 +14,7 @@ import {
   nextFreeHostName,
   type Server,
   type Site,
+  candidateServersOf,
 } from '#kinds/common/index.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
 import { QuorumDevice, type Cluster } from '../model/elements.ts';
@@ -91,22 +92,26 @@ export function placeVote(
   builder.add(QuorumDevice, 'Quorum device', { clusterId: cluster.id, serverId: server.id, algorithm });
 }
 
-/** Adds a virtual IP address to a cluster. It follows `followed`, or else the first failover resource that has no address. */
+/** Adds a virtual IP address to a cluster. It follows `followed`, or else the first failover resource that has no address. That of a service that other software fails over needs no cluster. */
 export function addFloatingAddress(
-  cluster: Cluster,
+  cluster: Cluster | undefined,
   followed: Mount | Service | undefined,
   { index }: EditContext,
 ): Verdict {
-  const mover = followed ?? moverWithoutAddress(index, cluster);
+  const mover = followed ?? (cluster && moverWithoutAddress(index, cluster));
   return allow(
-    mover ? `Add a virtual IP address for ${mover.name}` : `Add a virtual IP address to ${cluster.name}`,
+    mover ? `Add a virtual IP address for ${mover.name}` : `Add a virtual IP address to ${cluster?.name}`,
     buildEdit(index.catalog, (builder) => {
-      const memberIds = memberServers(builder.index, cluster.id).map((server) => server.id);
+      const memberIds = cluster
+        ? memberServers(builder.index, cluster.id).map((server) => server.id)
+        : followed
+          ? candidateServersOf(followed)
+          : [];
       const network = joinNetwork(builder, 'client', memberIds);
       const ip = nextFreeAddress(builder.index, network, FIRST_FLOATING) ?? '';
       const follows = mover ? { followsId: mover.id } : {};
       builder.add(FloatingAddress, ip || 'Virtual IP address', {
-        clusterId: cluster.id,
+        ...(cluster && { clusterId: cluster.id }),
         networkId: network.id,
         ip,
         ...follows,

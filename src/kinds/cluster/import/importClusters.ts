@@ -5,7 +5,15 @@ import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { enclosing, type DrawnPart } from '#import/exported/drawnTopology.ts';
 import { checkStandbys, drawnAddresses } from '#import/exported/drawnValues.ts';
 import type { TopologyImport } from '#import/exported/topologyImport.ts';
-import { Filesystem, isClusterFilesystem, FloatingAddress, Mount, Service } from '#kinds/common/index.ts';
+import {
+  Filesystem,
+  isClusterFilesystem,
+  FloatingAddress,
+  Mount,
+  Service,
+  candidateServersOf,
+  drawnFailover,
+} from '#kinds/common/index.ts';
 import { Cluster, QuorumDevice } from '../model/elements.ts';
 import { addCluster } from './addCluster.ts';
 
@@ -88,9 +96,11 @@ function importAddress(part: DrawnPart, { clusterOf, members, onlyId }: Clusters
   const use = context.linksFrom(part, 'use').find(({ to }) => users.some(({ id }) => id === context.idOf(to)));
   const drawn = users.find(({ id }) => id === context.idOf(use?.to));
   const clusterId = clusterOf(part) ?? context.clusterIds.get(drawn?.serverId ?? '') ?? onlyId;
-  if (clusterId === undefined) return;
-  const serverIds = members.get(clusterId) ?? [];
   const hostId = context.serverIdOf(part);
+  const other = drawn ?? users.find((one) => one.serverId === hostId && 'failoverBy' in one);
+  const needsCluster = !drawnFailover(part).failoverBy && !(other && 'failoverBy' in other);
+  if (clusterId === undefined && needsCluster) return;
+  const serverIds = members.get(clusterId ?? '') ?? (other ? candidateServersOf(other) : []);
   const floating = users.filter(
     ({ serverId, standbyIds }) =>
       standbyIds.length > 0 && (hostId === undefined ? serverIds.includes(serverId) : serverId === hostId),
@@ -106,7 +116,13 @@ function importAddress(part: DrawnPart, { clusterOf, members, onlyId }: Clusters
   const ip = isIpAddress(part.name) ? part.name : '';
   const networkId =
     drawnAddresses(part, context)[0]?.networkId ?? context.networks.around({ ip, purpose: 'client' }, serverIds);
-  context.add(FloatingAddress, part, { clusterId, networkId, ip, ...(follows && { followsId: follows.id }) });
+  context.add(FloatingAddress, part, {
+    ...(clusterId !== undefined && { clusterId }),
+    networkId,
+    ip,
+    ...drawnFailover(part),
+    ...(follows && { followsId: follows.id }),
+  });
 }
 
 function importQuorumDevice(part: DrawnPart, { clusterOf, members, onlyId }: Clusters, context: TopologyImport): void {

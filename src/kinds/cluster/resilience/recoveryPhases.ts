@@ -1,7 +1,7 @@
 import { placementOf } from '#core/model/simulationState.ts';
 import type { RecoveryPhase } from '#core/resilience/report.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
-import { DLM_ID } from '#kinds/common/index.ts';
+import { DLM_ID, otherSoftwareOf } from '#kinds/common/index.ts';
 import type { Recovery } from '#kinds/contract/kindResilience.ts';
 import { Cluster, Member } from '../model/elements.ts';
 import { isReactor } from '../model/managers.ts';
@@ -15,8 +15,9 @@ const PING_ATTEMPTS = 3;
 
 /** The recovery phases until the cluster manager starts resources elsewhere, or until the lock manager resumes. */
 export function recoveryPhases(recovery: Recovery): readonly RecoveryPhase[] {
-  const { before, after, moves } = recovery;
+  const { before, after } = recovery;
   const { index } = after;
+  const moves = recovery.moves.filter(({ element }) => !otherSoftwareOf(element, index));
   const serverId = moves[0]?.toId ?? recovery.serverId;
   const cluster = index.find(Cluster, index.by(Member, 'serverId', serverId)[0]?.clusterId);
   if (!cluster) return [];

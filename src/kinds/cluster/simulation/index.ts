@@ -7,8 +7,9 @@ import { decideByReactor } from './decideByReactor.ts';
 import { decideCluster } from './decideCluster.ts';
 import type { ClusterFacts } from './facts.ts';
 import { networksTo } from './findFence.ts';
+import { placeByOtherSoftware } from '#kinds/common/index.ts';
 
-/** The simulation behavior of this kind, which places the resources of each cluster. */
+/** The simulation behavior of this kind, which places the resources of each cluster, and the services that other software fails over. */
 export const simulation: SimulationBehavior = {
   decide,
   dependsOn: (element, shared) => (isA(FenceDevice, element) ? networksTo(element, shared).map(({ id }) => id) : []),
@@ -20,7 +21,7 @@ function decide(_facts: unknown, context: SimulationContext): Decision {
     const decideFor = isReactor(cluster) ? decideByReactor : decideCluster;
     return { cluster, decision: decideFor(cluster, context) };
   });
-  const placements = new Map<string, Placement>();
+  const placements = placeByOtherSoftware(context);
   for (const { decision } of decisions) {
     for (const [id, placement] of decision.placements) {
       const other = placements.get(id);

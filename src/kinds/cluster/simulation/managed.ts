@@ -14,6 +14,7 @@ import {
   groupServices,
   requireMonitoredLink,
   uniqueNames,
+  otherSoftwareOf,
 } from '#kinds/common/index.ts';
 import { prefixLength } from '../model/prefixLength.ts';
 
@@ -51,7 +52,7 @@ function manageAddresses(index: DesignIndex): readonly ManagedResource[] {
   const unique = uniqueNames(groupServices(index).groups.map((group) => `p_ip_${group.name}`));
   return index.all(FloatingAddress).flatMap((address) => {
     const group = address.followsId === undefined ? undefined : groupOf(address.followsId, index);
-    if (!group) return [];
+    if (!group || otherSoftwareOf(address, index)) return [];
     const count = (counts.get(group.name) ?? 0) + 1;
     counts.set(group.name, count);
     const prefix = prefixLength(subnetOf(address, index)?.cidr ?? '');

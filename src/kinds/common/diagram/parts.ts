@@ -34,6 +34,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { storageServing } from '../model/storage/externalClients.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import { routedSubnetAt } from '../model/servers/subnets.ts';
+import { failoverLabels } from '../model/services/otherFailover.ts';
 
 /** Describes servers as cards with their addresses, services, mounts and disks, locations as frames, and networks as buses. */
 export function diagram(context: DrawContext): readonly DiagramPart[] {
@@ -279,9 +280,13 @@ function serviceParts(service: Service, context: DrawContext): DiagramPart[] {
     ...rawStorageOf(service).flatMap((id) => volumeDetails(id, elementId, context)),
     ...(migratesLive(service) ? ['live migration'] : []),
     ...placementLabels(service, context.index),
+    ...failoverLabels(service, context.index),
   ];
   // The Kolab documentation draws services beside the servers.
-  const docs = { inside: [], home: serverId, ...(service.isTentative === true && { label: `${label}?`, name: label }) };
+  const shown = [service.isTentative === true ? `${label}?` : label, ...failoverLabels(service, context.index)].join(
+    '\n',
+  );
+  const docs = { inside: [], home: serverId, ...(shown !== label && { label: shown, name: label }) };
   const rows = floatingRows(
     { elementId, section: 'service', icon: 'service', label, details, layer, docs },
     serverId,

@@ -9,6 +9,7 @@ import { defaultSize } from './importServers.ts';
 import { readServiceLabel } from './readServiceLabel.ts';
 import { roleNamed } from './roleNamed.ts';
 import { REMOTE_COPY } from '../model/services/standbys.ts';
+import { drawnFailover } from './drawnFailover.ts';
 
 /** A mount to create: either drawn in the diagram, or needed by a service in a diagram that hides mounts. */
 interface MountPlan {
@@ -298,10 +299,14 @@ function addService(service: ServicePlan, isShared: boolean, context: TopologyIm
       dataPath: mount ? `${mount.path.replace(/\/$/, '')}/${slugOf(part.name)}`.slice(0, 300) : ownPath,
       ...(raw.length > 0 && { rawVolumes }),
       ...(liveMigration && { liveMigration }),
+      ...drawnFailover(part),
     },
     name,
   );
-  addUsers(raw, [serverId, ...standbyIds], context);
+  const serverIds = [serverId, ...standbyIds];
+  // A service that other software fails over implies no cluster.
+  for (const some of drawnFailover(part).failoverBy ? serverIds.map((id) => [id]) : [serverIds])
+    addUsers(raw, some, context);
 }
 
 function roleOf(name: string): Service['role'] {

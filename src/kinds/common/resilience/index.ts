@@ -19,6 +19,7 @@ import { switchesOf } from '../model/links/switchesOf.ts';
 import { activeHosts } from '../simulation/currentHost.ts';
 import { lockPhases } from './lockPhases.ts';
 import { remedies } from './remedies.ts';
+import { takeoverPhases } from './takeoverPhases.ts';
 
 const DOMAIN_CLASSES: Readonly<Record<FailureDomain['sort'], ComponentClass>> = {
   'power-feed': 'powerFeed',
@@ -47,7 +48,7 @@ export const resilience: KindResilience = {
     isA(Disk, storage) && simulation.broken.has(storage.id) ? 'data-lost' : undefined,
   isDegraded: ({ serverIds }, { index, simulation: { failed } }) =>
     serverIds.some((id) => failed.has(id) || index.by(Address, 'serverId', id).some((link) => failed.has(link.id))),
-  recoveryPhases: (recovery) => [...recoveryPhases(recovery), ...lockPhases(recovery)],
+  recoveryPhases: (recovery) => [...recoveryPhases(recovery), ...lockPhases(recovery), ...takeoverPhases(recovery)],
 };
 
 function recoveryPhases({

@@ -85,6 +85,7 @@ import { rule as standbyAtHome } from './standby-at-home/rule.ts';
 import { rule as startNotRepeated } from './start-not-repeated/rule.ts';
 import { rule as storageCycle } from './storage-cycle/rule.ts';
 import { rule as storageMixed } from './storage-mixed/rule.ts';
+import { rule as storageNotFailedOver } from './storage-not-failed-over/rule.ts';
 import { rule as storageSharesFate } from './storage-shares-fate/rule.ts';
 import { rule as storageUsedTwice } from './storage-used-twice/rule.ts';
 import { rule as subnetDuplicate } from './subnet-duplicate/rule.ts';
@@ -184,6 +185,7 @@ export const rules: readonly Rule[] = [
   startNotRepeated,
   storageCycle,
   storageMixed,
+  storageNotFailedOver,
   storageSharesFate,
   storageUsedTwice,
   subnetDuplicate,

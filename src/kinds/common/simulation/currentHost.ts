@@ -25,6 +25,7 @@ export function activeHosts(element: Mount | Service, running: PlacementContext)
       ? placementOf(running.simulation, managerOf(element.id, running.managed)?.id ?? '').takenOverBy
       : undefined;
   if (remote !== undefined) return [remote];
+  if (!started && 'failoverBy' in element && element.failoverBy !== undefined) return [];
   if (!started) return running.simulation.failed.has(element.serverId) ? [] : [element.serverId];
   return candidateServersOf(element).filter((id) => started.includes(id));
 }
@@ -35,7 +36,7 @@ export function startedOn(
   { managed, simulation }: PlacementContext,
 ): readonly ElementId[] | undefined {
   const resource = managerOf(elementId, managed);
-  // An imported cluster can also manage elements that would otherwise be started at boot.
+  // Other software, or an imported cluster, can also manage elements that would otherwise be started at boot.
   return resource ? placementOf(simulation, resource.id).startedOn : simulation.placements.get(elementId)?.startedOn;
 }
 

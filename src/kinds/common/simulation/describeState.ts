@@ -13,6 +13,7 @@ import { describeUnreachable } from './describeReachability.ts';
 import { isExternal, sourceOffer } from './externalStorage.ts';
 import { serviceEndpoints } from './serviceEndpoints.ts';
 import { hasStorage, standbyOf } from './standby.ts';
+import { describeAssumedFailovers } from '../model/services/otherFailover.ts';
 
 /** Describes which servers are up, what is mounted where, where services run, and which are unreachable. */
 export function describeState(context: ViewContext): readonly string[] {
@@ -22,6 +23,7 @@ export function describeState(context: ViewContext): readonly string[] {
     ...describeServers(context),
     ...describeMounts(context),
     ...describeServices(context),
+    ...describeAssumedFailovers(context.index),
     ...unreached,
     ...describeDependencies(context).map(({ text }) => text),
   ];

@@ -10,6 +10,7 @@ import { currentHost } from './currentHost.ts';
 import { describeReachability } from './describeReachability.ts';
 import { hasStorage } from './standby.ts';
 import { stoppedByTakeover } from '../model/services/standbys.ts';
+import { describeOtherFailovers, type LoggedHosts } from './placeByOtherSoftware.ts';
 
 /**
  * The simulation behavior of this kind. A failed location or failure domain takes down what it contains or what depends on it.
@@ -33,20 +34,21 @@ export const simulation: SimulationBehavior = {
     return [...dependentsOf(element, index, failed), ...disconnectedLinks(element, index, failed)];
   },
   conclude: (before, context) => {
-    const known = (before as Known | undefined) ?? { closed: [], waiting: [] };
+    const known = (before as Known | undefined) ?? { closed: [], waiting: [], hosts: {} };
     const [reach, waiting] = [describeReachability(known.closed, context), describeStorage(known.waiting, context)];
-
+    const moves = describeOtherFailovers(known.hosts, context);
     return {
-      facts: { closed: reach.facts, waiting: waiting.facts },
-      steps: [...waiting.steps, ...reach.steps],
+      facts: { closed: reach.facts, waiting: waiting.facts, hosts: moves.facts },
+      steps: [...moves.steps, ...waiting.steps, ...reach.steps],
     };
   },
 };
 
-/** What was last logged: the broken client routes, and the services that are waiting for storage. */
+/** What was last logged: the broken client routes, the services that are waiting for storage, and where other software runs its services. */
 interface Known {
   readonly closed: readonly string[];
   readonly waiting: readonly ElementId[];
+  readonly hosts: LoggedHosts;
 }
 
 /** Several OS disks are assumed to be mirrored, so a server fails only when its last OS disk fails. */

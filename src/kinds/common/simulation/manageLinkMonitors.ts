@@ -10,6 +10,7 @@ import { FloatingAddress } from '../model/services/floatingAddresses.ts';
 import { hasLink } from '../model/servers/isLinked.ts';
 import { commonInterface, serversOfAddress } from '../model/links/links.ts';
 import { uniqueNames } from '../model/values/uniqueNames.ts';
+import { otherSoftwareOf } from '../model/services/otherFailover.ts';
 
 /** A clone that sets a node attribute, named like the resource, to 0 while a network is unreachable. */
 interface Monitor {
@@ -42,7 +43,9 @@ export function requireMonitoredLink(
 
 const monitorsOf = memoizePerIndex((index): readonly Monitor[] => {
   const unique = uniqueNames();
-  const watched = index.all(FloatingAddress).filter((one) => one.monitor && serversOfAddress(one, index).length > 0);
+  const watched = index
+    .all(FloatingAddress)
+    .filter((one) => one.monitor && !otherSoftwareOf(one, index) && serversOfAddress(one, index).length > 0);
   const keyOf = (one: FloatingAddress): string => JSON.stringify([one.clusterId, one.networkId, agentOf(one, index)]);
   return [...groupBy(watched, keyOf).values()].map((alike) => {
     const [first] = alike;
@@ -65,7 +68,7 @@ const monitorsOf = memoizePerIndex((index): readonly Monitor[] => {
       serverIds: [...new Set(alike.flatMap((one) => serversOfAddress(one, index)))],
       prefersFirst: false,
       needs: [],
-      elementIds: [first.clusterId],
+      elementIds: [first.clusterId ?? first.networkId],
       title: `The link monitor for ${network}`,
     };
     return { resource, addressIds: alike.map((one) => one.id) };

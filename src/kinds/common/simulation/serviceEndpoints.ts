@@ -1,11 +1,12 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { formatName } from '#core/rules/formatNames.ts';
-import { Address, Network, Service, type Mount } from '../model/elements/index.ts';
+import { Address, Network, Service, Mount } from '../model/elements/index.ts';
 import { floatingAddressesOf, type FloatingAddress } from '../model/services/floatingAddresses.ts';
 import { wiringOf } from '../model/servers/isConnected.ts';
 import { ANY_CLIENT, isSeparated } from '../model/servers/isSeparated.ts';
 import { groupOf } from '../model/services/serviceGroups.ts';
 import { activeHosts, currentHost, startedOn, type PlacementContext } from './currentHost.ts';
+import { otherSoftwareOf } from '../model/services/otherFailover.ts';
 
 /** An address at which clients reach a running service. */
 export interface ServiceEndpoint {
@@ -49,8 +50,16 @@ export function isMountCutOff(mount: Mount, context: PlacementContext & { readon
 }
 
 /** The server that currently holds an address. The address of a cloned service is on only one of its servers. */
-function hostOfAddress(address: Address | FloatingAddress, running: PlacementContext): string | undefined {
-  return 'serverId' in address ? address.serverId : startedOn(address.id, running)?.[0];
+export function hostOfAddress(
+  address: Address | FloatingAddress,
+  context: PlacementContext & { readonly index: DesignIndex },
+): string | undefined {
+  if ('serverId' in address) return address.serverId;
+  const { index } = context;
+  if (!otherSoftwareOf(address, index)) return startedOn(address.id, context)?.[0];
+  const followed = index.find(Service, address.followsId) ?? index.find(Mount, address.followsId);
+  const hostIds = followed ? activeHosts(followed, context) : [];
+  return hostIds.find((id) => whyClosed(address.networkId, id, context) === undefined) ?? hostIds[0];
 }
 
 /** The addresses in client networks. If there are none, a sole address counts as client-facing, but several addresses do not. */

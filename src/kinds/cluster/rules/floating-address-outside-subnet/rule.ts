@@ -1,6 +1,6 @@
 import { canonicalIp, isInSubnet, parseSubnet } from '#core/network/subnet.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { subnetOf, FloatingAddress } from '#kinds/common/index.ts';
+import { subnetOf, FloatingAddress, otherSoftwareOf } from '#kinds/common/index.ts';
 
 export const rule = defineRule({
   id: 'cluster/floating-address-outside-subnet',
@@ -14,7 +14,7 @@ export const rule = defineRule({
   check(address, { index }) {
     const network = subnetOf(address, index);
     if (!network || !parseSubnet(network.cidr) || canonicalIp(address.ip) === undefined) return [];
-    if (isInSubnet(address.ip, network.cidr)) return [];
+    if (isInSubnet(address.ip, network.cidr) || otherSoftwareOf(address, index)?.changesRoutes) return [];
     return [
       { message: `${address.ip} is outside the subnet of ${network.name} (${network.cidr}).`, related: [network.id] },
     ];

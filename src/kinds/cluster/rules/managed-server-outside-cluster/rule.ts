@@ -1,18 +1,20 @@
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import { titlesOf } from '#core/resources/titlesOf.ts';
 import { defineRule, type RuleContext } from '#core/rules/rule.ts';
-import { noClusterCause, Server } from '#kinds/common/index.ts';
+import { noClusterCause, Server, FloatingAddress, leaveToOtherSoftware, Service } from '#kinds/common/index.ts';
 import { clusterOf } from '../../edits/members.ts';
 import { Member } from '../../model/elements.ts';
 import { isSharedWriter } from '../../model/isSharedWriter.ts';
 import { managedOn } from '../managedOn.ts';
+import { isA } from '#core/model/element.ts';
+import { byName } from '#core/rules/formatNames.ts';
 
 export const rule = defineRule({
   id: 'cluster/managed-server-outside-cluster',
   title: 'Server has no cluster manager',
   severity: 'warning',
   remedy:
-    'For automatic failover, add the server to a cluster. Otherwise, waive this finding and switch over manually.',
+    'For automatic failover, add the server to a cluster, or set “Failed over by” on a service that other software moves. Otherwise, waive this finding and switch over manually.',
   sources: [
     { title: 'Clusters from Scratch, introduction' },
     {
@@ -29,12 +31,16 @@ export const rule = defineRule({
     if (waiting.length === 0) return [];
     const partnerIds = [...new Set(waiting.flatMap(({ serverIds }) => serverIds))].sort();
     const [cluster] = partnerIds.flatMap((id) => clusterOf(index, id) ?? []);
+    // Other software moves no storage, so it is a way out only if nothing but services and their addresses wait.
+    const elements = [...new Set(waiting.flatMap(({ elementIds }) => elementIds))].map((id) => index.get(id));
+    const isEnough = elements.every((one) => isA(Service, one) || isA(FloatingAddress, one));
     const titles = [...new Set(titlesOf(waiting))].sort();
     return [
       {
         message: `${server.name} is configured to run ${titles.slice(0, 3).join(', ')}${titles.length > 3 ? ' and more' : ''} but is not in a cluster, so there is no automatic startup or failover.`,
         related: [...new Set(waiting.flatMap(({ elementIds }) => elementIds))],
         cause: noClusterCause(partnerIds),
+        suggestions: isEnough ? leaveToOtherSoftware(byName(elements.filter((one) => isA(Service, one)))) : [],
         gestures: [
           cluster ? { drop: { move: server.id }, to: cluster.id } : { drop: { new: 'cluster' }, to: server.id },
         ],

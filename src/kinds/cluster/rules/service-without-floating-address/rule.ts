@@ -13,6 +13,8 @@ import {
   nextFreeAddress,
   presetOf,
   Service,
+  isConfigured,
+  linksBetween,
 } from '#kinds/common/index.ts';
 import { FIRST_FLOATING } from '../../edits/guards.ts';
 import { Member } from '../../model/elements.ts';
@@ -34,6 +36,7 @@ export const rule = defineRule({
     if (presetOf(service).isKolabDaemon) return [];
     const group = groupOf(service.id, index);
     if (service.standbyIds.length === 0 || !group || floatingAddressesOf(group, index).length > 0) return [];
+    if (!isConfigured(service) || hasAddressAgent(group.services, index)) return [];
     const fix = addressFix(service, index);
     return [
       {
@@ -47,7 +50,22 @@ export const rule = defineRule({
   },
 });
 
-/** Adds an unused address on the client network, if all the servers are in the same client network and cluster. */
+/** The agents of resource-agents that move an address: on the host, or through the API of a cloud. */
+const ADDRESS_AGENT =
+  /^ocf:heartbeat:(?:IPaddr2?|IPv6addr|awsvip|awseip|(?:aws|aliyun)-vpc-move-ip|gcp-vpc-move-(?:ip|vip|route))$/;
+
+/** True if one of the services is an address in the form of a custom service, or is colocated with one. */
+function hasAddressAgent(services: readonly Service[], index: DesignIndex): boolean {
+  return services.some((one) =>
+    [
+      one,
+      ...index.by(Service, 'runsWithIds', one.id),
+      ...(one.runsWithIds ?? []).map((id) => index.find(Service, id)),
+    ].some((other) => ADDRESS_AGENT.test(other?.agent ?? '')),
+  );
+}
+
+/** Adds an unused address on the client network, if all the servers are in the same client subnet and cluster. */
 function addressFix(service: Service, index: DesignIndex): Violation['fix'] {
   const place = placeFor(service, index);
   if (!place) return undefined;
@@ -82,6 +100,7 @@ function placeFor(service: Service, index: DesignIndex): AddressPlace | undefine
   const networks = [...new Set(shared)].filter(({ purpose }) => purpose === 'client');
   const [network, another] = networks;
   if (clusterId === undefined || clusters.some((ids) => ids.length !== 1 || ids[0] !== clusterId)) return undefined;
-  const ip = another ? undefined : nextFreeAddress(index, network, FIRST_FLOATING);
+  const isRouted = network !== undefined && linksBetween(serverIds, network.id, index).length > 0;
+  const ip = another || isRouted ? undefined : nextFreeAddress(index, network, FIRST_FLOATING);
   return !network || ip === undefined ? undefined : { clusterId, networkId: network.id, ip };
 }

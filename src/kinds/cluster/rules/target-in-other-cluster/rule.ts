@@ -1,7 +1,7 @@
 import { isA } from '#core/model/element.ts';
 import { formatName, formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { FloatingAddress, Mount, Service } from '#kinds/common/index.ts';
+import { FloatingAddress, Mount, Service, otherSoftwareOf } from '#kinds/common/index.ts';
 import { FenceDevice, Member } from '../../model/elements.ts';
 
 export const rule = defineRule<FenceDevice | FloatingAddress>({
@@ -12,6 +12,7 @@ export const rule = defineRule<FenceDevice | FloatingAddress>({
   sources: [{ title: 'pacemaker-fenced(7), pcmk_host_list' }],
   appliesTo: [FenceDevice, FloatingAddress],
   check(element, { index }) {
+    if (element.clusterId === undefined || otherSoftwareOf(element, index)) return [];
     const isDevice = isA(FenceDevice, element);
     const followed = isDevice
       ? undefined

@@ -10,6 +10,7 @@ import { rawStorageOf } from '../../model/storage/rawVolumes.ts';
 import { isStateless } from '../../model/presets/workload.ts';
 import { isExclusiveMount, possibleStandbysOf } from '../servers/failoverServers.ts';
 import { addMountStandby, removeMountStandby } from '../storage/mounts.ts';
+import { configuredServices } from '../../model/services/configuredServices.ts';
 
 /**
  * Keeps the standby servers of mounts and services in step with the cluster and the storage. A server that can no longer take over is removed. One
@@ -26,7 +27,7 @@ export function followFailover(before: GroupedState, after: GroupedState): Edit 
       if (lost.length > 0) removeMountStandby(builder, mount, lost);
       for (const id of gained) addMountStandby(builder, builder.index.find(Mount, mount.id) ?? mount, id);
     }
-    for (const { id } of after.index.all(Service).filter(isAffected)) {
+    for (const { id } of configuredServices(after.index).filter(isAffected)) {
       const [old, service] = [before.index.find(Service, id), builder.index.find(Service, id)];
       if (!old || !service || old.dataPath !== service.dataPath) continue;
       const possible = standbysFor(service, { index: builder.index, managers: after.managers, paths: after.paths });

@@ -9,17 +9,18 @@ import { quoteSystemd } from '#formats/systemd.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { areBindsInFstab, dataBinds } from '../../model/services/dataBinds.ts';
 import { candidateServersOf, dataMountOf, mountsOfService } from '../../model/storage/dataMount.ts';
-import { Address, Server, Service } from '../../model/elements/index.ts';
+import { Address, Server, type Service } from '../../model/elements/index.ts';
 import { serviceTexts } from '../../model/services/serviceTexts.ts';
 import { workloadOf } from '../../model/presets/workload.ts';
 import { FSTAB_ORDER, fstabLines, isMountedAtBoot } from './fstabLines.ts';
 import { HOSTS_ORDER, hostsLines, LOOPBACK_LINES } from './hostsLines.ts';
 import { lockWaitFiles } from './lockWaitFiles.ts';
 import { lvmGlobals } from './lvmLocalConf.ts';
+import { configuredServices } from '../../model/services/configuredServices.ts';
 
 /** The files of every server: hostnames, addresses, boot-time mounts, and drop-ins that make services wait for those mounts. */
 export function configs({ index, paths }: ViewContext): readonly ConfigFragment[] {
-  for (const service of index.all(Service)) requireTexts(service, index);
+  for (const service of configuredServices(index)) requireTexts(service, index);
   const servers = index.all(Server);
   const known = hostsLines(index);
   return [
@@ -59,7 +60,7 @@ function whenFilled(fragment: ConfigFragment): ConfigFragment[] {
  */
 function serviceDropIns(index: DesignIndex): readonly ConfigFragment[] {
   const files = new Map<string, ConfigFragment>();
-  for (const service of index.all(Service)) {
+  for (const service of configuredServices(index)) {
     const unit = workloadOf(service, index.design.targetOs).daemon;
     if (unit === undefined) continue;
     const path = `etc/systemd/system/${unit}.service.d/quorate-storage.conf`;
@@ -86,7 +87,7 @@ function requirements(service: Service, serverId: ElementId, index: DesignIndex)
  */
 function bindLines(serverId: ElementId, paths: PathContext): readonly ConfigLine[] {
   const { index } = paths;
-  return index.all(Service).flatMap((service) => {
+  return configuredServices(index).flatMap((service) => {
     const mount = candidateServersOf(service).includes(serverId) ? dataMountOf(service, serverId, index) : undefined;
     if (!mount || !areBindsInFstab(service, mount, index)) return [];
     const inherited = [...(paths.systemPath(mount.sourceId, serverId)?.options ?? []), ...mount.options];

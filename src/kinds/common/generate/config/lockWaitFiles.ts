@@ -4,10 +4,11 @@ import type { PathContext } from '#core/storage/offer.ts';
 import { quoteShell } from '#formats/shell.ts';
 import { quoteSystemd } from '#formats/systemd.ts';
 import { candidateServersOf } from '../../model/storage/dataMount.ts';
-import { Service } from '../../model/elements/index.ts';
+import type { Service } from '../../model/elements/index.ts';
 import { packagedDirectories } from '../../model/services/serviceData.ts';
 import { staleLocksOf, type StaleLocks } from '../../model/services/staleLocks.ts';
 import waitForLocks from './waitForLocks.sh?raw';
+import { configuredServices } from '../../model/services/configuredServices.ts';
 
 /** A service whose unit waits for locks. `base` is the path of its two files, without their extensions. */
 export interface LockWait {
@@ -17,7 +18,7 @@ export interface LockWait {
 }
 
 export function lockWaits(paths: PathContext): readonly LockWait[] {
-  return paths.index.all(Service).flatMap((service) => {
+  return configuredServices(paths.index).flatMap((service) => {
     const wait = staleLocksOf(service, paths)?.wait;
     if (!wait || !isPlainPath(service.dataPath)) return [];
     return { service, wait, base: `etc/systemd/system/${wait.unit}.service.d/quorate-locks` };

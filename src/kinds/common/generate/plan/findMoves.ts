@@ -6,6 +6,7 @@ import { Mount } from '../../model/elements/mount.ts';
 import { Service } from '../../model/elements/service.ts';
 import { rawStorageOf } from '../../model/storage/rawVolumes.ts';
 import { volumeOf } from '../../model/storage/volumeOf.ts';
+import { configuredServices } from '../../model/services/configuredServices.ts';
 
 /** Mounts, an export or the raw volume of a service that come to serve other storage. */
 export interface Move {
@@ -32,7 +33,7 @@ export function findMoves(context: ChangeContext): readonly Move[] {
     );
     return isCarried ? [] : { holder, fromId: id, toId: id };
   });
-  const ofServices = before.index.all(Service).flatMap((holder) => {
+  const ofServices = configuredServices(before.index).flatMap((holder) => {
     const [old, now] = [rawStorageOf(holder), rawStorageOf(after.index.find(Service, holder.id) ?? holder)];
     const added = now.filter((id) => !old.includes(id));
     return old

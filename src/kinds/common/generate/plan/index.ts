@@ -27,6 +27,8 @@ import { relocationsOf, relocationSteps, usesBinds } from './relocationSteps.ts'
 import { requirePossible } from './requirePossible.ts';
 import { addServiceSteps, joiningHostsOf } from './serviceSteps.ts';
 import { isInPacemaker, unitSteps } from './unitSteps.ts';
+import { configuredServices } from '../../model/services/configuredServices.ts';
+import { otherSoftwareOf } from '../../model/services/otherFailover.ts';
 
 /** The fields of a service or mount that only its resource in Pacemaker depends on, apart from the preparation of hosts. */
 const IN_CIB =
@@ -51,7 +53,7 @@ export function plan(context: ChangeContext): ChangePart {
     .filter(isNew)
     .flatMap((one) => formatSteps(one, context));
   const relocations = relocationsOf(context);
-  const services = after.index.all(Service);
+  const services = configuredServices(after.index);
   const places = dataPlaces(before);
   const joining = services.filter((service) => !isNew(service) && joiningHostsOf(service, context).length > 0);
   const steps = [
@@ -75,7 +77,7 @@ export function plan(context: ChangeContext): ChangePart {
     caveats: joining.map(({ name }) => `Only the data of ${name} fails over. Copy its configuration to its new hosts.`),
     handles: (change, field) =>
       field === undefined
-        ? handlesWhole(change) || filesystems.some(({ elementIds }) => elementIds.includes(change.id))
+        ? handlesWhole(change, context) || filesystems.some(({ elementIds }) => elementIds.includes(change.id))
         : handlesField(change, field, context) ||
           (STORAGE_FIELDS.test(field) &&
             moves.some(({ holders, fromId }) => fromId === change.id || holders.some(({ id }) => id === change.id))),
@@ -120,7 +122,8 @@ function isDropInOf({ id }: Service, file: ConfigFile | undefined): boolean {
   return file?.path.includes('.service.d/') === true && file.lines.some(({ elementIds }) => elementIds.includes(id));
 }
 
-function handlesWhole({ before, after }: ElementChange): boolean {
+function handlesWhole({ before, after }: ElementChange, context: ChangeContext): boolean {
+  if (otherSoftwareOf(after, context.after.index) ?? otherSoftwareOf(before, context.before.index)) return false;
   const types = after
     ? /^(?:service|mount|floating-address|server|address|network|disk)$/
     : /^(?:service|mount|floating-address)$/;
@@ -131,7 +134,7 @@ function handlesField({ id, before, after }: ElementChange, field: string, conte
   // An import assumes that a spare disk holds data. The user's statement that it is empty is checked on the host.
   if (after?.type === 'disk' && field === 'content') return context.before.index.referrers(id).length === 0;
   const isManaged = isInPacemaker(id, context.before) && isInPacemaker(id, context.after);
-  if (field.includes('/')) return false;
+  if (field.includes('/') || otherSoftwareOf(after, context.after.index)) return false;
   // An address that follows nothing any longer leaves the cluster, as a removed one does.
   if (isA(FloatingAddress, after))
     return isManaged || (after.followsId === undefined && isInPacemaker(id, context.before));

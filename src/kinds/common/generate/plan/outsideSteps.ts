@@ -10,10 +10,11 @@ import { isIscsiTarget, portalAddressesOf } from '../../model/services/iscsiTarg
 import { logicalVolumesOn } from '../../model/storage/logicalVolumes.ts';
 import { rawStorageOf } from '../../model/storage/rawVolumes.ts';
 import { volumeGroupOn } from '../../model/storage/volumeGroups.ts';
+import { configuredServices } from '../../model/services/configuredServices.ts';
 
 /** Initiators are not in the design. They keep trying a portal that has gone, until their timeout fails all I/O. */
 export function initiatorSteps({ before, after }: ChangeContext): readonly ChangeStep[] {
-  const targets = before.index.all(Service).filter((one) => isIscsiTarget(one, before.index.design.targetOs));
+  const targets = configuredServices(before.index).filter((one) => isIscsiTarget(one, before.index.design.targetOs));
   return targets.flatMap((old) => {
     const service = after.index.find(Service, old.id);
     const now = service ? portalAddressesOf(service, after.index) : [];

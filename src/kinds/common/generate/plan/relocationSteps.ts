@@ -15,6 +15,7 @@ import { isStateless } from '../../model/presets/workload.ts';
 import { volumeOf } from '../../model/storage/volumeOf.ts';
 import { copyAdvice, mounting, TEMPORARY } from './copySteps.ts';
 import { successorOf } from './findMoves.ts';
+import { configuredServices } from '../../model/services/configuredServices.ts';
 
 /** A service that stays, and whose data gets another path or another filesystem. */
 export interface Relocation {
@@ -28,7 +29,7 @@ export interface Relocation {
 
 export function relocationsOf(context: ChangeContext): readonly Relocation[] {
   const { before, after, blankIds } = context;
-  return after.index.all(Service).flatMap((service) => {
+  return configuredServices(after.index).flatMap((service) => {
     const old = before.index.find(Service, service.id);
     if (!old || isStateless(old) || isStateless(service)) return [];
     const hostIds = candidateServersOf(service).filter(

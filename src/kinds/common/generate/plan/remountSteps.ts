@@ -13,6 +13,7 @@ import { FloatingAddress } from '../../model/services/floatingAddresses.ts';
 import { servicesIn } from '../../model/services/servicesOn.ts';
 import { usesBinds } from './relocationSteps.ts';
 import { editCommand, fieldOf, fstabOf, isNfs, pointOf, serverAddressOf } from './fstabFields.ts';
+import { configuredServices } from '../../model/services/configuredServices.ts';
 
 /** Unmounts lines of /etc/fstab while their services are stopped, makes the edits, and mounts those that stay again. */
 export function remountSteps(
@@ -27,7 +28,7 @@ export function remountSteps(
   const mounts = ownerIds.flatMap((id) => before.index.find(Mount, id) ?? []);
   const users = [...ownerIds, ...mounts.flatMap((mount) => servicesIn(mount, before.index).map(({ id }) => id))];
   // An import may not know where a service has its data, so that could be on any mount.
-  const suspects = (mounts.length > 0 ? before.index.all(Service) : []).filter(
+  const suspects = (mounts.length > 0 ? configuredServices(before.index) : []).filter(
     (one) =>
       !usesBinds(one, context) &&
       candidateServersOf(one).includes(hostId) &&

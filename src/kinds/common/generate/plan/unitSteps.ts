@@ -9,6 +9,7 @@ import { Service } from '../../model/elements/service.ts';
 import { daemonUnit, serviceUnit } from '../../model/services/serviceUnits.ts';
 import { workloadOf } from '../../model/presets/workload.ts';
 import { dataPlaces } from '../runbook/serviceData/dataPlaces.ts';
+import { configuredServices } from '../../model/services/configuredServices.ts';
 
 /** True if Pacemaker starts and stops the element. */
 export function isInPacemaker(id: ElementId, { managed, managers }: ChangeSide): boolean {
@@ -30,7 +31,7 @@ function startsAtBoot(service: Service, side: ChangeSide): boolean {
 /** Stops the services outside Pacemaker on the hosts that no longer run them, and for as long as other steps need that. */
 export function unitSteps(context: ChangeContext): readonly ChangeStep[] {
   const { before, stoppedIds } = context;
-  return before.index.all(Service).flatMap((service) => {
+  return configuredServices(before.index).flatMap((service) => {
     const steps = startsAtBoot(service, before) ? removalSteps(service, context) : [];
     return stoppedIds.has(service.id) && !isInPacemaker(service.id, before)
       ? [...steps, ...pauseSteps(service, context)]
@@ -43,7 +44,7 @@ function removalSteps(service: Service, { before, after, manualIds }: ChangeCont
   const unit = serviceUnit(service, targetOs);
   const next = after.index.find(Service, service.id);
   if (next && manualIds.has(next.id)) return [];
-  const staying = after.index.all(Service).filter((one) => serviceUnit(one, targetOs) === unit);
+  const staying = configuredServices(after.index).filter((one) => serviceUnit(one, targetOs) === unit);
   const word = quoteShell(unit);
   return candidateServersOf(service).flatMap((hostId): ChangeStep[] => {
     const others = staying.filter((one) => candidateServersOf(one).includes(hostId));

@@ -2,14 +2,15 @@ import { deploy } from './index.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import type { RunbookStep, OpenPort, DeploymentPart } from '#bundle/runbook/deployment.ts';
-import { Service, Mount } from '#kinds/common/model/elements/index.ts';
+import { Mount } from '#kinds/common/model/elements/index.ts';
 import { putElements } from '#core/edits/edit.ts';
 import { indexDesign } from '#core/model/designIndex.ts';
+import { configuredServices } from '../../model/services/configuredServices.ts';
 
 /** The packages, ports and steps that a server would get as one more standby of some mounts and services. */
 export function deployStandby(hostId: ElementId, ids: ReadonlySet<ElementId>, context: ViewContext): DeploymentPart {
   const { index } = context;
-  const moved = [...index.all(Mount), ...index.all(Service)].filter(({ id }) => ids.has(id));
+  const moved = [...index.all(Mount), ...configuredServices(index)].filter(({ id }) => ids.has(id));
   const design = putElements(
     index.design,
     moved.map((one) => ({ ...one, standbyIds: [...one.standbyIds, hostId] })),

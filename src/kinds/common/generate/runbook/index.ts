@@ -2,7 +2,7 @@ import { linesOf } from '#bundle/files/configFragment.ts';
 import type { DeploymentPart, Drill, RunbookSection } from '#bundle/runbook/deployment.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { candidateServersOf } from '../../model/storage/dataMount.ts';
-import { FailureDomain, Network, Server, Service, Site } from '../../model/elements/index.ts';
+import { FailureDomain, Network, Server, Site } from '../../model/elements/index.ts';
 import { FloatingAddress } from '../../model/services/floatingAddresses.ts';
 import { serviceUnit } from '../../model/services/serviceUnits.ts';
 import { apparmorSteps } from './serviceData/apparmorSteps.ts';
@@ -40,6 +40,7 @@ import { workloadSteps } from './services/workloadSteps.ts';
 import { Subnet } from '#kinds/common/model/elements/index.ts';
 import { routeSteps } from './servers/routeSteps.ts';
 import { namedClientSections } from './servers/namedClientSections.ts';
+import { configuredServices } from '../../model/services/configuredServices.ts';
 
 /** A note on IPaddr2's link check, which the generated CIB does not enable but is the default since June 2025 (resource-agents, pull request 2056). */
 const LINK_WATCHED =
@@ -134,8 +135,7 @@ export function deploy(context: ViewContext): DeploymentPart {
 
 /** How to stop unmanaged services. This comes first, because they write to storage that later sections remove. */
 function teardownSection({ index, managed }: ViewContext): readonly RunbookSection[] {
-  const services = index
-    .all(Service)
+  const services = configuredServices(index)
     .filter(({ id }) => !managed.some(({ elementIds }) => elementIds.includes(id)))
     .flatMap((service) => candidateServersOf(service).map((serverId) => ({ service, serverId })));
   if (services.length === 0) return [];

@@ -25,6 +25,7 @@ import { staleLocksOf } from '../../model/services/staleLocks.ts';
 import { workloadOf } from '../../model/presets/workload.ts';
 import { TRY_AGAIN } from '../../simulation/lostStorage.ts';
 import { ipText } from './hostComparisons.ts';
+import { otherSoftwareOf } from '../../model/services/otherFailover.ts';
 
 /** The meta attributes, without the failure timeout that a bundle adds to resources on remote storage. */
 function metaTexts({ metaOptions }: { readonly metaOptions?: readonly Option[] | undefined }): readonly string[] {
@@ -186,8 +187,11 @@ export const workloadComparisons: readonly Comparison[] = [
   defineComparison({
     type: FloatingAddress,
     keys: ({ ip }) => [ipText(ip)],
-    isExpected: ({ clusterId, followsId }, _, files) =>
-      followsId !== undefined && files.includes(clusterId) && files.describes(MANAGERS, []),
+    isExpected: (address, { index }, files) =>
+      address.followsId !== undefined &&
+      !otherSoftwareOf(address, index) &&
+      files.includes(address.clusterId ?? '') &&
+      files.describes(MANAGERS, []),
     facts: [
       {
         in: MANAGERS,

@@ -2,6 +2,8 @@ import { field } from '#core/model/field.ts';
 import { EXTRA_OPTIONS_HELP, optionList } from '#core/model/optionList.ts';
 import { dependencyRef, ref } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
+import { OTHER_SOFTWARE, OTHER_SOFTWARE_IDS } from '../values/otherSoftware.ts';
+import { fieldValue } from '#core/model/fieldValue.ts';
 
 /** The path of a device, directory or file on a server. The schema accepts any text, and rules validate it. */
 export function hostPath(): z.ZodString {
@@ -43,3 +45,23 @@ export function dependencyLabelsField(): z.ZodOptional<z.ZodType<DependencyLabel
     help: 'Drawn on the line to a dependency, such as HTTPS 443.',
   });
 }
+
+/** The software that fails over a service or a virtual IP address in place of the cluster manager. */
+export const failoverByField = field(z.enum(OTHER_SOFTWARE_IDS).optional(), {
+  label: 'Failed over by',
+  help: 'Failover by other software is simulated and reported as assumed. The bundle does not configure it.',
+  options: Object.fromEntries(Object.entries(OTHER_SOFTWARE).map(([id, { name, label = name }]) => [id, label])),
+  unset: 'Cluster manager (default)',
+});
+
+export const takeoverSecondsField = field(z.int().min(0).max(86_400).optional(), {
+  label: 'Takeover time',
+  help: 'How long the other software takes to detect a failure and act on it. It is part of the recovery time.',
+  unit: 'seconds',
+  fact: true,
+  defaultOf: ({ element }) => {
+    const id = OTHER_SOFTWARE_IDS.find((one) => one === fieldValue(element, 'failoverBy'));
+    return id === undefined ? '' : String(OTHER_SOFTWARE[id].takeoverSeconds);
+  },
+  when: { field: 'failoverBy', is: OTHER_SOFTWARE_IDS },
+});

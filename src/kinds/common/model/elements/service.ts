@@ -10,7 +10,14 @@ import { pathFormat } from '../values/pathFormat.ts';
 import { agentFormat, unitFormat } from '../values/serviceFormats.ts';
 import { presetOf, SERVICE_ROLES, type Role } from '../presets/servicePresets.ts';
 import { workloadOf, type ServiceProgram, type Workload } from '../presets/workload.ts';
-import { dependencyLabelsField, dependencyRefs, hostPath, metaOptionsField } from './fieldSchemas.ts';
+import {
+  dependencyLabelsField,
+  dependencyRefs,
+  hostPath,
+  metaOptionsField,
+  failoverByField,
+  takeoverSecondsField,
+} from './fieldSchemas.ts';
 
 export const Service = defineElement(
   'service',
@@ -30,6 +37,8 @@ export const Service = defineElement(
       exceptIn: 'serverId',
       help: 'Servers that take over the service if its server fails.',
     }),
+    failoverBy: failoverByField,
+    takeoverSeconds: takeoverSecondsField,
     role: field(z.enum(SERVICE_ROLES), {
       label: 'Software',
       help: 'Provides the defaults for the unit, packages, directories and ports.',

@@ -14,7 +14,7 @@ export function subnetOf(element: Addressed, index: DesignIndex): Network | Subn
   const placeId = isA(Address, element)
     ? element.serverId
     : isA(FloatingAddress, element)
-      ? (serversOfAddress(element, index)[0] ?? containerMembers(index).get(element.clusterId)?.[0])
+      ? (serversOfAddress(element, index)[0] ?? containerMembers(index).get(element.clusterId ?? '')?.[0])
       : element.id;
   return routedSubnetAt(placeId, network.id, index) ?? network;
 }

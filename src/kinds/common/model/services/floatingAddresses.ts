@@ -5,8 +5,9 @@ import { ref } from '#core/model/reference.ts';
 import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { z } from '#core/schema.ts';
 import { addressFormat } from '../values/addressFormats.ts';
-import { metaOptionsField } from '../elements/fieldSchemas.ts';
+import { metaOptionsField, failoverByField, takeoverSecondsField } from '../elements/fieldSchemas.ts';
 import { groupOf, type ServiceGroup } from './serviceGroups.ts';
+import { OTHER_SOFTWARE_IDS } from '../values/otherSoftware.ts';
 
 export const FloatingAddress = defineElement(
   'floating-address',
@@ -17,15 +18,18 @@ export const FloatingAddress = defineElement(
     box: { form: 'chip' },
   },
   {
-    clusterId: field(ref('cluster', 'cascade'), { label: 'Cluster' }),
+    clusterId: field(ref('cluster', 'cascade').optional(), { label: 'Cluster' }),
     networkId: field(ref('network', 'cascade'), { label: 'Network' }),
     ip: field(z.string().max(60), { label: 'IP address', example: {}, format: addressFormat }),
     followsId: field(ref(['mount', 'service'], 'clear').optional(), { label: 'Colocated with' }),
+    failoverBy: failoverByField,
+    takeoverSeconds: takeoverSecondsField,
     monitor: field(z.enum(['ethmonitor', 'ping']).optional(), {
       label: 'Link monitor',
       help: 'Moves the address and its services away from a node that loses this network. If all nodes lose it, they stop.',
       options: { ethmonitor: 'Link status (ethmonitor)', ping: 'Reachable hosts (ping)' },
       unset: 'None',
+      when: { field: 'failoverBy', isNot: OTHER_SOFTWARE_IDS },
     }),
     pingHosts: field(z.array(z.string().max(60)).max(10).optional(), {
       label: 'Ping targets',

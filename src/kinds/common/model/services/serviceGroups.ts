@@ -23,6 +23,7 @@ import { presetOf } from '../presets/servicePresets.ts';
 import { uniqueNames } from '../values/uniqueNames.ts';
 import { movingGroupUnder, volumeGroupUse } from '../storage/volumeGroups.ts';
 import { isStateless, workloadOf } from '../presets/workload.ts';
+import { configuredServices, isConfigured } from './configuredServices.ts';
 
 /** Mounts and services that move together: one Pacemaker group. */
 export interface ServiceGroup extends Identified {
@@ -44,6 +45,8 @@ export interface ClusterMounts extends Identified {
 export interface Grouping {
   readonly groups: readonly ServiceGroup[];
   readonly clones: readonly ClusterMounts[];
+  /** One group for each service that other software fails over. The cluster manager does not get these. */
+  readonly unmanaged: readonly ServiceGroup[];
 }
 
 /** Arranges mounts and services into groups and clones. Cached per design index. */
@@ -62,8 +65,8 @@ export function possibleServersOf(service: Service, index: DesignIndex): readonl
 const groupsByMember = memoizePerIndex(
   (index): ReadonlyMap<ElementId, ServiceGroup> =>
     new Map(
-      groupServices(index)
-        .groups.toReversed()
+      [...groupServices(index).groups, ...groupServices(index).unmanaged]
+        .toReversed()
         .flatMap((group) => [...group.mounts, ...group.services].map(({ id }) => [id, group] as const)),
     ),
 );
@@ -107,7 +110,7 @@ function makeGrouping(index: DesignIndex): Grouping {
   }));
   const floating = floatingFamilies(index).map((mounts) => groupAround(mounts, unique(idPart(mounts[0].path)), index));
   const placed = new Set(floating.flatMap((group) => group.services.map((service) => service.id)));
-  const resting = index.all(Service).filter((service) => !placed.has(service.id) && isManaged(service, index));
+  const resting = configuredServices(index).filter((service) => !placed.has(service.id) && isManaged(service, index));
   const families = [...groupBy(resting, (service) => restingKey(service, index)).values()];
   const onData = groupBy(families, ([first]) => dataOf(first, index));
   const shared = families.map(([first, ...rest]) => {
@@ -121,7 +124,15 @@ function makeGrouping(index: DesignIndex): Grouping {
       services: inStartOrder([first, ...rest]),
     };
   });
-  return { groups: [...floating, ...shared], clones };
+  const unmanaged = index
+    .all(Service)
+    .filter((service) => !isConfigured(service))
+    .map((service) => {
+      const name = unique(serviceIdPart(service));
+      const id = identify(index, [service], 'group', `g_${name}`);
+      return { ...id, name, serverIds: candidateServersOf(service), mounts: [], services: [service] };
+    });
+  return { groups: [...floating, ...shared], clones, unmanaged };
 }
 
 function groupAround(mounts: readonly [Mount, ...Mount[]], name: string, index: DesignIndex): ServiceGroup {
@@ -133,7 +144,7 @@ function groupAround(mounts: readonly [Mount, ...Mount[]], name: string, index: 
       if (isAlike && movingGroupUnder(service, index) === storageId && !(data && isFloating(data))) placed.add(service);
     }
   }
-  const services = inStartOrder([...placed].sort(bySiblingOrder));
+  const services = inStartOrder([...placed].filter(isConfigured).sort(bySiblingOrder));
   return {
     ...identify(index, [...mounts, ...services], 'group', `g_${name}`),
     name,

@@ -5,6 +5,7 @@ import { formatName } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { FloatingAddress } from '../../model/services/floatingAddresses.ts';
 import { commonInterface, linksUnder, serversOfAddress } from '../../model/links/links.ts';
+import { otherSoftwareOf } from '../../model/services/otherFailover.ts';
 
 export const rule = defineRule({
   id: 'common/link-not-monitored',
@@ -15,7 +16,7 @@ export const rule = defineRule({
   appliesTo: [FloatingAddress],
   check(address, { index, managers }) {
     const serverIds = serversOfAddress(address, index);
-    if (address.monitor !== undefined || serverIds.length < 2) return [];
+    if (address.monitor !== undefined || serverIds.length < 2 || otherSoftwareOf(address, index)) return [];
     if (!serverIds.every((id) => managerOn(id, managers)?.decidesBy === 'votes')) return [];
     if (linksUnder(address, index).every((link) => link?.linkType === 'bond')) return [];
     // No link monitor is needed if this is Corosync's only network, because Corosync detects the loss.

@@ -6,6 +6,7 @@ import { candidateServersOf, dataMountOf, isFloating } from '../../model/storage
 import { Service } from '../../model/elements/index.ts';
 import { migratesLive, rawStorageOf } from '../../model/storage/rawVolumes.ts';
 import { serviceResourceId } from '../../model/services/serviceGroups.ts';
+import { isConfigured } from '../../model/services/configuredServices.ts';
 
 export const rule = defineRule({
   id: 'common/live-migration-impossible',
@@ -18,10 +19,12 @@ export const rule = defineRule({
   check(guest, context) {
     if (!migratesLive(guest) || !isFloating(guest)) return [];
     const ofStorage = storageObstacles(guest, context);
-    return (ofStorage.length > 0 ? ofStorage : clusterObstacles(guest, context)).map((obstacle) => ({
-      ...obstacle,
-      message: `${guest.name} is set to migrate live, but ${obstacle.message}.`,
-    }));
+    return (ofStorage.length > 0 || !isConfigured(guest) ? ofStorage : clusterObstacles(guest, context)).map(
+      (obstacle) => ({
+        ...obstacle,
+        message: `${guest.name} is set to migrate live, but ${obstacle.message}.`,
+      }),
+    );
   },
 });
 

@@ -11,6 +11,7 @@ import {
   Service,
   workloadOf,
   type Mount,
+  isConfigured,
 } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { managedIdOf } from '../../model/drbdDevice.ts';
@@ -86,7 +87,7 @@ function servicesOn(mount: Mount, paths: PathContext): readonly Program[] {
   const { index } = paths;
   return index
     .by(Service, 'serverId', mount.serverId)
-    .filter((service) => dataMountOf(service, mount.serverId, index) === mount)
+    .filter((service) => isConfigured(service) && dataMountOf(service, mount.serverId, index) === mount)
     .flatMap((service) => {
       const workload = workloadOf(service, index.design.targetOs);
       const scope = { serverIds: [mount.serverId], elementIds: [service.id] };

@@ -2,11 +2,12 @@ import type { PackageNeed, PackageSource, RunbookStep } from '#bundle/runbook/de
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { candidateServersOf } from '../../../model/storage/dataMount.ts';
 import { isClusterFilesystem } from '../../../model/elements/filesystem.ts';
-import { Filesystem, Mount, Server, Service } from '../../../model/elements/index.ts';
+import { Filesystem, Mount, Server } from '../../../model/elements/index.ts';
 import { storageUsersOf } from '../../../model/storage/rawVolumes.ts';
 import { TARGET_SYSTEMS } from '../../../model/system/targetSystems.ts';
 import { storageWithVolumeGroups, volumeGroupUse } from '../../../model/storage/volumeGroups.ts';
 import { workloadOf } from '../../../model/presets/workload.ts';
+import { configuredServices } from '../../../model/services/configuredServices.ts';
 
 /** The packages with mkfs and fsck. GFS2 and OCFS2 are available on few systems, under the same names. */
 const MAKERS: Readonly<Record<Filesystem['fsType'], string>> = {
@@ -29,7 +30,7 @@ export function packages(index: DesignIndex): readonly PackageNeed[] {
       ],
       elementIds: [filesystem.id],
     })),
-    ...index.all(Service).map((service) => ({
+    ...configuredServices(index).map((service) => ({
       hostIds: candidateServersOf(service),
       packages: workloadOf(service, index.design.targetOs).packages,
       ...(service.role === 'ldap' && ldapModule !== undefined && { source: moduleSource(ldapModule) }),
@@ -50,7 +51,7 @@ function moduleSource(name: string): PackageSource {
 /** Enables the DNF module of 389 Directory Server. It has no default stream, so its packages are hidden until it is enabled. */
 export function moduleSteps(index: DesignIndex): readonly RunbookStep[] {
   const { ldapModule } = TARGET_SYSTEMS[index.design.targetOs];
-  const services = index.all(Service).filter((service) => service.role === 'ldap');
+  const services = configuredServices(index).filter((service) => service.role === 'ldap');
   if (ldapModule === undefined || services.length === 0) return [];
   return [
     {

@@ -13,6 +13,7 @@ import { groupOf } from '../../../model/services/serviceGroups.ts';
 import { presetOf } from '../../../model/presets/servicePresets.ts';
 import { workloadOf } from '../../../model/presets/workload.ts';
 import { subnetsOfNetwork } from '#kinds/common/model/servers/subnets.ts';
+import { isConfigured } from '../../../model/services/configuredServices.ts';
 
 /** The valid ports of a service. */
 export function servicePorts(service: Service, targetOs: TargetOs): readonly PortRange[] {
@@ -53,14 +54,17 @@ export function ports(index: DesignIndex): readonly OpenPort[] {
 
 /**
  * The client networks in which a service has its own virtual IP address. An address that follows another service or a
- * shared mount does not count.
+ * shared mount does not count. Other software may provide the address, so the networks of the servers count then.
  */
 function clientSubnets(service: Service, index: DesignIndex): readonly string[] {
   const { access } = presetOf(service);
   const group = access === 'clients' || access === 'subnets' ? groupOf(service.id, index) : undefined;
   if (!group) return [];
-  const subnets = floatingAddressesOf(group, index)
-    .filter(({ followsId }) => access === 'subnets' || followsId === service.id || group.services.length === 1)
+  const floating = floatingAddressesOf(group, index).filter(
+    ({ followsId }) => access === 'subnets' || followsId === service.id || group.services.length === 1,
+  );
+  const links = (): readonly Address[] => group.serverIds.flatMap((id) => index.by(Address, 'serverId', id));
+  const subnets = (floating.length > 0 || isConfigured(service) ? floating : links())
     .flatMap(({ networkId }) => index.find(Network, networkId) ?? [])
     .filter(({ purpose }) => access === 'subnets' || purpose === 'client')
     .flatMap((network) => subnetsOfNetwork(network, index))

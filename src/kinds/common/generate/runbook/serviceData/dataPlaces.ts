@@ -3,10 +3,11 @@ import { managerOn } from '#core/resources/managerOn.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { isDataMoved } from '../../../model/services/dataBinds.ts';
 import { candidateServersOf, dataMountOf, isFloating } from '../../../model/storage/dataMount.ts';
-import { Service, type Mount } from '../../../model/elements/index.ts';
+import type { Service, Mount } from '../../../model/elements/index.ts';
 import { packagedDirectories } from '../../../model/services/serviceData.ts';
 import { serviceUnit } from '../../../model/services/serviceUnits.ts';
 import { isMountedAtBoot } from '../../config/fstabLines.ts';
+import { configuredServices } from '../../../model/services/configuredServices.ts';
 
 /** Where a service's data must be located on one of the servers that can run the service. */
 export interface DataPlace {
@@ -27,8 +28,8 @@ export interface DataPlace {
 /** The data locations of all services whose mount is provided by a host or cluster manager. */
 export function dataPlaces({ index, managed, managers, paths }: ViewContext): readonly DataPlace[] {
   const unitOf = (service: Service): string => serviceUnit(service, index.design.targetOs);
-  const ranks = new Map([...new Set(index.all(Service).map(unitOf))].sort().map((unit, rank) => [unit, rank]));
-  return index.all(Service).flatMap((service) =>
+  const ranks = new Map([...new Set(configuredServices(index).map(unitOf))].sort().map((unit, rank) => [unit, rank]));
+  return configuredServices(index).flatMap((service) =>
     candidateServersOf(service).flatMap((hostId): DataPlace[] => {
       const mount = dataMountOf(service, hostId, index);
       if (!mount || !isDataMoved(service, mount)) return [];

@@ -3,13 +3,13 @@ import { quoteShell } from '#formats/shell.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { mountLabels } from '../../../model/services/dataLabels.ts';
 import { candidateServersOf } from '../../../model/storage/dataMount.ts';
-import { Service } from '../../../model/elements/index.ts';
 import { presetOf } from '../../../model/presets/servicePresets.ts';
 import { TARGET_SYSTEMS } from '../../../model/system/targetSystems.ts';
 import { workloadOf } from '../../../model/presets/workload.ts';
 import { dataPlaces, type DataPlace } from './dataPlaces.ts';
 import { selinuxBooleanSteps } from '../servers/selinuxBoolean.ts';
 import { writeOnce } from './writeOnce.ts';
+import { configuredServices } from '../../../model/services/configuredServices.ts';
 
 type Part = Omit<RunbookStep, 'hostIds' | 'elementIds'>;
 
@@ -25,13 +25,11 @@ export function selinuxContentSteps(context: ViewContext): readonly RunbookStep[
         elementIds: [at.service.id, at.mount.id],
       })),
     ),
-    ...index
-      .all(Service)
-      .flatMap((service) =>
-        (presetOf(service).selinuxBooleans ?? [])
-          .flatMap(selinuxBooleanSteps)
-          .map((part) => ({ ...part, hostIds: candidateServersOf(service), elementIds: [service.id] })),
-      ),
+    ...configuredServices(index).flatMap((service) =>
+      (presetOf(service).selinuxBooleans ?? [])
+        .flatMap(selinuxBooleanSteps)
+        .map((part) => ({ ...part, hostIds: candidateServersOf(service), elementIds: [service.id] })),
+    ),
   ];
 }
 

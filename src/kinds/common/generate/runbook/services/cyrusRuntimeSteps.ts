@@ -1,9 +1,9 @@
 import type { RunbookStep } from '#bundle/runbook/deployment.ts';
 import type { PathContext } from '#core/storage/offer.ts';
 import { candidateServersOf } from '../../../model/storage/dataMount.ts';
-import { Service } from '../../../model/elements/index.ts';
 import { staleLocksOf } from '../../../model/services/staleLocks.ts';
 import { TARGET_SYSTEMS } from '../../../model/system/targetSystems.ts';
+import { configuredServices } from '../../../model/services/configuredServices.ts';
 
 const CONF = '/etc/imapd.conf';
 
@@ -11,8 +11,7 @@ const CONF = '/etc/imapd.conf';
 export function cyrusRuntimeSteps(paths: PathContext): readonly RunbookStep[] {
   const { index } = paths;
   if (!TARGET_SYSTEMS[index.design.targetOs].hasCyrusPidInData) return [];
-  return index
-    .all(Service)
+  return configuredServices(index)
     .filter((service) => service.role === 'imap' && staleLocksOf(service, paths))
     .map((service) => ({
       phase: 'files',

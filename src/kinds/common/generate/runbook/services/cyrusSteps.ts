@@ -1,8 +1,8 @@
 import type { RunbookStep } from '#bundle/runbook/deployment.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { candidateServersOf } from '../../../model/storage/dataMount.ts';
-import { Service } from '../../../model/elements/index.ts';
 import { systemFamily } from '../../../model/system/targetSystems.ts';
+import { configuredServices } from '../../../model/services/configuredServices.ts';
 
 const CONF = '/etc/cyrus.conf';
 
@@ -30,7 +30,7 @@ const RPM: PackageQueries = {
  * an administrator has edited, a missing package may be the real fault.
  */
 export function cyrusSteps(index: DesignIndex): readonly RunbookStep[] {
-  const services = index.all(Service).filter(({ role }) => role === 'imap');
+  const services = configuredServices(index).filter(({ role }) => role === 'imap');
   if (services.length === 0) return [];
   const scope = {
     hostIds: [...new Set(services.flatMap(candidateServersOf))],

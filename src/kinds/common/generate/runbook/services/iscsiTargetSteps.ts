@@ -3,14 +3,14 @@ import { singleLine } from '#bundle/runbook/singleLine.ts';
 import { quoteShell } from '#formats/shell.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { candidateServersOf } from '../../../model/storage/dataMount.ts';
-import { Service } from '../../../model/elements/index.ts';
 import { isIscsiTarget, logicalUnitsOf, portalAddressesOf } from '../../../model/services/iscsiTarget.ts';
 import { workloadOf } from '../../../model/presets/workload.ts';
+import { configuredServices } from '../../../model/services/configuredServices.ts';
 
 /** Checks in configfs that the host with the virtual IP address exports each volume, and that no other host has the target. */
 export function iscsiTargetSteps({ index, paths }: ViewContext): readonly RunbookStep[] {
   const { targetOs } = index.design;
-  return index.all(Service).flatMap((service): RunbookStep[] => {
+  return configuredServices(index).flatMap((service): RunbookStep[] => {
     const [ip] = isIscsiTarget(service, targetOs) ? portalAddressesOf(service, index) : [];
     const { iqn = '', implementation } = workloadOf(service, targetOs).parameters;
     if (ip === undefined || implementation !== 'lio-t') return [];

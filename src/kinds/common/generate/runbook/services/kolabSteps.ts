@@ -10,6 +10,7 @@ import { presetOf, type Role } from '../../../model/presets/servicePresets.ts';
 import { staysWith } from '../../../model/services/staysWith.ts';
 import { workloadOf } from '../../../model/presets/workload.ts';
 import { addressesFor } from '../../connections.ts';
+import { configuredServices } from '../../../model/services/configuredServices.ts';
 
 export const KOLAB_CONF = '/etc/kolab/kolab.conf';
 
@@ -38,7 +39,7 @@ export function mayBeKolab(index: DesignIndex): boolean {
 }
 
 function installedSteps(index: DesignIndex): readonly RunbookStep[] {
-  return index.all(Service).flatMap((service): RunbookStep[] => {
+  return configuredServices(index).flatMap((service): RunbookStep[] => {
     const { daemon, agent, packages } = workloadOf(service, index.design.targetOs);
     if (!presetOf(service).isKolabDaemon || agent !== undefined || packages.length > 0) return [];
     const rename = 'If its unit has another name, such as kolab-server for kolabd, enter that in the design';

@@ -3,16 +3,17 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { quoteShell } from '#formats/shell.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { candidateServersOf } from '../../../model/storage/dataMount.ts';
-import { Service } from '../../../model/elements/index.ts';
+import type { Service } from '../../../model/elements/index.ts';
 import { ldapInstanceOf } from '../../../model/presets/ldapInstance.ts';
 import { listDataCommand } from '../../../model/services/serviceData.ts';
 import { serviceUnit } from '../../../model/services/serviceUnits.ts';
 import { dataPlaces } from '../serviceData/dataPlaces.ts';
+import { configuredServices } from '../../../model/services/configuredServices.ts';
 
 const PASSWORD = 'ldap_directory_manager';
 
 function directories(index: DesignIndex): readonly Service[] {
-  return index.all(Service).filter(({ role }) => role === 'ldap');
+  return configuredServices(index).filter(({ role }) => role === 'ldap');
 }
 
 /** The Directory Manager password of the instances that the runbook creates. */

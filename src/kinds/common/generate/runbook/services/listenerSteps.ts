@@ -9,6 +9,7 @@ import { presetOf } from '../../../model/presets/servicePresets.ts';
 import { workloadOf } from '../../../model/presets/workload.ts';
 import { serviceEndpoints, type ServiceEndpoint } from '../../../simulation/serviceEndpoints.ts';
 import { servicePorts } from '../servers/ports.ts';
+import { isConfigured } from '../../../model/services/configuredServices.ts';
 
 type Scope = Pick<RunbookStep, 'hostIds' | 'elementIds'>;
 
@@ -16,7 +17,7 @@ type Scope = Pick<RunbookStep, 'hostIds' | 'elementIds'>;
 export function listenerSteps(context: ViewContext): readonly RunbookStep[] {
   const { targetOs } = context.index.design;
   return serviceEndpoints(context)
-    .filter(({ address }) => isIpAddress(address.ip))
+    .filter(({ service, address }) => isConfigured(service) && isIpAddress(address.ip))
     .flatMap(({ service, address }) => {
       const hostIds = candidateServersOf(service);
       const elementIds = [service.id, address.id];

@@ -5,12 +5,13 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { candidateServersOf } from '../../../model/storage/dataMount.ts';
-import { Service } from '../../../model/elements/index.ts';
+import type { Service } from '../../../model/elements/index.ts';
 import { daemonUnit, serviceUnit } from '../../../model/services/serviceUnits.ts';
 import { workloadOf } from '../../../model/presets/workload.ts';
 import { disableStep, verifyDisabledStep, type ClusterUnit } from './bootSteps.ts';
 import { dataPlaces } from '../serviceData/dataPlaces.ts';
 import { isEnabledCheck } from '../servers/isEnabledCheck.ts';
+import { configuredServices } from '../../../model/services/configuredServices.ts';
 
 /** A systemd unit and the hosts that use it. */
 interface UnitUse {
@@ -31,7 +32,7 @@ export function serviceSteps(context: ViewContext): readonly RunbookStep[] {
   const { index, managed, managers } = context;
   const switchedOver = dataPlaces(context).flatMap(({ service, mountedBy }) => (mountedBy === 'hand' ? [service] : []));
   const { targetOs } = index.design;
-  const services = index.all(Service).filter((service) => workloadOf(service, targetOs).unit !== undefined);
+  const services = configuredServices(index).filter((service) => workloadOf(service, targetOs).unit !== undefined);
   const isManaged = (service: Service): boolean =>
     switchedOver.includes(service) || managed.some(({ elementIds }) => elementIds.includes(service.id));
   const uses = (chosen: readonly Service[]): readonly UnitUse[] =>

@@ -4,12 +4,13 @@ import type { ElementId } from '#core/model/element.ts';
 import { quoteShell } from '#formats/shell.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { candidateServersOf, isBelow, mountContaining } from '../../../model/storage/dataMount.ts';
-import { Service } from '../../../model/elements/index.ts';
+import type { Service } from '../../../model/elements/index.ts';
 import { presetOf } from '../../../model/presets/servicePresets.ts';
 import { servicesIn } from '../../../model/services/servicesOn.ts';
 import { resourceAgentOf, workloadOf, type Workload } from '../../../model/presets/workload.ts';
 import { dataPlaces, type DataPlace } from '../serviceData/dataPlaces.ts';
 import { writeOnce } from '../serviceData/writeOnce.ts';
+import { configuredServices } from '../../../model/services/configuredServices.ts';
 
 type Part = Omit<RunbookStep, 'hostIds' | 'elementIds'>;
 
@@ -17,7 +18,7 @@ type Part = Omit<RunbookStep, 'hostIds' | 'elementIds'>;
 export function workloadSteps(context: ViewContext): readonly RunbookStep[] {
   const { index } = context;
   const places = dataPlaces(context);
-  return index.all(Service).flatMap((service) => {
+  return configuredServices(index).flatMap((service) => {
     const workload = workloadOf(service, index.design.targetOs);
     return candidateServersOf(service).flatMap((hostId) => {
       const place = places.find((at) => at.service.id === service.id && at.hostId === hostId);

@@ -5,10 +5,11 @@ import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { quoteShell } from '#formats/shell.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { candidateServersOf } from '../../../model/storage/dataMount.ts';
-import { Address, Server, Service } from '../../../model/elements/index.ts';
+import { Address, Server, type Service } from '../../../model/elements/index.ts';
 import { rawDeviceOf } from '../../../model/storage/logicalVolumes.ts';
 import { migratesLive } from '../../../model/storage/rawVolumes.ts';
 import { workloadOf } from '../../../model/presets/workload.ts';
+import { configuredServices } from '../../../model/services/configuredServices.ts';
 
 /** The default of migration_port_min and migration_port_max in libvirt's qemu.conf. */
 const MIGRATION_PORTS = '49152-49215';
@@ -16,7 +17,7 @@ const MIGRATION_PORTS = '49152-49215';
 /** Checks what the administrator prepares for raw volumes and live migration. */
 export function rawVolumeSteps(context: ViewContext): readonly RunbookStep[] {
   const { index } = context;
-  return [...index.all(Service).flatMap((service) => domainSteps(service, context)), ...loginSteps(index)];
+  return [...configuredServices(index).flatMap((service) => domainSteps(service, context)), ...loginSteps(index)];
 }
 
 /** Checks the guest's domain XML. If it named another device, the guest would start on storage that the cluster does not manage. */
@@ -75,7 +76,7 @@ interface MigrationPeers {
 }
 
 function migrationPeers(index: DesignIndex): readonly MigrationPeers[] {
-  const guests = index.all(Service).filter(migratesLive);
+  const guests = configuredServices(index).filter(migratesLive);
   return [...new Set(guests.flatMap(candidateServersOf))].flatMap((hostId) => {
     const own = guests.filter((guest) => candidateServersOf(guest).includes(hostId));
     const [host, ...peers] = [...new Set([hostId, ...own.flatMap(candidateServersOf)])].flatMap(

@@ -2,8 +2,9 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isPlainPath } from '#core/model/isPlainPath.ts';
 import type { PathContext } from '#core/storage/offer.ts';
 import { candidateServersOf, dataMountOf } from '../../../model/storage/dataMount.ts';
-import { Service, type Mount } from '../../../model/elements/index.ts';
+import { type Mount } from '../../../model/elements/index.ts';
 import { workloadOf } from '../../../model/presets/workload.ts';
+import { configuredServices } from '../../../model/services/configuredServices.ts';
 
 /** Where the runbook can write a test file on a mount, and as which user. */
 export interface TestPlace {
@@ -21,8 +22,7 @@ export function testPlaceOf(mount: Mount, paths: PathContext): TestPlace {
 
 /** The data directory of a service on the mount, to which its user can write although root cannot. */
 function servicePlace(mount: Mount, index: DesignIndex): TestPlace | undefined {
-  return index
-    .all(Service)
+  return configuredServices(index)
     .filter(
       (one) => candidateServersOf(one).includes(mount.serverId) && dataMountOf(one, mount.serverId, index) === mount,
     )

@@ -1,0 +1,11 @@
+import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
+import { Service } from '../elements/index.ts';
+
+/** The services that the bundle installs and starts: all but those that other software fails over. */
+export const configuredServices = memoizePerIndex((index): readonly Service[] =>
+  index.all(Service).filter(isConfigured),
+);
+
+export function isConfigured({ failoverBy }: Service): boolean {
+  return failoverBy === undefined;
+}

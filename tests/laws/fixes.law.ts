@@ -38,6 +38,8 @@ const HAS_A_PRICE = new Set([
   'common/cluster-filesystem-moves',
   'drbd/mount-on-secondary',
   'drbd/no-primary',
+  // The address of a service that runs on all its servers depends on the link of one of them, until a link monitor is set.
+  'cluster/service-without-floating-address',
   // The new filesystem or protocol has requirements of its own, which the target OS, the distance or the NFS server may not meet.
   'drbd/dual-primary-with-local-filesystem',
   'drbd/protocol-a-loses-writes',

@@ -8,7 +8,6 @@ import { describeCaveat } from '#core/simulation/caveat.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { findCaveats } from '#engine/findCaveats.ts';
 import { uncertainElements } from '#engine/findUncertain.ts';
-import { useDefects } from '../../state/findings/checkedAnalysis.ts';
 import { isFailed, toggleFailure } from '../../state/scenario.ts';
 import { setScenario, useEditor } from '../../state/store.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
@@ -24,8 +23,7 @@ import { TakeoverControls } from './TakeoverControls.tsx';
 
 /** Simulates failures and network partitions one after the other, and lists their effects with the reasons. */
 export function FailurePanel() {
-  const shown = useAnalysis();
-  const analysis = shown.replay(shown.events, useDefects());
+  const analysis = useAnalysis(true);
   const { index, simulation, events, groups } = analysis;
   const assumed = useMemo(() => uncertainElements(analysis).map((id) => index.get(id)), [analysis, index]);
   const selection = useEditor((state) => state.selection);

@@ -59,7 +59,7 @@ export function hostOfAddress(
   if (!otherSoftwareOf(address, index)) return startedOn(address.id, context)?.[0];
   const followed = index.find(Service, address.followsId) ?? index.find(Mount, address.followsId);
   const hostIds = followed ? activeHosts(followed, context) : [];
-  return hostIds.find((id) => whyClosed(address.networkId, id, context) === undefined) ?? hostIds[0];
+  return hostIds.find((id) => whyClosed(address, id, context) === undefined) ?? hostIds[0];
 }
 
 /** The addresses in client networks. If there are none, a sole address counts as client-facing, but several addresses do not. */

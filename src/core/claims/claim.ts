@@ -51,9 +51,8 @@ export interface Claim {
   readonly scopes: readonly string[];
 }
 
-/** The scope of a value that is unique in the whole design. */
-export const DESIGN_SCOPE = '';
-const WHOLE_DESIGN = [DESIGN_SCOPE];
+/** The scopes of a value that is unique in the whole design. */
+const WHOLE_DESIGN = [''];
 
 /** Returns its argument. It exists so that TypeScript infers the element type. */
 export function defineClaim<T extends ElementBase>(

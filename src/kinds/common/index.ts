@@ -241,7 +241,7 @@ export * from './model/services/dependencies.ts';
 export { drawArrow } from './edits/arrows.ts';
 export { spreadOutages } from './simulation/spreadOutages.ts';
 export { connectNewServers } from './edits/servers/connectNewServers.ts';
-export { serversOfAddress, isBonded, physicalLinkOf } from './model/links/links.ts';
+export { serversOfAddress, isBonded, physicalLinkOf, sharedPortOf } from './model/links/links.ts';
 export { hasRedundantSwitches, switchesOf } from './model/links/switchesOf.ts';
 export * from './model/namespaces.ts';
 export { VIRTUAL_ADDRESS } from './model/claims.ts';

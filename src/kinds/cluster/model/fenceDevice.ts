@@ -202,7 +202,7 @@ export const FenceDevice = defineElement(
     }),
     domainIds: field(z.array(ref('failure-domain', 'drop')).optional(), {
       label: 'Depends on',
-      help: 'The power feed or hypervisor that the device needs in order to operate.',
+      help: 'The power feed or hypervisor that the device needs in order to operate. For a PDU, also the feed that it switches.',
     }),
   },
 );

@@ -23,3 +23,11 @@ export function fencesStorage(device: FenceDevice): boolean {
 export function isInsideTarget({ agent, method }: FenceDevice): boolean {
   return agent === 'fence_ipmilan' || (agent === 'other' && method === 'bmc');
 }
+
+const PDU_AGENTS =
+  /^fence_(?:apc|apc_snmp|cyberpower_ssh|eaton_snmp|eaton_ssh|emerson|eps|ipdu|netio|raritan|tripplite_snmp|wti)$/;
+
+/** True if the device switches the outlets of a power distribution unit. */
+export function isPdu(device: FenceDevice): boolean {
+  return PDU_AGENTS.test(fenceAgentName(device));
+}

@@ -6,6 +6,7 @@ import type { ViewContext } from '#kinds/contract/kind.ts';
 import type { KindResilience } from '#kinds/contract/kindResilience.ts';
 import { Address, isSeparated, Server, wiringOf } from '#kinds/common/index.ts';
 import { Cluster, FenceDevice, Member, QuorumDevice } from '../model/elements.ts';
+import { isPdu } from '../model/fenceMethod.ts';
 import { clusterState } from '../simulation/facts.ts';
 import { o2cbPhases } from './o2cbPhases.ts';
 import { phasesUntilFenced } from './peerLossPhases.ts';
@@ -16,9 +17,7 @@ export const resilience: KindResilience = {
   remedies,
   // A PDU switches one feed, so it cannot fence a server that has a second.
   singleFeedIds: (index) =>
-    index
-      .all(FenceDevice)
-      .flatMap(({ id, agent, targetIds }) => (agent === 'fence_apc_snmp' ? [id, ...targetIds] : [])),
+    index.all(FenceDevice).flatMap((device) => (isPdu(device) ? [device.id, ...device.targetIds] : [])),
   // SBD and storage fencing have no hardware of their own.
   componentClass: (element) => (isA(FenceDevice, element) && element.ip !== '' ? 'fenceDevice' : undefined),
   isDegraded: ({ serverIds: [serverId = ''] }, { index, simulation }) =>

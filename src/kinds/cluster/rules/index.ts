@@ -29,6 +29,7 @@ import { rule as fenceParameterInvalid } from './fence-parameter-invalid/rule.ts
 import { rule as fenceRace } from './fence-race/rule.ts';
 import { rule as fenceScsiOnMultipath } from './fence-scsi-on-multipath/rule.ts';
 import { rule as fencingFailed } from './fencing-failed/rule.ts';
+import { rule as fencingLeavesPowerOn } from './fencing-leaves-power-on/rule.ts';
 import { rule as fencingNeedsTargetSystem } from './fencing-needs-target-system/rule.ts';
 import { rule as fencingOff } from './fencing-off/rule.ts';
 import { rule as fencingTimeoutTooShort } from './fencing-timeout-too-short/rule.ts';
@@ -141,6 +142,7 @@ export const rules: readonly Rule[] = [
   fenceRace,
   fenceScsiOnMultipath,
   fencingFailed,
+  fencingLeavesPowerOn,
   fencingNeedsTargetSystem,
   fencingOff,
   fencingTimeoutTooShort,

@@ -18,11 +18,12 @@ import {
   wiringOf,
 } from '#kinds/common/index.ts';
 import type { Cluster, FenceDevice } from '../model/elements.ts';
+import { isWatchdogOnly, whyFalselyFenced } from '../model/falseFencing.ts';
 import { fenceAddress } from '../model/fenceAddress.ts';
 import { fenceAlternatives } from '../model/fenceAlternatives.ts';
 import { fencesStorage, isInsideTarget, reservedDisks } from '../model/fenceMethod.ts';
 import { AGENTS_NEEDING_LIVE_TARGET } from '../model/needsTarget.ts';
-import { isDiskless, isSpecified, shortFencingTimeout } from '../model/sbdTimings.ts';
+import { shortFencingTimeout } from '../model/sbdTimings.ts';
 import { isA } from '#core/model/element.ts';
 
 /** How a lost server can be fenced, or why it cannot. */
@@ -59,7 +60,10 @@ export function findFence(
       troubles: devices.flatMap((device) => problemOf(device, target, runner, state) ?? []),
     }));
     const able = tries.find(({ troubles }) => troubles.length === 0);
-    if (able) return { ok: true, devices, runner: able.runner };
+    if (able) {
+      const why = whyFalselyFenced(cluster, devices, target, { index, failed: state.simulation.failed });
+      return why === undefined ? { ok: true, devices, runner: able.runner } : { ok: false, why };
+    }
     const troubles = tries[0]?.troubles ?? [];
     reasons.push(
       ...(troubles.length > 0 ? troubles : devices.map((device) => `No node is available to run ${device.name}.`)),
@@ -94,8 +98,7 @@ function problemOf(device: FenceDevice, target: ElementId, runner: ElementId, st
   if (lost.length > 0 && lost.length * 2 >= disks.length)
     return `${device.name} has lost access to ${formatAllNames(index, lost)}.`;
   const short = shortFencingTimeout(device, index);
-  // A device whose disks are unknown after an import is not diskless.
-  if (short && !(isDiskless(device) && isSpecified(device, index, 'diskIds')))
+  if (short && !isWatchdogOnly(device, index))
     return `${device.name} times out: msgwait is ${short.wait} seconds, but ${short.option} is ${short.seconds} seconds.`;
   const unseen = reservedDisks(device).filter((id) => isLost(id, runner, state));
   if (unseen.length > 0) return `${device.name} has lost access to ${formatAllNames(index, unseen)}.`;

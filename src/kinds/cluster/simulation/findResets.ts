@@ -3,8 +3,10 @@ import { placementOf } from '#core/model/simulationState.ts';
 import { formatAllNames } from '#core/rules/formatNames.ts';
 import type { EventDescription, SimulationContext } from '#core/simulation/behavior.ts';
 import { Cluster } from '../model/elements.ts';
+import { isWatchdogOnly } from '../model/falseFencing.ts';
 import { fenceDevicesFor } from '../model/fenceAlternatives.ts';
 import { quorumDeviceOf } from '../model/quorumDeviceOf.ts';
+import { quorumOptions } from '../model/quorumOptions.ts';
 import { isDiskless, isSpecified, quorumDeviceSyncTimeout, sbdTimings } from '../model/sbdTimings.ts';
 import { clusterState } from './facts.ts';
 import { sbdDisks } from './findFence.ts';
@@ -31,7 +33,8 @@ export function findResets(status: Status, context: SimulationContext): readonly
     const why =
       whyByResource(serverId, context) ??
       whyBySbd(serverId, status, context) ??
-      whyByQuorumDevice(serverId, status, context);
+      whyByQuorumDevice(serverId, status, context) ??
+      whyByTwoNode(serverId, status, context);
     if (why === undefined) return [];
     const text = `${context.index.get(serverId)?.name ?? serverId} self-fences.`;
     return [{ serverId, logEntry: { elementIds: [serverId], text, why, mood: 'bad' } }];
@@ -66,6 +69,23 @@ function whyByQuorumDevice(
   const sync = quorumDeviceSyncTimeout(index.find(Cluster, clusterId));
   return sync > watchdog
     ? `Its watchdog expires after ${watchdog} seconds, while Corosync waits up to ${sync} seconds for ${quorumDevice.name} (sync_timeout).`
+    : undefined;
+}
+
+/** Why diskless SBD resets a node that has lost its only peer: under two_node, SBD requires both nodes (ClusterLabs/sbd, sbd-cluster.c). */
+function whyByTwoNode(
+  serverId: ElementId,
+  { clusterId, backed }: Status,
+  { index, simulation }: SimulationContext,
+): string | undefined {
+  const cluster = index.find(Cluster, clusterId);
+  if (backed.includes(serverId) || cluster?.fencing !== 'on' || !quorumOptions(cluster, index).twoNode)
+    return undefined;
+  const hadPeer = clusterState(simulation, clusterId)?.partitions.some(
+    (one) => one.length > 1 && one.includes(serverId),
+  );
+  return hadPeer && fenceDevicesFor(clusterId, serverId, index).some((device) => isWatchdogOnly(device, index))
+    ? 'In a two-node cluster, SBD without a disk feeds the watchdog only while both nodes are present.'
     : undefined;
 }
 

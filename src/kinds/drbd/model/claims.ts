@@ -1,4 +1,4 @@
-import { defineClaim, DESIGN_SCOPE, type ClaimType } from '#core/claims/claim.ts';
+import { defineClaim, type ClaimType } from '#core/claims/claim.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import { DEVICES, PORTS, possibleServersOf, presetOf, Service, VOLUME_GROUPS } from '#kinds/common/index.ts';
@@ -57,7 +57,7 @@ export const VOLUME_GROUP = defineClaim({
   type: Volume,
   namespace: VOLUME_GROUPS,
   field: 'volumeGroup',
-  scopesOf: ({ resourceId }, index) => [DESIGN_SCOPE, ...serversOf(resourceId, index)],
+  scopesOf: ({ id, resourceId }, index) => [id, ...serversOf(resourceId, index)],
   isAllocatedGlobally: true,
 });
 

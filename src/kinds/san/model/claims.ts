@@ -1,4 +1,4 @@
-import { defineClaim, DESIGN_SCOPE, type Claim, type ClaimType } from '#core/claims/claim.ts';
+import { defineClaim, type Claim, type ClaimType } from '#core/claims/claim.ts';
 import { memoizeText } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
@@ -68,13 +68,20 @@ export const LUN_WWID = defineClaim({
   field: 'wwid',
 });
 
-export const LUN_ALIAS = defineClaim({ type: Lun, namespace: { label: 'alias' }, field: 'alias' });
+/** The alias also names the LUN on its array, such as the backstore of a Linux target. */
+export const LUN_ALIAS = defineClaim({
+  type: Lun,
+  namespace: { label: 'alias' },
+  field: 'alias',
+  scopesOf: (lun, index) => [lun.arrayId, ...mappedServers(lun, index)],
+  isAllocatedGlobally: true,
+});
 
 export const LUN_VOLUME_GROUP = defineClaim({
   type: Lun,
   namespace: VOLUME_GROUPS,
   field: 'volumeGroup',
-  scopesOf: (lun, index) => [DESIGN_SCOPE, ...mappedServers(lun, index)],
+  scopesOf: (lun, index) => [lun.id, ...mappedServers(lun, index)],
   isAllocatedGlobally: true,
 });
 

@@ -1,7 +1,7 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
-import { Network, placeOf, nonRedundantDomains, type Server } from '#kinds/common/index.ts';
+import { Network, placeOf, nonRedundantDomains, sharedPortOf, type Server } from '#kinds/common/index.ts';
 import { SanController, SanPath, SanSwitch, type SanArray } from '../model/elements.ts';
 import { portsOf } from '../model/sanPaths.ts';
 
@@ -28,6 +28,9 @@ interface Ends {
 export function sharedParts(paths: readonly SanPath[], ends: Ends, index: DesignIndex): readonly ElementBase[] {
   const parts = inAll(paths.map((path) => partsOf(path, ends, index)));
   if (parts.length > 0) return parts;
+  const networkIds = paths.map(({ switchId }) => index.find(SanSwitch, switchId)?.networkId ?? '');
+  const port = sharedPortOf(ends.server.id, networkIds, index);
+  if (port) return [{ ...port, name: `one network port of ${ends.server.name}` }];
   const own = new Set([ends.array, ends.server].flatMap((end) => failureCausesOf(end, index)));
   return inAll(paths.map((path) => domainsOf(path, index))).filter((domain) => !own.has(domain));
 }

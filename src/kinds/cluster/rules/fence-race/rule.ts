@@ -1,5 +1,6 @@
 import { patchElement } from '#core/edits/edit.ts';
 import { Cluster } from '../../model/elements.ts';
+import { isWatchdogOnly } from '../../model/falseFencing.ts';
 import { fenceAlternatives } from '../../model/fenceAlternatives.ts';
 import { quorumOptions } from '../../model/quorumOptions.ts';
 import { nodePriority } from '../../simulation/nodePriority.ts';
@@ -29,6 +30,8 @@ export const rule = definePacemakerRule({
     const delays = devices.map((list) => list.reduce((sum, { delay }) => sum + delay, 0));
     const [own = []] = devices;
     if (devices.some((list) => list.length === 0) || delays[0] !== delays[1]) return [];
+    // A watchdog does not race, and has no use for a delay.
+    if (devices.flat().every((device) => isWatchdogOnly(device, index))) return [];
     if (devices.flat().some(({ randomDelay = 0 }) => randomDelay > 0)) return [];
     const target = own.every(({ targetIds }) => targetIds.length === 1) ? own[0] : undefined;
     const hasLevels = members.some(({ serverId }) => fenceAlternatives(cluster.id, serverId, index).length > 1);

@@ -9,6 +9,13 @@ const switched = extend('drbd-single-primary', (build) => {
 
 ruleCases(rule, {
   bad: {
+    'one port for both': {
+      design: change('drbd-single-primary', {
+        'address-alice-ring': { sharesLinkWithId: 'address-alice-replication' },
+      }),
+      reports: ['cluster-kolab'],
+      message: /use one port of alice/,
+    },
     'one switch for both': {
       design: change(switched, {
         'network-ring': { domainIds: ['switch-a'] },
@@ -20,6 +27,10 @@ ruleCases(rule, {
     },
   },
   good: {
+    'one bond for both': change('drbd-single-primary', {
+      'address-alice-ring': { sharesLinkWithId: 'address-alice-replication' },
+      'address-alice-replication': { linkType: 'bond' },
+    }),
     'not told': template('drbd-single-primary'),
     'two switches': change(switched, {
       'network-ring': { domainIds: ['switch-a'] },

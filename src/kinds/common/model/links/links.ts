@@ -36,6 +36,19 @@ export function isBonded(address: Address, index: DesignIndex): boolean {
   return physicalLinkOf(address, index).linkType === 'bond';
 }
 
+/** The one port, not a bond, that carries all links of a server to two or more networks. */
+export function sharedPortOf(
+  serverId: ElementId,
+  networkIds: readonly ElementId[],
+  index: DesignIndex,
+): Address | undefined {
+  const links = index.by(Address, 'serverId', serverId).filter(({ networkId }) => networkIds.includes(networkId));
+  const count = new Set(networkIds).size;
+  if (count < 2 || new Set(links.map(({ networkId }) => networkId)).size < count) return undefined;
+  const [port, other] = new Set(links.map((link) => physicalLinkOf(link, index)));
+  return other || port?.linkType === 'bond' ? undefined : port;
+}
+
 /** The servers that can host the virtual IP address. */
 export function serversOfAddress({ followsId }: FloatingAddress, index: DesignIndex): readonly ElementId[] {
   return (followsId === undefined ? undefined : groupOf(followsId, index))?.serverIds ?? [];

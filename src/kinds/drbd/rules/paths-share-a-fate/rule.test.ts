@@ -15,6 +15,11 @@ const on = (...domainIds: string[]) => ({ domainIds });
 
 ruleCases(rule, {
   bad: {
+    'both on one port': {
+      design: withSwitches({ 'address-alice-ring': { sharesLinkWithId: 'address-alice-replication' } }),
+      reports: ['drbd-kolab'],
+      message: /use one port of alice/,
+    },
     'both on one switch': {
       design: withSwitches({ 'network-replication': on('switch-1'), 'network-ring': on('switch-1') }),
       reports: ['drbd-kolab'],
@@ -23,6 +28,10 @@ ruleCases(rule, {
     },
   },
   good: {
+    'both on one bond': withSwitches({
+      'address-alice-ring': { sharesLinkWithId: 'address-alice-replication' },
+      'address-alice-replication': { linkType: 'bond' },
+    }),
     'one switch each': withSwitches({ 'network-replication': on('switch-1'), 'network-ring': on('switch-2') }),
     'one of them has a second switch': withSwitches({
       'network-replication': on('switch-1', 'switch-2'),

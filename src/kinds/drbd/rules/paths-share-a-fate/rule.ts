@@ -1,6 +1,7 @@
-import { byName, formatNames } from '#core/rules/formatNames.ts';
+import { byName, formatName, formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { sharedFailures } from '#kinds/common/index.ts';
+import { sharedFailures, sharedPortOf } from '#kinds/common/index.ts';
+import { diskfulReplicas } from '../../model/diskfulReplicas.ts';
 import { Resource } from '../../model/elements.ts';
 import { replicationNetworks } from '../../model/replicationNetworks.ts';
 
@@ -24,9 +25,21 @@ export const rule = defineRule({
   check(resource, { index }) {
     const networks = replicationNetworks(resource, index);
     const shared = sharedFailures(networks, index).filter(({ elements }) => elements.length === networks.length);
-    return byName(shared.map(({ domain }) => domain)).map((domain) => ({
-      message: `All replication links of ${resource.name} (${formatNames(networks)}) depend on ${domain.name}. If it fails, replication stops.`,
-      related: [domain.id, ...networks.map(({ id }) => id)],
-    }));
+    const networkIds = networks.map(({ id }) => id);
+    const subject = `All replication links of ${resource.name} (${formatNames(networks)})`;
+    const ports = diskfulReplicas(resource.id, index).flatMap(
+      ({ serverId }) => sharedPortOf(serverId, networkIds, index) ?? [],
+    );
+    return [
+      ...byName(shared.map(({ domain }) => domain)).map((domain) => ({
+        message: `${subject} depend on ${domain.name}. If it fails, replication stops.`,
+        related: [domain.id, ...networkIds],
+      })),
+      ...byName(ports).map(({ id, serverId }) => ({
+        message: `${subject} use one port of ${formatName(index, serverId)}. If the port or its cable fails, replication stops.`,
+        related: [id, ...networkIds],
+        cause: `replication ports of ${resource.id}`,
+      })),
+    ];
   },
 });

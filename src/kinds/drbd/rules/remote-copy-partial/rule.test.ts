@@ -1,10 +1,25 @@
-import { change } from '#tests/rules/designs.ts';
+import { change, extend } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
 import { edited, RECOVERY } from '#tests/sites/designs.ts';
+import { FailureDomain } from '#kinds/common/index.ts';
 import { rule } from './rule.ts';
+
+/** The server of the copy with a power feed at each of the sites. */
+const fedFrom = (...siteIds: string[]) =>
+  change(
+    extend(RECOVERY, (build) => {
+      for (const siteId of siteIds) build.add(FailureDomain, `feed-${siteId}`, 'Feed', { sort: 'power-feed', siteId });
+    }),
+    { 'server-charlie': { domainIds: siteIds.map((id) => `feed-${id}`) } },
+  );
 
 ruleCases(rule, {
   bad: {
+    'powered from production': {
+      design: fedFrom('site-production'),
+      reports: ['remote-copy'],
+      message: /depends on Feed there/,
+    },
     'at the production site': {
       design: change(RECOVERY, { 'server-charlie': { siteId: 'site-production' } }),
       reports: ['remote-copy'],
@@ -29,5 +44,5 @@ ruleCases(rule, {
       reports: ['remote-copy'],
     },
   },
-  good: { 'the example': RECOVERY },
+  good: { 'the example': RECOVERY, 'powered from both sites': fedFrom('site-production', 'site-recovery') },
 });

@@ -6,7 +6,7 @@ export const rule = defineConflictRule({
   title: 'Duplicate volume group name on a DRBD volume',
   severity: 'error',
   effect: 'prevents-start',
-  remedy: 'Use a unique volume group name on each device.',
+  remedy: 'Use different names for the volume groups that one server sees.',
   sources: [{ title: 'vgcreate(8)' }, { title: 'lvmsystemid(7)' }],
   field: 'volumeGroup',
   claims: [VOLUME_GROUP],

@@ -4,6 +4,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { Lun, SanArray } from '../../model/elements.ts';
 import { isIscsiName } from '#core/network/isIscsiName.ts';
+import { lunNames } from '../../model/lunNames.ts';
 import { sanClients, type SanClient } from '../../model/sanClients.ts';
 import { initiatorsOf, lunNumberFor } from '../../model/sanPaths.ts';
 import { wwidOf } from '../../model/wwidOf.ts';
@@ -22,12 +23,11 @@ import { zoningSheet } from './zoningSheet.ts';
  * @throws ConfigProblem for names and portals that are invalid.
  */
 export function configs({ index }: ViewContext): readonly ConfigFragment[] {
-  // Keep one LUN per alias, because the file cannot hold duplicates. A rule reports them.
-  const luns = [...new Map(index.all(Lun).map((lun) => [lun.alias, lun])).values()];
+  const luns = lunNames(index);
   return [
     ...sanClients(index).flatMap((client) => clientFiles(client, index)),
-    ...luns.map((lun) => file(`san/prepare-${lun.alias}.sh`, lunScript(lun, index), { executable: true })),
-    ...luns.map((lun) => file(`san/join-${lun.alias}.sh`, joinLunScript(lun, index), { executable: true })),
+    ...luns.map(([lun, name]) => file(`san/prepare-${name}.sh`, lunScript(lun, index), { executable: true })),
+    ...luns.map(([lun, name]) => file(`san/join-${name}.sh`, joinLunScript(lun, index), { executable: true })),
     ...index
       .all(SanArray)
       .map((array) => file(lioScriptPath(array, index), lioScript(array, index), { executable: true })),

@@ -13,8 +13,9 @@ import {
   storageUsersOf,
   volumeGroupUse,
 } from '#kinds/common/index.ts';
-import { Lun } from '../../model/elements.ts';
+import type { Lun } from '../../model/elements.ts';
 import { lunDevice } from '../../model/lunDevice.ts';
+import { lunNames } from '../../model/lunNames.ts';
 import { initiatorsOf } from '../../model/sanPaths.ts';
 import { wwidOf } from '../../model/wwidOf.ts';
 import { joinLunScript, lunScript } from '../config/lunScript.ts';
@@ -25,15 +26,14 @@ import { joinLunScript, lunScript } from '../config/lunScript.ts';
  * @throws ConfigProblem for an alias, WWID or volume group that is invalid.
  */
 export function lunSteps(index: DesignIndex): readonly RunbookStep[] {
-  const luns = [...new Map(index.all(Lun).map((lun) => [lun.alias, lun])).values()];
-  return luns.flatMap((lun) => {
+  return lunNames(index).flatMap(([lun, name]) => {
     if (lunScript(lun, index).length === 0) return [];
     const hostIds = hostsOf(lun, index);
     const script = {
-      name: lun.alias,
+      name,
       what: `Destroys all data on the LUN ${lun.alias}`,
       thing: `LUN ${lun.wwid === '' ? lun.alias : wwidOf(lun)}`,
-      prepare: `san/prepare-${lun.alias}.sh`,
+      prepare: `san/prepare-${name}.sh`,
       hostIds,
       elementIds: [lun.id],
     };
@@ -43,7 +43,7 @@ export function lunSteps(index: DesignIndex): readonly RunbookStep[] {
       volumeGroup: lun.volumeGroup,
       use: volumeGroupUse(lun.id, index),
       volumes: logicalVolumesOn(lun.id, index),
-      join: joinLunScript(lun, index).length > 0 ? `san/join-${lun.alias}.sh` : undefined,
+      join: joinLunScript(lun, index).length > 0 ? `san/join-${name}.sh` : undefined,
     });
   });
 }

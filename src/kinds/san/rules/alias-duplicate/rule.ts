@@ -5,7 +5,7 @@ export const rule = defineConflictRule({
   id: 'san/alias-duplicate',
   title: 'Duplicate multipath alias',
   severity: 'error',
-  remedy: 'Assign a unique alias to each LUN.',
+  remedy: 'Assign different aliases to the LUNs of one array or server.',
   sources: [{ title: 'multipath.conf(5), alias' }],
   field: 'alias',
   claims: [LUN_ALIAS],

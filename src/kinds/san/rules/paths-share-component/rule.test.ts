@@ -25,6 +25,11 @@ const fc = { 'san-array': { transport: 'fc' } };
 
 ruleCases(rule, {
   bad: {
+    'two iSCSI fabrics on one port': {
+      design: change('san', { 'address-kolab1-san-b': { sharesLinkWithId: 'address-kolab1-san-a' } }),
+      reports: ['server-kolab1'],
+      message: /one network port of/,
+    },
     'one power feed of both switches': {
       design: feed(SWITCHES),
       reports: servers,

@@ -1,5 +1,6 @@
-import { change, extend } from '#tests/rules/designs.ts';
+import { change, extend, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { sideBySide } from '#tests/support/sideBySide.ts';
 import { Lun } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
@@ -18,12 +19,13 @@ ruleCases(rule, {
             initiatorIds: [],
           });
         }),
-        { 'lun-1': { volumeGroup: 'vg_kolab' } },
+        { 'lun-1': { volumeGroup: 'vg_kolab', initiatorIds: ['san-initiator-1'] } },
       ),
       reports: ['lun-0', 'lun-1'],
     },
   },
   good: {
+    'the same on another array and other servers': () => sideBySide([template('san')(), template('san')()], false),
     'each has its own': extend('san', (build) => {
       build.add(Lun, 'lun-1', 'LUN 1', {
         arrayId: 'san-array',

@@ -102,7 +102,7 @@ export interface ManagedResource {
   readonly failureTimeout?: number;
   /** For an NFS export, the lease time of its server. */
   readonly leaseSeconds?: number;
-  /** Meta attributes that the user entered. They are written to the configuration, but not simulated. */
+  /** Meta attributes that the user entered. They are written to the configuration, but most are not simulated. */
   readonly metaOptions?: readonly Option[] | undefined;
   /** Why the resource cannot be stopped on a server in this state, so that it moves only after fencing. Undefined if it can be stopped. */
   whyStuck?(serverId: ElementId, simulation: SimulationState): string | undefined;

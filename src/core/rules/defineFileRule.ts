@@ -6,16 +6,19 @@ import type { Fix, Rule, RuleContext } from './rule.ts';
 interface FileRule extends Omit<Rule, 'appliesTo' | 'check'> {
   /** What corrects the mistake in the design, so that a bundle or a plan corrects it on the hosts. The record is removed afterward. */
   readonly correct?: (element: ElementBase, mistake: FileMistake, context: RuleContext) => Fix | undefined;
+  /** Finds the same mistake in values that were typed. It is skipped for an element on which the import recorded one. */
+  readonly checkTyped?: Rule['check'];
 }
 
-/** A rule for a mistake that only imported files can contain. The import detects it and records it on an element. */
-export function defineFileRule({ correct, ...rule }: FileRule): Rule {
+/** A rule for a mistake that the import detects in files and records on an element. */
+export function defineFileRule({ correct, checkTyped, ...rule }: FileRule): Rule {
   return {
     ...rule,
     appliesTo: 'all',
-    needsImport: true,
-    check: (element, context) =>
-      (element.imported?.mistakes ?? []).flatMap((mistake) => {
+    needsImport: checkTyped === undefined,
+    check: (element, context) => {
+      if (!hasMistake(element, rule.id)) return checkTyped?.(element, context) ?? [];
+      return (element.imported?.mistakes ?? []).flatMap((mistake) => {
         const { ruleId, message, file, line, text } = mistake;
         const origin = { file, line, text };
         if (ruleId !== rule.id) return [];
@@ -28,8 +31,14 @@ export function defineFileRule({ correct, ...rule }: FileRule): Rule {
         const edit: Edit = (design, newId) =>
           covered.reduce((fixed, one) => withoutMistake(element.id, one)(fixed, newId), fix.edit(design, newId));
         return { message, origin, alternatives: [{ ...fix, edit }] };
-      }),
+      });
+    },
   };
+}
+
+/** True if the import recorded a mistake of the rule on the element. */
+export function hasMistake(element: ElementBase | undefined, ruleId: string): boolean {
+  return element?.imported?.mistakes?.some((one) => one.ruleId === ruleId) ?? false;
 }
 
 function withoutMistake(id: string, { ruleId, message }: FileMistake): Edit {

@@ -273,6 +273,7 @@ export { deployStandby } from './generate/runbook/deployStandby.ts';
 export { takeoverFields } from './model/elements/standby.ts';
 export {
   externalClientFields,
+  isEveryone,
   isFirewallSource,
   externalClientsOf,
   externalClientDetails,

@@ -5,6 +5,7 @@ import { constraintsCib } from './cibStatements.ts';
 import type { Cluster } from './elements.ts';
 import { importedCibOf, type ImportedCib } from './importedCib.ts';
 import { mergeCib, type MergedCib, type MergeInput } from './mergeCib.ts';
+import { isSimulatedOption } from './metaAttributes.ts';
 import { unitConstraints, type Host } from './unitConstraints.ts';
 import type { Unit } from './units.ts';
 
@@ -43,12 +44,13 @@ function buildCib(cluster: Cluster, units: readonly Unit[], memberIds: readonly 
   const { cib, primitiveIds } = imported
     ? mergedCib(imported, units, memberIds, { withAbsentUnits: true })
     : {
-        cib: withoutExtraOptions(
+        cib: withSimulatedOptions(
           generatedCib(
             units,
             memberIds.map((serverId) => ({ serverId, host: serverId })),
           ),
           units,
+          cluster,
         ),
         primitiveIds: new Map(units.flatMap(({ resources }) => resources.map(({ id }) => [id, id]))),
       };
@@ -57,12 +59,14 @@ function buildCib(cluster: Cluster, units: readonly Unit[], memberIds: readonly 
   return { cib: { ...cib, resourceDefaults: [...cib.resourceDefaults, ...stickiness] }, primitiveIds };
 }
 
-/** Removes user-entered meta attributes, which are not simulated for a design drawn in the editor. */
-function withoutExtraOptions(cib: Cib, units: readonly Unit[]): Cib {
+/** Of the extra options of a design drawn in the editor, keeps those that are simulated. */
+function withSimulatedOptions(cib: Cib, units: readonly Unit[], { extraProperties = [] }: Cluster): Cib {
   const extras = new Map(units.flatMap(({ resources }) => resources.map(({ id, metaOptions }) => [id, metaOptions])));
   const resources = cib.resources.map((one) => ({
     ...one,
-    meta: one.meta.filter(({ name }) => !extras.get(one.id)?.some((extra) => extra.name === name)),
+    meta: one.meta.filter(
+      ({ name }) => isSimulatedOption(name) || !extras.get(one.id)?.some((extra) => extra.name === name),
+    ),
   }));
-  return { ...cib, resources };
+  return { ...cib, resources, properties: extraProperties.filter(({ name }) => isSimulatedOption(name)) };
 }

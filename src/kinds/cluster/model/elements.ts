@@ -130,7 +130,7 @@ export const Cluster = defineElement(
     }),
     extraProperties: field(optionList(), {
       label: 'Extra cluster properties',
-      help: EXTRA_OPTIONS_HELP,
+      help: 'Written to the configuration as entered. Only stop-all-resources and symmetric-cluster are simulated.',
       source: 'Pacemaker Explained, Cluster Options',
       advanced: true,
       when: UNDER_PACEMAKER,

@@ -11,3 +11,8 @@ export function metaAttributes(resource: ManagedResource): Readonly<Record<strin
     ...optionsByName(resource.metaOptions),
   };
 }
+
+/** True for the extra meta attributes and cluster properties that are simulated, because they decide whether a resource runs at all. */
+export function isSimulatedOption(name: string): boolean {
+  return /^(?:is-managed|maintenance|target-role|stop-all-resources|symmetric-cluster)$/.test(name);
+}

@@ -6,7 +6,7 @@ import { QuorumDevice, type Cluster, type FenceDevice } from './elements.ts';
 import { usesReservations } from './fenceMethod.ts';
 
 const propertyField = fieldLookup({
-  Fencing: 'stonith-enabled',
+  Fencing: 'stonith-enabled fencing-enabled',
   'No-quorum policy': 'no-quorum-policy',
   'Priority fencing delay': 'priority-fencing-delay',
   'Watchdog timeout': 'stonith-watchdog-timeout have-watchdog',

@@ -107,6 +107,7 @@ import { rule as twoMembersWithoutWaitForAll } from './two-members-without-wait-
 import { rule as twoNodeSettingWrong } from './two-node-setting-wrong/rule.ts';
 import { rule as twoQuorumDevices } from './two-quorum-devices/rule.ts';
 import { rule as unequalVotes } from './unequal-votes/rule.ts';
+import { rule as unsafeOption } from './unsafe-option/rule.ts';
 import { rule as unusedBesideReactor } from './unused-beside-reactor/rule.ts';
 import { rule as watchdogShorterThanPathFailover } from './watchdog-shorter-than-path-failover/rule.ts';
 import { rule as watchdogShorterThanQuorumDevice } from './watchdog-shorter-than-quorum-device/rule.ts';
@@ -220,6 +221,7 @@ export const rules: readonly Rule[] = [
   twoNodeSettingWrong,
   twoQuorumDevices,
   unequalVotes,
+  unsafeOption,
   unusedBesideReactor,
   watchdogShorterThanPathFailover,
   watchdogShorterThanQuorumDevice,

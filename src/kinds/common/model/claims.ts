@@ -59,11 +59,14 @@ export const MOUNT_POINT = defineClaim({
   hasPrecedence: true,
 });
 
-/** True if `outer` can be mounted after `inner`. Boot-time mounts come in path order before the cluster starts; a group mounts outer paths first. */
+/**
+ * True if `outer` can be mounted after `inner`. Boot-time mounts come in path order before the cluster starts; a group mounts outer
+ * paths first. Network storage comes after the local disks from which the server itself provides storage.
+ */
 function hides(outer: Mount, inner: Claim, index: DesignIndex): boolean {
-  return isFloating(outer)
-    ? candidateServersOf(outer).join(' ') !== inner.scopes.join(' ')
-    : isClusterMount(outer, index);
+  if (isFloating(outer)) return candidateServersOf(outer).join(' ') !== inner.scopes.join(' ');
+  const isRemote = outer.sourceId !== undefined && !index.find(Filesystem, outer.sourceId);
+  return isClusterMount(outer, index) || (isRemote && !isA(Mount, inner.element) && !isA(Service, inner.element));
 }
 
 /** The directories of a service on which its data is mounted. */

@@ -71,6 +71,7 @@ import { rule as serviceApartFromMount } from './service-apart-from-mount/rule.t
 import { rule as serviceCallsOneServer } from './service-calls-one-server/rule.ts';
 import { rule as serviceDirectoryTaken } from './service-directory-taken/rule.ts';
 import { rule as serviceLacksStandby } from './service-lacks-standby/rule.ts';
+import { rule as serviceOnReadOnlyMount } from './service-on-read-only-mount/rule.ts';
 import { rule as serviceParametersUnused } from './service-parameters-unused/rule.ts';
 import { rule as serviceSettingMalformed } from './service-setting-malformed/rule.ts';
 import { rule as serviceSoftwareMismatch } from './service-software-mismatch/rule.ts';
@@ -93,6 +94,7 @@ import { rule as subnetMalformed } from './subnet-malformed/rule.ts';
 import { rule as tierTooSmall } from './tier-too-small/rule.ts';
 import { rule as tooFewInodes } from './too-few-inodes/rule.ts';
 import { rule as twoOwnersOfOneDataSet } from './two-owners-of-one-data-set/rule.ts';
+import { rule as unsafeMountOption } from './unsafe-mount-option/rule.ts';
 import { rule as valueNotImported } from './value-not-imported/rule.ts';
 import { rule as volumeGroupTooSmall } from './volume-group-too-small/rule.ts';
 import { rule as volumeGroupUsersApart } from './volume-group-users-apart/rule.ts';
@@ -171,6 +173,7 @@ export const rules: readonly Rule[] = [
   serviceCallsOneServer,
   serviceDirectoryTaken,
   serviceLacksStandby,
+  serviceOnReadOnlyMount,
   serviceParametersUnused,
   serviceSettingMalformed,
   serviceSoftwareMismatch,
@@ -193,6 +196,7 @@ export const rules: readonly Rule[] = [
   tierTooSmall,
   tooFewInodes,
   twoOwnersOfOneDataSet,
+  unsafeMountOption,
   valueNotImported,
   volumeGroupTooSmall,
   volumeGroupUsersApart,

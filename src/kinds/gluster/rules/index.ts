@@ -92,6 +92,7 @@ import { rule as thinPoolUnwatched } from './thin-pool-unwatched/rule.ts';
 import { rule as tooFewPeers } from './too-few-peers/rule.ts';
 import { rule as transportRdma } from './transport-rdma/rule.ts';
 import { rule as twoSitesWithoutThird } from './two-sites-without-third/rule.ts';
+import { rule as unsafeOption } from './unsafe-option/rule.ts';
 import { rule as volumeNameDuplicate } from './volume-name-duplicate/rule.ts';
 import { rule as volumeNameMalformed } from './volume-name-malformed/rule.ts';
 import { rule as volumeNotStarted } from './volume-not-started/rule.ts';
@@ -193,6 +194,7 @@ export const rules: readonly Rule[] = [
   tooFewPeers,
   transportRdma,
   twoSitesWithoutThird,
+  unsafeOption,
   volumeNameDuplicate,
   volumeNameMalformed,
   volumeNotStarted,

@@ -7,6 +7,7 @@ import { printCib } from '#formats/pacemaker/printCib.ts';
 import { TARGET_SYSTEMS } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { importedCibOf } from '../../model/importedCib.ts';
+import { isSimulatedOption } from '../../model/metaAttributes.ts';
 import { isReactor } from '../../model/managers.ts';
 import { startLists, type StartList } from '../../model/startLists.ts';
 import type { OwnedConstraint } from '../../model/unitConstraints.ts';
@@ -153,7 +154,7 @@ function cibXml(plan: ClusterPlan, constraints: readonly OwnedConstraint[], targ
 /** Comments that list the extra cluster properties and fence agent parameters. */
 function extraOptionNotes({ cluster, fences }: ClusterPlan, syntax: 'xml' | 'shell'): readonly ConfigLine[] {
   const note = (what: string, options: readonly Option[] | undefined, id: ElementId): readonly ConfigLine[] => {
-    const names = Object.keys(optionsByName(options));
+    const names = Object.keys(optionsByName(options)).filter((name) => !isSimulatedOption(name));
     if (names.length === 0) return [];
     const text = `${what}, not simulated: ${names.join(', ')}`;
     // An XML comment cannot contain two hyphens in a row.

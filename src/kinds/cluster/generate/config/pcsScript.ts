@@ -9,7 +9,7 @@ import type { Unit } from '../../model/units.ts';
 import { agentName } from './agentName.ts';
 import { cloneOptions } from '../../model/cloneOptions.ts';
 import { fenceLevels } from './fenceLevels.ts';
-import { metaAttributes } from '../../model/metaAttributes.ts';
+import { isSimulatedOption, metaAttributes } from '../../model/metaAttributes.ts';
 import { operationWords } from '../../model/operations.ts';
 import type { OwnedConstraint } from '../../model/unitConstraints.ts';
 import type { ClusterPlan } from './planCluster.ts';
@@ -88,7 +88,7 @@ function unitCommands(unit: Unit, syntax: PcsSyntax): readonly ConfigLine[] {
       // Without --force, pcs accepts only units that are installed on this host.
       ...(agent.standard === 'systemd' ? ['--force'] : []),
     ];
-    const extra = Object.keys(optionsByName(resource.metaOptions));
+    const extra = Object.keys(optionsByName(resource.metaOptions)).filter((name) => !isSimulatedOption(name));
     const note = extra.length > 0 ? [{ text: `# Extra options, not simulated: ${extra.join(', ')}`, elementIds }] : [];
     return [...note, command(words, elementIds)];
   });

@@ -1,8 +1,11 @@
 import { patchElement } from '#core/edits/edit.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { Filesystem, formatStorageName } from '#kinds/common/index.ts';
+import { Filesystem, formatStorageName, Mount, removeOptions } from '#kinds/common/index.ts';
 import { mountingServers } from '../mountingServers.ts';
+
+/** The mount option that overrides the lock protocol in the superblock. */
+const NO_LOCKS = 'lockproto=lock_nolock';
 
 export const rule = defineRule({
   id: 'cluster/gfs2-without-locks',
@@ -16,7 +19,9 @@ export const rule = defineRule({
   ],
   appliesTo: [Filesystem],
   check(filesystem, { index }) {
-    if (filesystem.fsType !== 'gfs2' || filesystem.locking !== 'lock_nolock') return [];
+    if (filesystem.fsType !== 'gfs2') return [];
+    const mounts = index.by(Mount, 'sourceId', filesystem.id).filter(({ options }) => options.includes(NO_LOCKS));
+    if (filesystem.locking !== 'lock_nolock' && mounts.length === 0) return [];
     const serverIds = mountingServers(filesystem, index);
     if (serverIds.length < 2) return [];
     return [
@@ -25,7 +30,11 @@ export const rule = defineRule({
         related: serverIds,
         fix: {
           label: `Use DLM locking for ${formatStorageName(filesystem, index)}`,
-          edit: (design) => patchElement(design, filesystem.id, { locking: undefined }),
+          edit: (design, newId) =>
+            mounts.reduce(
+              (next, { id }) => removeOptions(id, [NO_LOCKS])(next, newId),
+              patchElement(design, filesystem.id, { locking: undefined }),
+            ),
         },
       },
     ];

@@ -4,6 +4,19 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
+    'extra options': {
+      design: change('drbd-single-primary', {
+        'cluster-kolab': {
+          extraCorosyncOptions: ['crypto_cipher', 'crypto_hash'].map((name) => ({
+            section: 'totem',
+            name,
+            value: 'none',
+          })),
+        },
+      }),
+      reports: ['cluster-kolab'],
+      fixable: true,
+    },
     'switched off': {
       design: change('drbd-single-primary', { 'cluster-kolab': { encryption: 'off' } }),
       reports: ['cluster-kolab'],

@@ -1,9 +1,33 @@
-import { defineFileRule } from '#core/rules/defineFileRule.ts';
+import { isA } from '#core/model/element.ts';
+import { defineFileRule, hasMistake } from '#core/rules/defineFileRule.ts';
+import { reportUnsafeOptions, switched, type UnsafeOption } from '#core/rules/unsafeOptions.ts';
+import { Cluster } from '../../model/elements.ts';
+import { isReactor } from '../../model/managers.ts';
+import { hasMeta, pacemakerOf } from '../pacemakerOf.ts';
+
+const ID = 'cluster/resource-not-managed';
+const UNMANAGED = 'Pacemaker neither starts it nor fails it over.';
+const META: readonly UnsafeOption[] = [
+  [/^target-role=stopped$/i, 'Pacemaker keeps it stopped.'],
+  [switched('is-managed', 'off'), UNMANAGED],
+  [switched('maintenance', 'on'), UNMANAGED],
+];
+const PROPERTIES: readonly UnsafeOption[] = [[switched('stop-all-resources', 'on'), 'Pacemaker runs no resource.']];
 
 export const rule = defineFileRule({
-  id: 'cluster/resource-not-managed',
+  id: ID,
   title: 'Resource is stopped or unmanaged',
   severity: 'warning',
-  remedy: 'Start or manage the resource, or end maintenance mode. Then import the files again, or waive this finding.',
+  remedy:
+    'Remove the meta attribute or property. For imported files, start or manage the resource, or end maintenance mode, and import them again.',
   sources: [{ title: 'Pacemaker Explained, Resource Meta-Attributes' }],
+  checkTyped(element, context) {
+    if (isA(Cluster, element))
+      return isReactor(element) ? [] : reportUnsafeOptions(element, 'extraProperties', PROPERTIES);
+    if (!hasMeta(element)) return [];
+    const cluster = pacemakerOf(element, context);
+    // The import records the mistakes of all resources on their cluster.
+    const isRecorded = element.imported !== undefined && hasMistake(cluster, ID);
+    return cluster && !isRecorded ? reportUnsafeOptions(element, 'metaOptions', META) : [];
+  },
 });

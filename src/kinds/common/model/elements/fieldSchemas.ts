@@ -1,5 +1,5 @@
 import { field } from '#core/model/field.ts';
-import { EXTRA_OPTIONS_HELP, optionList } from '#core/model/optionList.ts';
+import { optionList } from '#core/model/optionList.ts';
 import { dependencyRef, ref } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
 import { OTHER_SOFTWARE, OTHER_SOFTWARE_IDS } from '../values/otherSoftware.ts';
@@ -19,7 +19,7 @@ export function domainRefs(): z.ZodOptional<z.ZodArray<z.ZodString>> {
 export function metaOptionsField(): ReturnType<typeof optionList<Record<never, never>>> {
   return field(optionList(), {
     label: 'Extra meta attributes',
-    help: `For the Pacemaker resource, such as migration-threshold. ${EXTRA_OPTIONS_HELP}`,
+    help: 'For the Pacemaker resource, such as migration-threshold. Only is-managed, maintenance and target-role are simulated.',
     advanced: true,
   });
 }

@@ -59,3 +59,8 @@ export function externalClientsOf(storage: ServingStorage, index: DesignIndex): 
 export function externalClientDetails({ externalClients = [] }: ServingStorage): string[] {
   return externalClients.map((client) => `for ${client}`);
 }
+
+/** True for a subnet that contains every address, such as 0.0.0.0/0 or ::/0. */
+export function isEveryone(client: string): boolean {
+  return parseSubnet(client)?.prefix === 0;
+}

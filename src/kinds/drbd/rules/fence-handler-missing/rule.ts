@@ -1,4 +1,5 @@
 import { defineFileRule } from '#core/rules/defineFileRule.ts';
+import { reportHandlers } from '../reportHandlers.ts';
 
 export const rule = defineFileRule({
   id: 'drbd/fence-handler-missing',
@@ -11,4 +12,15 @@ export const rule = defineFileRule({
   ],
   // Every design generates the handlers, so only the record of the mistake has to go.
   correct: () => ({ label: 'Use the standard fence handlers', edit: (design) => design }),
+  checkTyped: (element) =>
+    reportHandlers(element, ({ generation }) => [
+      [
+        /^fence-peer=\s*(?:(?:\/usr)?(?:\/bin\/)?(?:true|false)|exit \d+)?\s*$/,
+        'This handler does not fence the peer.',
+      ],
+      [
+        generation === '9' ? /^fence-peer=.*crm-fence-peer\.sh/ : /^fence-peer=.*crm-fence-peer\.9\.sh/,
+        `This handler does not work with DRBD ${generation}.`,
+      ],
+    ]),
 });

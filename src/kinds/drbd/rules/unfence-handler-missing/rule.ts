@@ -1,4 +1,5 @@
 import { defineFileRule } from '#core/rules/defineFileRule.ts';
+import { reportHandlers } from '../reportHandlers.ts';
 
 export const rule = defineFileRule({
   id: 'drbd/unfence-handler-missing',
@@ -9,4 +10,15 @@ export const rule = defineFileRule({
   sources: [{ title: "DRBD user's guide, Integrating DRBD with Pacemaker clusters" }],
   // Every design generates the handlers, so only the record of the mistake has to go.
   correct: () => ({ label: 'Use the standard fence handlers', edit: (design) => design }),
+  checkTyped: (element) =>
+    reportHandlers(element, ({ generation, extraOptions = [] }) => {
+      const hasOwnFencing = extraOptions.some(
+        ({ name, value }) => name === 'fence-peer' && !value.includes('crm-fence-peer'),
+      );
+      if (hasOwnFencing || extraOptions.some(({ value }) => value.includes('crm-unfence-peer'))) return [];
+      const replaced = generation === '9' ? /^unfence-peer=/ : /^after-resync-target=/;
+      return [
+        [replaced, 'It replaces the handler that removes the fencing constraint, so the peer is never promoted again.'],
+      ];
+    }),
 });

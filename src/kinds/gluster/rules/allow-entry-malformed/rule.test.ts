@@ -7,6 +7,11 @@ const bad = { reports: ['gluster-volume-gv0'], fixable: false };
 
 ruleCases(rule, {
   bad: {
+    'everyone as an external client': {
+      design: change('glusterfs', { 'gluster-volume-gv0': { externalClients: ['0.0.0.0/0'] } }),
+      reports: ['gluster-volume-gv0'],
+      message: /0\.0\.0\.0\/0, which matches any host/,
+    },
     'an impossible address': {
       design: allow('10.10.1.31', '10.1.1.311'),
       ...bad,

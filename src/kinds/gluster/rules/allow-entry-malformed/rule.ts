@@ -1,5 +1,7 @@
+import { parseSubnet } from '#core/network/subnet.ts';
 import { explainNotation } from '#core/rules/explainNotation.ts';
 import { defineRule } from '#core/rules/rule.ts';
+import { externalClientsOf, isEveryone } from '#kinds/common/index.ts';
 import { isAllowEntry } from '../../model/allowEntry.ts';
 import { GlusterVolume } from '../../model/elements.ts';
 
@@ -21,10 +23,20 @@ export const rule = defineRule({
     const lists = [
       { list: volume.allow ?? [], field: 'allow', what: 'allowed' },
       { list: volume.reject ?? [], field: 'reject', what: 'rejected' },
+      { list: externalClientsOf(volume, index), field: 'externalClients', what: 'external' },
     ];
     return lists.flatMap(({ list, field, what }) => {
       const strange = list.find((entry) => !isAllowEntry(entry));
       if (strange === undefined) return [];
+      if (parseSubnet(strange)) {
+        const why = isEveryone(strange) ? 'matches any host' : 'is an IPv6 subnet';
+        return [
+          {
+            message: `The ${what} clients of ${volume.name} include ${strange}, which ${why}. glusterd does not accept it.`,
+            field,
+          },
+        ];
+      }
       return [
         explainNotation({
           owner: volume,

@@ -22,6 +22,11 @@ const addBrick = (build: Builder, path: string, backingId = build.dataDisk('serv
 
 ruleCases(rule, {
   bad: {
+    'the volume itself above the brick': {
+      design: extend('glusterfs', (build) => build.mount('/data', 'gluster-volume-gv0', ['server-gluster1'])),
+      reports: ['brick-1'],
+      message: /hides/,
+    },
     'a filesystem at the mount point of the brick': {
       design: mountLocally('/data/glusterfs/gv0'),
       reports: ['brick-1'],

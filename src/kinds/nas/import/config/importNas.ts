@@ -242,7 +242,7 @@ function importEntry(scope: Scope, owner: Owner, { path, clients, at }: ExportEn
         `An export lists servers in a design. Instead of ${quoted(name)}, ${share.path} lists those that mount it.`,
       );
     }
-    if (/^(?:\*|0\.0\.0\.0\/0(?:\.0\.0\.0)?)$/.test(name) && own.includes('rw')) {
+    if (/^(?:\*|0\.0\.0\.0\/0(?:\.0\.0\.0)?|\[?::\]?\/0)$/.test(name) && own.includes('rw')) {
       draft.mistake(share, 'nas/export-open-to-all', at, `Any host can mount ${share.path} and write to it.`);
     }
   }

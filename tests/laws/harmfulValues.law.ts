@@ -1,0 +1,17 @@
+import { findingsMatching, variantFor } from './designFacts.ts';
+import type { Law } from './laws.ts';
+import { typedValues } from './typedValues.ts';
+
+const findingsOf = findingsMatching(
+  /option|managed|propert|parameter|handler|read-only|open-to-all|in-the-clear|locks|mount-/,
+);
+
+/** A typed value that defeats fencing, failover, writing or access control gets an error or a warning that names it. */
+export const law: Law = (design) => {
+  const value = design.imported ? undefined : variantFor(design, typedValues(design));
+  if (!value) return [];
+  const isNamed = findingsOf({ ...value.apply(), profile: 'production' }).some(
+    ({ severity, message }) => severity !== 'info' && message.includes(value.word),
+  );
+  return isNamed ? [] : [`No finding names "${value.word}" of ${value.elementId}.`];
+};

@@ -3,7 +3,7 @@ import type { Law } from './laws.ts';
 import { typedValues } from './typedValues.ts';
 
 const findingsOf = findingsMatching(
-  /option|managed|propert|parameter|handler|read-only|open-to-all|in-the-clear|locks|mount-/,
+  /option|managed|propert|parameter|handler|read-only|open-to-all|allow-entry|in-the-clear|locks|mount-/,
 );
 
 /** A typed value that defeats fencing, failover, writing or access control gets an error or a warning that names it. */

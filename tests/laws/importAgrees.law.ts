@@ -17,7 +17,9 @@ import { typedValues } from './typedValues.ts';
 /** The exceptions: rules on what the files do not hold, by reason. */
 const NOT_IN_FILES: Readonly<Record<string, readonly string[]>> = {
   'The import lists the values that the files lack.': ['common/value-not-imported'],
-  'Sites, switches, ports, bonds and subnet masks are in no file.': [
+  'Sites, switches, ports, bonds, subnets and the purpose of a network are in no file.': [
+    'common/address-outside-subnet',
+    'drbd/replication-on-client-network',
     'common/single-point-of-failure',
     'common/redundancy-not-specified',
     'common/site-loss-stops-service',
@@ -28,6 +30,8 @@ const NOT_IN_FILES: Readonly<Record<string, readonly string[]>> = {
   ],
   'Neither is the data directory of a service, its need for root access, or a service outside a cluster.': [
     'common/service-without-mount',
+    'common/service-unit-without-directories',
+    'cluster/service-without-constraints',
     'common/one-server-on-redundant-storage',
     'nas/root-on-the-share',
     'drbd/port-of-a-service',
@@ -36,16 +40,20 @@ const NOT_IN_FILES: Readonly<Record<string, readonly string[]>> = {
     'cluster/watchdog-shorter-than-path-failover',
     'cluster/fencing-timeout-too-short',
   ],
+  'Pacemaker, not a file, decides which replicas are primary.': ['drbd/dual-primary-with-one-primary'],
+  'The fencing method of an agent is a statement of the author.': ['cluster/fence-agent-mismatch'],
+  'A state directory that is the default of the daemon is written to no file.': ['nas/nfs-state-outside-mount'],
   'An export without clients is written to no file.': ['nas/export-without-client'],
   'The version of NFS-Ganesha is in no file.': ['nas/ganesha-read-plus'],
 };
 
 /**
- * A further exception: if an option stops resources or bars them from nodes, the design has one finding on the option. The import
- * describes a running cluster, and also reports what follows from it.
+ * A further exception: if an option stops resources or bars them from nodes, or the cluster has one node or a wrong fencing method, the design has one finding
+ * on that cause. The import also reports what follows from it.
  */
 const STOPPING = /^(?:is-managed|maintenance|target-role|stop-all-resources|symmetric-cluster)$/;
-const CONSEQUENCES = /placement-not-met|fence-race|without-target|without-fence-device|follows-nothing/;
+const CONSEQUENCES =
+  /placement-not-met|fence-race|without-target|without-fence-device|follows-nothing|on-fixed-mount|storage-not-fenced/;
 
 const EXCEPTED = new Set(Object.values(NOT_IN_FILES).flat());
 const RULES = engine.rules.filter(({ id, severity }) => !EXCEPTED.has(id) && severity !== 'info');
@@ -65,12 +73,15 @@ export const law: Law = (original) => {
   if (!config) return [];
   const own = findingsOf(WARNINGS, design);
   const imported = findingsOf(RULES, config);
-  const isStopped =
-    STOPPING.test(value?.word ?? '') || own.some(({ ruleId }) => ruleId.endsWith('/resource-not-managed'));
+  const hasCause =
+    STOPPING.test(value?.word ?? '') ||
+    own.some(({ ruleId }) => /resource-not-managed|too-few-members|fence-agent-mismatch/.test(ruleId));
   const added = without(withoutSuperseded(imported, RULES), own).filter(
-    ({ ruleId }) => !(isStopped && CONSEQUENCES.test(ruleId)),
+    ({ ruleId }) => !(hasCause && CONSEQUENCES.test(ruleId)),
   );
-  const lost = without(withoutSuperseded(own, RULES), imported).filter(
+  const hasEmptyCluster = own.some(({ message }) => message.includes('has no nodes'));
+  // A cluster without nodes is written to no file.
+  const lost = without(hasEmptyCluster ? [] : withoutSuperseded(own, RULES), imported).filter(
     ({ ruleId }) => RULES.find(({ id }) => id === ruleId)?.originFields,
   );
   return [

@@ -4,7 +4,7 @@ import type { ElementId } from '../../src/core/model/element.ts';
 import { Cluster, Member } from '../../src/kinds/cluster/index.ts';
 import { Address } from '../../src/kinds/common/index.ts';
 import { Replica, Resource } from '../../src/kinds/drbd/index.ts';
-import { Initiator, Lun, SanController, SanPath, SanSwitch } from '../../src/kinds/san/index.ts';
+import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from '../../src/kinds/san/index.ts';
 import { allOf, findingsMatching } from './designFacts.ts';
 import type { Law } from './laws.ts';
 
@@ -66,6 +66,9 @@ function replication(design: Design): readonly Redundancy[] {
 
 function fabrics(design: Design): readonly Redundancy[] {
   return allOf(design, Lun)
+    .filter(({ arrayId }) =>
+      allOf(design, SanArray).some(({ id, transport }) => id === arrayId && transport === 'iscsi'),
+    )
     .slice(0, 1)
     .flatMap(({ arrayId, initiatorIds }) => {
       const serverId = allOf(design, Initiator).find(({ id }) => initiatorIds.includes(id))?.serverId;

@@ -18,6 +18,8 @@ const findingsOf = findingsMatching(/duplicate|taken|twice|-two-|share-|differ/)
 /** A design beside a copy of itself has no finding that involves both, because no host sees the names of both. */
 export const law: Law = (design) => {
   const isCopy = (id: string): boolean => id.endsWith('-copy0');
+  // The ids of an input that is already such a pair would collide.
+  if (Object.keys(design.elements).some(isCopy)) return [];
   const ruleIds = findingsOf(sideBySide([design, design], false))
     .filter(({ elementId, related }) => related.some((id) => isCopy(id) !== isCopy(elementId)))
     .map(({ ruleId }) => ruleId)

@@ -102,6 +102,6 @@ export function typedValues(design: Design): readonly TypedValue[] {
     ...type(volume, everyone, (text) => ({ externalClients: [text], allow: undefined, encryption: undefined })),
     ...type(volume, everyone, (text) => ({ allow: [text], encryption: undefined })),
     ...type(volume, ['features.read-only=on', 'features.worm=on'], (text) => ({ extraOptions: option(text) })),
-    ...type(client, ['hides'], () => ({ serverId: brick?.serverId, path: above })),
+    ...type(brick && client, ['hides'], () => ({ serverId: brick?.serverId, path: above })),
   ];
 }

@@ -27,10 +27,10 @@ interface Ends {
  */
 export function sharedParts(paths: readonly SanPath[], ends: Ends, index: DesignIndex): readonly ElementBase[] {
   const parts = inAll(paths.map((path) => partsOf(path, ends, index)));
-  if (parts.length > 0) return parts;
   const networkIds = paths.map(({ switchId }) => index.find(SanSwitch, switchId)?.networkId ?? '');
-  const port = sharedPortOf(ends.server.id, networkIds, index);
-  if (port) return [{ ...port, name: `one network port of ${ends.server.name}` }];
+  const port = ends.array.transport === 'iscsi' ? sharedPortOf(ends.server.id, networkIds, index) : undefined;
+  if (port) return [...parts, { ...port, name: `one network port of ${ends.server.name}` }];
+  if (parts.length > 0) return parts;
   const own = new Set([ends.array, ends.server].flatMap((end) => failureCausesOf(end, index)));
   return inAll(paths.map((path) => domainsOf(path, index))).filter((domain) => !own.has(domain));
 }

@@ -29,10 +29,7 @@ export const configImporter: ConfigImporter<ImportContext> = {
   },
   comparisons: { storage: drbdComparisons },
   mainType: Resource,
-  uniqueFields: [
-    [Resource, 'resourceName'],
-    [Volume, 'volumeGroup'],
-  ],
+  uniqueFields: [[Resource, 'resourceName']],
 };
 
 /** The storage provider for DRBD. Resources that the cluster manager import adds later are appended to `all`. */

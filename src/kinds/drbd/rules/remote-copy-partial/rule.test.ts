@@ -18,7 +18,7 @@ ruleCases(rule, {
     'powered from production': {
       design: fedFrom('site-production'),
       reports: ['remote-copy'],
-      message: /depends on Feed there/,
+      message: /depends on Feed in production/,
     },
     'at the production site': {
       design: change(RECOVERY, { 'server-charlie': { siteId: 'site-production' } }),

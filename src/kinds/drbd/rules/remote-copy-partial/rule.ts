@@ -34,7 +34,7 @@ export const rule = defineRule({
       ...(ties.length > 0
         ? [
             {
-              message: `The remote copy on ${host} is lost together with production, because it depends on ${formatNames(ties)} there.`,
+              message: `The remote copy on ${host} depends on ${formatNames(ties)} in production, and is lost together with it.`,
               related: ties.map(({ id }) => id),
             },
           ]

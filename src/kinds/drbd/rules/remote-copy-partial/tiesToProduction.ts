@@ -10,7 +10,7 @@ type Hardware = ElementBase & { readonly domainIds?: readonly ElementId[] | unde
 
 /**
  * What a remote copy cannot work without, and production has: an array, hypervisor, enclosure, switch or power feed. It is at the
- * site of the replicas or, if it has no site, a replica depends on it too.
+ * site of a replica or, if it has no site, a replica depends on it too.
  */
 export function tiesToProduction(copy: RemoteCopy, index: DesignIndex): readonly ElementBase[] {
   const replicas = diskfulReplicas(copy.resourceId, index);
@@ -20,8 +20,8 @@ export function tiesToProduction(copy: RemoteCopy, index: DesignIndex): readonly
   );
   const isProduction = (element: ElementBase): boolean => {
     const site = siteOf(element.id, index);
-    // The copy can share one site of a stretched pair: the other survives it.
-    return site ? sites.size === 1 && sites.has(site) : used.has(element);
+    // The site of the copy itself is judged by the rule.
+    return site ? sites.has(site) && site !== siteOf(copy.serverId, index) : used.has(element);
   };
   const ties = hardwareOf(copy, index).flatMap((part) => [
     ...(part.id !== copy.serverId && isProduction(part) ? [part] : []),

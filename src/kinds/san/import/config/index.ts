@@ -21,7 +21,6 @@ export const configImporter: ConfigImporter<ImportContext> = {
     };
   },
   comparisons: { storage: sanComparisons },
-  uniqueFields: [[Lun, 'volumeGroup']],
 };
 
 function checkNetdev(context: ImportContext, fact: FstabMount): void {

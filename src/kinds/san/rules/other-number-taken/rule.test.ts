@@ -1,6 +1,6 @@
 import { change, extend, template, type MakeDesign } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
-import { Lun } from '../../model/elements.ts';
+import { Lun, SanArray } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
 const second = (number: number, initiatorId = 'san-initiator-2'): MakeDesign =>
@@ -33,7 +33,12 @@ ruleCases(rule, {
     'nothing is told': template('san'),
     'it is free': second(2),
     'another initiator sees the other one': second(1, 'san-initiator-1'),
-    'another array numbers for itself': change(second(1), { 'lun-1': { arrayId: 'array-2' } }),
+    'another array numbers for itself': change(
+      extend(second(1), (build) => {
+        build.add(SanArray, 'array-2', 'Array 2', { transport: 'fc', targetName: '', failoverSeconds: 30 });
+      }),
+      { 'lun-1': { arrayId: 'array-2' } },
+    ),
     'the same number for all is another rule': change(second(0), { 'lun-0': { otherNumbers: [] } }),
   },
 });

@@ -68,12 +68,15 @@ export const LUN_WWID = defineClaim({
   field: 'wwid',
 });
 
-/** The alias also names the LUN on its array, such as the backstore of a Linux target. */
+/** A Linux target sees the alias too, as the name of the backstore. */
 export const LUN_ALIAS = defineClaim({
   type: Lun,
   namespace: { label: 'alias' },
   field: 'alias',
-  scopesOf: (lun, index) => [lun.arrayId, ...mappedServers(lun, index)],
+  scopesOf: (lun, index) => [
+    index.find(SanArray, lun.arrayId)?.platform === 'linux-host' ? lun.arrayId : lun.id,
+    ...mappedServers(lun, index),
+  ],
   isAllocatedGlobally: true,
 });
 

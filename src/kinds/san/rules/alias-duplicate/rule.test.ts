@@ -19,7 +19,7 @@ ruleCases(rule, {
             initiatorIds: [],
           });
         }),
-        { 'lun-1': { alias: 'kolab' } },
+        { 'lun-1': { alias: 'kolab', initiatorIds: ['san-initiator-1'] } },
       ),
       reports: ['lun-0', 'lun-1'],
     },

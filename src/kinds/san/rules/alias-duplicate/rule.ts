@@ -5,7 +5,7 @@ export const rule = defineConflictRule({
   id: 'san/alias-duplicate',
   title: 'Duplicate multipath alias',
   severity: 'error',
-  remedy: 'Assign different aliases to the LUNs of one array or server.',
+  remedy: 'Use different aliases for the LUNs that one server sees.',
   sources: [{ title: 'multipath.conf(5), alias' }],
   field: 'alias',
   claims: [LUN_ALIAS],

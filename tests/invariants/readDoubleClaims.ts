@@ -16,16 +16,29 @@ export function readDoubleClaims(files: Files): string[] {
     const code = text.replace(/^\s*#.*$/gm, '');
     if (host) readHostFile(host, name!, code, use);
     if (path.endsWith('cib.xml')) readCib(path, files, use);
-    for (const [, group] of code.matchAll(/^\s*vgcreate .*?(\S+) \S+$/gm)) {
-      use(`volume group ${group}`, path);
-      for (const node of hostsWith(/^disk=(\S+)/m.exec(code)?.[1], files)) use(`${node}: volume group ${group}`, path);
-    }
+    for (const [node, group] of groupsMadeBy(code, files)) use(`${node}: volume group ${group}`, path);
   }
   return [...owners].flatMap(([thing, own]) => {
     const disk = /: device \/dev\/[sv]d[a-z]+\d+$/.test(thing) ? owners.get(thing.replace(/\d+$/, '')) : undefined;
     const all = [...own, ...(disk ?? [])];
     return all.length > 1 ? `${thing}: ${all.join(' and ')}` : [];
   });
+}
+
+/** The volume groups that a script creates, each with every host that sees it. */
+function groupsMadeBy(script: string, files: Files): (readonly [string, string])[] {
+  return [...script.matchAll(/^\s*vgcreate .*?(\S+) \S+$/gm)].flatMap(([, group]) =>
+    hostsWith(/^disk=(\S+)/m.exec(script)?.[1], files).map((host) => [host, group!] as const),
+  );
+}
+
+/** Hosts can know different storage by the same name. A volume group is identified by its script, and a LUN by its WWID. */
+function identityOf(name: string, host: string, files: Files): string {
+  const alias = name.replace('/dev/mapper/', '');
+  const maps = files.get(`hosts/${host}/etc/multipath.conf`)?.matchAll(/wwid (\S+)\s+alias "(\S+)"/g) ?? [];
+  if (alias !== name) return [...maps].find((map) => map[2] === alias)?.[1] ?? name;
+  const isMaker = (text: string) => groupsMadeBy(text, files).some(([node, group]) => node === host && group === name);
+  return [...files].find(([, text]) => text.includes('vgcreate') && isMaker(text))?.[0] ?? name;
 }
 
 function hostsWith(device: string | undefined, files: Files): string[] {
@@ -107,9 +120,10 @@ function readCib(path: string, files: Files, use: Use): void {
     if (type === 'iSCSITarget') use(`IQN ${values.iqn}`, owner);
     for (const host of hosts) {
       if (type === 'drbd') use(`manager of ${values.drbd_resource}`, path);
-      if (type === 'LVM-activate') use(`manager of volume group ${values.vgname}`, path);
+      if (type === 'LVM-activate') use(`manager of volume group ${identityOf(values.vgname, host, files)}`, path);
       if (type === 'Filesystem') use(`${host}: mount point ${values.directory}`, owner);
-      if (type === 'Filesystem' && values.device.startsWith('/dev/mapper/')) use(`manager of ${values.device}`, path);
+      if (type === 'Filesystem' && values.device.startsWith('/dev/mapper/'))
+        use(`manager of ${identityOf(values.device, host, files)}`, path);
       if (type === 'exportfs') use(`${host}: fsid ${values.fsid}`, values.directory);
       if (type === 'nfsserver') use(`${host}: port 2049`, 'nfsd');
     }

@@ -41,7 +41,6 @@ const NOT_IN_FILES: Readonly<Record<string, readonly string[]>> = {
     'cluster/fencing-timeout-too-short',
   ],
   'Pacemaker, not a file, decides which replicas are primary.': ['drbd/dual-primary-with-one-primary'],
-  'The fencing method of an agent is a statement of the author.': ['cluster/fence-agent-mismatch'],
   'A state directory that is the default of the daemon is written to no file.': ['nas/nfs-state-outside-mount'],
   'An export without clients is written to no file.': ['nas/export-without-client'],
   'The version of NFS-Ganesha is in no file.': ['nas/ganesha-read-plus'],
@@ -49,11 +48,11 @@ const NOT_IN_FILES: Readonly<Record<string, readonly string[]>> = {
 
 /**
  * A further exception: if an option stops resources or bars them from nodes, or the cluster has one node or a wrong fencing method, the design has one finding
- * on that cause. The import also reports what follows from it.
+ * on that cause. The import reports what follows from it.
  */
 const STOPPING = /^(?:is-managed|maintenance|target-role|stop-all-resources|symmetric-cluster)$/;
 const CONSEQUENCES =
-  /placement-not-met|fence-race|without-target|without-fence-device|follows-nothing|on-fixed-mount|storage-not-fenced/;
+  /placement-not-met|fence-race|without-target|without-fence-device|follows-nothing|on-fixed-mount|storage-not-fenced|agent-mismatch/;
 
 const EXCEPTED = new Set(Object.values(NOT_IN_FILES).flat());
 const RULES = engine.rules.filter(({ id, severity }) => !EXCEPTED.has(id) && severity !== 'info');
@@ -76,9 +75,8 @@ export const law: Law = (original) => {
   const hasCause =
     STOPPING.test(value?.word ?? '') ||
     own.some(({ ruleId }) => /resource-not-managed|too-few-members|fence-agent-mismatch/.test(ruleId));
-  const added = without(withoutSuperseded(imported, RULES), own).filter(
-    ({ ruleId }) => !(hasCause && CONSEQUENCES.test(ruleId)),
-  );
+  const isUnexplained = ({ ruleId }: Finding): boolean => !(hasCause && CONSEQUENCES.test(ruleId));
+  const added = without(withoutSuperseded(imported, RULES), own).filter(isUnexplained);
   const hasEmptyCluster = own.some(({ message }) => message.includes('has no nodes'));
   // A cluster without nodes is written to no file.
   const lost = without(hasEmptyCluster ? [] : withoutSuperseded(own, RULES), imported).filter(
@@ -86,7 +84,7 @@ export const law: Law = (original) => {
   );
   return [
     ...runSteps(withoutUncertain(added, RULES, engine.analyze(config))).map((one) => describe('import', one)),
-    ...lost.map((one) => describe('design', one)),
+    ...lost.filter(isUnexplained).map((one) => describe('design', one)),
   ];
 };
 

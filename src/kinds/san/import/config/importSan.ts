@@ -91,7 +91,11 @@ export function importSan(context: ImportContext, paths: PathDevices): SanImport
       // Process the paths that a host reports first, so that they take precedence over assumed paths.
       for (const one of sightings.toSorted((a, b) => Number(!a.map) - Number(!b.map))) {
         if (one.map) paths.add(lun, hosts.of(one.document), one.map);
-        if (one.map || one.document.host !== undefined) connect(scope, lun, hosts.of(one.document), one);
+        if (!one.map && one.document.host === undefined) continue;
+        const server = hosts.of(one.document);
+        connect(scope, lun, server, one);
+        // On other hosts, the same alias can name another LUN.
+        if (one.alias !== undefined) devices.share(lun, [`/dev/mapper/${one.alias}`], server);
       }
     }
   }

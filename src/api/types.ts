@@ -85,7 +85,13 @@ export interface Defect {
   readonly message: string;
   /** What is simulated. Without it, the result does not account for the finding. */
   readonly effect?: {
-    readonly type: 'prevents-start' | 'prevents-failover' | 'prevents-fencing' | 'corrupts-data' | 'risks-data';
+    readonly type:
+      | 'prevents-start'
+      | 'prevents-failover'
+      | 'prevents-fencing'
+      | 'fakes-fencing'
+      | 'corrupts-data'
+      | 'risks-data';
     readonly elementIds: readonly string[];
   };
   /** The reason of its waiver. */

@@ -20,7 +20,7 @@ const seriousIn = (design: Design): string[] =>
     );
 
 const isolationLog = (design: Design): string[] =>
-  engine.analyze(design, [{ type: 'isolate', elementId: 'server-alice' }]).simulation.steps.map(({ text }) => text);
+  engine.simulate(design, [{ type: 'isolate', elementId: 'server-alice' }]).simulation.steps.map(({ text }) => text);
 
 describeShared('mistakes that were silent', ['cases/agreement', 'cases/invalid'], () => {
   test.each([

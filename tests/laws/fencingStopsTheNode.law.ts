@@ -49,7 +49,7 @@ export const law: Law = (original) => {
     ({ severity, elementId, related }) =>
       severity === 'error' && [elementId, ...related].some((id) => id.startsWith('law-fence')),
   );
-  const { steps } = engine.analyze(design, [{ type: 'isolate', elementId: nodes[0]!.id }]).simulation;
+  const { steps } = engine.simulate(design, [{ type: 'isolate', elementId: nodes[0]!.id }]).simulation;
   const claimed = steps.find(({ text }) => / fences .* using law-fence/.test(text));
   return [
     ...(hasError === works ? [`${name}: ${works ? 'has an' : 'has no'} error.`] : []),

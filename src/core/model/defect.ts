@@ -5,6 +5,7 @@ import type { ElementId } from './element.ts';
  * - `prevents-start`: the cluster, storage, remote copy, mount, service or address does not start;
  * - `prevents-failover`: it runs only on its preferred server;
  * - `prevents-fencing`: the fence device cannot fence;
+ * - `fakes-fencing`: it reports success without stopping its target, so no further fencing level is tried;
  * - `corrupts-data`: the data is corrupted even without a failure;
  * - `risks-data`: a failure corrupts the data or loses an unknown amount of it.
  */
@@ -12,6 +13,7 @@ export const EFFECTS = [
   'prevents-start',
   'prevents-failover',
   'prevents-fencing',
+  'fakes-fencing',
   'corrupts-data',
   'risks-data',
 ] as const;
@@ -43,6 +45,7 @@ const CONSEQUENCES: Readonly<Record<Effect, string>> = {
   'prevents-start': 'What it affects does not start.',
   'prevents-failover': 'What it affects does not fail over.',
   'prevents-fencing': 'Fencing with this device fails.',
+  'fakes-fencing': 'Fencing with this device does not stop the node.',
   'corrupts-data': 'The data is corrupted.',
   'risks-data': 'A failure can lose an unknown amount of data.',
 };

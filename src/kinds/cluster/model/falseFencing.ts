@@ -1,11 +1,10 @@
-import { findConflicts } from '#core/claims/findConflicts.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { isA, type ElementId } from '#core/model/element.ts';
+import type { ElementId } from '#core/model/element.ts';
+import type { SimulationState } from '#core/model/simulationState.ts';
 import { formatName, formatNames } from '#core/rules/formatNames.ts';
 import { FailureDomain, Server } from '#kinds/common/index.ts';
-import { FENCE_BMC } from './claims.ts';
-import { FenceDevice, type Cluster } from './elements.ts';
-import { isInsideTarget, isPdu } from './fenceMethod.ts';
+import type { Cluster, FenceDevice } from './elements.ts';
+import { isPdu } from './fenceMethod.ts';
 import { plugsOf } from './fenceTexts.ts';
 import { quorumOptions } from './quorumOptions.ts';
 import { isDiskless, isSpecified } from './sbdTimings.ts';
@@ -18,14 +17,14 @@ export function whyFalselyFenced(
   cluster: Cluster,
   devices: readonly FenceDevice[],
   targetId: ElementId,
-  { index, failed }: { readonly index: DesignIndex; readonly failed: ReadonlySet<ElementId> },
+  { index, simulation: { failed, effects } }: { readonly index: DesignIndex; readonly simulation: SimulationState },
 ): string | undefined {
   const name = formatName(index, targetId);
   const live = feedsLeftOn(devices, targetId, index).filter(({ id }) => !failed.has(id));
   if (live.length > 0)
     return `${name} still has power from ${formatNames(live)} after ${formatNames(devices)} switched it off.`;
-  const bmc = devices.find((device) => sharesBmc(device, index));
-  if (bmc) return `The BMC of ${bmc.name} is used for several nodes, so it can power off the wrong one.`;
+  const [defect] = devices.flatMap(({ id }) => effects['fakes-fencing'].get(id) ?? []);
+  if (defect !== undefined) return defect;
   if (!devices.every((device) => isWatchdogOnly(device, index))) return undefined;
   if (quorumOptions(cluster, index).twoNode)
     return 'Without a disk or a third vote, SBD cannot determine which of two nodes survives.';
@@ -57,15 +56,4 @@ export function feedsLeftOn(
 /** True for SBD that is known to have no disk. An import can leave the disks unknown. */
 export function isWatchdogOnly(device: FenceDevice, index: DesignIndex): boolean {
   return isDiskless(device) && isSpecified(device, index, 'diskIds');
-}
-
-/** The conflicts that `cluster/bmc-used-twice` reports, within the cluster: a simulation sees no unconnected one. */
-function sharesBmc(device: FenceDevice, index: DesignIndex): boolean {
-  const isKnown = (one: FenceDevice): boolean =>
-    one.clusterId === device.clusterId && isSpecified(one, index, 'ip', 'targetIds');
-  if (!isInsideTarget(device) || !isKnown(device)) return false;
-  return (
-    findConflicts(device, FENCE_BMC, index, ({ other: { element } }) => isA(FenceDevice, element) && isKnown(element))
-      .length > 0
-  );
 }

@@ -61,7 +61,7 @@ export function findFence(
     }));
     const able = tries.find(({ troubles }) => troubles.length === 0);
     if (able) {
-      const why = whyFalselyFenced(cluster, devices, target, { index, failed: state.simulation.failed });
+      const why = whyFalselyFenced(cluster, devices, target, state);
       return why === undefined ? { ok: true, devices, runner: able.runner } : { ok: false, why };
     }
     const troubles = tries[0]?.troubles ?? [];

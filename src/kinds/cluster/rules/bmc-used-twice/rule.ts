@@ -7,7 +7,7 @@ export const rule = defineConflictRule({
   id: 'cluster/bmc-used-twice',
   title: 'One BMC fences several servers',
   severity: 'error',
-  effect: 'prevents-fencing',
+  effect: 'fakes-fencing',
   remedy: 'Give each server its own fence device, with the address of its own BMC.',
   sources: [{ title: 'fence_ipmilan(8), ip, ipport and target' }],
   field: 'ip',

@@ -7,7 +7,7 @@ export const rule = defineConflictRule({
   id: 'cluster/plug-used-twice',
   title: 'Same outlet assigned to two servers',
   severity: 'error',
-  effect: 'prevents-fencing',
+  effect: 'fakes-fencing',
   remedy: 'Enter the outlets that actually power each server.',
   sources: [
     { title: 'fence_apc_snmp(8), plug' },

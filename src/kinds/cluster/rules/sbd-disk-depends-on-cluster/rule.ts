@@ -11,7 +11,7 @@ export const rule = definePacemakerRule({
   id: 'cluster/sbd-disk-depends-on-cluster',
   title: 'SBD disk depends on the cluster that it fences',
   severity: 'error',
-  effect: 'prevents-fencing',
+  effect: 'fakes-fencing',
   remedy: 'Use a LUN of a storage system outside the cluster, or SBD without disks and a third vote.',
   sources: [
     { title: 'SUSE Linux Enterprise High Availability 15, storage protection and SBD: requirements' },

@@ -11,6 +11,7 @@ export const rule = defineRule({
   id: 'common/service-on-read-only-mount',
   title: 'Service writes to a read-only mount',
   severity: 'error',
+  effect: 'prevents-start',
   remedy: 'Remove the option from the mount, or move the data to a writable mount.',
   sources: [{ title: 'mount(8), ro' }, { title: 'gfs2(5), spectator' }],
   appliesTo: [Service],

@@ -5,6 +5,7 @@ export const rule = defineFileRule({
   id: 'drbd/fence-handler-missing',
   title: 'Fencing policy without a matching handler',
   severity: 'error',
+  effect: 'risks-data',
   remedy: 'Set fence-peer to crm-fence-peer.9.sh for DRBD 9, or to crm-fence-peer.sh for DRBD 8.4.',
   sources: [
     { title: 'drbd.conf(5), fencing' },

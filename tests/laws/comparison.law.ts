@@ -15,6 +15,8 @@ export const law: Law = (design) => [...namedSite(design), ...drawnClients(desig
 const ofType = (design: Design, type: RegExp) =>
   engine.analyze(design).index.elements.filter((one) => type.test(one.type));
 
+const inOrder = (cell = '') => cell.split(', ').sort().join();
+
 /** Naming the site that was implied changes no figure. */
 function namedSite(design: Design): string[] {
   const { index } = engine.analyze(design);
@@ -26,7 +28,9 @@ function namedSite(design: Design): string[] {
   const reports = compareResilience([design, named], 1).map((report) => ({ name: '', report }));
   return comparisonSections(reports)
     .flatMap(({ blocks }) => blocks.flatMap((block) => (block.type === 'table' ? block.rows : [])))
-    .flatMap(([label, a, b]) => (a === b ? [] : `Naming the site changes "${label}" from ${a} to ${b}.`));
+    .flatMap(([label, a, b]) =>
+      inOrder(a) === inOrder(b) ? [] : `Naming the site changes "${label}" from ${a} to ${b}.`,
+    );
 }
 
 /** The RPO of storage is the same whether its clients are drawn, external or absent. */

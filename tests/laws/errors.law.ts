@@ -6,13 +6,14 @@ import { isToDo } from '../../src/core/model/unknownFields.ts';
 import { isOutage } from '../../src/core/resilience/serviceStatus.ts';
 import { isBlocking } from '../../src/core/rules/runRules.ts';
 import { engine } from '../../src/engine/engine.ts';
+import { Member } from '../../src/kinds/cluster/index.ts';
 import type { Law } from './laws.ts';
 import { reportOf } from './reportOf.ts';
 
 const CLAIMS = {
   corruption: /corrupt|overwrite each other|destroys? (the data|a local)|is destroyed/i,
   fencing:
-    /fencing (through them )?fails|unable to fence|no failover|wrong node|fencing (\w+ )*reports success|resets the other|powers off the other|receive fencing messages/i,
+    /fencing (through them )?fails|unable to fence|no failover|wrong node|fencing (\w+ )*reports success|resets the other|powers off the other|cannot be confirmed as down|receive fencing messages/i,
   start:
     /(cannot|does not|do not|fails? to|refuses to|can) start|never started|no services? (run|start)|starts no|runs? (nowhere|on no node)|mount fails|cannot be (created or )?mounted|is not mounted\./i,
 };
@@ -42,7 +43,7 @@ const EXCEPTIONS: Record<string, string> = {
 
 /** Their pages say that it fails on some of the servers. */
 const isConditional = (ruleId: string) =>
-  /across-subnets|journals-fewer|member-without-fence-device|export-outside-mount|initiator-of-other/.test(ruleId);
+  /across-subnets|journals-fewer|export-outside-mount|initiator-of-other/.test(ruleId);
 
 const claimsOf = memoizeText((ruleId) => {
   const page = readFileSync(`src/kinds/${ruleId.replace('/', '/rules/')}/README.md`, 'utf8');
@@ -66,6 +67,7 @@ export const law: Law = (design) => {
     if (subjects.length === 0) return [];
     const isDown = subjects.some(({ status }) => isOutage(status));
     const servers = groups.flatMap(({ index }) => index.elements.filter(({ type }) => type === 'server'));
+    const memberServerId = analysis.index.find(Member, elementId)?.serverId;
     const isShown = {
       // What cannot start on a standby server turns the loss of the active one into an outage.
       start: () =>
@@ -86,7 +88,10 @@ export const law: Law = (design) => {
         isDown ||
         !servers
           .flatMap(({ id }) => engine.simulate(design, [{ type: 'fail', elementId: id }]).simulation.steps)
-          .some(({ text, elementIds }) => text.includes(' fences ') && elementIds.includes(elementId)),
+          .some(
+            ({ text, elementIds }) =>
+              text.includes(' fences ') && (elementIds.includes(elementId) || elementIds[0] === memberServerId),
+          ),
     };
     const claims = ruleId in EXCEPTIONS ? [] : claimsOf(ruleId);
     return [

@@ -47,7 +47,7 @@ export function nameClusterNodes({ documents, hosts }: ImportContext): void {
   }
 }
 
-/** Groups the files by the nodes that they share. A file without nodes joins the cluster of its host or its folder, or else the first cluster. */
+/** Groups the files by the nodes that they share. A file without nodes joins the only cluster of its folder, or that of its host, or else the first cluster. */
 export function groupClusterFiles({ documents, hosts }: ImportContext): readonly ClusterFiles[] {
   // A status does not describe a cluster on its own.
   const pacemaker = documents(...PACEMAKER_CONFIGURATION).length > 0 ? documents(...PACEMAKER_FORMATS) : [];
@@ -68,12 +68,15 @@ export function groupClusterFiles({ documents, hosts }: ImportContext): readonly
   const nodes = new Set(files.flatMap(({ keys }) => keys));
   const [anyNode = ''] = nodes;
   const folderOf = ({ content }: (typeof files)[number]['document']): string => content.at.file.replace(/[^/]*$/, '');
-  const byFolder = new Map(
-    files.toReversed().flatMap(({ document, keys }) => (keys[0] ? [[folderOf(document), keys[0]]] : [])),
-  );
+  const byFolder = groupBy(files, ({ document }) => folderOf(document));
   const groups = groupBy(files, ({ document, keys }) => {
     const own = hosts.findOf(document)?.id ?? '';
-    return sets.find(keys[0] ?? (nodes.has(own) ? own : (byFolder.get(folderOf(document)) ?? anyNode)));
+    // A cluster's folder can have the name of another cluster's host.
+    const [first, second] = new Set(
+      byFolder.get(folderOf(document))?.flatMap((one) => one.keys.map((key) => sets.find(key))),
+    );
+    const isHostBetter = nodes.has(own) && (first === undefined || second !== undefined);
+    return sets.find(keys[0] ?? (isHostBetter ? own : (first ?? anyNode)));
   });
   return [...groups.values()].map((group) => ({
     corosync: group.flatMap(({ document }) => (document.format === 'corosync' ? [document.content] : [])),

@@ -71,6 +71,8 @@ function recoveryCopy(design: Design): string[] {
   const spare = pairs.flatMap(({ standby }) => machinesOf(standby, index));
   // A standby that shares a machine with production cannot be taken away alone.
   if (pairs.length === 0 || spare.some((id) => needed.has(id))) return [];
+  // A site on which production depends is more than a copy, and its failures do cost availability.
+  if (findings.some(({ ruleId }) => ruleId === 'common/production-needs-standby')) return [];
   const plain = engine.remove(design, [...pairs.map(({ element }) => element.id), ...spare]);
   const [without, own] = compareResilience([plain, design], 1).map(mainSubjects);
   const worst = (services) => Math.max(0, ...services.map(({ unavailability }) => unavailability ?? 1));

@@ -26,7 +26,8 @@ export const rule = definePacemakerRule({
       {
         message: `${cluster.name} has no fence device for ${formatName(index, member.serverId)}.`,
         // With another device, Pacemaker starts the resources, and the simulation finds that this node cannot be fenced.
-        ...(index.by(FenceDevice, 'clusterId', cluster.id).length > 0 && { effect: null }),
+        // Imported files may be an excerpt without the devices.
+        ...((cluster.imported || index.by(FenceDevice, 'clusterId', cluster.id).length > 0) && { effect: null }),
         related: [member.serverId, cluster.id],
         suggestions: suggest(server && addServerFencing(cluster, server, index)),
       },

@@ -46,7 +46,10 @@ describe('XFS on dual-primary', () => {
 
   test('is in the figure of a scenario', () => {
     const events = [{ type: 'fail', elementId: 'server-alice' }];
-    expect(figureOf(engine, design, design.view, { events }).warnings.join()).toContain('The data is corrupted');
+    const { warnings, diagram } = figureOf(engine, design, { ...design.view, hiddenLayers: [] }, { events });
+    expect(warnings.join()).toContain('The data is corrupted');
+    const words = diagram.cards.cards.flatMap(({ rows }) => rows).map(({ state }) => state.word);
+    expect([words.includes('corrupted'), words.includes('running')]).toEqual([true, false]);
   });
 
   test('is only named once it is waived', () => {

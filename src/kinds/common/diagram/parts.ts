@@ -24,6 +24,7 @@ import { logicalVolumesOn } from '../model/storage/logicalVolumes.ts';
 import { migratesLive, rawStorageOf } from '../model/storage/rawVolumes.ts';
 import { placementLabels } from '../model/services/servicePlacement.ts';
 import { presetOf } from '../model/presets/servicePresets.ts';
+import { isCorrupted } from '../simulation/availability.ts';
 import { activeHosts, currentHost } from '../simulation/currentHost.ts';
 import { sourceOffer } from '../simulation/externalStorage.ts';
 import { hasStorage } from '../simulation/standby.ts';
@@ -291,7 +292,9 @@ function serviceParts(service: Service, context: DrawContext): DiagramPart[] {
     { elementId, section: 'service', icon: 'service', label, details, layer, docs },
     serverId,
     candidateServersOf(service),
-  ).map(activeOn(activeHosts(service, context)));
+  )
+    .map(activeOn(activeHosts(service, context)))
+    .map(markCorrupted(service, context));
   const use = {
     part: 'link',
     elementId,
@@ -314,7 +317,11 @@ function serviceParts(service: Service, context: DrawContext): DiagramPart[] {
           context.index,
         )?.id ?? serverId,
     },
-    { part: 'mark', elementId, access: runs && hasStorage(service, serverId, context) ? 'read-write' : 'none' },
+    {
+      part: 'mark',
+      elementId,
+      access: runs && hasStorage(service, serverId, context) && !isCorrupted(service, context) ? 'read-write' : 'none',
+    },
   ];
 }
 
@@ -329,13 +336,13 @@ function mountParts(mount: Mount, context: DrawContext): DiagramPart[] {
       : []),
   ];
   const row = { elementId, section: 'mount', icon: 'mount', label: name, details, usedAs: path } as const;
-  const rows = floatingRows({ ...row, layer: 'mounts' }, serverId, candidateServersOf(mount)).map(
-    activeOn(activeHosts(mount, context)),
-  );
+  const rows = floatingRows({ ...row, layer: 'mounts' }, serverId, candidateServersOf(mount))
+    .map(activeOn(activeHosts(mount, context)))
+    .map(markCorrupted(mount, context));
   const mark: DiagramPart = {
     part: 'mark',
     elementId,
-    access: runs ? sourceOffer(mount, serverId, context).access : 'none',
+    access: runs && !isCorrupted(mount, context) ? sourceOffer(mount, serverId, context).access : 'none',
   };
   if (sourceId === undefined) return [...rows, mark];
   const ends = { from: elementId, to: sourceId, serverId };
@@ -345,6 +352,11 @@ function mountParts(mount: Mount, context: DrawContext): DiagramPart[] {
     { part: 'stand-in', elementId, serverId, drawnAs: sourceId },
     { part: 'link', elementId, ...ends, meaning: 'use', heads: 'forward', label: [path], layer: 'mounts' },
   ];
+}
+
+function markCorrupted(element: Mount | Service, context: DrawContext): (row: RowPart) => RowPart {
+  return (row) =>
+    isCorrupted(element, context) && !row.isStandby ? { ...row, state: { word: 'corrupted', tone: 'bad' } } : row;
 }
 
 /** The logical volumes of a filesystem or service, shown only if their volume group has several. */

@@ -2,6 +2,8 @@ import type { ElementId } from '#core/model/element.ts';
 import { quorumPolicyOf } from '../model/quorumPolicy.ts';
 import { isConnectedTo, isUp } from './connect.ts';
 import { hasDrbdQuorum, type DrbdVoteInput } from './countDrbdQuorum.ts';
+import { primariesOf } from './primaries.ts';
+import { hasFencing } from './recordWrites.ts';
 import { diskful, logEvent, replicaOn, serverName, updateReplica, type ResourceContext } from './resourceContext.ts';
 
 /** Recomputes the DRBD quorum of every replica from its current connections and its previous state. */
@@ -28,13 +30,28 @@ function describeQuorum(scene: ResourceContext, serverId: ElementId, quorate: bo
   logEvent(scene, { text, why: quorate ? '' : effect, mood: quorate ? 'good' : 'bad' }, [serverId]);
 }
 
+/**
+ * True for a primary whose fence-peer handler bans the peers that it has lost. The handler needs only the quorum of Pacemaker. The
+ * peers then count as outdated and do not vote (drbd_nl.c, conn_try_outdate_peer). Without that quorum, the cluster stops the primary.
+ */
+function outdatesPeers(scene: ResourceContext, serverId: ElementId): boolean {
+  const { resource, context } = scene;
+  return (
+    hasFencing(scene) &&
+    replicaOn(scene, serverId).disk === 'UpToDate' &&
+    primariesOf(resource, context.simulation).includes(serverId)
+  );
+}
+
 function ballotOf(scene: ResourceContext, serverId: ElementId, isTieBreaker: boolean): DrbdVoteInput {
   const own = replicaOn(scene, serverId);
   const remembered = own.quorumWith.length > 0 ? own.quorumWith : scene.replicas.map((replica) => replica.serverId);
   const others = diskful(scene).filter((replica) => replica.serverId !== serverId);
   const connected = others.filter((other) => isConnectedTo(scene, serverId, other.serverId));
   const absent = others.filter((other) => !connected.includes(other));
-  const outdated = absent.filter((other) => replicaOn(scene, other.serverId).disk === 'Outdated');
+  const outdated = outdatesPeers(scene, serverId)
+    ? absent
+    : absent.filter((other) => replicaOn(scene, other.serverId).disk === 'Outdated');
   const quorumless = absent.filter((other) => !outdated.includes(other) && !remembered.includes(other.serverId));
   const good = [...connected.map((other) => other.serverId), ...(isTieBreaker ? [] : [serverId])];
   const upToDate = good.filter((id) => replicaOn(scene, id).disk === 'UpToDate').length;

@@ -61,7 +61,8 @@ function isHeldBack(scene: ResourceContext, primary: ElementId, behind: ElementI
   return (isUp(scene, behind) && neighbor) || hasFencing(scene);
 }
 
-function hasFencing({ resource, context }: ResourceContext): boolean {
+/** True if a fence-peer handler can ban the other replicas through one cluster. */
+export function hasFencing({ resource, context }: ResourceContext): boolean {
   const placement = placementOf(context.simulation, managedIdOf(resource));
   return resource.fencing !== 'dont-care' && isManaged(resource, context.simulation) && placement.apart !== true;
 }

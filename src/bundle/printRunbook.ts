@@ -6,6 +6,7 @@ import { RUNBOOK_LIBRARY } from './runbook/library/index.ts';
 import { phaseBodies } from './runbook/phaseBodies.ts';
 import { DRILL_LIBRARY, hasDrillScript, printDrillScript } from './runbook/printDrillScript.ts';
 import { printDrills } from './runbook/printDrills.ts';
+import { powerProcedure } from './runbook/powerProcedure.ts';
 import { printPhase } from './runbook/printPhase.ts';
 import { printRunbookReadme } from './runbook/printRunbookReadme.ts';
 import { printSecretsReadme } from './runbook/printSecretsReadme.ts';
@@ -19,6 +20,7 @@ const PAGES = {
   update: { file: '91-rolling-update.md', title: 'Rolling update' },
   switchover: { file: '92-manual-switchover.md', title: 'Manual switchover' },
   takeover: { file: '93-site-takeover.md', title: 'Site takeover' },
+  power: { file: '94-power-loss.md', title: 'Power loss and planned shutdown' },
   'split-brain': { file: '95-split-brain-recovery.md', title: 'Split-brain recovery' },
   teardown: { file: '99-teardown.md', title: 'Teardown' },
 } as const;
@@ -47,7 +49,13 @@ function page(path: string, lines: ConfigFragment['lines']): ConfigFragment {
 
 function sectionPages(context: RunbookContext): readonly ConfigFragment[] {
   const { deployment } = context;
-  const all = [...deployment.sections, updateProcedure(context), ...firewallTeardown(context), stateTeardown(context)];
+  const all = [
+    ...deployment.sections,
+    updateProcedure(context),
+    ...powerProcedure(context),
+    ...firewallTeardown(context),
+    stateTeardown(context),
+  ];
   return (Object.keys(PAGES) as Page[]).flatMap((name) => {
     const sections = all.filter((section) => section.page === name).toSorted(byTopicOrder);
     if (sections.length === 0) return [];

@@ -16,13 +16,18 @@ export function quoteSystemdArgument(word: string): string {
   return quoteSystemd(word.replaceAll('$', () => '$$'));
 }
 
-/** The name of the mount unit for a path below the root directory (systemd.unit(5), "String escaping"). */
+/** A text as part of a unit name (systemd.unit(5), "String escaping"). */
+export function escapeUnitName(text: string): string {
+  const escapeBytes = (char: string): string =>
+    [...strToU8(char)].map((byte) => `\\x${byte.toString(16).padStart(2, '0')}`).join('');
+  return text.replace(/^\.|[^\w:./]/gu, escapeBytes).replaceAll('/', '-');
+}
+
+/** The name of the mount unit for a path below the root directory. */
 export function mountUnitName(path: string): string {
-  const escapeBytes = (text: string): string =>
-    [...strToU8(text)].map((byte) => `\\x${byte.toString(16).padStart(2, '0')}`).join('');
   const relative = path
     .split('/')
     .filter((name) => name !== '' && name !== '.')
     .join('/');
-  return `${relative.replace(/^\.|[^\w:./]/gu, escapeBytes).replaceAll('/', '-')}.mount`;
+  return `${escapeUnitName(relative)}.mount`;
 }

@@ -6,8 +6,8 @@ import type { ChangeContext, ChangePart } from '#kinds/contract/kindPlanner.ts';
 import { changedFiles, type FileChange } from './changedFiles.ts';
 import { ownersOf } from './manualFiles.ts';
 
-/** The drop-ins of services that only Quorate writes. */
-const OWN_FILE = /^\/etc\/systemd\/system\/[^/]+\.d\/quorate[^/]*$/;
+/** The units and drop-ins that only Quorate writes. */
+const OWN_FILE = /^\/etc\/(?:sysctl\.d|systemd\/system(?:\/[^/]+\.d)?)\/quorate[^/]*$/;
 
 /**
  * The steps for the changed files that no planner covers. A blank host gets its files, and Quorate's own drop-ins are replaced. Any

@@ -33,6 +33,7 @@ const STAGES_BY_USE = {
     'service-installed',
     'nfs-statd',
     'nfs-idmap',
+    'filesystem-timer',
     'record',
   ],
   joined: [

@@ -11,7 +11,7 @@ const LONGEST_PATH = 240;
  * on the order of the kinds. `hosts` maps servers to hostnames. Files without lines are omitted.
  *
  * @throws ConfigProblem for a path that could escape the bundle, hostnames that differ only in case, or an exclusive
- * file that two kinds write.
+ * file with two different contents.
  */
 export function collectConfigs(
   fragments: readonly ConfigFragment[],
@@ -53,11 +53,13 @@ function refuseColliding(paths: readonly string[]): void {
   }
 }
 
-function joinParts(path: string, parts: readonly ConfigFragment[]): ConfigFile {
-  if (parts.length > 1 && parts.some((part) => part.exclusive)) {
+function joinParts(path: string, all: readonly ConfigFragment[]): ConfigFile {
+  const textOf = (part: ConfigFragment): string => part.lines.map((line) => line.text).join('\n');
+  const isExclusive = all.some((part) => part.exclusive);
+  if (isExclusive && all.length > 1 && new Set(all.map(textOf)).size > 1) {
     throw new ConfigProblem(`More than one generator writes ${path}.`, undefined, 'path');
   }
-  const textOf = (part: ConfigFragment): string => part.lines.map((line) => line.text).join('\n');
+  const parts = isExclusive ? all.slice(-1) : all;
   const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
   const sorted = parts.toSorted((a, b) => (a.order ?? 0) - (b.order ?? 0) || byText(textOf(a), textOf(b)));
   return {

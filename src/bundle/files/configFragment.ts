@@ -16,7 +16,7 @@ export interface ConfigFragment {
   readonly order?: number;
   readonly lines: readonly ConfigLine[];
   readonly executable?: boolean;
-  /** True if no other fragment may write to this file. */
+  /** True if the fragment is the whole file. Other fragments may only repeat it. */
   readonly exclusive?: boolean;
   /** True if the file exists only for its elements, so that a host that loses them deletes it. A script always does. */
   readonly removable?: boolean;

@@ -120,6 +120,14 @@ export interface DrillNode {
   readonly fencing: 'power' | 'storage' | undefined;
 }
 
+/** A part of `80-verify.sh --health`. It reads only the state of its host, and reports through the functions of library/health.sh. */
+export interface HealthCheck extends Pick<RunbookStep, 'hostIds' | 'elementIds'> {
+  /** What is said not to answer if the check hangs: "DRBD r0". */
+  readonly subject: string;
+  /** A shell function and its arguments. */
+  readonly command: readonly (string | number)[];
+}
+
 /** A command for monitoring a host during a drill. */
 export interface MonitorCommand {
   /** A command that runs as root and terminates: "drbdadm status". */
@@ -141,6 +149,7 @@ export interface Deployment {
   /** Shell files with the functions that the steps call, beyond those of `RUNBOOK_LIBRARY`. */
   readonly library: readonly string[];
   readonly sections: readonly RunbookSection[];
+  readonly health: readonly HealthCheck[];
   readonly drills: readonly Drill[];
   readonly drillSteps: readonly DrillStep[];
   readonly drillWrites: readonly DrillWrite[];
@@ -172,6 +181,7 @@ export function joinDeployments(parts: readonly DeploymentPart[]): Deployment {
     steps: mergeSteps(parts.flatMap((part) => part.steps ?? [])),
     library: [...new Set(parts.flatMap((part) => part.library ?? []))],
     sections: parts.flatMap((part) => part.sections ?? []),
+    health: parts.flatMap((part) => part.health ?? []),
     drills: parts.flatMap((part) => part.drills ?? []),
     drillSteps: parts.flatMap((part) => part.drillSteps ?? []),
     drillWrites: parts.flatMap((part) => part.drillWrites ?? []),

@@ -118,6 +118,7 @@ const STAGES = {
     'stop-qdevice',
     'qdevice',
     'pacemaker',
+    'filesystem-timer',
     'sbd-running',
     'load-cib',
     'record',
@@ -188,10 +189,28 @@ const STAGES = {
 
 /** The order of the sections on each page of the runbook. */
 const PAGE_TOPICS = {
-  outside: ['san-arrays', 'nas-filers', 'nfs-servers', 'clients', 'users', 'san-zones', 'power-loss'],
+  outside: ['san-arrays', 'nas-filers', 'nfs-servers', 'clients', 'users', 'san-zones'],
   update: ['procedure', 'cluster', 'drbd', 'services', 'gluster'],
   switchover: ['drbd'],
   takeover: ['drbd'],
+  power: [
+    'procedure',
+    'down-clients',
+    'down-client-clusters',
+    'down-storage-clusters',
+    'down-servers',
+    'down-devices',
+    'start',
+    'up-devices',
+    'up-servers',
+    'up-storage-clusters',
+    'up-client-clusters',
+    'up-clients',
+    'check',
+    'cluster',
+    'drbd',
+    'gluster',
+  ],
   'split-brain': ['gluster', 'drbd'],
   teardown: [
     'data',

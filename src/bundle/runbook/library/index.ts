@@ -4,6 +4,7 @@ import common from './common.sh?raw';
 import data from './data.sh?raw';
 import files from './files.sh?raw';
 import firewall from './firewall.sh?raw';
+import health from './health.sh?raw';
 import packages from './packages.sh?raw';
 import secrets from './secrets.sh?raw';
 import selinuxContent from './selinuxContent.sh?raw';
@@ -19,6 +20,7 @@ export const STATE_FOLDER = '/var/lib/quorate';
 export const RUNBOOK_LIBRARY = [
   common,
   steps,
+  health,
   secrets,
   packages,
   files,

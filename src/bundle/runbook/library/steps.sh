@@ -8,7 +8,7 @@ is_dry_run() { "$DRY_RUN"; }
 read_options() {
   local option
   for option in "$@"; do
-    [ "$option" = --dry-run ] || fail "unknown argument $option. The only option is --dry-run"
+    [ "$option" = --dry-run ] || fail "unknown argument $option. The options are --dry-run and, for 80-verify.sh, --health"
     DRY_RUN=true
     # Some tools load their kernel module even for a query.
     export MODPROBE_OPTIONS=--dry-run

@@ -3,7 +3,7 @@ import { placementOf } from '#core/model/simulationState.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import type { PathContext, StorageLoss } from '#core/storage/offer.ts';
 
-/** The seconds after which a server that lost its storage is tried again. By then an array may have restarted. */
+/** The seconds after which Pacemaker tries a failed start again. By then an array or a switch may have restarted. */
 export const TRY_AGAIN = 300;
 
 /** For a given server, returns how it can lose the storage. Undefined if the storage is local to that server or not connected to it. */

@@ -10,6 +10,7 @@ import { FloatingAddress } from '../model/services/floatingAddresses.ts';
 import { hasLink } from '../model/servers/isLinked.ts';
 import { commonInterface, serversOfAddress } from '../model/links/links.ts';
 import { uniqueNames } from '../model/values/uniqueNames.ts';
+import { TRY_AGAIN } from './lostStorage.ts';
 import { otherSoftwareOf } from '../model/services/otherFailover.ts';
 
 /** A clone that sets a node attribute, named like the resource, to 0 while a network is unreachable. */
@@ -33,7 +34,7 @@ export function requireMonitoredLink(
   return {
     requiredAttribute: found.resource.id,
     // IPaddr2 can fail to restart before the monitor reports the loss, which would ban the node until a manual cleanup.
-    failureTimeout: 300,
+    failureTimeout: TRY_AGAIN,
     eligible: (serverId, simulation) =>
       hasLink(serverId, networkId, index, simulation)
         ? { score: 0, why: '' }

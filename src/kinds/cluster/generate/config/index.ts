@@ -23,6 +23,7 @@ import { pcsScript } from './pcsScript.ts';
 import type { ClusterPlan } from './planCluster.ts';
 import { plannedFilesystems } from './plannedFilesystems.ts';
 import { promoterPath, promoterToml, unitOf } from './promoterToml.ts';
+import { recoveryUnits } from './recoveryUnits.ts';
 import { sbdFiles } from './sbdFiles.ts';
 
 /**
@@ -98,6 +99,7 @@ function pacemakerFiles(plan: ClusterPlan, folder: string, context: ViewContext)
       removable: true,
     })),
     ...dlmFiles(plan),
+    ...recoveryUnits(plan),
     ...sbdFiles(plan, folder, targetOs),
     file(`${folder}/cib.xml`, [...extraOptionNotes(plan, 'xml'), ...cibXml(plan, constraints, targetOs)]),
     {

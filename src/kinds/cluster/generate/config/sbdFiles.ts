@@ -6,8 +6,8 @@ import type { SbdPlan } from './planSbd.ts';
 import { sbdScript } from './sbdScript.ts';
 import { TARGET_SYSTEMS } from '#kinds/common/index.ts';
 
-/** The default start timeout of systemd, in seconds (systemd-system.conf(5)). */
-const USUAL_START = 90;
+/** The seconds that SBD waits for its disks before its start delay begins (sbd(8), -s), and a margin. */
+const DISK_WAIT = 120 + 45;
 
 /** The SBD configuration of all nodes, and the script that initializes its disks. Empty without SBD. */
 export function sbdFiles({ sbd, members }: ClusterPlan, folder: string, targetOs: TargetOs): readonly ConfigFragment[] {
@@ -43,11 +43,10 @@ function variables({ device, disks, watchdogDevice, timings }: SbdPlan): readonl
   return linesOf(lines.join('\n'), device.id, ...(device.diskIds ?? []));
 }
 
-/** Extends the systemd start timeout to cover SBD's start delay. */
+/** Extends the systemd start timeout to cover SBD's wait for its disks and its start delay. */
 function startTime({ device, disks, timings }: SbdPlan): readonly ConfigFragment[] {
-  const seconds = timings.wait + USUAL_START / 2;
-  if (disks.length === 0 || seconds <= USUAL_START) return [];
-  const lines = linesOf(`[Service]\nTimeoutStartSec=${seconds}`, device.id);
+  if (disks.length === 0) return [];
+  const lines = linesOf(`[Service]\nTimeoutStartSec=${DISK_WAIT + timings.wait}`, device.id);
   return [file('etc/systemd/system/sbd.service.d/start.conf', lines)];
 }
 

@@ -25,6 +25,7 @@ import { clusterHosts, clusterScopedName } from './clusterHosts.ts';
 import { conflictSteps } from './conflictSteps.ts';
 import { drillNodes, drillSteps } from './drillSteps.ts';
 import { fenceSteps } from './fenceSteps.ts';
+import { healthChecks } from './healthChecks.ts';
 import { heldServices } from './heldServices.ts';
 import { kdumpSteps } from './kdumpSteps.ts';
 import { pacemakerLibrary } from './library/index.ts';
@@ -32,6 +33,7 @@ import { loadSteps } from './loadSteps.ts';
 import { lockUnitSteps } from './lockUnitSteps.ts';
 import { packages, repositorySteps } from './packages.ts';
 import { ports } from './ports.ts';
+import { powerSections } from './powerSections.ts';
 import { qdeviceSecrets, qdeviceSteps } from './quorumDevice.ts';
 import { reactorSteps } from './reactorSteps.ts';
 import { resourceSteps } from './resourceSteps.ts';
@@ -57,7 +59,12 @@ export function deploy(context: ViewContext): DeploymentPart {
       ),
     ],
     library: ofPacemaker.flatMap(({ plan }) => pacemakerLibrary(heldServices(plan, context).length > 0)),
-    sections: plans.flatMap(({ plan }) => [updateSection(plan, index), teardown(plan, index)]),
+    sections: plans.flatMap(({ plan }) => [
+      updateSection(plan, index),
+      ...powerSections(plan, context),
+      teardown(plan, index),
+    ]),
+    health: plans.flatMap(({ plan }) => healthChecks(plan, context)),
     drills: drills(index),
     drillSteps: ofPacemaker.flatMap(({ plan }) => drillSteps(plan, index)),
     drillNodes: ofPacemaker.flatMap(({ plan }) => drillNodes(plan, index)),

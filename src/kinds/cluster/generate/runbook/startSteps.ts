@@ -1,7 +1,9 @@
 import type { RunbookStep } from '#bundle/runbook/deployment.ts';
+import { facts } from '#bundle/runbook/hostFact.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isEnabledCheck } from '#kinds/common/index.ts';
 import type { PlacedPlan } from '../config/clusterPlans.ts';
+import { FILESYSTEM_TIMER, mountsFilesystems } from '../config/recoveryUnits.ts';
 import { clusterHosts, clusterScopedName } from './clusterHosts.ts';
 import { dlmFencingSteps } from './dlmFencingSteps.ts';
 import { lockSteps } from './lockSteps.ts';
@@ -42,7 +44,21 @@ export function startSteps({ plan, folder }: PlacedPlan, index: DesignIndex): re
       run: 'need_no_stored_resources\nsystemctl enable --now pacemaker',
       check: `wait_for 60 'crm_node --name' 'Pacemaker to start'`,
     },
+    ...(mountsFilesystems(plan) ? [timerStep(common)] : []),
   ];
+}
+
+function timerStep(common: Pick<RunbookStep, 'hostIds' | 'elementIds'>): RunbookStep {
+  return {
+    ...common,
+    phase: 'cluster',
+    stage: 'filesystem-timer',
+    title: 'Start the regular check of the filesystems',
+    done: `systemctl is-active --quiet ${FILESYSTEM_TIMER}`,
+    run: `systemctl start ${FILESYSTEM_TIMER}`,
+    undo: [`systemctl stop ${FILESYSTEM_TIMER}`],
+    needs: [facts.file(`/etc/systemd/system/${FILESYSTEM_TIMER}`)],
+  };
 }
 
 /** Keeps the key that the nodes of an imported cluster already share. With a new key, a restarted node could not rejoin. */

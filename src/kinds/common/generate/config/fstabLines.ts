@@ -16,6 +16,17 @@ export function isMountedAtBoot(mount: Mount, index: DesignIndex): boolean {
   return !isFloating(mount) && !isClusterMount(mount, index) && !isExternalAtBoot(mount);
 }
 
+/** True if the server mounts it at boot, and needs no cluster manager or administrator to activate its storage first. */
+export function isMountedUnaided(mount: Mount, paths: PathContext): boolean {
+  return isMountedAtBoot(mount, paths.index) && paths.needs(mount.sourceId).length === 0;
+}
+
+/** True if the storage of the mount is reached over a network. */
+export function isRemoteMount(mount: Mount, paths: PathContext): boolean {
+  const source = paths.systemPath(mount.sourceId, mount.serverId);
+  return [...(source?.options ?? []), ...mount.options].includes('_netdev') || source?.device.startsWith('/') !== true;
+}
+
 /**
  * The fstab(5) lines of the server's boot-time mounts.
  * @throws ConfigProblem if a mount lacks a usable source or an absolute path.
@@ -42,7 +53,9 @@ export function fstabLine(mount: Mount, paths: PathContext): ConfigLine {
   }
   // Storage that a cluster manager must activate first is not available at boot, so it gets noauto.
   const manual = paths.needs(mount.sourceId).length > 0 ? ['noauto'] : [];
-  const options = [...new Set([...(source.options ?? []), ...mount.options, ...manual])].filter(Boolean);
+  // Without nofail, a bad local disk ends the boot in emergency mode. The services that need the mount still require it.
+  const optional = manual.length === 0 && !isRemoteMount(mount, paths) ? ['nofail'] : [];
+  const options = [...new Set([...(source.options ?? []), ...mount.options, ...manual, ...optional])].filter(Boolean);
   const fields = [source.device, mount.path, source.fstype, options.join(',') || 'defaults'].map(quoteFstab);
   // Only ext4 is checked at boot. XFS recovers from its log, and network filesystems are checked on their server.
   const pass = source.fstype === 'ext4' && !options.includes('_netdev') ? 2 : 0;

@@ -5,21 +5,23 @@ import type { ElementId } from '#core/model/element.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import type { PathContext } from '#core/storage/offer.ts';
 import { quoteFstab } from '#formats/fstab/quoteFstab.ts';
-import { quoteSystemd } from '#formats/systemd.ts';
+import { mountUnitName, quoteSystemd } from '#formats/systemd.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { areBindsInFstab, dataBinds } from '../../model/services/dataBinds.ts';
 import { candidateServersOf, dataMountOf, mountsOfService } from '../../model/storage/dataMount.ts';
-import { Address, Server, type Service } from '../../model/elements/index.ts';
+import { Address, Mount, Server, type Service } from '../../model/elements/index.ts';
 import { serviceTexts } from '../../model/services/serviceTexts.ts';
 import { workloadOf } from '../../model/presets/workload.ts';
-import { FSTAB_ORDER, fstabLines, isMountedAtBoot } from './fstabLines.ts';
+import { retryAtBoot, type BootUnit } from './bootRetries.ts';
+import { FSTAB_ORDER, fstabLines, isMountedAtBoot, isMountedUnaided, isRemoteMount } from './fstabLines.ts';
 import { HOSTS_ORDER, hostsLines, LOOPBACK_LINES } from './hostsLines.ts';
 import { lockWaitFiles } from './lockWaitFiles.ts';
 import { lvmGlobals } from './lvmLocalConf.ts';
 import { configuredServices } from '../../model/services/configuredServices.ts';
 
 /** The files of every server: hostnames, addresses, boot-time mounts, and drop-ins that make services wait for those mounts. */
-export function configs({ index, paths }: ViewContext): readonly ConfigFragment[] {
+export function configs(context: ViewContext): readonly ConfigFragment[] {
+  const { index, paths } = context;
   for (const service of configuredServices(index)) requireTexts(service, index);
   const servers = index.all(Server);
   const known = hostsLines(index);
@@ -30,10 +32,33 @@ export function configs({ index, paths }: ViewContext): readonly ConfigFragment[
       ...whenFilled({ hostId, path: 'addresses', lines: addressLines(hostId, index) }),
       ...whenFilled({ hostId, path: 'etc/fstab', order: FSTAB_ORDER.mounts, lines: fstabLines(hostId, index, paths) }),
       ...whenFilled({ hostId, path: 'etc/fstab', order: FSTAB_ORDER.binds, lines: bindLines(hostId, paths) }),
+      ...retryAtBoot(hostId, 'mounts', unitsOnRemoteStorage(hostId, context)),
     ]),
     ...lvmGlobals(paths),
     ...serviceDropIns(index),
     ...lockWaitFiles(paths),
+  ];
+}
+
+/** The boot-time mounts of a server whose storage can be late, and the services on them that no cluster manager starts. */
+function unitsOnRemoteStorage(serverId: ElementId, context: ViewContext): readonly BootUnit[] {
+  const { index, paths } = context;
+  const mounts = index
+    .by(Mount, 'serverId', serverId)
+    .filter((mount) => isMountedUnaided(mount, paths) && isRemoteMount(mount, paths));
+  if (mounts.length === 0) return [];
+  const services = configuredServices(index).filter(
+    (service) =>
+      candidateServersOf(service).includes(serverId) &&
+      !context.managed.some(({ elementIds }) => elementIds.includes(service.id)) &&
+      mountsOfService(service, serverId, index).some((mount) => mounts.includes(mount)),
+  );
+  return [
+    ...mounts.map(({ id, path }) => ({ unit: mountUnitName(path), elementIds: [id] })),
+    ...services.flatMap((service) => {
+      const { daemon } = workloadOf(service, index.design.targetOs);
+      return daemon === undefined ? [] : { unit: `${daemon}.service`, elementIds: [service.id] };
+    }),
   ];
 }
 

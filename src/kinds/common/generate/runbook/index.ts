@@ -14,6 +14,7 @@ import { dataSteps } from './serviceData/dataSteps.ts';
 import { diskSteps } from './storage/diskSteps.ts';
 import { dovecotSteps } from './services/dovecotSteps.ts';
 import { drillWrites } from './storage/drillWrites.ts';
+import { healthChecks } from './healthChecks.ts';
 import { iscsiTargetSteps } from './services/iscsiTargetSteps.ts';
 import { kolabSteps } from './services/kolabSteps.ts';
 import { ldapSecrets, ldapSteps } from './services/ldapSteps.ts';
@@ -45,7 +46,7 @@ import { configuredServices } from '../../model/services/configuredServices.ts';
 /** A note on IPaddr2's link check, which the generated CIB does not enable but is the default since June 2025 (resource-agents, pull request 2056). */
 const LINK_WATCHED =
   'Recent releases of IPaddr2 monitor the link (`check_link_status`). If they detect that it is down, the services also stop. ' +
-  'Pacemaker starts them again after you run `crm_resource --cleanup`.';
+  '`94-power-loss.md` says when Pacemaker starts them again.';
 
 /** Failure drills for this kind's elements: servers first, then shared infrastructure. */
 function drills({ index, paths }: ViewContext): readonly Drill[] {
@@ -128,6 +129,7 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...bindTeardown(context),
       ...teardownSection(context),
     ],
+    health: healthChecks(context),
     drills: drills(context),
     drillWrites: drillWrites(context),
   };

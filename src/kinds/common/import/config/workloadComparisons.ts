@@ -27,7 +27,7 @@ import { TRY_AGAIN } from '../../simulation/lostStorage.ts';
 import { ipText } from './hostComparisons.ts';
 import { otherSoftwareOf } from '../../model/services/otherFailover.ts';
 
-/** The meta attributes, without the failure timeout that a bundle adds to resources on remote storage. */
+/** The meta attributes, without the failure timeout that a bundle adds. */
 function metaTexts({ metaOptions }: { readonly metaOptions?: readonly Option[] | undefined }): readonly string[] {
   return optionTexts(metaOptions).filter((text) => text !== `failure-timeout=${TRY_AGAIN}s`);
 }
@@ -139,6 +139,7 @@ export const workloadComparisons: readonly Comparison[] = [
               'defaults',
               '_netdev',
               'noauto',
+              'nofail',
               ...(isClusterMount(mount, index) ? ['noatime'] : []),
             ];
             return sorted(options.filter((option) => !implied.includes(option)));

@@ -8,6 +8,7 @@ import { localPeersScript, LOCAL_PEERS, FENCE_WRAPPER, fenceWrapper } from './fe
 import { groupScripts } from './groupScript.ts';
 import { lvmFilter } from './lvmFilter.ts';
 import { sharedPeerStatements } from './netLines.ts';
+import { NONLOCAL_BIND, nonlocalBind } from './nonlocalBind.ts';
 import { planResource, type ResourcePlan } from './planResource.ts';
 import { planSwitchovers } from './planSwitchovers.ts';
 import { resourceFile } from './resourceFile.ts';
@@ -76,6 +77,7 @@ function hostFiles(
   const lvm = lvmFilter(own, index);
   const common = sharedPeerStatements(here.map(({ resource }) => resource));
   const wrapped = here.find(({ needsFenceWrapper }) => needsFenceWrapper);
+  const nonlocal = nonlocalBind(hostId, plans);
   const cron = verifyCron(hostId, here);
   const file = (path: string, lines: ConfigFragment['lines']): ConfigFragment => {
     return { hostId, path, lines, exclusive: true };
@@ -88,6 +90,7 @@ function hostFiles(
     ...(here.some(({ replicas }) => replicas.some(({ isRemote }) => isRemote))
       ? [{ ...file(LOCAL_PEERS, localPeersScript()), executable: true }]
       : []),
+    ...(nonlocal.length === 0 ? [] : [file(NONLOCAL_BIND, nonlocal)]),
     ...(cron.length === 0 ? [] : [file('etc/cron.d/drbd-verify', cron)]),
     ...(lvm.length === 0 ? [] : [{ hostId, path: LVM_FILE, order: LVM_ORDER.devices, lines: lvm }]),
   ];

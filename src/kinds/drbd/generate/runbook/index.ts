@@ -17,9 +17,11 @@ import { Resource } from '../../model/elements.ts';
 import { usedNetworkIds } from '../../model/usedNetworkIds.ts';
 import { planResource, type ResourcePlan } from '../config/planResource.ts';
 import { planSwitchovers } from '../config/planSwitchovers.ts';
+import health from './health.sh?raw';
 import { initramfsSteps } from './initramfsSteps.ts';
 import library from './library.sh?raw';
 import { moduleSteps, moduleUpdateSections, packages } from './packages.ts';
+import { powerSections } from './powerSections.ts';
 import { recordResource, resourceStateKey } from './recordResource.ts';
 import { serversOf, withDisk } from './resourceHosts.ts';
 import { sharedSteps } from './sharedSteps.ts';
@@ -32,7 +34,7 @@ import {
   switchoverSection,
   switchoverUpdateSection,
 } from './switchover.ts';
-import { runningSteps, verifySteps } from './verifySteps.ts';
+import { healthCheck, runningSteps, verifySteps } from './verifySteps.ts';
 import { volumeSteps } from './volumeSteps.ts';
 import { planTakeovers } from '../config/takeoverScript.ts';
 import { deployTakeover } from './deployTakeover.ts';
@@ -62,10 +64,12 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...plans.flatMap((plan) => [...verifySteps(plan, context), ...runningSteps(plan, context)]),
       ...switchovers.flatMap(switchoverChecks),
     ],
-    library: [library],
+    library: [library, health],
+    health: plans.map((plan) => healthCheck(plan, context)),
     sections: [
       ...switchovers.map(switchoverUpdateSection),
       ...moduleUpdateSections(plans, context),
+      ...powerSections(plans, context),
       ...switchovers.map((one) => switchoverSection(one, context)),
       ...plans.flatMap((plan) => [splitBrain(plan, context), teardown(plan)]),
     ],

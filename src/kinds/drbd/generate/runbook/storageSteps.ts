@@ -5,6 +5,7 @@ import { managerOn } from '#core/resources/managerOn.ts';
 import { quoteShell } from '#formats/shell.ts';
 import { systemFamily, verifyDisabledStep } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
+import { NONLOCAL_BIND, nonlocalBind } from '../config/nonlocalBind.ts';
 import type { ReplicaPlan, ResourcePlan } from '../config/planResource.ts';
 import { adjustSteps } from './adjustSteps.ts';
 import { resourceStateKey } from './recordResource.ts';
@@ -38,6 +39,15 @@ function serviceSteps(plans: readonly ResourcePlan[], { index, managers }: ViewC
       done: 'is_disabled drbd',
       run: 'systemctl disable drbd',
       check: 'is_disabled drbd',
+      elementIds,
+    },
+    {
+      phase: 'storage',
+      stage: 'drbd-unit',
+      title: 'Let DRBD reconnect after a link was down',
+      hostIds: hostIds.filter((hostId) => nonlocalBind(hostId, plans).length > 0),
+      run: `sysctl -q -p /${NONLOCAL_BIND}`,
+      needs: [facts.file(`/${NONLOCAL_BIND}`)],
       elementIds,
     },
     verifyDisabledStep({ unit: 'drbd', hostIds: left, elementIds }),

@@ -1,4 +1,4 @@
-import type { RunbookStep } from '#bundle/runbook/deployment.ts';
+import type { HealthCheck, RunbookStep } from '#bundle/runbook/deployment.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { printSize } from '#core/model/size.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
@@ -53,6 +53,18 @@ export function runningSteps(plan: ResourcePlan, { simulation, managers }: ViewC
   if (primariesOf(resource, simulation).length === 0) return tools;
   const run = `drbd_need_primary ${name} ${generation}`;
   return [...tools, { ...common, title: `Check that ${name} has a primary`, hostIds: serversOf(replicas), run }];
+}
+
+/** Checks the connections and the disks, and that a host is primary. */
+export function healthCheck({ name, resource, replicas }: ResourcePlan, { simulation }: ViewContext): HealthCheck {
+  const primary = primariesOf(resource, simulation).length > 0 ? 'needed' : 'optional';
+  const tieBreakers = replicas.flatMap(({ replica, host }) => (replica.role === 'tie-breaker' ? host : []));
+  return {
+    subject: `DRBD ${name}`,
+    command: ['drbd_health', name, resource.generation, primary, ...tieBreakers],
+    hostIds: serversOf(replicas),
+    elementIds: [resource.id],
+  };
 }
 
 const GIB = 1_024 ** 3;

@@ -5,11 +5,17 @@ import { quoteShell } from '#formats/shell.ts';
 import { hasOwnMount, type BrickPlace } from './brickPlaces.ts';
 import { NEED_CERTIFICATES } from './certificates.ts';
 
+/**
+ * With `nofail`, a server boots although one of its disks is bad. That is safe, because a brick starts only on a directory
+ * that has the ID of its volume (glusterfs, posix-common.c). glusterd must still wait for the good disks.
+ */
+const AT_BOOT = ['nofail', 'x-systemd.before=glusterd.service'];
+
 /** The fstab(5) line of a brick's filesystem. */
 export function brickFstabLine(place: BrickPlace): ConfigLine {
   const { brick, device, mountPoint } = place;
   const format = brick.format ?? 'xfs';
-  const options = [brick.accessTimes ?? 'noatime', ...(format === 'xfs' ? ['inode64'] : [])].join(',');
+  const options = [brick.accessTimes ?? 'noatime', ...(format === 'xfs' ? ['inode64'] : []), ...AT_BOOT].join(',');
   // Only ext4 is checked at boot. XFS and Btrfs recover from their logs.
   const pass = format === 'ext4' ? 2 : 0;
   return {

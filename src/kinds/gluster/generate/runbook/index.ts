@@ -17,7 +17,10 @@ import { brickPorts, GLUSTERD_PORT } from '../../model/ports.ts';
 import { volumeMounts } from '../../model/volumeMounts.ts';
 import { CERTIFICATE_FILES } from '../config/certificates.ts';
 import { brickSteps } from './brickSteps.ts';
+import health from './health.sh?raw';
+import { healthChecks } from './healthChecks.ts';
 import { packages, poolHosts, repositorySteps } from './packages.ts';
+import { powerSections } from './powerSections.ts';
 import { updateSections } from './rollingUpdate.ts';
 import { splitBrainSection } from './splitBrainSection.ts';
 import { teardownSection } from './teardownSection.ts';
@@ -64,7 +67,14 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...volumeSteps(context),
       ...clientSteps(context),
     ],
-    sections: [...updateSections(context.index), ...splitBrainSection(context.index), ...teardownSection(context)],
+    library: context.index.all(Pool).length > 0 ? [health] : [],
+    health: healthChecks(context.index),
+    sections: [
+      ...updateSections(context.index),
+      ...powerSections(context.index),
+      ...splitBrainSection(context.index),
+      ...teardownSection(context),
+    ],
     storageTypes: context.index.all(GlusterVolume).map(({ form }) => `GlusterFS ${form} volume`),
     watches: watches(context.index),
   };

@@ -1,6 +1,7 @@
 import { linesOf, type ConfigLine } from '#bundle/files/configFragment.ts';
 import type { RunbookSection } from '#bundle/runbook/deployment.ts';
 import { PHASES } from '#bundle/runbook/phases.ts';
+import { powerSteps } from '#bundle/runbook/powerProcedure.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { escapeMarkdown } from '#formats/markdown.ts';
 import { Export, Filer, NfsServer } from '../../model/elements.ts';
@@ -13,7 +14,13 @@ import { squashedDirectories } from './squashedDirectories.ts';
  * @throws ConfigProblem for a relative path or an invalid hostname.
  */
 export function manualSections(index: DesignIndex): readonly RunbookSection[] {
-  return [...filerSections(index), ...ownSections(index)];
+  const power = index.all(Filer).flatMap(({ id, name }) =>
+    powerSteps('devices', [id], {
+      down: `Shut down the filer ${escapeMarkdown(name)}.`,
+      up: `Start the filer ${escapeMarkdown(name)}. Wait until it serves its exports.`,
+    }),
+  );
+  return [...filerSections(index), ...ownSections(index), ...power];
 }
 
 function ownSections(index: DesignIndex): readonly RunbookSection[] {

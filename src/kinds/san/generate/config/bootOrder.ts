@@ -1,6 +1,7 @@
 import { linesOf, type ConfigLine } from '#bundle/files/configFragment.ts';
 import { requireGrammar } from '#bundle/files/configProblem.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
+import { escapeUnitName } from '#formats/systemd.ts';
 import { isClusterMount, isFloating, isDeviceMapperName, mountsOf, rawUsersOf } from '#kinds/common/index.ts';
 import type { Lun } from '../../model/elements.ts';
 import { isWwid } from '../../model/isWwid.ts';
@@ -14,7 +15,7 @@ export const BOOT_ORDER_PATH = 'etc/systemd/system/resource-agents-deps.target.d
 
 /**
  * Makes Pacemaker start after its LUNs appear and stop before the sessions close. By default they start in parallel,
- * and a start without the device counts as a permanent failure. `Wants` times out after 90 seconds for a missing LUN
+ * and a start without the device fails. `Wants` times out after 90 seconds for a missing LUN
  * (systemd.unit(5), systemd.device(5)). Empty if no cluster mounts a LUN.
  *
  * @throws ConfigProblem for an alias or WWID that is invalid.
@@ -40,14 +41,6 @@ function deviceLines(lun: Lun, index: DesignIndex): readonly ConfigLine[] {
   if (device === undefined) return [];
   requireGrammar(lun.alias, isDeviceMapperName, { elementId: lun.id, field: 'alias' });
   requireGrammar(lun.wwid, isWwid, { elementId: lun.id, field: 'wwid' });
-  const unit = deviceUnit(device);
+  const unit = `${escapeUnitName(device.slice(1))}.device`;
   return linesOf(`Wants=${unit}\nAfter=${unit}`, lun.id);
-}
-
-/** The systemd unit name of a device path. Handles only ASCII, as in LUN names (systemd.unit(5), string escaping). */
-function deviceUnit(path: string): string {
-  const escaped = path
-    .slice(1)
-    .replace(/[^A-Za-z0-9:_./]/g, (char) => `\\x${char.charCodeAt(0).toString(16).padStart(2, '0')}`);
-  return `${escaped.replaceAll('/', '-')}.device`;
 }

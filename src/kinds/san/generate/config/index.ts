@@ -12,6 +12,7 @@ import { BOOT_ORDER_PATH, bootOrder } from './bootOrder.ts';
 import { initiatorScript } from './initiatorScript.ts';
 import { iscsidConf } from './iscsidConf.ts';
 import { lioScript, lioScriptPath } from './lioScript.ts';
+import { loginRetries } from './loginRetries.ts';
 import { joinLunScript, lunScript } from './lunScript.ts';
 import { multipathConf } from './multipathConf.ts';
 import { sheetRow } from '#formats/sheetRow.ts';
@@ -46,6 +47,7 @@ function clientFiles(client: SanClient, index: ViewContext['index']): readonly C
     file('iscsi-initiator.sh', initiatorScript(client, index), { hostId, executable: true }),
     file('etc/multipath.conf', multipathConf(client, index), { hostId }),
     file(BOOT_ORDER_PATH, bootOrder(client, index), { hostId }),
+    ...loginRetries(client, index),
   ];
 }
 

@@ -8,10 +8,11 @@ import { hasMultipath } from '../../model/pathSettings.ts';
 import { sanClients, type SanClient } from '../../model/sanClients.ts';
 import { CHAP_SECRET, CHAP_SECRET_OF_ARRAY } from '../config/iscsidConf.ts';
 import { fibreSteps } from './fibreSteps.ts';
+import health from './health.sh?raw';
 import { iscsiSteps } from './iscsiSteps.ts';
 import { lunSteps } from './lunSteps.ts';
 import { manualSections } from './manualSections.ts';
-import { multipathSteps } from './multipathSteps.ts';
+import { multipathSteps, pathChecks } from './multipathSteps.ts';
 import { packages } from './packages.ts';
 import { teardownSection } from './teardownSection.ts';
 
@@ -85,6 +86,8 @@ export function deploy({ index }: ViewContext): DeploymentPart {
       ...lunSteps(index),
     ],
     sections: [...manualSections(index), ...teardownSection(index)],
+    library: clients.length > 0 ? [health] : [],
+    health: clients.flatMap((client) => pathChecks(client, index)),
     drills: drills(index),
     storageTypes: index.all(SanArray).map(({ transport }) => (transport === 'fc' ? 'Fibre Channel SAN' : 'iSCSI SAN')),
     watches: clients

@@ -1,5 +1,6 @@
 import { linesOf, uniqueLines, type ConfigLine } from '#bundle/files/configFragment.ts';
 import type { RunbookSection } from '#bundle/runbook/deployment.ts';
+import { powerSteps } from '#bundle/runbook/powerProcedure.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { escapeMarkdown } from '#formats/markdown.ts';
@@ -8,7 +9,6 @@ import { Lun, SanArray, SanController, SanSwitch } from '../../model/elements.ts
 import { sanClients } from '../../model/sanClients.ts';
 import { pathsTo } from '../../model/sanPaths.ts';
 import { wwidOf } from '../../model/wwidOf.ts';
-import { bootOrder } from '../config/bootOrder.ts';
 import { CHAP_SECRET, CHAP_SECRET_OF_ARRAY } from '../config/iscsidConf.ts';
 import { lioScriptPath } from '../config/lioScript.ts';
 import { zoningSheet } from '../config/zoningSheet.ts';
@@ -43,18 +43,18 @@ export function manualSections(index: DesignIndex): readonly RunbookSection[] {
             ],
           },
         ]),
-    ...(sanClients(index).some((client) => bootOrder(client, index).length > 0)
-      ? [{ page: 'outside' as const, topic: 'power-loss' as const, lines: linesOf(POWER_LOSS) }]
-      : []),
+    ...powerSections(index),
   ];
 }
 
-const POWER_LOSS = `## Startup after a power loss or array outage
-
-Start the arrays and switches first. Start the hosts when all LUNs are available. At boot, Pacemaker waits up to 90 seconds
-for the LUNs. If an array takes longer, the services fail to start, and Pacemaker retries after a few minutes. To start
-them immediately, wait until \`multipath -ll\` or \`lsblk\` shows the LUNs on all hosts, then run \`crm_resource --cleanup\` on one host.
-Hosts that were using a LUN might have been fenced during the outage, or reset by SBD if the SBD disk was also unavailable.`;
+function powerSections(index: DesignIndex): readonly RunbookSection[] {
+  return index.all(SanArray).flatMap(({ id, name }) =>
+    powerSteps('devices', [id], {
+      down: `Shut down the array ${escapeMarkdown(name)}, and then its switches.`,
+      up: `Start the switches, and then the array ${escapeMarkdown(name)}. Wait until its LUNs are available.`,
+    }),
+  );
+}
 
 function isLinuxHost({ platform, transport }: SanArray): boolean {
   return platform === 'linux-host' && transport === 'iscsi';

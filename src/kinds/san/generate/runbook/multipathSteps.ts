@@ -1,4 +1,4 @@
-import type { RunbookStep } from '#bundle/runbook/deployment.ts';
+import type { HealthCheck, RunbookStep } from '#bundle/runbook/deployment.ts';
 import { singleLine } from '#bundle/runbook/singleLine.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { quoteShell } from '#formats/shell.ts';
@@ -35,6 +35,17 @@ systemctl restart multipathd`,
       return array ? lunSteps(lun, { array, client: { server, arrays, luns }, index }) : [];
     }),
   ];
+}
+
+/** Checks that each LUN of a server has all its paths. */
+export function pathChecks({ server, arrays, luns }: SanClient, index: DesignIndex): readonly HealthCheck[] {
+  return luns.flatMap((lun) => {
+    const array = arrays.find(({ id }) => id === lun.arrayId);
+    const [device, count] = [lunDevice(lun, index), array ? designedPaths(array, server, index) : 0];
+    if (!array || device === undefined || count === 0) return [];
+    const command = ['lun_health', lun.alias, device, ...(hasMultipath(array) ? [wwidOf(lun), count] : [])];
+    return { subject: 'multipathd', command, hostIds: [server.id], elementIds: [lun.id] };
+  });
 }
 
 interface Sight {

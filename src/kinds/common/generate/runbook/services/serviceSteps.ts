@@ -29,7 +29,20 @@ interface UnitUse {
  * Explained, systemd resources).
  */
 export function serviceSteps(context: ViewContext): readonly RunbookStep[] {
-  const { index, managed, managers } = context;
+  const { managers } = context;
+  const leftTo = (use: UnitUse): UnitUse => ({ ...use, hostIds: use.hostIds.filter((id) => managerOn(id, managers)) });
+  const manual = (use: UnitUse): UnitUse => ({ ...use, hostIds: use.hostIds.filter((id) => !managerOn(id, managers)) });
+  const { managed, atBoot } = unitUses(context);
+  return [
+    ...managed.map(manual).flatMap(manualSteps),
+    ...managed.map(leftTo).flatMap(disableManagedUnitSteps),
+    ...atBoot.flatMap(startSteps),
+  ];
+}
+
+/** The units of all services: those that a cluster manager or an administrator starts, and those that systemd starts at boot. */
+export function unitUses(context: ViewContext): Readonly<Record<'managed' | 'atBoot', readonly UnitUse[]>> {
+  const { index, managed } = context;
   const switchedOver = dataPlaces(context).flatMap(({ service, mountedBy }) => (mountedBy === 'hand' ? [service] : []));
   const { targetOs } = index.design;
   const services = configuredServices(index).filter((service) => workloadOf(service, targetOs).unit !== undefined);
@@ -43,13 +56,7 @@ export function serviceSteps(context: ViewContext): readonly RunbookStep[] {
       const elementIds = same.map(({ id }) => id);
       return { unit, ...(daemon === unit ? {} : { daemon }), companions, hostIds, elementIds };
     });
-  const leftTo = (use: UnitUse): UnitUse => ({ ...use, hostIds: use.hostIds.filter((id) => managerOn(id, managers)) });
-  const manual = (use: UnitUse): UnitUse => ({ ...use, hostIds: use.hostIds.filter((id) => !managerOn(id, managers)) });
-  return [
-    ...uses(services.filter(isManaged)).map(manual).flatMap(manualSteps),
-    ...uses(services.filter(isManaged)).map(leftTo).flatMap(disableManagedUnitSteps),
-    ...uses(services.filter((service) => !isManaged(service))).flatMap(startSteps),
-  ];
+  return { managed: uses(services.filter(isManaged)), atBoot: uses(services.filter((service) => !isManaged(service))) };
 }
 
 /** Steps for a service on DRBD without a cluster manager. DRBD is not promoted at boot, so the switchover script starts the service. */

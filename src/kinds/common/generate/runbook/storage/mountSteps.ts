@@ -10,7 +10,7 @@ import { mountsOn } from '../../../model/storage/mountsOf.ts';
 import { packagedDirectories } from '../../../model/services/serviceData.ts';
 import { servicesIn } from '../../../model/services/servicesOn.ts';
 import { isExternalAtBoot } from '../../../simulation/externalStorage.ts';
-import { isMountedAtBoot } from '../../config/fstabLines.ts';
+import { isMountedUnaided, isRemoteMount } from '../../config/fstabLines.ts';
 
 /**
  * Creates immutable mount points (chattr(1), i), which cannot be written to while unmounted, and mounts the boot-time mounts. The cluster manager
@@ -20,13 +20,8 @@ export function mountSteps({ index, paths }: ViewContext): readonly RunbookStep[
   const mounts = index
     .all(Mount)
     .filter((mount) => isPlainPath(mount.path) && mount.path !== '/' && !isExternalAtBoot(mount));
-  const fixed = mounts.filter((mount) => isMountedAtBoot(mount, index) && paths.needs(mount.sourceId).length === 0);
-  const isRemote = (mount: Mount): boolean => {
-    const source = paths.systemPath(mount.sourceId, mount.serverId);
-    return (
-      [...(source?.options ?? []), ...mount.options].includes('_netdev') || source?.device.startsWith('/') !== true
-    );
-  };
+  const fixed = mounts.filter((mount) => isMountedUnaided(mount, paths));
+  const isRemote = (mount: Mount): boolean => isRemoteMount(mount, paths);
   return [
     ...byPath(mounts).flatMap((together) => pointStep(together, index)),
     ...byPath(fixed.filter((mount) => !isRemote(mount))).map((together) => mountStep(together, 'storage')),

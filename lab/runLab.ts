@@ -111,7 +111,7 @@ async function boot(lab: Lab, images: LabImages, { ansible, resume }: Options): 
       await createDisks(guest);
     }
   }
-  await startDevices(plan, guests, images.filer, folder);
+  lab.storage = await startDevices(plan, guests, images.filer, folder);
   await Promise.all(guests.map((guest) => guest.start(resume ? 'resumed' : 'first')));
   await Promise.all(guests.map((guest) => guest.monitor('cont')));
   await Promise.all(guests.map((guest) => guest.waitForSsh()));

@@ -1,3 +1,4 @@
+import type { ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chmod, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -18,8 +19,13 @@ export async function ensureFilerImage(plan: LabPlan, folder: string, signal: Ab
   return ensureImage(folder, 'trixie', [['nfs-ganesha', 'nfs-ganesha-vfs']], signal);
 }
 
-/** Serves the exports of each filer with the NFS-Ganesha of the given system. */
-export async function startFilers({ analysis: { index } }: LabPlan, system: Image, runFolder: string): Promise<void> {
+/** Prepares the exports of each filer for the NFS-Ganesha of the given system. Returns a function that starts the servers. */
+export async function prepareFilers(
+  { analysis: { index } }: LabPlan,
+  system: Image,
+  runFolder: string,
+): Promise<() => readonly ChildProcess[]> {
+  const starts: (() => ChildProcess)[] = [];
   await mkdir(ROOT);
   await run(['mount', '-o', 'loop,ro', system.disk, ROOT]);
   for (const path of ['/dev', '/proc']) await run(['mount', '--bind', path, ROOT + path]);
@@ -52,6 +58,8 @@ export async function startFilers({ analysis: { index } }: LabPlan, system: Imag
     ];
     await writeFile(join(ROOT, folder, 'ganesha.conf'), `${config.join('\n')}\n`);
     const files = ['-f', join(folder, 'ganesha.conf'), '-p', `/run/ganesha-${at}.pid`];
-    startDaemon(['chroot', ROOT, 'ganesha.nfsd', '-F', '-L', 'STDERR', ...files], join(runFolder, `ganesha-${at}.log`));
+    const command = ['chroot', ROOT, 'ganesha.nfsd', '-F', '-L', 'STDERR', ...files];
+    starts.push(() => startDaemon(command, join(runFolder, `ganesha-${at}.log`)));
   }
+  return () => starts.map((start) => start());
 }

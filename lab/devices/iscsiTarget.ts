@@ -1,3 +1,4 @@
+import type { ChildProcess } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Lun, SanArray, SanController } from '../../src/kinds/san/index.ts';
@@ -8,13 +9,17 @@ import { attempt, run, startDaemon, waitFor } from '../support/system.ts';
 import { storageFolder } from './storageFolder.ts';
 
 /** Serves the LUNs of all arrays with tgt. */
-export async function startIscsiTarget(plan: LabPlan, runFolder: string, password: string): Promise<void> {
+export async function startIscsiTarget(
+  plan: LabPlan,
+  runFolder: string,
+  password: string,
+): Promise<readonly ChildProcess[]> {
   const { index } = plan.analysis;
   const arrays = index.all(SanArray);
-  if (arrays.length === 0) return;
+  if (arrays.length === 0) return [];
   const portals = index.all(SanController).map(({ port }) => `portal=${port.includes(':') ? `[${port}]` : port}:3260`);
   await run(['mkdir', '-p', '/run/tgtd']);
-  startDaemon(['tgtd', '--foreground', '--iscsi', portals.join(',')], join(runFolder, 'tgtd.log'));
+  const daemon = startDaemon(['tgtd', '--foreground', '--iscsi', portals.join(',')], join(runFolder, 'tgtd.log'));
   await waitFor('tgtd', 30, async () => (await attempt(['tgtadm', '--mode', 'sys', '--op', 'show'])).ok);
   const users = await chapUsers(plan, runFolder);
   for (const user of users) await tgtadm('account', 'new', '--user', user, '--password', password);
@@ -37,6 +42,7 @@ export async function startIscsiTarget(plan: LabPlan, runFolder: string, passwor
       await tgtadm('target', 'bind', ...target, '--initiator-name', name);
     }
   }
+  return [daemon];
 }
 
 function tgtadm(mode: string, operation: string, ...args: string[]): Promise<string> {

@@ -1,6 +1,7 @@
 import type { ElementId } from '../../src/core/model/element.ts';
 import type { Interface, LabPlan } from '../plan/planLab.ts';
 import { run } from '../support/system.ts';
+import type { Guest } from './guest.ts';
 
 /** Creates one bridge per network and one tap device per guest and network, in the current network namespace. */
 export async function createNetwork({ bridges, guests, deviceAddresses }: LabPlan): Promise<void> {
@@ -27,19 +28,15 @@ export async function createNetwork({ bridges, guests, deviceAddresses }: LabPla
   ]);
 }
 
-/** Cuts or restores a network. The guests keep their carrier, as they do when a switch stops forwarding. */
-export async function setNetwork({ guests }: LabPlan, networkId: ElementId, isUp: boolean): Promise<void> {
-  const ports = guests.flatMap(({ interfaces }) => interfaces).filter(({ bridge }) => bridge.networkId === networkId);
-  await setPorts(ports, isUp);
+/** Cuts or restores a network. The guests lose their carrier, as they do when its switch reboots. */
+export async function setNetwork(guests: readonly Guest[], networkId: ElementId, isUp: boolean): Promise<void> {
+  await setPorts(guests, ({ bridge }) => bridge.networkId === networkId, isUp);
 }
 
 /** Cuts or restores all networks of a server. It still reaches its fence devices, which are behind the lab's own network. */
-export async function setServerLinks({ guests }: LabPlan, serverId: ElementId, isUp: boolean): Promise<void> {
-  const own = guests.filter(({ id }) => id === serverId).flatMap(({ interfaces }) => interfaces);
-  await setPorts(
-    own.filter(({ bridge }) => bridge.networkId !== undefined),
-    isUp,
-  );
+export async function setServerLinks(guests: readonly Guest[], serverId: ElementId, isUp: boolean): Promise<void> {
+  const own = guests.filter(({ plan }) => plan.id === serverId);
+  await setPorts(own, ({ bridge }) => bridge.networkId !== undefined, isUp);
 }
 
 /** Cuts or restores the link of a routed subnet. Packets vanish without an answer, and its own hosts still reach each other. */
@@ -60,8 +57,17 @@ export async function setRoutedLink({ bridges }: LabPlan, subnetId: ElementId, i
   }
 }
 
-async function setPorts(ports: readonly Interface[], isUp: boolean): Promise<void> {
+/** A port also leaves its bridge, so that it stays cut if its guest reboots. */
+async function setPorts(
+  guests: readonly Guest[],
+  isChosen: (port: Interface) => boolean,
+  isUp: boolean,
+): Promise<void> {
+  const ports = guests.flatMap(({ plan }) => plan.interfaces).filter(isChosen);
   await ip(ports.map(({ tap, bridge }) => `link set ${tap} ${isUp ? `master ${bridge.name}` : 'nomaster'}`));
+  for (const guest of guests.filter(({ isRunning }) => isRunning))
+    for (const [at, port] of guest.plan.interfaces.entries())
+      if (isChosen(port)) await guest.monitor('set_link', { name: `net${at}`, up: isUp });
 }
 
 export function macAddress(host: number, port: number): string {

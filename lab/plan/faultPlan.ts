@@ -3,11 +3,12 @@ import { isA, type ElementBase, type ElementId } from '../../src/core/model/elem
 import { placementOf, type ScenarioEvent } from '../../src/core/model/simulationState.ts';
 import type { Analysis } from '../../src/engine/analysis.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { Cluster } from '../../src/kinds/cluster/index.ts';
+import { Cluster, Member, QuorumDevice } from '../../src/kinds/cluster/index.ts';
 import { clusterState } from '../../src/kinds/cluster/simulation/facts.ts';
 import { Address, candidateServersOf, Network, Server } from '../../src/kinds/common/index.ts';
-import { Resource } from '../../src/kinds/drbd/index.ts';
-import { Brick } from '../../src/kinds/gluster/index.ts';
+import { Replica, Resource } from '../../src/kinds/drbd/index.ts';
+import { RemoteCopy } from '../../src/kinds/drbd/model/elements.ts';
+import { Brick, Peer } from '../../src/kinds/gluster/index.ts';
 import type { FaultName } from '../support/faultNames.ts';
 import type { LabPlan, WriterPlan } from './planLab.ts';
 import { mainService } from './updatePlan.ts';
@@ -27,6 +28,8 @@ export interface Fault {
 export function faultOf(name: FaultName, plan: LabPlan, state: Analysis): Fault | undefined {
   const { index } = state;
   if (name === 'drill' && !hasDrillScript(plan.deployment)) return undefined;
+  // The simulation does not know the procedure. Only with two nodes does it lead to the state after a failover.
+  if (name === 'survivor' && index.all(Member).length !== 2) return undefined;
   const [activeId, standbyId] = serversOf(plan, state);
   const element =
     name === 'storage'
@@ -91,6 +94,33 @@ export function afterReboot(before: Analysis, elementId: ElementId): Analysis {
 /** The servers that a fence device has powered off. `fenced` of the simulation lacks those that had already failed. */
 export function fencedIn({ index, simulation: state }: Analysis): ReadonlySet<ElementId> {
   return new Set([...state.fenced, ...index.all(Cluster).flatMap(({ id }) => clusterState(state, id)?.off ?? [])]);
+}
+
+/** The answers of `80-verify.sh --health`, by their exit status. */
+export const HEALTH_LEVELS = ['OK', 'WARNING', 'CRITICAL'] as const;
+
+export type HealthLevel = (typeof HEALTH_LEVELS)[number];
+
+/** The worst health that a running host should report. No other host notices the loss of one that is only a client. */
+export function healthOf({ writers }: LabPlan, state: Analysis): HealthLevel {
+  const { index, managed, simulation } = state;
+  const isStopped = managed.some(({ id }) => {
+    const { startedOn, promotedOn } = placementOf(simulation, id);
+    return startedOn.length + promotedOn.length === 0;
+  });
+  const isBlocked = writers.some((one) => !simulation.failed.has(one.serverId ?? '') && !isWritable(one, state));
+  if (isStopped || isBlocked) return 'CRITICAL';
+  const partnerIds = new Set(
+    [index.all(Member), index.all(QuorumDevice), index.all(Replica), index.all(RemoteCopy), index.all(Peer)].flatMap(
+      (all) => all.map(({ serverId }) => serverId),
+    ),
+  );
+  const isNoticed = (id: ElementId): boolean => {
+    const element = index.get(id);
+    const serverId = isA(Server, element) ? id : (element as { serverId?: ElementId } | undefined)?.serverId;
+    return serverId === undefined || partnerIds.has(serverId) || !simulation.failed.has(serverId);
+  };
+  return [...simulation.failed].some(isNoticed) ? 'WARNING' : 'OK';
 }
 
 /** Writes succeed if the virtual IP address runs on a server that is connected to its network and can write to the storage. */

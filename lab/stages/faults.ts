@@ -13,9 +13,11 @@ import {
 } from '../plan/faultPlan.ts';
 import type { UpdatePlan } from '../plan/updatePlan.ts';
 import type { FaultName } from '../support/faultNames.ts';
+import { brickEvents, filesystemEvents } from './diskFaults.ts';
 import { measurePhases } from './failoverPhases.ts';
 import { fullDrillEvents } from './fullDrill.ts';
 import { stateOf, type Event, type NextEvent } from './playEvents.ts';
+import { blackout, survivor } from './powerCuts.ts';
 import { awaitVerification, runScript } from './runbook.ts';
 import { splitBrainEvents } from './splitBrain.ts';
 import { guestOf, type Check, type Lab } from './stage.ts';
@@ -28,8 +30,12 @@ export function faultEvents(lab: Lab, name: FaultName): readonly NextEvent[] {
   if (name === 'full-drill') return fullDrillEvents(lab);
   if (name === 'split-brain') return splitBrainEvents(lab);
   if (name === 'link') return [linkEvent(lab, false), ...faultEvents(lab, 'active'), linkEvent(lab, true)];
+  if (name === 'blackout') return [(before) => blackout(lab, before)];
+  if (name === 'filesystem') return filesystemEvents(lab);
+  if (name === 'brick') return brickEvents(lab);
   const fault = faultOf(name, lab.plan, stateOf(lab));
   if (!fault) return [];
+  if (name === 'survivor') return [(before) => survivor(lab, fault, before), (before) => recovery(lab, fault, before)];
   if (name === 'drill') return [(before) => drill(lab, fault, before)];
   return [(before) => failure(lab, name, fault, before), (before) => recovery(lab, fault, before)];
 }
@@ -126,6 +132,6 @@ function recovery(lab: Lab, fault: Fault, before: Analysis): Event {
   };
 }
 
-function setLinks({ plan }: Lab, { action, element }: Fault, isUp: boolean): Promise<void> {
-  return (action === 'cut' ? setNetwork : setServerLinks)(plan, element.id, isUp);
+function setLinks({ guests }: Lab, { action, element }: Fault, isUp: boolean): Promise<void> {
+  return (action === 'cut' ? setNetwork : setServerLinks)(guests, element.id, isUp);
 }

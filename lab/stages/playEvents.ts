@@ -4,11 +4,12 @@ import type { SimulationState } from '../../src/core/model/simulationState.ts';
 import type { Analysis } from '../../src/engine/analysis.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { poisonedHosts } from '../devices/sbd.ts';
-import { fencedIn, isWritable } from '../plan/faultPlan.ts';
+import { fencedIn, healthOf, isWritable } from '../plan/faultPlan.ts';
 import type { WriterPlan } from '../plan/planLab.ts';
 import { progress, type RunResult } from '../support/system.ts';
 import { CRM_MON } from './crmMon.ts';
 import { FailedActions } from './failedActions.ts';
+import { healthChecks } from './health.ts';
 import { LunWriter } from './lunWriter.ts';
 import { postgresWriters, RowWriter } from './postgres.ts';
 import { list, probesOf } from './probes.ts';
@@ -119,8 +120,10 @@ async function observe(
     const fenced = lab.guests.filter(
       (guest, at) => guest.timesFenced !== timesFenced[at] || poisoned.includes(guest.name),
     );
+    const possible = event.outcomes.filter((each) => fenced.every(({ plan }) => fencedIn(each).has(plan.id)));
     const state =
-      event.outcomes.find((each) => fenced.every(({ plan }) => fencedIn(each).has(plan.id))) ??
+      possible.find(({ simulation }) => probed.every(({ predict, observed }) => predict(simulation) === observed)) ??
+      possible[0] ??
       event.outcomes[0] ??
       before;
     const [wasFenced, isFenced] = [fencedIn(before), fencedIn(state)];
@@ -139,6 +142,8 @@ async function observe(
       ...clients.map((client) => writeCheck(client, state)),
       actions,
     ];
+    // The health check takes CPU time from a cluster that is still at work.
+    if (!checks.some(isFailed)) checks.push(...(await healthChecks(lab.guests, healthOf(lab.plan, state))));
     const differences = checks
       .filter(isFailed)
       .map(({ subject, observed }) => `${subject}: ${observed}`)

@@ -1,5 +1,6 @@
 import type { ElementId } from '../../src/core/model/element.ts';
 import type { ScenarioEvent } from '../../src/core/model/simulationState.ts';
+import type { StorageDevices } from '../devices/startDevices.ts';
 import type { Guest } from '../hosts/guest.ts';
 import type { LabPlan } from '../plan/planLab.ts';
 
@@ -9,6 +10,8 @@ export interface Lab {
   readonly guests: readonly Guest[];
   readonly folder: string;
   readonly history: History;
+  /** Set when the lab has booted. */
+  storage?: StorageDevices;
 }
 
 export function guestOf({ guests }: Lab, serverId: ElementId): Guest {

@@ -11,6 +11,10 @@ export const FAULT_NAMES = [
   'split-brain',
   'link',
   'site',
+  'blackout',
+  'survivor',
+  'filesystem',
+  'brick',
 ] as const;
 
 export type FaultName = (typeof FAULT_NAMES)[number];

@@ -110,6 +110,7 @@ const STAGES_BY_USE = {
     'links',
     'disks',
     'fc-ports',
+    'other-luns',
     'fence-reachable',
     'fence-agents',
     'kdump',

@@ -15,6 +15,7 @@ const STAGES = {
     'links',
     'disks',
     'fc-ports',
+    'other-luns',
     'other-cluster',
     'fence-reachable',
     'kdump',

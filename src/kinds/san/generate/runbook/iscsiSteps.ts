@@ -27,6 +27,18 @@ export function iscsiSteps(client: SanClient, index: DesignIndex): readonly Runb
   return [
     {
       ...common,
+      phase: 'preflight',
+      stage: 'other-luns',
+      title: 'Check that no iSCSI session depends on another initiator name',
+      requires:
+        'If the host already uses iSCSI, enter its initiator name in the design. The bundle replaces that name.',
+      run: `! compgen -G '/sys/class/iscsi_session/*' >/dev/null ||
+  grep -qsixFf "$BUNDLE/hosts/$HOST/etc/iscsi/initiatorname.iscsi" <(grep -s ^InitiatorName= /etc/iscsi/initiatorname.iscsi) ||
+  fail 'this host has iSCSI sessions, and the bundle would change its initiator name. Enter the current name in the design'`,
+      elementIds,
+    },
+    {
+      ...common,
       stage: 'iscsid' as const,
       title: 'Start iscsid with the configured initiator name',
       done: `systemctl is-enabled --quiet iscsid.socket &&

@@ -9,6 +9,8 @@ import { hasMultipath } from '../../model/pathSettings.ts';
 import type { SanClient } from '../../model/sanClients.ts';
 import { wwidOf } from '../../model/wwidOf.ts';
 
+const OWN_FILE = '/etc/multipath/conf.d/local.conf';
+
 /** Sets up one device per LUN, with the number of paths in the design. */
 export function multipathSteps({ server, arrays, luns }: SanClient, index: DesignIndex): readonly RunbookStep[] {
   const used = arrays.filter(hasMultipath);
@@ -16,6 +18,7 @@ export function multipathSteps({ server, arrays, luns }: SanClient, index: Desig
     ...(used.length === 0
       ? []
       : [
+          otherMapsCheck({ server, luns }),
           {
             phase: 'storage' as const,
             stage: 'multipathd' as const,
@@ -46,6 +49,27 @@ export function pathChecks({ server, arrays, luns }: SanClient, index: DesignInd
     const command = ['lun_health', lun.alias, device, ...(hasMultipath(array) ? [wwidOf(lun), count] : [])];
     return { subject: 'multipathd', command, hostIds: [server.id], elementIds: [lun.id] };
   });
+}
+
+/**
+ * The generated multipath.conf blacklists every other WWID, including that of a LUN from which the host boots. The maps are read
+ * from sysfs, because multipath-tools may not be installed yet. Files in /etc/multipath/conf.d add to the exceptions.
+ */
+function otherMapsCheck({ server, luns }: Pick<SanClient, 'server' | 'luns'>): RunbookStep {
+  return {
+    phase: 'preflight',
+    stage: 'other-luns',
+    title: 'Check that no other multipath device would be blacklisted',
+    requires: `List each multipath device that is not in the design, such as a boot LUN, under blacklist_exceptions in ${OWN_FILE}, with its alias under multipaths. The bundle blacklists all others.`,
+    hostIds: [server.id],
+    run: String.raw`kept=$(sed -sn '/^\s*blacklist_exceptions/,/^\s*}/p' /etc/multipath/conf.d/*.conf 2>/dev/null |
+  sed -nE 's/^\s*wwid\s+"?\^?([^"$]*[^"$ ]).*/\1/p' || true)
+others=$(sed -sn 's/^mpath-//p' /sys/block/dm-*/dm/uuid 2>/dev/null |
+  grep -vxF -e "$kept" ${luns.map((lun) => `-e ${quoteShell(wwidOf(lun))}`).join(' ')} | paste -sd ' ' || true)
+[ -z "$others" ] ||
+  fail "the bundle would blacklist these multipath devices: $others. Add each WWID to blacklist_exceptions in ${OWN_FILE}"`,
+    elementIds: luns.map(({ id }) => id),
+  };
 }
 
 interface Sight {

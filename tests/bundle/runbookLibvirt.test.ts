@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { change } from '../rules/designs.ts';
@@ -34,7 +34,7 @@ test.each([
   ['only modular daemons', MODULAR, [], MODULAR],
 ])('libvirt is started on a host with %s', (_, installed, enabled, started) => {
   const host = hostWith(installed, enabled);
-  const start = host.steps('10-packages.sh', /libvirt/);
+  const start = host.steps('10-packages.sh', /start libvirt/);
   const verify = host.steps('80-verify.sh', /libvirt/);
   expect(host.run(verify).status).toBe(1);
   expect(host.run(start).status).toBe(0);
@@ -46,7 +46,16 @@ test.each([
 test('without a cluster, too, the runbook stops if libvirt does not respond', () => {
   const host = hostWith(MONOLITHIC, [], change(guestOnRawDrbd, { 'cluster-kolab': null })());
   host.put('broken', '');
-  const { status, output } = host.run(host.steps('10-packages.sh', /libvirt/));
+  const { status, output } = host.run(host.steps('10-packages.sh', /start libvirt/));
   expect(output).toContain('libvirt does not respond');
   expect(status).toBe(1);
+});
+
+test('at shutdown, the cluster stops before the modular daemons', () => {
+  const host = scratchHost(guestOnRawDrbd(), 'bob', 'BUNDLE=$PWD\nreload_units() { echo reloaded; }');
+  const step = host.movedSteps('10-packages.sh', /Keep libvirt running/);
+  expect(host.run(step)).toMatchObject({ status: 0, output: expect.stringContaining('reloaded') });
+  const dropIn = join(host.root, 'etc/systemd/system/resource-agents-deps.target.d/quorate-libvirt.conf');
+  expect(readFileSync(dropIn, 'utf8')).toContain('[Unit]\nAfter=virtqemud.service\n');
+  expect(host.run(step).output).toContain('nothing left to do');
 });

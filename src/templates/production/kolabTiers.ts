@@ -31,15 +31,17 @@ export const kolabTiers: Template = {
     const imap = builder.service('imap', '/srv/mail/imap', servers);
     const database = builder.service('database', '/srv/mail/mysql', servers);
     const ldap = addTier(builder, { key: 'ldap', name: 'Directory', role: 'ldap', servers: pair(4) }).tierId;
-    builder.patch({ [imap]: { callsIds: [ldap] } });
+    // The mail exchangers relay to an SMTP server on the IMAP host (Kolab deployment guide, Backend Mail Exchanger).
+    const delivery = builder.service('smtp', '/srv/mail/postfix', servers, 'Mail delivery');
+    builder.patch({ [imap]: { callsIds: [ldap] }, [delivery]: { callsIds: [imap, ldap] } });
     const smtp = addTier(builder, {
       key: 'mx',
       name: 'Mail exchangers',
       role: 'smtp',
       servers: pair(5),
-      callsIds: [ldap],
+      callsIds: [delivery, ldap],
     });
-    const callsIds = [imap, database, ldap];
+    const callsIds = [imap, database, ldap, smtp.tierId];
     const web = addTier(builder, { key: 'web', name: 'Webmail', role: 'web', servers: pair(6), callsIds });
     const firewall = builder.add(Box, 'box-firewall', 'Firewall', {
       icon: 'firewall',

@@ -18,6 +18,7 @@ import { rule as deletedMailNotCounted } from './deleted-mail-not-counted/rule.t
 import { rule as deviceDuplicate } from './device-duplicate/rule.ts';
 import { rule as deviceMalformed } from './device-malformed/rule.ts';
 import { rule as deviceNamePrefix } from './device-name-prefix/rule.ts';
+import { rule as deviceNameUnstable } from './device-name-unstable/rule.ts';
 import { rule as externalClientInvalid } from './external-client-invalid/rule.ts';
 import { rule as failureDomainNamedTwice } from './failure-domain-named-twice/rule.ts';
 import { rule as failureDomainUnused } from './failure-domain-unused/rule.ts';
@@ -120,6 +121,7 @@ export const rules: readonly Rule[] = [
   deviceDuplicate,
   deviceMalformed,
   deviceNamePrefix,
+  deviceNameUnstable,
   externalClientInvalid,
   failureDomainNamedTwice,
   failureDomainUnused,

@@ -238,6 +238,15 @@ describe('a remote copy', () => {
     expect(files(copied)['runbook/93-site-takeover.md']).toContain('stop and unmount what you started by hand');
   });
 
+  test('is never left behind by a burst of writes', () => {
+    const connections = files(design)['hosts/alice/etc/drbd.d/pgdata.res'].split('connection {');
+    const remote = connections.filter((text) => text.includes('host charlie'));
+    expect(remote.map((text) => text.match(/\S*congestion.*/g))).toEqual([
+      ['on-congestion block;'],
+      ['on-congestion block;'],
+    ]);
+  });
+
   test('is hidden from both fence handlers', () => {
     const own = files(design);
     expect(

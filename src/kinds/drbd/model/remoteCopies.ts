@@ -24,15 +24,14 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { isA } from '#core/model/element.ts';
 
 /**
- * The net options of each connection to a remote copy (drbd.conf(5)). A full send buffer would block writes,
- * so the primary stops sending when it is half full, and resynchronizes later.
+ * The net options of each connection to a remote copy (drbd.conf(5)). Writes wait when the send buffer, which has its maximum size, is full.
+ * With pull-ahead, each burst of that size would start a resynchronization, during which the copy is inconsistent.
  */
 export const REMOTE_OPTIONS: Readonly<Record<string, string>> = {
   protocol: 'A',
   fencing: 'dont-care',
   'sndbuf-size': '10M',
-  'on-congestion': 'pull-ahead',
-  'congestion-fill': '5M',
+  'on-congestion': 'block',
 };
 
 export function remoteCopiesOf(resourceId: ElementId, index: DesignIndex): readonly RemoteCopy[] {

@@ -83,7 +83,12 @@ export function concludeCopies(facts: unknown, context: SimulationContext): Reac
     const say = (text: string, why: string, mood: EventDescription['mood']): unknown =>
       steps.push({ elementIds: [copy.id], text, why, mood });
     if (is) behindIds.push(copy.id);
-    if (is && !was) say(`The remote copy on ${host} falls behind.`, 'Writes continue without it.', 'bad');
+    if (is && !was)
+      say(
+        `The remote copy on ${host} falls behind.`,
+        'Writes can pause until DRBD drops the connection, and continue without it.',
+        'bad',
+      );
     if (was && !is)
       say(`The remote copy on ${host} catches up.`, 'It cannot take over until the resynchronization ends.', 'good');
     if (event?.type === 'recover' && event.elementId === copy.id) {

@@ -94,6 +94,8 @@ function procedure(takeover: Takeover, index: DesignIndex): string {
 \`${host}\` has an asynchronous copy. A takeover loses the last writes, and all writes since the link was last up. While the copy catches up after
 an interruption, it is \`Inconsistent\` and cannot take over. Keep the configuration of the services on \`${host}\` the same as in production.
 
+A burst of writes does not interrupt the replication. Production waits for the link instead, so run bulk loads outside business hours.
+
 1. **Make sure that ${nodes} are powered off, and stay off.** Ask at the site, or use their fence devices. If only the link is down, production still writes, and a takeover causes a split brain.
 1. On \`${host}\`, run \`/${TAKEOVER_SCRIPT} start --production-is-off\`. It refuses if a production host is connected or answers a ping. Run it again after each reboot.${rest}
 1. Redirect the clients to ${code(addresses.length > 0 ? addresses : [host])}, for example in DNS. The virtual IP addresses do not move.

@@ -5,6 +5,8 @@ import { quoted, leaveOut, settingOf } from '#formats/config/source.ts';
 import type { ConfigDraft } from '#import/config/configDraft.ts';
 import { REMOTE_OPTIONS } from '#kinds/drbd/model/remoteCopies.ts';
 
+const PULL_AHEAD = ' With pull-ahead, a burst of writes makes the remote copy inconsistent, so a bundle sets block.';
+
 /** The hosts that a synchronous pair reaches only with protocol A. */
 export function remoteHostsOf({ hosts, connections, options }: Definition): readonly DrbdHost[] {
   const remote = hosts.filter((host) => {
@@ -26,7 +28,11 @@ export function checkRemoteOptions(draft: ConfigDraft, definition: Definition): 
     const { asynchronous = [], fencing = policy, at } = connection;
     const isRemote = remote.some((host) => isConnectionOf(connection, host));
     for (const option of asynchronous.filter(({ name, value }) => !isRemote || REMOTE_OPTIONS[name] !== value))
-      leaveOut(draft.report, option, `${quoted(option.name)} in a connection was not imported.`);
+      leaveOut(
+        draft.report,
+        option,
+        `${quoted(option.name)} in a connection was not imported.${isRemote && option.value === 'pull-ahead' ? PULL_AHEAD : ''}`,
+      );
     if (isRemote && fencing && fencing.value !== 'dont-care')
       draft.report(
         at,

@@ -33,7 +33,7 @@ export const rule = defineRule({
     if (speed === undefined || written <= speed) return [];
     return [
       {
-        message: `The write rate of ${formatNames(writers)} is ${written} Mbit/s, but the link to ${formatName(index, copy.serverId)} provides only ${speed} Mbit/s.`,
+        message: `The write rate of ${formatNames(writers)} is ${written} Mbit/s, but the link to ${formatName(index, copy.serverId)} provides only ${speed} Mbit/s. Writes in production wait for the link.`,
         related: writers.map(({ id }) => id).sort(),
       },
     ];

@@ -11,6 +11,9 @@ import { Address } from '#kinds/common/index.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { startAndStop } from './switchoverScript.ts';
 import { linesOf } from '#bundle/files/configFragment.ts';
+import { quoteShell } from '#formats/shell.ts';
+import type { Program } from './planSwitchovers.ts';
+import logic from './takeover.sh?raw';
 
 /** On the host, without the leading slash. */
 export const TAKEOVER_SCRIPT = 'etc/drbd.d/takeover.sh';
@@ -49,60 +52,30 @@ export function takeoverScript(
   const addresses = production
     .flatMap(({ replica }) => index.by(Address, 'serverId', replica.serverId).map(({ ip }) => ip))
     .filter(isIpAddress);
-  const actions = started.map(startAndStop);
-  const body = (commands: readonly string[]): string => commands.map((command) => `\n  ${command}`).join('');
+  const { start, stop } = commandsOf(started);
+  const list = (words: readonly string[]): string => `(${words.map(quoteShell).join(' ')})`;
+  const body = (commands: readonly string[]): string => (commands.length > 0 ? commands : [':']).join('\n  ');
   const text = `#!/bin/bash
 # Takes over from the production site on this host, or hands back. See runbook/93-site-takeover.md.
 set -euo pipefail
-resources=(${plans.map(({ name }) => name).join(' ')})
-production=(${addresses.join(' ')})
+resources=${list(plans.map(({ name }) => name))}
+production_hosts=${list(production.map(({ host }) => host))}
+production_addresses=${list(addresses)}
 
-refuse() {
-  echo "$1" >&2
-  exit 1
+start_services() {
+  ${body(start)}
 }
 
-check_takeover() {
-  local resource address status
-  for resource in "\${resources[@]}"; do
-    status=$(drbdsetup status "$resource") || refuse "$resource is not up. Run drbdadm up $resource."
-    ! grep -E '^ +(${production.map(({ host }) => host).join('|')}) role:' <<<"$status" || refuse "A production host is still connected to $resource."
-    ! grep -E '(^| )disk:' <<<"$status" | grep -Ev 'disk:(UpToDate|Consistent|Outdated)' ||
-      refuse "The copy of $resource is incomplete or has no disk. Recover production, or restore a backup."
-  done
-  for address in "\${production[@]}"; do
-    ! ping -q -c 1 -w 2 "$address" >/dev/null 2>&1 || refuse "Production still answers at $address. Power it off."
-  done
+stop_services() {
+  ${body(stop)}
 }
 
-start() {
-  local resource
-  for resource in "\${resources[@]}"; do
-    # Production must not reconnect before it has discarded its own changes.
-    drbdadm disconnect "$resource"
-    # A copy that had fallen behind is outdated.
-    drbdadm primary "$resource" || drbdadm primary --force "$resource"
-  done${body(actions.map(({ start }) => start))}
-}
-
-stop() {${body(actions.flatMap(({ stop }) => stop ?? []).reverse())}
-  drbdadm secondary "\${resources[@]}"
-}
-
-case "$*" in
-  'start --production-is-off')
-    check_takeover
-    start
-    ;;
-  start)
-    check_takeover
-    refuse 'Production does not answer, but only the link may be down. Confirm that its hosts are powered off, then add --production-is-off.'
-    ;;
-  stop) stop ;;
-  *)
-    echo "Usage: $0 start [--production-is-off] | stop" >&2
-    exit 2
-    ;;
-esac`;
+${logic.trimEnd()}`;
   return linesOf(text, ...copyIds);
+}
+
+/** The commands that start resources in their order, and those that stop them in reverse. */
+export function commandsOf(resources: readonly Program[]): Record<'start' | 'stop', readonly string[]> {
+  const actions = resources.map(startAndStop);
+  return { start: actions.map(({ start }) => start), stop: actions.flatMap(({ stop }) => stop ?? []).reverse() };
 }

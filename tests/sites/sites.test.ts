@@ -235,7 +235,7 @@ describe('a remote copy', () => {
     expect(siteRows(copied)[0]).toMatch(
       /rebuilds what has no standby \| unknown \| 7 s \| The takeover does not start it/,
     );
-    expect(files(copied)['runbook/93-site-takeover.md']).toContain('stop and unmount what you started by hand');
+    expect(files(copied)['runbook/93-site-takeover.md']).toMatch(/run the stop commands under .*takeover.sh stop/);
   });
 
   test('is never left behind by a burst of writes', () => {

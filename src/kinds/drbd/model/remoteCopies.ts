@@ -56,6 +56,8 @@ export interface Workload {
   readonly started: readonly ManagedResource[];
   /** The rest, except virtual IP addresses: exports, and whole groups that use LVM, raw volumes or storage without a copy there. */
   readonly left: readonly ManagedResource[];
+  /** The virtual IP addresses, which stay in the cluster. */
+  readonly virtualAddresses: readonly FloatingAddress[];
 }
 
 export function workloadAt(
@@ -71,8 +73,10 @@ export function workloadAt(
     )
     .sort((a, b) => a.rank - b.rank);
   const [started, left] = [[] as ManagedResource[], [] as ManagedResource[]];
+  const virtualAddresses: FloatingAddress[] = [];
   for (const own of groupBy(members, ({ group }) => group).values()) {
     if (!own.some(({ element }) => element && users.has(element.id))) continue;
+    virtualAddresses.push(...own.flatMap(({ element }) => (isA(FloatingAddress, element) ? element : [])));
     const isComplete = own.every(({ element }) =>
       isA(Mount, element)
         ? mounts.includes(element)
@@ -83,7 +87,7 @@ export function workloadAt(
     for (const { resource, element } of own.filter((one) => !isA(FloatingAddress, one.element)))
       (isComplete && (isA(Mount, element) || isA(Service, element)) ? started : left).push(resource);
   }
-  return { started, left };
+  return { started, left, virtualAddresses: [...new Set(virtualAddresses)] };
 }
 
 /** The services that a workload needs, and that are lost with its site or cluster, without a remote copy or another standby. */

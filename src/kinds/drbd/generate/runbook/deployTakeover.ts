@@ -1,8 +1,9 @@
 import type { Takeover } from '../config/takeoverScript.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import type { RunbookSection, DeploymentPart } from '#bundle/runbook/deployment.ts';
-import { dataOwner, Service, Network, Address, systemFamily, deployStandby } from '#kinds/common/index.ts';
+import { dataOwner, Service, Address, systemFamily, deployStandby } from '#kinds/common/index.ts';
 import { switchoverPackages } from './switchover.ts';
+import { byHandSection, clientNotes } from './takeoverByHand.ts';
 import { linesOf } from '#bundle/files/configFragment.ts';
 import { TAKEOVER_SCRIPT } from '../config/takeoverScript.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
@@ -25,15 +26,15 @@ export function deployTakeover(takeover: Takeover, context: ViewContext): Deploy
     ],
     sections: [
       ...ownerSections(takeover, context.index),
-      { page: 'takeover', topic: 'drbd', lines: linesOf(procedure(takeover, context.index), ...copyIds) },
+      { page: 'takeover', topic: 'drbd', lines: linesOf(procedure(takeover, context), ...copyIds) },
     ],
     storageTypes: ['DRBD 9 remote copy'],
   };
 }
 
 /** The owners of the copied data, as USER or USER:GROUP. */
-export function ownersOf({ started }: Takeover, index: DesignIndex): readonly string[] {
-  const services = started.flatMap(({ elementIds }) => index.find(Service, elementIds[0]) ?? []);
+export function ownersOf({ started, left }: Takeover, index: DesignIndex): readonly string[] {
+  const services = [...started, ...left].flatMap(({ elementIds }) => index.find(Service, elementIds[0]) ?? []);
   return [...new Set(services.map((service) => dataOwner(service, index.design.targetOs)))].filter(
     (owner) => owner !== 'root',
   );
@@ -68,27 +69,40 @@ export function wayBack({
   };
 }
 
-function procedure(takeover: Takeover, index: DesignIndex): string {
-  const { hostId, host, production, left } = takeover;
+/** Pairs each virtual IP address with the address of the recovery server in its network. */
+function redirection({ hostId, host, virtualAddresses }: Takeover, index: DesignIndex): string {
+  const own = index.by(Address, 'serverId', hostId).filter(({ ip }) => isIpAddress(ip));
+  const changes = virtualAddresses
+    .filter(({ ip }) => isIpAddress(ip))
+    .map(({ ip, networkId }) => {
+      const next = own.find((address) => address.networkId === networkId);
+      return `\`${ip}\` with ${next ? `\`${next.ip}\`` : `an address of \`${host}\``}`;
+    });
+  return changes.length === 0
+    ? `Redirect the clients to \`${host}\`, for example in DNS.`
+    : `Redirect the clients, because the virtual IP addresses do not move. Replace ${joinNames(changes)} in DNS, and wherever a client has it in \`/etc/hosts\`, \`/etc/fstab\` or its own configuration.`;
+}
+
+function procedure(takeover: Takeover, context: ViewContext): string {
+  const [{ host, production, left }, { index }] = [takeover, context];
   const code = (texts: readonly string[]): string => joinNames(texts.map((text) => `\`${text}\``));
   const [nodes, back] = [code(production.map((one) => one.host)), wayBack(takeover)];
-  const addresses = index
-    .by(Address, 'serverId', hostId)
-    .flatMap(({ ip, networkId }) =>
-      index.find(Network, networkId)?.purpose === 'client' && isIpAddress(ip) ? ip : [],
-    );
   const lacking = lackingDependencies(takeover, index);
-  const item = (text: string, names: readonly string[]): string =>
-    names.length === 0 ? '' : `\n1. ${text}: ${escapeMarkdown(names.join(', '))}.`;
-  const rest =
-    item(
-      'Start these by hand. The bundle does not set them up there, so install and rehearse them in advance',
-      left.map(({ title }) => title),
-    ) +
-    item(
-      'Restore or replace what the services need, and what has no copy',
-      lacking.map(({ name }) => name),
-    );
+  const byHand = `**Start by hand on ${host}**`;
+  const rest = [
+    ...(lacking.length > 0
+      ? [
+          `Restore or replace what the services need, and what has no copy: ${escapeMarkdown(lacking.map(({ name }) => name).join(', '))}.`,
+        ]
+      : []),
+    ...(left.length > 0 ? [`Run the start commands under ${byHand}, also after each reboot.`] : []),
+    redirection(takeover, index),
+    ...clientNotes(takeover),
+  ];
+  const stopFirst = [
+    ...(left.length > 0 ? [`run the stop commands under ${byHand}, then `] : []),
+    ...(lacking.length > 0 ? ['stop what you restored or replaced, then '] : []),
+  ];
   return `## Take over on ${host}
 
 \`${host}\` has an asynchronous copy. A takeover loses the last writes, and all writes since the link was last up. While the copy catches up after
@@ -97,8 +111,8 @@ an interruption, it is \`Inconsistent\` and cannot take over. Keep the configura
 A burst of writes does not interrupt the replication. Production waits for the link instead, so run bulk loads outside business hours.
 
 1. **Make sure that ${nodes} are powered off, and stay off.** Ask at the site, or use their fence devices. If only the link is down, production still writes, and a takeover causes a split brain.
-1. On \`${host}\`, run \`/${TAKEOVER_SCRIPT} start --production-is-off\`. It refuses if a production host is connected or answers a ping. Run it again after each reboot.${rest}
-1. Redirect the clients to ${code(addresses.length > 0 ? addresses : [host])}, for example in DNS. The virtual IP addresses do not move.
+1. On \`${host}\`, run \`/${TAKEOVER_SCRIPT} start --production-is-off\`. It refuses if a production host is connected or answers a ping. Run it again after each reboot.
+${rest.map((text) => `1. ${text}`).join('\n')}
 
 ## Go back from ${host}
 
@@ -106,7 +120,7 @@ A burst of writes does not interrupt the replication. Production waits for the l
 1. On one node of each cluster, run \`${back.stopCluster}\`
 1. On ${nodes}, for the resources that each has, run \`${back.discard}\`
 1. On \`${host}\`, run \`${back.connect}\`, and wait until \`drbdadm status\` reports \`UpToDate\` for all disks. The services keep running.
-1. On \`${host}\`, ${left.length + lacking.length > 0 ? 'stop and unmount what you started by hand, and deactivate its volume groups. Then ' : ''}run \`${back.release}\`. Check again that all disks are \`UpToDate\`.
+1. On \`${host}\`, ${stopFirst.join('')}run \`${back.release}\`. Check again that all disks are \`UpToDate\`.
 1. On one node of each cluster, run \`${back.startCluster}\`
-1. Redirect the clients back, and run \`runbook/80-verify.sh\` on all hosts.`;
+1. Redirect the clients back in the same way, and run \`runbook/80-verify.sh\` on all hosts.${byHandSection(takeover, context)}`;
 }

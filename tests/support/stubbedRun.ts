@@ -39,7 +39,12 @@ export function stubbedRun(
       text: `#!/bin/bash\necho "\${0##*/} $*" >>${root}/calls\n${code}\n`,
     });
     const all = [
-      ...Object.entries({ ...files, [path]: text }).map(([name, content]) => ({ path: name, text: moved(content) })),
+      { path, text: moved(text) },
+      // The runbook finds a file of the bundle by its path on the host.
+      ...Object.entries(files).map(([name, content]) => ({
+        path: name.replace(/(?<=^hosts\/[^/]+)\/.*/, moved),
+        text: moved(content),
+      })),
       ...Object.entries(stubs).map(([name, code]) => stub(name, code)),
       { path: 'calls', text: '' },
     ];

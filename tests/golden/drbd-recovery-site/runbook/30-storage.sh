@@ -1,0 +1,72 @@
+#!/bin/bash
+# Prepare storage on each host. Run it as root on: alice, bob, charlie.
+# You can safely run this script again. Completed steps are skipped. --dry-run only prints the steps.
+# shellcheck disable=SC2016 source=/dev/null
+set -euo pipefail
+. "$(dirname "$0")/lib.sh"
+read_options "$@"
+start_phase drbd-pair-with-a-recovery-site 30-storage.sh alice bob charlie
+after 20-network-firewall.sh alice bob charlie
+begin_phase
+
+if step 'Disable DRBD at boot (managed by the cluster)' alice bob; then
+  if is_disabled drbd &>/dev/null; then skip; else apply systemctl disable drbd; fi
+  is_dry_run || is_disabled drbd || fail_step
+fi
+
+if step 'Enable DRBD at boot' charlie; then
+  if ! is_disabled drbd &>/dev/null; then skip; else apply systemctl enable drbd; fi
+fi
+
+if step 'Create the DRBD metadata for pgdata' alice bob charlie; then
+  if drbd_has_metadata pgdata &>/dev/null; then skip; elif apply; then
+    confirm pgdata 'Destroys all data on /dev/vg0/pgdata'
+    need_empty /dev/vg0/pgdata
+    drbdadm create-md --force pgdata </dev/null
+  fi
+  is_dry_run || drbd_has_metadata pgdata || fail_step
+fi
+
+if step 'Bring up pgdata' alice bob; then
+  if { drbd_is_up pgdata || was_deployed 'DRBD pgdata'; } &>/dev/null; then skip; else apply drbdadm up pgdata; fi
+  is_dry_run || { drbd_is_up pgdata || was_deployed 'DRBD pgdata'; } || fail_step
+fi
+
+if step 'Bring up pgdata' charlie; then
+  if drbd_is_up pgdata &>/dev/null; then skip; else apply drbdadm up pgdata; fi
+  is_dry_run || drbd_is_up pgdata || fail_step
+fi
+
+if step 'Apply configuration changes to pgdata' alice; then
+  if drbd_is_adjusted pgdata 0 &>/dev/null; then skip; elif apply; then
+    drbd_adjust_safely pgdata 9 0 \
+        'Run crm_resource --ban --resource p_drbd_pgdata-clone --node alice, then run crm_resource --wait' \
+        'run crm_resource --clear --resource p_drbd_pgdata-clone --node alice and wait until its disk is UpToDate'
+  fi
+fi
+
+if step 'Apply configuration changes to pgdata' bob; then
+  if drbd_is_adjusted pgdata 1 &>/dev/null; then skip; elif apply; then
+    drbd_adjust_safely pgdata 9 1 \
+        'Run crm_resource --ban --resource p_drbd_pgdata-clone --node bob, then run crm_resource --wait' \
+        'run crm_resource --clear --resource p_drbd_pgdata-clone --node bob and wait until its disk is UpToDate'
+  fi
+fi
+
+if step 'Apply configuration changes to pgdata' charlie; then
+  if drbd_is_adjusted pgdata 2 &>/dev/null; then skip; elif apply; then
+    drbd_adjust_safely pgdata 9 2 'Stop everything that uses pgdata, unmount it, and run drbdadm secondary pgdata' \
+        'wait until its disk is UpToDate again, then run drbdadm primary pgdata and start its services'
+  fi
+fi
+
+if step 'Create the mount point /srv/pgdata and make it immutable' alice bob charlie; then
+  if { mountpoint -q /srv/pgdata || lsattr -d /srv/pgdata | grep '^[^ ]*i' >/dev/null; } \
+      &>/dev/null; then skip; elif apply; then
+    mkdir -p /srv/pgdata
+    chattr +i /srv/pgdata || say '  the filesystem does not support the immutable attribute'
+  fi
+  is_dry_run || [ -d /srv/pgdata ] || fail_step
+fi
+
+end_phase

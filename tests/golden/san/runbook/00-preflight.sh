@@ -33,6 +33,26 @@ if step 'Check that the required packages are available' kolab1 kolab2; then
       mariadb-server multipath-tools open-iscsi pacemaker pcs postfix psmisc resource-agents sg3-utils xfsprogs
 fi
 
+if step 'Check that no iSCSI session depends on another initiator name' kolab1 kolab2 && check; then (
+  set -e
+  ! compgen -G '/sys/class/iscsi_session/*' >/dev/null ||
+    grep -qsixFf "$BUNDLE/hosts/$HOST/etc/iscsi/initiatorname.iscsi" <(grep -s ^InitiatorName= \
+        /etc/iscsi/initiatorname.iscsi) ||
+    fail 'this host has iSCSI sessions, and the bundle would change its initiator name. Enter the' \
+        'current name in the design'
+); noted $?; fi
+
+if step 'Check that no other multipath device would be blacklisted' kolab1 kolab2 && check; then (
+  set -e
+  kept=$(sed -sn '/^\s*blacklist_exceptions/,/^\s*}/p' /etc/multipath/conf.d/*.conf 2>/dev/null |
+    sed -nE 's/^\s*wwid\s+"?\^?([^"$]*[^"$ ]).*/\1/p' || true)
+  others=$(sed -sn 's/^mpath-//p' /sys/block/dm-*/dm/uuid 2>/dev/null |
+    grep -vxF -e "$kept" -e 3600140500000000000000000000000a1 | paste -sd ' ' || true)
+  [ -z "$others" ] ||
+    fail "the bundle would blacklist these multipath devices: $others. Add each WWID to" \
+        "blacklist_exceptions in /etc/multipath/conf.d/local.conf"
+); noted $?; fi
+
 if step 'Check that this host is in no cluster other than kolab' kolab1 kolab2 && check; then (
   set -e
   if is_ours /etc/corosync/corosync.conf &>/dev/null; then skip; else

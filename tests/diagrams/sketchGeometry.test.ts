@@ -195,7 +195,7 @@ test('the overview has one row for each server, and keeps the dependencies', asy
   const needs = ({ lines }: Picture) => lines.map(({ id }) => id).filter((id) => id.includes('~needs-'));
   expect(needs(overview)).toEqual(needs(full));
   expect([...overview.boxes.keys()].filter((id) => /disk|mount/.test(id))).toEqual([]);
-  expect(overview.texts.map(({ text }) => text)).toContain('IMAP, Database');
+  expect(overview.texts.map(({ text }) => text).join(' ')).toContain('IMAP, Database, Mail delivery');
 });
 
 test('a rename reuses the other cards of servers that dependencies join', () => {

@@ -19,11 +19,22 @@ export function deviceSize(volumeId: ElementId, index: DesignIndex): number | un
   return sizes.length === 0 ? undefined : Math.min(...sizes);
 }
 
-/** The number of peer bitmaps in a volume's metadata: one per other disk, but always one for DRBD 8.4 (drbdmeta(8)). */
+/** The number of peer bitmaps in a volume's metadata. */
 export function metadataPeers(volumeId: ElementId, index: DesignIndex): number {
-  const resource = index.find(Resource, index.find(Volume, volumeId)?.resourceId);
+  return bitmapSlots(index.find(Volume, volumeId)?.resourceId, index);
+}
+
+/**
+ * The bitmap slots in the metadata of a resource: one per other disk, but always one for DRBD 8.4 (drbdmeta(8)). They are fixed at
+ * creation, so a new pair with internal metadata gets a spare one. Its device then keeps its size when a third copy is added.
+ */
+export function bitmapSlots(resourceId: ElementId | undefined, index: DesignIndex): number {
+  const resource = index.find(Resource, resourceId);
   if (!resource || resource.generation === '8.4') return 1;
-  return Math.max(1, diskfulReplicas(resource.id, index).length + remoteCopiesOf(resource.id, index).length - 1);
+  const replicas = diskfulReplicas(resource.id, index);
+  const hasSpare =
+    !resource.imported && replicas.every(({ disks }) => disks.every(({ metaId }) => metaId === undefined));
+  return Math.max(hasSpare ? 2 : 1, replicas.length + remoteCopiesOf(resource.id, index).length - 1);
 }
 
 /** The size in bytes of a disk or other backing storage. */

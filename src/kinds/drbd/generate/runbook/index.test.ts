@@ -69,7 +69,7 @@ describe('metadata', () => {
     const [step] = stepsOf(pair(), 'storage').filter(({ destroys }) => destroys);
     expect(step).toMatchObject({ hostIds: ['server-alice', 'server-bob'], destroys: { name: 'kolab' } });
     expect(step?.done).toContain('drbd_has_metadata kolab');
-    expect(step?.run).toMatch(/need_empty \/dev\/vg0\/kolab\ndrbdadm create-md --force kolab/);
+    expect(step?.run).toMatch(/need_empty \/dev\/vg0\/kolab\ndrbdadm create-md --force --max-peers=2 kolab/);
   });
 
   test('is not made on a tie-breaker, which is brought up all the same', () => {

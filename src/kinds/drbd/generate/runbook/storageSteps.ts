@@ -6,6 +6,7 @@ import { quoteShell } from '#formats/shell.ts';
 import { systemFamily, verifyDisabledStep } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { NONLOCAL_BIND, nonlocalBind } from '../config/nonlocalBind.ts';
+import { bitmapSlots } from '../../model/deviceSize.ts';
 import type { ReplicaPlan, ResourcePlan } from '../config/planResource.ts';
 import { adjustSteps } from './adjustSteps.ts';
 import { resourceStateKey } from './recordResource.ts';
@@ -16,7 +17,7 @@ export function storageSteps(plans: readonly ResourcePlan[], context: ViewContex
   return [
     ...serviceSteps(plans, context),
     ...plans.flatMap((plan) => [
-      ...withDisk(plan).map((replica) => metadataStep(plan, replica)),
+      ...withDisk(plan).map((replica) => metadataStep(plan, replica, context)),
       ...upSteps(plan, context),
       ...adjustSteps(plan, context),
     ]),
@@ -79,7 +80,12 @@ function serviceSteps(plans: readonly ResourcePlan[], { index, managers }: ViewC
   return steps.filter((step) => step.hostIds.length > 0);
 }
 
-function metadataStep({ name, resource }: ResourcePlan, { replica, disks }: ReplicaPlan): RunbookStep {
+function metadataStep(
+  { name, resource }: ResourcePlan,
+  { replica, disks }: ReplicaPlan,
+  { index }: ViewContext,
+): RunbookStep {
+  const slots = bitmapSlots(resource.id, index);
   // Excludes devices that hold the metadata of several volumes.
   const devices = [...new Set(disks.map(({ path }) => path))];
   const exists = `drbd_has_metadata ${name}`;
@@ -92,7 +98,7 @@ function metadataStep({ name, resource }: ResourcePlan, { replica, disks }: Repl
     done: exists,
     destroys: { name, what: `Destroys all data on ${devices.join(' and ')}` },
     run: `${devices.map((device) => `need_empty ${quoteShell(device)}`).join('\n')}
-drbdadm create-md --force ${name} </dev/null`,
+drbdadm create-md --force ${slots > 1 ? `--max-peers=${slots} ` : ''}${name} </dev/null`,
     check: exists,
     undo: 'The metadata stays on the new disk.',
     needs: [facts.file(`/etc/drbd.d/${name}.res`)],

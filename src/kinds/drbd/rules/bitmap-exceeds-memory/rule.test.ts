@@ -3,15 +3,15 @@ import { ruleCases } from '#tests/rules/ruleCases.ts';
 import { GIB } from '#templates/builder.ts';
 import { rule } from './rule.ts';
 
-/** The bitmap size for 500 GiB and one peer. */
-const BITMAP = 16_384_000;
+/** The bitmap size for 500 GiB and two slots. */
+const BITMAP = 32_768_000;
 
 ruleCases(rule, {
   bad: {
     'a byte less than the bitmap': {
       design: change('drbd-single-primary', { 'server-bob': { memory: BITMAP - 1 } }),
       reports: ['server-bob'],
-      message: /bob needs 16000 KiB of memory for DRBD bitmaps, but has/,
+      message: /bob needs 31.25 MiB of memory for DRBD bitmaps, but has/,
       fixable: false,
     },
     'the services take the rest': {

@@ -5,8 +5,8 @@ import { rule } from './rule.ts';
 const PIB = 1024 ** 5;
 const VOLUME = 'drbd-kolab-volume-0';
 const disks = (size: number): Changes => ({ 'disk-alice-kolab': { size }, 'disk-bob-kolab': { size } });
-/** The metadata for 1 PiB and one peer: the bitmap, which also covers itself, and 36 KiB. */
-const METADATA = 32 * 1024 ** 3 + 1024 ** 2 + 40 * 1024;
+/** The metadata for 1 PiB and two slots: the bitmap, which also covers itself, and 36 KiB. */
+const METADATA = 64 * 1024 ** 3 + 4 * 1024 ** 2 + 40 * 1024;
 
 ruleCases(rule, {
   bad: {

@@ -4,8 +4,8 @@ import { GIB } from '#templates/builder.ts';
 import { rule } from './rule.ts';
 
 const FILESYSTEM = 'filesystem-drbd-kolab-volume-0';
-/** 500 GiB less 36 KiB and a bitmap for one peer. */
-const DEVICE = 536_854_491_136;
+/** 500 GiB less 36 KiB and a bitmap with two slots. */
+const DEVICE = 536_838_107_136;
 const share = { volumeId: 'drbd-kolab-volume-0', backingId: 'disk-alice-kolab', metaId: 'disk-alice-os' };
 
 ruleCases(rule, {
@@ -13,7 +13,7 @@ ruleCases(rule, {
     'as large as the disk, with the metadata on it': {
       design: change('drbd-single-primary', { [FILESYSTEM]: { size: 500 * GIB } }),
       reports: [FILESYSTEM],
-      message: /500 GiB, but kolab\/0 provides only 524271964 KiB/,
+      message: /500 GiB, but kolab\/0 provides only 524255964 KiB/,
       fixable: false,
     },
     'one byte too large': {

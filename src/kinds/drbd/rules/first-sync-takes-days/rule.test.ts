@@ -16,7 +16,7 @@ const sized = (size: number, resource: Record<string, unknown> = {}, network: Re
 function diskForOneDay(): number {
   const device = 86_400 * 1_024 ** 2;
   let disk = device;
-  while (usableSize(disk, 1, 'internal') < device) disk += 4_096;
+  while (usableSize(disk, 2, 'internal') < device) disk += 4_096;
   return disk;
 }
 
@@ -30,7 +30,7 @@ ruleCases(rule, {
     'ten tebibytes at the limit that DRBD has by itself': {
       design: sized(10 * TIB),
       reports: ['drbd-kolab'],
-      message: /copies 10 TiB and takes at least 29 hours/,
+      message: /copies 10239 GiB and takes at least 29 hours/,
       fixable: false,
     },
     'a slow line': {

@@ -3,7 +3,7 @@ import { ConfigProblem } from '#bundle/files/configProblem.ts';
 import { xmlLines } from '#bundle/files/xmlLines.ts';
 import type { ChangeStep, ExpectedConfig } from '#bundle/plan/changeStep.ts';
 import { reachedTest } from '#bundle/plan/expectedName.ts';
-import { facts, type HostFact } from '#bundle/runbook/hostFact.ts';
+import { facts, factsOn, type HostFact } from '#bundle/runbook/hostFact.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { placeholderFields } from '#core/model/unknownFields.ts';
 import { kindOf } from '#formats/pacemaker/agents.ts';
@@ -11,6 +11,7 @@ import { type Cib, type CibPrimitive } from '#formats/pacemaker/cib.ts';
 import { printCib } from '#formats/pacemaker/printCib.ts';
 import { primitivesOf } from '#formats/pacemaker/relations.ts';
 import { PACEMAKER_CONFIGURATION } from '#import/config/pacemakerFormats.ts';
+import { Mount } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
 import { toOptions } from '../../model/cibStatements.ts';
@@ -110,6 +111,8 @@ export function cibSteps(
     between && pushStep({ ...push, reached: atTarget }, between, target, (main ?? stop)?.placement ?? running);
   const [isPaused, isChanged] = [{ name: `paused ${name}` }, { name: `changed ${name}` }];
   const ownerIds = changedOwners(live, target);
+  // Pacemaker would take a mount of /etc/fstab for its own new resource at the same path.
+  const takenOver = ownerIds.flatMap((id) => context.after.index.find(Mount, id)?.path ?? []);
   const steps: readonly ChangeStep[] = [
     ...newMonitors(live, target).map((monitor) => monitorStep(monitor, hostIds)),
     ...withDetails(stop, {
@@ -122,7 +125,7 @@ export function cibSteps(
       elementIds: [],
     }),
     ...withDetails(main, {
-      needs: [isPaused, facts.byHand],
+      needs: [isPaused, facts.byHand, ...factsOn(hostIds, ...takenOver.map(facts.unmounted))],
       provides: [
         isChanged,
         ...ownerIds.map(facts.element),

@@ -79,7 +79,7 @@ export function plan(context: ChangeContext): ChangePart {
       field === undefined
         ? handlesWhole(change, context) || filesystems.some(({ elementIds }) => elementIds.includes(change.id))
         : handlesField(change, field, context) ||
-          (STORAGE_FIELDS.test(field) &&
+          ((STORAGE_FIELDS.test(field) || (isA(Mount, change.after) && IN_CIB.test(field))) &&
             moves.some(({ holders, fromId }) => fromId === change.id || holders.some(({ id }) => id === change.id))),
     procedureFor: (change) => procedureFor(change, context),
     handlesFile: (path) =>
@@ -93,9 +93,12 @@ export function plan(context: ChangeContext): ChangePart {
       if (stage === 'loopback-hostname')
         return !knownNames(hostId, after).some(({ text }) => text.split(' ')[1] === after.hostNames.get(hostId));
       if (stage === 'record' && elementIds.every((id) => after.index.find(Disk, id))) return true;
-      // A mount that stays is mounted again by the steps for /etc/fstab.
+      // A mount that stays outside Pacemaker is mounted again by the steps for /etc/fstab.
       if (/^(?:mounts|client-access)$/.test(stage))
-        return !context.blankIds.has(hostId) && before.index.by(Mount, 'serverId', hostId).some(has);
+        return (
+          !context.blankIds.has(hostId) &&
+          before.index.by(Mount, 'serverId', hostId).some((one) => has(one) && !isInPacemaker(one.id, before))
+        );
       // The data of a service that stays on a host is in place, or moves with its relocation.
       const isInPlace = ({ id }: Service): boolean =>
         step.installs === undefined &&

@@ -7,6 +7,7 @@ import { Filesystem } from '../../model/elements/filesystem.ts';
 import { Mount } from '../../model/elements/mount.ts';
 import { FloatingAddress } from '../../model/services/floatingAddresses.ts';
 import { servicesIn } from '../../model/services/servicesOn.ts';
+import { isOtherVolume } from './findMoves.ts';
 import { isInPacemaker } from './unitSteps.ts';
 
 /** @throws ConfigProblem for a change to an address, mount or filesystem that has no steps. */
@@ -14,8 +15,8 @@ export function requirePossible(context: ChangeContext): void {
   const { before, after } = context;
   for (const address of after.index.all(FloatingAddress))
     if (!before.index.get(address.id)) requireSubnet(address, after);
-  for (const mount of after.index.all(Mount)) requireSameManager(mount, context);
   for (const filesystem of after.index.all(Filesystem)) requireSameFormat(filesystem, context);
+  for (const mount of after.index.all(Mount)) requireSameManager(mount, context);
 }
 
 function requireSameFormat({ id, backingId, fsType }: Filesystem, { before, after, changes }: ChangeContext): void {
@@ -32,8 +33,10 @@ function requireSameFormat({ id, backingId, fsType }: Filesystem, { before, afte
     throw new ConfigProblem(`An existing ${fsType} filesystem cannot be shrunk. ${way}`, id, 'size');
 }
 
-/** The services on a mount would be without their data while one way of mounting it replaces another. */
-function requireSameManager(mount: Mount, { before, after }: ChangeContext): void {
+/** The services on a mount would be without their data while one way of mounting it replaces another, unless they stop for a copy. */
+function requireSameManager(mount: Mount, context: ChangeContext): void {
+  const { before, after } = context;
+  if (isOtherVolume(before.index.find(Mount, mount.id)?.sourceId, mount.sourceId, context)) return;
   const [service] = servicesIn(mount, after.index).filter(({ id }) => before.index.get(id));
   const [from, to] = [before, after].map((side) => {
     const own = side.index.find(Mount, mount.id);

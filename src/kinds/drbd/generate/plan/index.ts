@@ -100,8 +100,10 @@ export function plan(context: ChangeContext): ChangePart {
       // The files that all resources share stay on a host that had DRBD, and come with a covered resource to a new one.
       const isKept =
         hosts.some((one) => one.host === host) || (context.before.files.has(file) && !path.endsWith('.res'));
+      // No step removes the wrapper, so it is left to the administrator once no resource calls it.
+      const isLeftOver = path === `/${FENCE_WRAPPER}` && !context.after.files.has(file);
       return (
-        (isKept && ownFiles.has(path.slice(1))) ||
+        (isKept && !isLeftOver && ownFiles.has(path.slice(1))) ||
         (path === `/${LVM_FILE}` && filtered.some((one) => one.host === host))
       );
     },

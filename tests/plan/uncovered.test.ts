@@ -75,7 +75,7 @@ describe('12: files for a manual step', () => {
   test('are whole, and a third replica gets its metadata', () => {
     const plan = planOf(...AIMED.thirdReplica());
     const [step] = inOrder(plan, ['Add by hand', 'Start carol as a node']);
-    expect(step.explanation).toContain('drbdadm create-md --max-peers 2 kolab');
+    expect(step.explanation).toContain('drbdadm create-md --max-peers=2 kolab');
     expect(step.diff).toMatch(/^\+ +on carol \{\n(?:\+.*\n)*\+ +disk +\/dev\/vg0\/kolab;/m);
     expect(fileOf(plan, 'manual/alice/etc/drbd.d/kolab.res')).toMatch(/on alice[^]*on carol/);
   });

@@ -39,7 +39,7 @@ export interface ChangeStep extends StepPosition, Dependencies {
   readonly outcome?: 'tested' | 'partial' | 'unknown';
   /** The changes to files that a manual step makes, as a unified diff. */
   readonly diff?: string;
-  /** The commands of a step that the script would run in another plan. */
+  /** The commands of a manual step, which the script only shows. */
   readonly manualCommands?: readonly string[];
   /** The step copies the data from storage of the current design to storage of the target: all of it, or that of one service. */
   readonly copies?: { readonly fromId: ElementId; readonly toId: ElementId; readonly userId?: ElementId };
@@ -74,7 +74,10 @@ export interface Outage {
 /** A step for the administrator. The script stops at one that comes `first`, and lists those that come `last` at its end. */
 export function manualStep(
   when: 'first' | 'last',
-  step: Pick<ChangeStep, 'title' | 'hostIds' | 'elementIds' | 'check' | 'checkedIds' | 'outcome' | 'events'> &
+  step: Pick<
+    ChangeStep,
+    'title' | 'hostIds' | 'elementIds' | 'check' | 'checkedIds' | 'outcome' | 'events' | 'manualCommands'
+  > &
     Dependencies & { readonly explanation: string },
 ): ChangeStep {
   const phase = when === 'first' ? 'preflight' : 'verify';

@@ -41,6 +41,8 @@ export const facts = {
   element: (id: ElementId): HostFact => ({ name: `element ${id}`, on: 'any' }),
   /** A changed or removed element as the current design has it, such as an export at its old path. */
   former: (id: ElementId): HostFact => ({ name: `former ${id}`, on: 'any' }),
+  /** An export or volume that its external clients have unmounted. */
+  released: (id: ElementId): HostFact => ({ name: `released ${id}`, on: 'any' }),
   /** A service, mount or export that is stopped for a while. If a step needs that, whatever runs the element provides and removes it. */
   stopped: (id: ElementId): HostFact => ({ name: STOPPED + id, on: 'any' }),
 } as const;

@@ -273,6 +273,8 @@ export {
   isServedByStandby,
 } from './model/services/standbys.ts';
 export { addSubnet } from './edits/networks/routedSubnets.ts';
+export { externalClientSteps, includesClient, type ExternalAccess } from './generate/plan/externalClientSteps.ts';
+export { isOtherVolume } from './generate/plan/findMoves.ts';
 export { deployStandby } from './generate/runbook/deployStandby.ts';
 export { takeoverFields } from './model/elements/standby.ts';
 export {

@@ -19,6 +19,7 @@ import { findNodeChange, otherNodes, type NodeChange } from './findNodeChange.ts
 import { manualNodeSteps, procedureFor } from './manualSteps.ts';
 import { nodeSteps } from './nodeSteps.ts';
 import { reactorSteps } from './reactorSteps.ts';
+import { sbdSteps } from './sbdSteps.ts';
 
 /** The mistakes of imported files whose correction is not a change to the CIB. */
 const NOT_IN_CIB =
@@ -59,6 +60,7 @@ export function plan(context: ChangeContext): ChangePart {
   );
   const steps = clusters.flatMap((one) => [
     ...(one.node ? nodeSteps(one, one.node, context) : manualNodeSteps(one)),
+    ...sbdSteps(one, context),
     ...one.cib.steps,
     ...one.corosync.steps,
     ...cleanupSteps(one, one.faults, one.node !== undefined),
@@ -82,7 +84,8 @@ export function plan(context: ChangeContext): ChangePart {
     handles,
     procedureFor,
     handlesStep: ({ stage }, hostId) =>
-      STARTING.test(stage) && joining.some(({ member }) => member.serverId === hostId),
+      (STARTING.test(stage) && joining.some(({ member }) => member.serverId === hostId)) ||
+      (/^sbd-(?:disks|unit)$/.test(stage) && clusters.some(({ hostIds }) => hostIds.includes(hostId))),
     handlesFile: (file) => {
       const place = placeOfFile(file);
       return (

@@ -40,6 +40,7 @@ export function copySteps(move: Move, context: ChangeContext): readonly ChangeSt
       facts.byHand,
       ...volumeOf(toId, after.paths).map(facts.prepared),
       ...writers.map(({ id }) => facts.stopped(id)),
+      ...exports.map(({ id }) => facts.released(id)),
       ...clients.flatMap((mount) => factsOn(candidateServersOf(mount), facts.unmounted(mount.path))),
       ...holders.flatMap(({ id }) => (isOnHosts || !isInPacemaker(id, before) ? facts.former(id) : [])),
       ...(after.index.get(toId)?.type === 'export' && !isInPacemaker(toId, after) ? [facts.element(toId)] : []),

@@ -21,6 +21,7 @@ import { procedureFor, requirePossible } from './manualChanges.ts';
 import { newResourceSteps } from './newResourceSteps.ts';
 import { expectedResource, HANDLER_MISTAKES, optionSteps, standaloneFile } from './optionSteps.ts';
 import { expectedDisks, repairSteps } from './repairSteps.ts';
+import { slotSteps } from './slotSteps.ts';
 
 const CRON_FILE = 'etc/cron.d/drbd-verify';
 
@@ -73,6 +74,7 @@ export function plan(context: ChangeContext): ChangePart {
   return {
     steps: [
       ...steps,
+      ...now.flatMap((after) => slotSteps(old.get(after.resource.id), after, context)),
       ...[...new Set(serversOf(hosts))].flatMap((id) => fileSteps(id, CRON_FILE, context)),
       ...[...new Set(serversOf(filtered))].flatMap((id) => filterSteps(id, context)),
     ],

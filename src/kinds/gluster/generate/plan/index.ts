@@ -6,6 +6,7 @@ import { changesVolfileServers, editedFstabLines, volfileServerSteps } from './c
 import { diskSteps } from './diskSteps.ts';
 import { expectedVolume } from './expectedVolume.ts';
 import functions from './gluster.sh?raw';
+import { externalSteps } from './externalSteps.ts';
 import { healthChecks } from './healthChecks.ts';
 import { newBricksOf } from './layoutChange.ts';
 import { detachStep, idsLeavingWith, leavingPeers } from './leavingPeers.ts';
@@ -56,6 +57,7 @@ export function plan(context: ChangeContext): ChangePart {
     steps: [
       ...peers.flatMap((peer) => peerSteps(peer, context)),
       ...(volumes.length > 0 ? portSteps(context) : []),
+      ...externalSteps(context),
       ...disks.steps,
       ...volumes.flatMap((volume) => [
         ...optionSteps(volume),

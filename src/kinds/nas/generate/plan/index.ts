@@ -9,6 +9,7 @@ import { candidateServersOf, Mount, pathInside } from '#kinds/common/index.ts';
 import type { ChangeContext, ChangePart, ElementChange } from '#kinds/contract/kindPlanner.ts';
 import { Export, Filer, NfsServer } from '../../model/elements.ts';
 import { exportOptions } from '../../model/exportOptions.ts';
+import { clientSteps } from './clientSteps.ts';
 
 /** The fields of an export that its line in exports(5), or its resource in the cluster, has. */
 const EXPORTED = /^(?:path|clientIds|commit|rootSquash|security|subtreeCheck)$/;
@@ -22,6 +23,7 @@ export function plan(context: ChangeContext): ChangePart {
     .map((filer) => filerEdit(filer, context));
   return {
     steps: [
+      ...clientSteps(context),
       ...filers.flatMap(({ steps }) => steps),
       ...context.changes.flatMap((change) => unlistedSteps(change, context)),
       ...after.index.all(Export).flatMap((one) => {
@@ -111,6 +113,7 @@ function moveSteps(
       }),
     needs: [
       from ? facts.stopped(id) : facts.former(id),
+      facts.released(id),
       ...before.index
         .by(Mount, 'sourceId', id)
         .flatMap((mount) => factsOn([mount.serverId], facts.unmounted(mount.path))),

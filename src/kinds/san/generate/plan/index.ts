@@ -3,8 +3,10 @@ import { isA } from '#core/model/element.ts';
 import { printSize } from '#core/model/size.ts';
 import { quoteShell } from '#formats/shell.ts';
 import { Filesystem, volumeGroupOn } from '#kinds/common/index.ts';
-import type { ChangeContext, ChangePart, ChangeSide, Procedure } from '#kinds/contract/kindPlanner.ts';
-import { Lun } from '../../model/elements.ts';
+import type { ChangeContext, ChangePart, ChangeSide, ElementChange, Procedure } from '#kinds/contract/kindPlanner.ts';
+import { Initiator, Lun, SanArray, SanController } from '../../model/elements.ts';
+import { loginSteps } from './loginSteps.ts';
+import { requirePossible } from './requirePossible.ts';
 
 const GROW_COMMANDS: Readonly<Record<string, string>> = {
   xfs: 'xfs_growfs',
@@ -12,16 +14,43 @@ const GROW_COMMANDS: Readonly<Record<string, string>> = {
   ocfs2: 'tunefs.ocfs2 -S',
 };
 
-/** The script does not log in to an array, so every change is manual. New and grown LUNs have instructions and a test. */
-export function plan({ before, after }: ChangeContext): ChangePart {
+/** The script does not log in to an array, so every change is manual. New and grown LUNs, and iSCSI sessions, have instructions and a test. */
+export function plan(context: ChangeContext): ChangePart {
+  const { before, after } = context;
+  requirePossible(context);
+  const logins = loginSteps(context);
   const grown = after.index
     .all(Lun)
     .filter(({ id, size = 0 }) => size > (before.index.find(Lun, id)?.size ?? Infinity));
   return {
-    steps: grown.map((lun) => growStep(lun, after)),
-    handles: ({ id }, field) => field === 'size' && grown.some((lun) => lun.id === id),
+    steps: [...grown.map((lun) => growStep(lun, after)), ...logins],
+    handles: ({ id }, field) =>
+      (field === 'size' && grown.some((lun) => lun.id === id)) ||
+      (field === 'port' && logins.some(({ elementIds }) => elementIds.includes(id))) ||
+      (field === 'targetName' &&
+        after.index
+          .by(SanController, 'arrayId', id)
+          .some((one) => logins.some(({ elementIds }) => elementIds.includes(one.id)))),
     handlesFile: () => false,
-    procedureFor: (change) => (isA(Lun, change.after) && !change.before ? creationOf(change.after, after) : undefined),
+    procedureFor: (change) =>
+      isA(Lun, change.after) && !change.before ? creationOf(change.after, after) : pathProcedure(change),
+  };
+}
+
+/** The other changes that take paths away from a host. */
+function pathProcedure({ after: element, fields }: ElementChange): Procedure | undefined {
+  const has = (pattern: RegExp): boolean => fields.some((field) => pattern.test(field));
+  if (isA(SanController, element) && has(/^port$/))
+    return {
+      text: 'Change one fabric at a time: its port and its zones. Then run rescan-scsi-bus.sh on each host, and go on only when multipath -ll shows all paths as active and ready.',
+    };
+  const needsLogin =
+    (isA(Initiator, element) && has(/^wwn$/)) ||
+    (isA(SanArray, element) && has(/^authentication$/)) ||
+    (isA(Lun, element) && has(/^(?:number|otherNumbers)$/));
+  if (!needsLogin) return undefined;
+  return {
+    text: 'A host keeps its sessions and devices until it logs in again, and then loses all paths if the array disagrees. Take one host at a time out of its cluster, and stop what uses the LUNs there. For iSCSI, log out with iscsiadm -m node -T TARGET --logout. Change the host and its mapping on the array. Then restart iscsid and run iscsi-initiator.sh from the bundle of the target, or reboot a Fibre Channel host. Bring it back when multipath -ll shows all paths. If the array has one setting for all hosts, stop them all first.',
   };
 }
 

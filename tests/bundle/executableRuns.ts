@@ -81,6 +81,17 @@ export const EXECUTABLE_RUNS: readonly ExecutableRun[] = [
     does: /The lock on locked was released/,
   },
   {
+    // tests/integration/mountMonitor.test.ts runs it on real filesystems.
+    path: /^etc\/systemd\/system\/quorate-filesystems\.sh$/,
+    stubs: {
+      ...silent('systemctl crm_resource'),
+      cibadmin: `printf '%s\\n' '<primitive id="p_fs" type="Filesystem">' '<nvpair name="directory" value="/mnt"/>' '</primitive>'`,
+      crm_node: 'echo alice',
+      findmnt: 'echo btrfs rw ro,space_cache',
+    },
+    does: /^crm_resource --fail --resource p_fs --node alice$/m,
+  },
+  {
     path: /^gluster-prepare\.sh$/,
     files: { ...DISKS, 'etc/fstab': '' },
     stubs: { ...EMPTY, ...MOUNTS, ...silent('mkfs.xfs systemctl'), findmnt: 'false' },

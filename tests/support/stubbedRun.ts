@@ -5,7 +5,7 @@ import { withFolder, writeTextsTo } from './writeBundle.ts';
 
 /** The only real programs that a script finds. */
 const TOOLS =
-  'awk basename bash cat cmp cut dirname env find grep head mkdir paste sed seq sha256sum sort tail timeout tr wc';
+  'awk basename bash cat cmp cut dirname echo env find grep head mkdir paste sed seq sha256sum sort tail timeout tr uniq wc xargs';
 
 export interface Stubbed {
   readonly args?: readonly string[];
@@ -33,7 +33,7 @@ export function stubbedRun(
     const moved = (code: string): string =>
       code
         .replaceAll(/(?<![\w./}-])\/(?:etc|var|srv|data|sys|run|usr\/lib|dev(?!\/null))\//g, `${root}$&`)
-        .replaceAll('[ -b ', '[ -e ');
+        .replaceAll(/(?<=\[ (?:! )?)-b /g, '-e ');
     const stub = (name: string, code: string) => ({
       path: name.startsWith('/') ? name : `bin/${name}`,
       text: `#!/bin/bash\necho "\${0##*/} $*" >>${root}/calls\n${code}\n`,

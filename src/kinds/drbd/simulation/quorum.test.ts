@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
-import { threeReplicaDesign } from '#tests/support/drbdVariants.ts';
+import { threeReplicaDesign, tieBreakerDesign } from '#tests/support/drbdVariants.ts';
 import { patchElement } from '#core/edits/edit.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
 import { engine } from '#engine/engine.ts';
+import { Resource } from '../model/elements.ts';
 import { resourceFacts } from './facts.ts';
+import { primariesOf } from './primaries.ts';
 
 /** Which of alice, bob and charlie have DRBD quorum after some of them lost the replication network. */
 function quorate(fields: Record<string, unknown>, ...cutOff: readonly string[]): string {
@@ -30,4 +32,17 @@ test.each<[string, Record<string, unknown>, readonly string[], string]>([
   ],
 ])('quorum of three by %s', (_, fields, cutOff, expected) => {
   expect(quorate(fields, ...cutOff)).toBe(expected);
+});
+
+test.each([
+  ['resource-and-stonith', 'address-alice-replication', 'server-alice'],
+  ['resource-and-stonith', 'network-replication', 'server-alice'],
+  ['dont-care', 'address-alice-replication', 'server-bob'],
+  ['dont-care', 'network-replication', undefined],
+])('with the fencing policy %s and without %s, the primary is %s', (fencing, elementId, primary) => {
+  for (const design of [tieBreakerDesign(fencing), patchElement(threeReplicaDesign(), 'drbd-r0', { fencing })]) {
+    const { index, simulation } = engine.analyze(design, [{ type: 'fail', elementId }]);
+    expect(simulation.failed.has(elementId)).toBe(true);
+    expect(primariesOf(index.all(Resource)[0], simulation)[0]).toBe(primary);
+  }
 });

@@ -135,11 +135,9 @@ describe('SBD on the members', () => {
   });
 
   test.each([
-    [15, undefined],
-    [22, undefined],
-    [23, '[Service]\nTimeoutStartSec=91'],
-    [60, '[Service]\nTimeoutStartSec=165'],
-  ])('with a watchdog of %d seconds systemd waits for its start', (watchdogTimeout, dropIn) => {
+    [15, '[Service]\nTimeoutStartSec=195'],
+    [60, '[Service]\nTimeoutStartSec=285'],
+  ])('with a watchdog of %d seconds systemd waits for its disks and its start delay', (watchdogTimeout, dropIn) => {
     const files = filesOf(change(sbdOnLunDesign, { sbd: { watchdogTimeout } })());
     expect(files.get('hosts/kolab1/etc/systemd/system/sbd.service.d/start.conf')).toBe(dropIn);
     expect(files.get('cluster/sbd-disks.sh')).toContain(`-1 ${watchdogTimeout} -4 ${2 * watchdogTimeout} create`);

@@ -1,7 +1,7 @@
 import { linesOf } from '#bundle/files/configFragment.ts';
 import type { RunbookSection } from '#bundle/runbook/deployment.ts';
 import { powerSteps } from '#bundle/runbook/powerProcedure.ts';
-import { mountsOn, TRY_AGAIN } from '#kinds/common/index.ts';
+import { mountsOn, Server, TRY_AGAIN } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { isReactor } from '../../model/managers.ts';
 import { metaAttributes } from '../../model/metaAttributes.ts';
@@ -37,6 +37,7 @@ export function powerSections(plan: ClusterPlan, { index, paths }: ViewContext):
       down: `On ${list}, run \`drbd-reactorctl evict --keep-masked\`, last on the host that runs the services. Then run \`systemctl poweroff\` on each.`,
       up: `Power on ${list}. drbd-reactor starts the services once DRBD has quorum.`,
     });
+  const witness = `\`${index.find(Server, device?.serverId)?.hostName}\``;
   return [
     ...powerSteps(layer, elementIds, {
       down: `Stop the cluster ${name}. On one node, run \`${STOP_ALL} --update true\`, and then
@@ -46,8 +47,8 @@ export function powerSections(plan: ClusterPlan, { index, paths }: ViewContext):
     }),
     ...(device
       ? powerSteps('servers', [device.id, device.serverId], {
-          down: `Shut down the host of the quorum device of ${name}.`,
-          up: `Power on the host of the quorum device of ${name}.`,
+          down: `On ${witness}, which has the quorum device of ${name}, run \`systemctl poweroff\`.`,
+          up: `Power on ${witness}.`,
         })
       : []),
     { page: 'power', topic: 'cluster', lines: linesOf(`${retries(plan)}\n\n${survivor(plan)}`, cluster.id) },

@@ -56,7 +56,7 @@ test('a fixed mount is in fstab, one that moves is not', () => {
   const disk = build.filesystem(build.dataDisk(alice, '/dev/vg0/data'), 'ext4');
   build.mount('/srv/my data', disk, [alice]);
   build.mount('/srv/moving', disk, [alice, bob]);
-  expect(textOf(build, 'etc/fstab', alice)).toBe('/dev/vg0/data /srv/my\\040data ext4 defaults 0 2\n');
+  expect(textOf(build, 'etc/fstab', alice)).toBe('/dev/vg0/data /srv/my\\040data ext4 nofail 0 2\n');
   expect(textOf(build, 'etc/fstab', bob)).toBe('');
 });
 

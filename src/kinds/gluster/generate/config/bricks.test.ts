@@ -64,10 +64,14 @@ test.each<[string, Partial<Brick>, Record<string, unknown>, string]>([
 });
 
 test.each<[string, Partial<Brick>, string]>([
-  ['nothing told', {}, 'xfs noatime,inode64 0 0'],
-  ['relatime', { accessTimes: 'relatime' }, 'xfs relatime,inode64 0 0'],
-  ['ext4 is checked at boot', { format: 'ext4' }, 'ext4 noatime 0 2'],
-  ['Btrfs', { format: 'btrfs', accessTimes: 'strictatime' }, 'btrfs strictatime 0 0'],
+  ['nothing told', {}, 'xfs noatime,inode64,nofail,x-systemd.before=glusterd.service 0 0'],
+  ['relatime', { accessTimes: 'relatime' }, 'xfs relatime,inode64,nofail,x-systemd.before=glusterd.service 0 0'],
+  ['ext4 is checked at boot', { format: 'ext4' }, 'ext4 noatime,nofail,x-systemd.before=glusterd.service 0 2'],
+  [
+    'Btrfs',
+    { format: 'btrfs', accessTimes: 'strictatime' },
+    'btrfs strictatime,nofail,x-systemd.before=glusterd.service 0 0',
+  ],
 ])('a brick is mounted as specified, with the same line in fstab and script: %s', (_case, brick, words) => {
   const line = `/dev/vdb /data/glusterfs/gv0 ${words}`;
   const { prepare, fstab } = filesOf(brick);

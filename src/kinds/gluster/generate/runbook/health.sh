@@ -9,10 +9,10 @@ pool_health() {
   [ -z "$missing" ] || degraded "GlusterFS is disconnected from $missing"
 }
 
-# brick_health VOLUME DIRECTORY: the index of a brick lists the files that other bricks lack.
+# brick_health VOLUME DIRECTORY PID_FILE: the name of the last begins with the host. The index of a brick lists the files that other bricks lack.
 brick_health() {
   local pid error pending
-  pid=$(cat "${QUORATE_GLUSTER_RUN:-/var/run/gluster}/vols/$1/"*"${2//\//-}.pid")
+  pid=$(cat "/var/run/gluster/vols/$1/"*"$3")
   error=$(filesystem_error "$(findmnt -n -o TARGET -T "$2" | tail -n 1)")
   if [ -n "$error" ]; then
     degraded "the brick $2 has failed: $error"

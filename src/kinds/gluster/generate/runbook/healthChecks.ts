@@ -19,7 +19,7 @@ export function healthChecks(index: DesignIndex): readonly HealthCheck[] {
     ...volumes.flatMap(({ id, volumeName }) => [
       ...index.by(Brick, 'volumeId', id).map((brick) => ({
         subject: `the brick ${brick.path}`,
-        command: ['brick_health', volumeName, brick.path],
+        command: ['brick_health', volumeName, brick.path, `${brick.path.replaceAll('/', '-')}.pid`],
         hostIds: [brick.serverId],
         elementIds: [brick.id],
       })),

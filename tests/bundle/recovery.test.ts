@@ -1,0 +1,116 @@
+import { describe, expect, test } from 'vitest';
+import { textOf } from '#bundle/files/configFragment.ts';
+import { patchElement } from '#core/edits/edit.ts';
+import { engine } from '#engine/engine.ts';
+import { generator } from '#engine/generator.ts';
+import { Cluster } from '#kinds/cluster/index.ts';
+import { productionExamples } from '#templates/production/index.ts';
+import { stubbedRun } from '../support/stubbedRun.ts';
+
+const TEMPLATES = [...engine.templates, ...productionExamples];
+const designOf = (id) => engine.startFrom(TEMPLATES.find((one) => one.id === id));
+const filesOf = (design) =>
+  new Map(generator.configs(engine.analyze(design)).map(({ path, lines }) => [path, textOf(lines)]));
+const known = new Map();
+const bundleOf = (id) => known.get(id) ?? known.set(id, filesOf(designOf(id))).get(id);
+
+/** The units that the drop-ins of a host add to the boot. */
+const wantedOn = (id, host) =>
+  [...bundleOf(id)]
+    .filter(([path]) => path.startsWith(`hosts/${host}/etc/systemd/system/multi-user.target.d/`))
+    .flatMap(([, text]) =>
+      [...text.matchAll(/^Wants=(.*)/gm)].map(([, unit]) => unit.replace(/^quorate-|\.service$/g, '')),
+    );
+
+describe('at boot', () => {
+  test.each([
+    ['glusterfs', 'kolab1', ['retry@pacemaker.service', 'retry@srv-kolab.mount']],
+    ['glusterfs', 'gluster1', []],
+    ['nas', 'kolab2', ['retry@pacemaker.service', 'retry@srv-kolab.mount']],
+    ['ha-nfs', 'web1', ['retry@srv-files.mount', 'retry@apache2.service']],
+    ['drbd-single-primary', 'bob', ['retry@pacemaker.service', 'filesystems.timer']],
+    [
+      'san',
+      'kolab1',
+      ['retry@pacemaker.service', 'filesystems.timer', 'iscsi@10.10.1.41:3260', 'iscsi@10.10.2.41:3260'],
+    ],
+  ])('%s repeats on %s what needs late storage', (id, host, units) => {
+    expect(wantedOn(id, host)).toEqual(units);
+  });
+
+  test.each([
+    ['starts a unit of the boot, and fails with it', 'multi-user.target', 1, ['systemctl start -- a.mount']],
+    ['leaves a disabled unit alone', 'a.mount', 0, []],
+  ])('the retry %s', (_, wantedBy, status, starts) => {
+    const unit = bundleOf('nas').get('hosts/kolab1/etc/systemd/system/quorate-retry@.service');
+    const command = /^ExecStart=(.*)/m.exec(unit)[1].replaceAll('$$', '$').replace('%i', 'a.mount');
+    const run = stubbedRun('retry', `#!/bin/sh\n${command}`, {
+      stubs: { systemctl: `[ $1 != start ] && echo ${wantedBy}` },
+    });
+    expect([run.status, run.calls.slice(1)]).toEqual([status, starts]);
+  });
+
+  test.each(TEMPLATES.map(({ id }) => id))('no data disk of %s can end in emergency mode', (id) => {
+    const lines = [...bundleOf(id)].flatMap(([path, text]) =>
+      path.endsWith('/etc/fstab') ? text.trim().split('\n') : [],
+    );
+    expect(lines.filter((line) => !/[ ,](?:nofail|noauto|_netdev)[ ,]/.test(line))).toEqual([]);
+  });
+
+  test('only DRBD 8.4 may bind to an address that is missing', () => {
+    const path = 'hosts/alice/etc/sysctl.d/quorate-drbd.conf';
+    expect(bundleOf('drbd-single-primary').get(path)).toMatch(/^net\.ipv4\.ip_nonlocal_bind = 1$/m);
+    expect(bundleOf('drbd-single-primary').get('runbook/30-storage.sh')).toContain(
+      'sysctl -q -p /etc/sysctl.d/quorate-drbd.conf',
+    );
+    expect(bundleOf('drbd-tie-breaker').has(path)).toBe(false);
+  });
+});
+
+describe('Pacemaker repeats a failed start', () => {
+  const retried = (files) =>
+    [...files.get('cluster/crm-commands.txt').matchAll(/^primitive p_(?!dir_)(\S+) .*failure-timeout=/gm)].map(
+      ([, id]) => id,
+    );
+
+  test.each([
+    ['nas', ['ip_kolab', 'ldap']],
+    ['drbd-single-primary', ['drbd_kolab', 'fs_kolab', 'ip_kolab', 'ldap']],
+    ['drbd-dual-primary', ['drbd_data', 'dlm', 'fs_data', 'ip_ldap', 'ldap', 'ip_imap', 'imap']],
+  ])('in %s, up to the first service of each group', (id, ids) => {
+    expect(retried(bundleOf(id))).toEqual(ids);
+  });
+
+  test('of every export and of the address behind them', () => {
+    expect(bundleOf('ha-nfs').get('runbook/94-power-loss.md')).not.toContain('These resources need');
+    expect(retried(bundleOf('ha-nfs'))).toEqual(expect.arrayContaining(['export_files_web3', 'ip_nfs']));
+  });
+
+  test.each(['nas', 'san'])('never in %s if it fails back, and the page says so', (id) => {
+    const design = designOf(id);
+    const files = filesOf(patchElement(design, engine.analyze(design).index.all(Cluster)[0].id, { stickiness: 0 }));
+    expect(retried(files)).toEqual([]);
+    expect(files.get('runbook/94-power-loss.md')).toMatch(/could move a healthy service: .*`p_ip_kolab`, `p_ldap`/);
+  });
+});
+
+describe('the page on power loss', () => {
+  const sectionOf = (id, title) =>
+    bundleOf(id).get('runbook/94-power-loss.md').split(`## ${title}`)[1].split('\n## ')[0];
+
+  test.each([
+    ['glusterfs', 'kolab1', 'gluster1'],
+    ['ha-nfs', 'web1', 'alice'],
+    ['nas', 'kolab1', 'filer'],
+    ['san', 'kolab1', 'array'],
+  ])('of %s stops %s before %s, and starts them the other way around', (id, client, storage) => {
+    expect(sectionOf(id, 'Shutting')).toMatch(new RegExp(`${client}[^]*${storage}`));
+    expect(sectionOf(id, 'Starting')).toMatch(new RegExp(`${storage}[^]*${client}`));
+  });
+
+  test.each(TEMPLATES.map(({ id }) => id))('of %s shuts down every host, and has the steps for a survivor', (id) => {
+    const hosts = engine.analyze(designOf(id)).index.elements.filter(({ type }) => type === 'server');
+    for (const { hostName } of hosts) expect(sectionOf(id, 'Shutting')).toContain(`\`${hostName}\``);
+    expect(bundleOf(id).get('runbook/94-power-loss.md')).toMatch(/^## .*: only one \w+ survives$/m);
+  });
+});

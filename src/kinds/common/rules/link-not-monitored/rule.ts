@@ -25,7 +25,7 @@ export const rule = defineRule({
     if (rings.every((id) => id === address.networkId)) return [];
     return [
       {
-        message: `If the server that has ${address.name} loses its link to ${formatName(index, address.networkId)}, clients are cut off and nothing fails over.`,
+        message: `If the server that has ${address.name} loses its link to ${formatName(index, address.networkId)}, clients are cut off. Before resource-agents 4.17, nothing fails over.`,
         related: [address.networkId],
         fix:
           commonInterface(address, index) === undefined

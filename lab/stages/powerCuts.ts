@@ -1,7 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Analysis } from '../../src/engine/analysis.ts';
 import { engine } from '../../src/engine/engine.ts';
+import { shellCommand } from '../../src/formats/shell.ts';
 import { confirmOffCommand, UNBLOCK_COMMANDS } from '../../src/kinds/cluster/generate/runbook/powerSections.ts';
+import { planResource } from '../../src/kinds/drbd/generate/config/planResource.ts';
 import { adoptCommands } from '../../src/kinds/drbd/generate/runbook/powerSections.ts';
 import { Replica, Resource } from '../../src/kinds/drbd/index.ts';
 import { Brick } from '../../src/kinds/gluster/index.ts';
@@ -54,9 +56,10 @@ export function survivor(lab: Lab, fault: Fault, before: Analysis): Event {
   const lost = guestOf(lab, fault.element.id);
   const standby = guestOf(lab, faultOf('standby', lab.plan, before)?.element.id ?? '');
   const nodes = lab.guests.filter(({ plan }) => plan.isClusterNode);
-  const names = before.index
+  const plans = before.index
     .by(Replica, 'serverId', standby.plan.id)
-    .flatMap(({ resourceId }) => before.index.find(Resource, resourceId)?.resourceName ?? []);
+    .flatMap(({ resourceId }) => before.index.find(Resource, resourceId) ?? [])
+    .map((resource) => planResource(resource, before.view));
   let checks: readonly Check[] = [];
   return {
     title: `Cut all power, and start only ${standby.name}`,
@@ -69,12 +72,13 @@ export function survivor(lab: Lab, fault: Fault, before: Analysis): Event {
       await waitFor('a DC', 300, async () => (await standby.attempt('crmadmin --dc_lookup', { seconds: 60 })).ok);
       const commands = [
         confirmOffCommand(lost.name),
-        ...names.flatMap((name) => [`drbdadm adjust ${name}`, ...adoptCommands(name)]),
+        ...plans.flatMap((plan) => [`drbdadm adjust ${plan.name}`, ...adoptCommands(plan)]),
         ...UNBLOCK_COMMANDS,
       ];
       for (const command of commands) {
         progress(`    ${standby.name}# ${command}`);
-        await standby.run(command);
+        // The page asks for a terminal.
+        await standby.run(shellCommand('script', '--quiet', '--return', '--command', command, '/dev/null'));
       }
     },
     measure: () => Promise.resolve(checks),

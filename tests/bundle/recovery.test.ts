@@ -95,6 +95,16 @@ describe('Pacemaker repeats a failed start', () => {
 });
 
 describe('the page on power loss', () => {
+  test('forces no promotion of DRBD 8.4, after which the returning host would report a split brain', () => {
+    const commandsOf = (id) => sectionOf(id, 'DRBD').match(/(?<=^ {7}).*/gm);
+    expect(commandsOf('drbd-single-primary')).toEqual([
+      expect.stringMatching(/^DRBD_RESOURCE=kolab \S+crm-fence-peer\.sh --unreachable-peer-is-outdated/),
+      'drbdadm primary kolab',
+      'drbdadm secondary kolab',
+    ]);
+    expect(commandsOf('drbd-tie-breaker')[0]).toBe('drbdadm primary --force mail');
+  });
+
   const sectionOf = (id, title) =>
     bundleOf(id).get('runbook/94-power-loss.md').split(`## ${title}`)[1].split('\n## ')[0];
 

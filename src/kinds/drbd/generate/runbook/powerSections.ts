@@ -4,12 +4,20 @@ import { powerSteps } from '#bundle/runbook/powerProcedure.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
 import { escapeMarkdown } from '#formats/markdown.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
+import { FENCE_WRAPPER, stockFenceHandler } from '../config/fenceWrapper.ts';
 import type { ResourcePlan } from '../config/planResource.ts';
 import { serversOf } from './resourceHosts.ts';
 
-/** Declares the local replica the newest, and its absent peers outdated. The metadata keeps both (drbdsetup(8), primary). */
-export function adoptCommands(name: string): readonly string[] {
-  return [`drbdadm primary --force ${name}`, `drbdadm secondary ${name}`];
+/**
+ * Declares the local replica the newest, and its absent peers outdated. The metadata keeps both (drbdsetup(8), primary). With DRBD 8.4,
+ * `--force` would start two data generations at once, so that the returning peer reports a split brain. Its fence handler has an option instead.
+ */
+export function adoptCommands({ name, resource, needsFenceWrapper }: ResourcePlan): readonly string[] {
+  if (resource.generation === '9') return [`drbdadm primary --force ${name}`, `drbdadm secondary ${name}`];
+  const handler = needsFenceWrapper ? `/${FENCE_WRAPPER}` : stockFenceHandler(resource);
+  // The handler reports with status 5 that it has banned an unreachable peer.
+  const ban = `DRBD_RESOURCE=${name} ${handler} --unreachable-peer-is-outdated || [ $? -eq 5 ]`;
+  return [...(resource.fencing === 'dont-care' ? [] : [ban]), `drbdadm primary ${name}`, `drbdadm secondary ${name}`];
 }
 
 /** How the hosts outside a cluster are shut down, and how a lone replica becomes usable. */
@@ -26,7 +34,8 @@ export function powerSections(plans: readonly ResourcePlan[], { managers }: View
   return [...(hosts === '' ? [] : powerSteps('servers', serversOf(unmanaged), steps)), ...plans.map(survivorSection)];
 }
 
-function survivorSection({ name, resource, isManual, decidesItself }: ResourcePlan): RunbookSection {
+function survivorSection(plan: ResourcePlan): RunbookSection {
+  const { name, resource, isManual, decidesItself } = plan;
   const block = (commands: readonly string[]): string => commands.map((command) => `       ${command}`).join('\n');
   const unsent =
     resource.protocol === 'C'
@@ -51,11 +60,11 @@ A replica that boots alone cannot know whether it has the newest data. ${unsent}
 ${ban}
 1. Run \`drbdadm adjust ${name}\` and \`drbdadm dstate ${name}\`. The word before the slash is the state of this disk:
    - \`UpToDate\` or \`Consistent\`: continue.
-   - \`Outdated\`: it is known to lack writes. Continue only if the other disk is lost for good.
+   - \`Outdated\`: it is known to lack writes. Continue only if the other disk is lost for good. \`drbdadm primary\` then needs \`--force\`.
    - \`Inconsistent\` or \`Diskless\`: it has no usable copy. Stop here, and repair the other host or restore a backup.
-1. Declare this replica the newest. ${next}
+1. In a terminal, declare this replica the newest. ${next}
 
-${block(adoptCommands(name))}
+${block(adoptCommands(plan))}
 
 A host that returns resynchronizes by itself. If it holds writes that the survivor never got, DRBD reports a split brain instead:
 see \`95-split-brain-recovery.md\`.`;

@@ -1,13 +1,17 @@
 import { expect, test } from 'vitest';
 import { engine } from '#engine/engine.ts';
-import { Service, Tier } from '#kinds/common/index.ts';
+import { deploy } from '#kinds/common/generate/runbook/index.ts';
+import { candidateServersOf, Service } from '#kinds/common/index.ts';
 import { kolabTiers } from './kolabTiers.ts';
 
-test('mail has a way from webmail through the mail exchangers into a mailbox', () => {
-  const { index } = engine.analyze(engine.startFrom(kolabTiers));
-  const imap = index.all(Service).find(({ role }) => role === 'imap');
-  const delivery = index.by(Service, 'serverId', imap.serverId).find(({ role }) => role === 'smtp');
-  expect(delivery).toMatchObject({ standbyIds: imap.standbyIds, callsIds: expect.arrayContaining([imap.id]) });
-  expect(index.find(Tier, 'tier-mx').callsIds).toContain(delivery.id);
-  expect(index.find(Tier, 'tier-web').callsIds).toContain('tier-mx');
+test('both hosts of the mail store accept mail from the mail exchangers', () => {
+  const { index, view } = engine.analyze(engine.startFrom(kolabTiers));
+  const { ports, packages } = deploy(view);
+  const hostIds = candidateServersOf(index.all(Service).find(({ role }) => role === 'imap'));
+  expect(hostIds).toHaveLength(2);
+  for (const hostId of hostIds) {
+    expect(packages.flatMap((need) => (need.hostIds.includes(hostId) ? need.packages : []))).toContain('postfix');
+    const { from } = ports.find((port) => port.hostId === hostId && port.ports === '25');
+    expect([[], ['192.0.2.0/24']]).toContainEqual(from);
+  }
 });

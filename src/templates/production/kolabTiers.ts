@@ -32,16 +32,17 @@ export const kolabTiers: Template = {
     const database = builder.service('database', '/srv/mail/mysql', servers);
     const ldap = addTier(builder, { key: 'ldap', name: 'Directory', role: 'ldap', servers: pair(4) }).tierId;
     // The mail exchangers relay to an SMTP server on the IMAP host (Kolab deployment guide, Backend Mail Exchanger).
-    const delivery = builder.service('smtp', '/srv/mail/postfix', servers, 'Mail delivery');
-    builder.patch({ [imap]: { callsIds: [ldap] }, [delivery]: { callsIds: [imap, ldap] } });
+    // They queue the mail while it is down, so they do not depend on it.
+    builder.service('smtp', '/srv/mail/postfix', servers, 'Mail delivery');
+    builder.patch({ [imap]: { callsIds: [ldap] } });
     const smtp = addTier(builder, {
       key: 'mx',
       name: 'Mail exchangers',
       role: 'smtp',
       servers: pair(5),
-      callsIds: [delivery, ldap],
+      callsIds: [ldap],
     });
-    const callsIds = [imap, database, ldap, smtp.tierId];
+    const callsIds = [imap, database, ldap];
     const web = addTier(builder, { key: 'web', name: 'Webmail', role: 'web', servers: pair(6), callsIds });
     const firewall = builder.add(Box, 'box-firewall', 'Firewall', {
       icon: 'firewall',

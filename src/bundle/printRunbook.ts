@@ -7,6 +7,7 @@ import { phaseBodies } from './runbook/phaseBodies.ts';
 import { DRILL_LIBRARY, hasDrillScript, printDrillScript } from './runbook/printDrillScript.ts';
 import { printDrills } from './runbook/printDrills.ts';
 import { powerProcedure } from './runbook/powerProcedure.ts';
+import { printHealth } from './runbook/printHealth.ts';
 import { printPhase } from './runbook/printPhase.ts';
 import { printRunbookReadme } from './runbook/printRunbookReadme.ts';
 import { printSecretsReadme } from './runbook/printSecretsReadme.ts';
@@ -32,7 +33,11 @@ export function printRunbook(context: RunbookContext): readonly ConfigFragment[]
   const hasDrill = hasDrillScript(context.deployment);
   const library = [RUNBOOK_LIBRARY, ...context.deployment.library, ...(hasDrill ? DRILL_LIBRARY : [])];
   return [
-    { path: 'runbook/lib.sh', exclusive: true, lines: linesOf(library.join('\n').trimEnd()) },
+    {
+      path: 'runbook/lib.sh',
+      exclusive: true,
+      lines: [...linesOf(library.join('\n').trimEnd()), ...printHealth(context)],
+    },
     ...bodies.map((body) => printPhase(body, bodies, context)),
     page('runbook/README.md', printRunbookReadme(bodies, context)),
     page('secrets/README.md', printSecretsReadme(context)),

@@ -35,7 +35,7 @@ function installStep(change: FileChange, context: ChangeContext): readonly Chang
   const { hostId, path, before, after } = change;
   const ownerIds = (after ?? before)?.lines.flatMap(({ elementIds }) => elementIds) ?? [];
   // The drop-ins of a removed service stay, so that it cannot start without its data.
-  if (!after && ownerIds.some((id) => !context.after.index.get(id))) return [];
+  if (!after && path.includes('.service.d/') && ownerIds.some((id) => !context.after.index.get(id))) return [];
   const word = quoteShell(path);
   const commands = after ? installCommands(after) : [`keep_file ${word}`, `rm -f ${word}`];
   // An imported host has the drop-in only if a bundle has set it up.

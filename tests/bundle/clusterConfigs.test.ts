@@ -107,7 +107,11 @@ test.each<[string, Design, string]>([
     templateDesign('san'),
     'timeout=105s on-fail=restart OCF_CHECK_LEVEL=10 meta failure-timeout=300s --group',
   ],
-  ['works on DRBD while it is mounted', single, 'op monitor interval=20s timeout=60s on-fail=restart --group'],
+  [
+    'works on DRBD while it is mounted',
+    single,
+    'op monitor interval=20s timeout=60s on-fail=restart meta failure-timeout=300s --group',
+  ],
 ])('a filesystem in the cluster %s', (_what, design, words) => {
   const [line] = /^pcs resource create p_fs_kolab .*$/m.exec(fileOf(design, 'cluster/pcs-setup.sh')) ?? [];
   expect(line).toContain(words);

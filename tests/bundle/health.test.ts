@@ -49,12 +49,13 @@ const CLIENT = 'srv/kolab/.meta/graphs/active/gv0-client';
 
 function health(id, host, { crm_mon: edit, files, env, ...stubs } = {}) {
   const textAt = (path) => textOf(bundleOf(id).find((file) => file.path === path).lines);
-  const script = textAt('runbook/80-verify.sh');
-  return stubbedRun('runbook/80-verify.sh', script, {
+  const library = textAt('runbook/lib.sh');
+  const script = library.slice(library.indexOf('health_checks() {'));
+  return stubbedRun('runbook/80-verify.sh', textAt('runbook/80-verify.sh'), {
     args: ['--health'],
     env,
     files: {
-      'runbook/lib.sh': textAt('runbook/lib.sh'),
+      'runbook/lib.sh': library,
       ...Object.fromEntries(['alice', 'kolab1', 'gluster1', 'web1'].map((name) => [`hosts/${name}/addresses`, ''])),
       'dev/mapper/kolab': '',
       'var/run/gluster/vols/gv0/gluster1-data-glusterfs-gv0-brick.pid': '7',

@@ -10,6 +10,7 @@ import { expectGeneratedPart } from './manual.ts';
 const WITHOUT_OWN_VALIDATOR: readonly (readonly [RegExp, string])[] = [
   [/^drbd\.d\//, 'included by drbd.conf, which drbdadm reads'],
   [/^iscsi\/iscsid\.conf$/, 'its settings are compared by the validator of iscsi-initiator.sh'],
+  [/^sysctl\.d\//, 'a fixed text without values of the design, which sysctl loads in the lab'],
   [/\/zz-quorate\.cnf$/, 'a fixed text without values of the design, which MariaDB reads in the lab'],
 ];
 

@@ -7,7 +7,7 @@ import { isFull } from '../support/full.ts';
 
 const STAND_INS =
   `apt-get attrd_updater chattr chronyc corosync corosync-cfgtool corosync-quorumtool crm_node crm_resource dpkg-query drbdadm drbdsetup
-  exportfs findmnt ip modinfo modprobe mount mountpoint ping systemctl timedatectl umount`.split(/\s+/);
+  exportfs findmnt ip modinfo modprobe mount mountpoint ping sysctl systemctl timedatectl umount`.split(/\s+/);
 
 /** Only ends a script that hangs. A plan can start pcs dozens of times, while several labs share a core. */
 const HANG_SECONDS = '500';

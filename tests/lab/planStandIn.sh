@@ -63,7 +63,7 @@ case "$program $*" in
     ;;
   modinfo*) cat /shared/drbd-version ;;
   timedatectl*) echo yes ;;
-  modprobe* | chronyc* | corosync-cfgtool* | exportfs* | ping* | chattr* | apt-get\ update*) ;;
+  modprobe* | sysctl* | chronyc* | corosync-cfgtool* | exportfs* | ping* | chattr* | apt-get\ update*) ;;
   'ip -o link'*) echo LOWER_UP ;;
   ip\ *) PATH=${PATH#*:} exec ip "$@" ;;
   apt-get*) for name in "$@"; do : >"$(mark_of package "$name")"; done ;;

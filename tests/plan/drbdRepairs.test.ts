@@ -38,7 +38,7 @@ describe.each(SIDES)('from %s', (_, sideOf) => {
     ]);
     expect(plan.steps.filter(({ impact }) => impact === 'interrupts')).toEqual([]);
     expect(commandsOf(plan)).not.toMatch(/drbdadm primary|mkfs|make_word|make_file|put_file \/etc\/(drbd|corosync)/);
-    expect(plan.files.filter(({ path }) => /drbd|corosync/.test(path) && path.startsWith('hosts/'))).toEqual([]);
+    expect(plan.files.filter(({ path }) => /^hosts\/[^/]+\/etc\/(?:drbd|corosync)/.test(path))).toEqual([]);
     expect(fileOf(plan, 'steps/run.sh')).toMatch(/pack_files .*"\$SECRETS\/drbd_secret"/);
   });
 

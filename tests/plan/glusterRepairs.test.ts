@@ -141,7 +141,7 @@ describe('the imported mount point of a brick', () => {
     expect(commandsOf(plan).match(/(?:gluster_need_own_mount|gluster_unmount|set_line \/etc\/fstab) .*/g)).toEqual([
       `gluster_need_own_mount ${mountPoint} ${path}`,
       `gluster_unmount ${mountPoint}`,
-      `set_line /etc/fstab 2 ${mountPoint} '/dev/vdc ${mountPoint} xfs noatime,inode64 0 0'`,
+      `set_line /etc/fstab 2 ${mountPoint} '/dev/vdc ${mountPoint} xfs noatime,inode64,nofail,x-systemd.before=glusterd.service 0 0'`,
     ]);
     expect(plan.steps.at(-1).undo).toEqual([`gluster_undo_reset mail birch:${path} /dev/vdc ${mountPoint}`]);
   });

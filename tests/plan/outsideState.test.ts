@@ -130,7 +130,11 @@ describe('a SAN', () => {
   });
 
   test('changes one portal at a time, with new logins', () => {
-    const { steps } = planEdit(design, { [a.id]: { port: '10.10.1.51' }, [b.id]: { port: '10.10.2.51' } });
+    const plan = planEdit(design, { [a.id]: { port: '10.10.1.51' }, [b.id]: { port: '10.10.2.51' } });
+    const steps = plan.steps.filter(({ impact }) => impact === 'manual');
+    expect(plan.steps.filter((step) => !steps.includes(step)).map(({ title }) => title)).toEqual([
+      'Update /etc/systemd/system/multi-user.target.d/quorate-iscsi.conf',
+    ]);
     expect(steps.map(({ title, hosts }) => [/from .* to \S+/.exec(title)[0], hosts.length])).toEqual([
       ['from 10.10.1.41:3260 to 10.10.1.51:3260', 2],
       ['from 10.10.2.41:3260 to 10.10.2.51:3260', 2],
@@ -142,6 +146,9 @@ describe('a SAN', () => {
   test('loses all paths when its target gets another name', () => {
     const { steps, warning } = planEdit(design, { [a.arrayId]: { targetName: 'iqn.2024-05.org.example.san:other' } });
     expect(warning).toBeDefined();
-    expect(steps.map(({ explanation }) => explanation)).toEqual([expect.stringContaining('no other path')]);
+    expect(steps.map(({ title, explanation }) => explanation ?? title)).toEqual([
+      expect.stringContaining('no other path'),
+      expect.stringContaining('Update /etc/systemd/system/quorate-iscsi@.service'),
+    ]);
   });
 });

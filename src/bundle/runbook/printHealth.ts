@@ -5,7 +5,10 @@ import { hostNamesOf, type RunbookContext } from './runbookContext.ts';
 import { singleLine } from './singleLine.ts';
 import { wrapShell } from './wrapShell.ts';
 
-/** The part of the verification script that runs, and exits, with `--health`. */
+/** The line of the verification script that runs the health check instead, and exits. */
+export const HEALTH_OPTION = '[ "$*" != --health ] || report_health health_checks # a plugin for Nagios or Icinga';
+
+/** The function of `lib.sh` that starts the health checks of each host. */
 export function printHealth(context: RunbookContext): readonly ConfigLine[] {
   const alike = groupBy(context.deployment.health, ({ subject, command }) =>
     shellCommand('probe', singleLine(subject), ...command),
@@ -16,10 +19,8 @@ export function printHealth(context: RunbookContext): readonly ConfigLine[] {
     return hosts.length === 0 ? [] : linesOf(wrapShell(`  ${shellCommand('on', ...hosts)} && ${probe}`), ...elementIds);
   });
   return [
-    ...linesOf(
-      '\n# With --health, the script is a plugin for Nagios or Icinga. It changes nothing, and prints one line.\nhealth_checks() {',
-    ),
+    ...linesOf('\n# health_checks: the probes of this design.\nhealth_checks() {'),
     ...probes,
-    ...linesOf(`  return 0\n}\n[ "$*" != --health ] || report_health health_checks\n`),
+    ...linesOf('  return 0\n}'),
   ];
 }

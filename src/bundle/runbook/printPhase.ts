@@ -5,7 +5,7 @@ import { linesOf, type ConfigFragment, type ConfigLine } from '../files/configFr
 import type { RunbookStep } from './deployment.ts';
 import { PHASE_NAMES, PHASES, READ_ONLY_PHASES, type Phase } from './phases.ts';
 import { hostNamesOf, type RunbookContext } from './runbookContext.ts';
-import { printHealth } from './printHealth.ts';
+import { HEALTH_OPTION } from './printHealth.ts';
 import { printCheck, printStep } from './printStep.ts';
 
 /** A runbook script without its header and footer. */
@@ -38,8 +38,8 @@ export function printPhase(body: PhaseBody, bodies: readonly PhaseBody[], contex
   const head = `#!/bin/bash
 # ${title}. Run it as root on: ${hosts.join(', ')}.
 # You can safely run this script again. Completed steps are skipped. --dry-run only prints the steps.
-${PROLOGUE}`;
-  const start = `read_options "$@"
+${PROLOGUE}
+${phase === 'verify' ? `${HEALTH_OPTION}\n` : ''}read_options "$@"
 start_phase ${[context.slug, file, ...hosts].map(quoteShell).join(' ')}`;
   const order = phasesBefore(body, bodies).map(([before, hostIds]) => {
     return ['after', PHASES[before].file, ...hostNamesOf(hostIds, context)].map(quoteShell).join(' ');
@@ -49,13 +49,7 @@ start_phase ${[context.slug, file, ...hosts].map(quoteShell).join(' ')}`;
     path: `runbook/${file}`,
     exclusive: true,
     executable: true,
-    lines: [
-      ...linesOf(head),
-      ...(phase === 'verify' ? printHealth(context) : []),
-      ...linesOf([start, ...order, ...begin].join('\n')),
-      ...lines,
-      ...linesOf('\nend_phase'),
-    ],
+    lines: [...linesOf([head, ...order, ...begin].join('\n')), ...lines, ...linesOf('\nend_phase')],
   };
 }
 

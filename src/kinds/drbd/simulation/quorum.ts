@@ -1,4 +1,6 @@
 import type { ElementId } from '#core/model/element.ts';
+import { Address, isLinked } from '#kinds/common/index.ts';
+import type { Replica } from '../model/elements.ts';
 import { quorumPolicyOf } from '../model/quorumPolicy.ts';
 import { isConnectedTo, isUp } from './connect.ts';
 import { hasDrbdQuorum, type DrbdVoteInput } from './countDrbdQuorum.ts';
@@ -32,14 +34,18 @@ function describeQuorum(scene: ResourceContext, serverId: ElementId, quorate: bo
 
 /**
  * True for a primary whose fence-peer handler bans the peers that it has lost. The handler needs only the quorum of Pacemaker. The
- * peers then count as outdated and do not vote (drbd_nl.c, conn_try_outdate_peer). Without that quorum, the cluster stops the primary.
+ * peers then count as outdated and do not vote (drbd_nl.c, conn_try_outdate_peer). An isolated primary lacks that quorum.
  */
 function outdatesPeers(scene: ResourceContext, serverId: ElementId): boolean {
-  const { resource, context } = scene;
+  const { resource, replicas, context } = scene;
+  const networkIds = context.index.by(Address, 'serverId', serverId).map(({ networkId }) => networkId);
+  const isReachable = ({ serverId: id }: Replica): boolean =>
+    id !== serverId && isLinked({ between: [serverId, id], networkIds }, context.index, context.simulation);
   return (
     hasFencing(scene) &&
     replicaOn(scene, serverId).disk === 'UpToDate' &&
-    primariesOf(resource, context.simulation).includes(serverId)
+    primariesOf(resource, context.simulation).includes(serverId) &&
+    replicas.some(isReachable)
   );
 }
 
@@ -49,9 +55,10 @@ function ballotOf(scene: ResourceContext, serverId: ElementId, isTieBreaker: boo
   const others = diskful(scene).filter((replica) => replica.serverId !== serverId);
   const connected = others.filter((other) => isConnectedTo(scene, serverId, other.serverId));
   const absent = others.filter((other) => !connected.includes(other));
-  const outdated = outdatesPeers(scene, serverId)
-    ? absent
-    : absent.filter((other) => replicaOn(scene, other.serverId).disk === 'Outdated');
+  const outdated =
+    absent.length > 0 && outdatesPeers(scene, serverId)
+      ? absent
+      : absent.filter((other) => replicaOn(scene, other.serverId).disk === 'Outdated');
   const quorumless = absent.filter((other) => !outdated.includes(other) && !remembered.includes(other.serverId));
   const good = [...connected.map((other) => other.serverId), ...(isTieBreaker ? [] : [serverId])];
   const upToDate = good.filter((id) => replicaOn(scene, id).disk === 'UpToDate').length;

@@ -22,7 +22,7 @@ if step 'Create the DRBD metadata for pgdata' alice bob charlie; then
   if drbd_has_metadata pgdata &>/dev/null; then skip; elif apply; then
     confirm pgdata 'Destroys all data on /dev/vg0/pgdata'
     need_empty /dev/vg0/pgdata
-    drbdadm create-md --force pgdata </dev/null
+    drbdadm create-md --force --max-peers=2 pgdata </dev/null
   fi
   is_dry_run || drbd_has_metadata pgdata || fail_step
 fi

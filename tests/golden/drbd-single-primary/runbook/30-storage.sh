@@ -14,6 +14,10 @@ if step 'Disable DRBD at boot (managed by the cluster)' alice bob; then
   is_dry_run || is_disabled drbd || fail_step
 fi
 
+if step 'Let DRBD reconnect after a link was down' alice bob; then
+  apply sysctl -q -p /etc/sysctl.d/quorate-drbd.conf
+fi
+
 if step 'Create the DRBD metadata for kolab' alice bob; then
   if drbd_has_metadata kolab &>/dev/null; then skip; elif apply; then
     confirm kolab 'Destroys all data on /dev/vg0/kolab'

@@ -52,7 +52,7 @@ export async function startDevices(
   return {
     powerOff: async () => {
       for (const address of addresses) await run(['ip', 'address', 'del', address, 'dev', 'lo']);
-      await Promise.all(daemons.map((daemon) => daemon.kill('SIGKILL') && once(daemon, 'exit')));
+      await Promise.all(daemons.filter((daemon) => daemon.kill('SIGKILL')).map((daemon) => once(daemon, 'exit')));
     },
     powerOn: async () => {
       for (const address of addresses) await run(['ip', 'address', 'add', address, 'dev', 'lo']);

@@ -21,6 +21,11 @@ export function powerSteps(
   ];
 }
 
+/** Commands as a code block inside a numbered step. */
+export function commandBlock(commands: readonly string[]): string {
+  return commands.map((command) => `       ${command}`).join('\n');
+}
+
 const HEALTH = `\`runbook/${PHASES.verify.file} --health\``;
 
 const INTRODUCTION = `## After a power cut

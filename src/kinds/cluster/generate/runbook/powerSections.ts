@@ -1,6 +1,6 @@
 import { linesOf } from '#bundle/files/configFragment.ts';
 import type { RunbookSection } from '#bundle/runbook/deployment.ts';
-import { powerSteps } from '#bundle/runbook/powerProcedure.ts';
+import { commandBlock, powerSteps } from '#bundle/runbook/powerProcedure.ts';
 import { mountsOn, Server, TRY_AGAIN } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { isReactor } from '../../model/managers.ts';
@@ -73,13 +73,12 @@ function retries({ name, units, cluster, ids }: ClusterPlan): string {
 
 function survivor(plan: ClusterPlan): string {
   const replicates = plan.units.some(({ resources }) => resources[0].storageQuorum);
-  const block = (commands: readonly string[]): string => commands.map((command) => `       ${command}`).join('\n');
   const steps = [
     `Make sure that each missing node is off, and stays off: disconnect its power. **If one is only unreachable and still runs, these steps
    corrupt the data.**`,
-    `When \`crm_mon -1\` shows a current DC, confirm that for each missing node:\n\n${block([confirmOffCommand('NODE')])}\n`,
+    `When \`crm_mon -1\` shows a current DC, confirm that for each missing node:\n\n${commandBlock([confirmOffCommand('NODE')])}\n`,
     ...(replicates ? ['Follow **DRBD** below for each resource. It says which writes may be lost.'] : []),
-    `Give the node quorum. Pacemaker then starts the services.\n\n${block(UNBLOCK_COMMANDS)}\n`,
+    `Give the node quorum. Pacemaker then starts the services.\n\n${commandBlock(UNBLOCK_COMMANDS)}\n`,
     ...(usesLocks(plan)
       ? [
           'If a mount hangs and `dlm_tool status` shows that it waits for fencing, run `dlm_tool fence_ack ID` with the ID of the missing node.',

@@ -1,6 +1,6 @@
 import { linesOf } from '#bundle/files/configFragment.ts';
 import type { RunbookSection } from '#bundle/runbook/deployment.ts';
-import { powerSteps } from '#bundle/runbook/powerProcedure.ts';
+import { commandBlock, powerSteps } from '#bundle/runbook/powerProcedure.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
 import { escapeMarkdown } from '#formats/markdown.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
@@ -36,7 +36,6 @@ export function powerSections(plans: readonly ResourcePlan[], { managers }: View
 
 function survivorSection(plan: ResourcePlan): RunbookSection {
   const { name, resource, isManual, decidesItself } = plan;
-  const block = (commands: readonly string[]): string => commands.map((command) => `       ${command}`).join('\n');
   const unsent =
     resource.protocol === 'C'
       ? 'If it was connected until the power failed, it has every write that was acknowledged.'
@@ -64,7 +63,7 @@ ${ban}
    - \`Inconsistent\` or \`Diskless\`: it has no usable copy. Stop here, and repair the other host or restore a backup.
 1. In a terminal, declare this replica the newest. ${next}
 
-${block(adoptCommands(plan))}
+${commandBlock(adoptCommands(plan))}
 
 A host that returns resynchronizes by itself. If it holds writes that the survivor never got, DRBD reports a split brain instead:
 see \`95-split-brain-recovery.md\`.`;

@@ -1,6 +1,6 @@
 import { linesOf } from '#bundle/files/configFragment.ts';
 import type { RunbookSection } from '#bundle/runbook/deployment.ts';
-import { powerSteps } from '#bundle/runbook/powerProcedure.ts';
+import { commandBlock, powerSteps } from '#bundle/runbook/powerProcedure.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { escapeMarkdown } from '#formats/markdown.ts';
 import { Server } from '#kinds/common/index.ts';
@@ -37,7 +37,6 @@ function survivor({ volume, options }: VolumePlan): string {
     return `The volume needs ${volume.setSize - volume.redundancy} bricks of each set to read anything. No setting changes that: repair the other servers, or restore a backup.`;
   const set = `gluster volume set ${volume.volumeName}`;
   const names = ['cluster.server-quorum-type', ...(bricksPerSet(volume) > 1 ? ['cluster.quorum-type'] : [])];
-  const block = (commands: readonly string[]): string => commands.map((command) => `       ${command}`).join('\n');
   const restore = names.map((name) =>
     options[name] === undefined
       ? `gluster volume reset ${volume.volumeName} ${name}`
@@ -50,9 +49,9 @@ power failed, it lacks the writes since then.** Files that then change on both s
 1. Make sure that the other servers are off, and stay off.
 1. On the survivor, turn quorum off and start the bricks. The clients then mount the volume by themselves.
 
-${block([...names.map((name) => `${set} ${name} none`), `gluster volume start ${volume.volumeName} force`])}
+${commandBlock([...names.map((name) => `${set} ${name} none`), `gluster volume start ${volume.volumeName} force`])}
 
 1. Power on the other servers when they are repaired. Once \`gluster peer status\` shows them as connected, restore quorum:
 
-${block(restore)}${bricksPerSet(volume) > 1 ? heal : ''}`;
+${commandBlock(restore)}${bricksPerSet(volume) > 1 ? heal : ''}`;
 }

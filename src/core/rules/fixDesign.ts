@@ -47,14 +47,14 @@ export function fixDesign(start: Design, fixer: Fixer): FixResult {
     const next = findings.filter(isFixable).find((finding) => wants(finding) && !tried.has(keyOf(finding)));
     if (!next) break;
     tried.add(keyOf(next));
-    const mended = completeFix(design, next, fixer);
-    const after = runChecks(mended.design);
+    const fixed = completeFix(design, next, fixer);
+    const after = runChecks(fixed.design);
     if (includes(after, next)) continue;
-    const harm = harmOf(design, mended.design);
+    const harm = harmOf(design, fixed.design);
     if (harm.length > 0) withheld.push({ finding: next, harm });
     if (harm.length > 0 || addsError(findings, after)) continue;
-    done.push(...mended.done);
-    design = mended.design;
+    done.push(...fixed.done);
+    design = fixed.design;
     findings = after;
   }
   return { design, done, left: findings, withheld: withheld.filter(({ finding }) => includes(findings, finding)) };
@@ -71,10 +71,10 @@ export function completeFix(start: Design, finding: FixableFinding, fixer: Fixer
     const next = added.filter(isFixable).find((one) => !tried.has(keyOf(one)));
     if (!next) break;
     tried.add(keyOf(next));
-    const mended = applyFix(design, next.fix, fixer);
-    if (includes(runChecks(mended), finding) || includes(runChecks(mended), next)) continue;
+    const fixed = applyFix(design, next.fix, fixer);
+    if (includes(runChecks(fixed), finding) || includes(runChecks(fixed), next)) continue;
     done.push(next);
-    design = mended;
+    design = fixed;
   }
   return { design, done };
 }

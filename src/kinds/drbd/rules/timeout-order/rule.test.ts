@@ -55,8 +55,8 @@ test.each([
     { timeout: 70, pingInt: 7, connectInt: 3 },
     { pingInt: 7, connectInt: 3, timeout: 29 },
   ],
-])('the fix of %j lowers the timeout, and keeps the intervals', (told, mended) => {
+])('the fix of %j lowers the timeout, and keeps the intervals', (told, fixed) => {
   const design = timed(told)();
   const finding = engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id);
-  expect(finding?.fix?.edit(design, (type) => type).elements['drbd-kolab']).toMatchObject(mended);
+  expect(finding?.fix?.edit(design, (type) => type).elements['drbd-kolab']).toMatchObject(fixed);
 });

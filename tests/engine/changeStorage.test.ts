@@ -64,6 +64,14 @@ test('an arrow and a view follow the storage that replaces theirs', () => {
   expect(after.view.selection).toEqual([id]);
 });
 
+test('a conversion keeps the mount options that every filesystem has, and drops those of NFS', () => {
+  const design = elementsOf(designOf('nas'), 'mount').reduce(
+    (changed, { id }) => patchElement(changed, id, { options: ['ro', 'timeo=600', 'nosuid'] }),
+    designOf('nas'),
+  );
+  expect(elementsOf(converted(design, 'san'), 'mount').map(({ options }) => options)).toEqual([['ro', 'nosuid']]);
+});
+
 describeShared('a drawn design', CASE_PATHS, () => {
   test.each(storageTypes.slice(1))('becomes $id and back', ({ id }) =>
     expectConverts(caseNamed('pair'), 'drbd-single-primary', id),

@@ -6,7 +6,9 @@ use Fcntl;
 use IO::Handle;
 use IO::Socket::IP;
 
-my $server = IO::Socket::IP->new(LocalHost => $ARGV[0], LocalPort => $ARGV[1], V6Only => 0, Listen => 64, ReuseAddr => 1) or die $@;
+# By default, the address "::" is refused on a host that has only IPv4 addresses (AI_ADDRCONFIG).
+my %address = (LocalHost => $ARGV[0], LocalPort => $ARGV[1], GetAddrInfoFlags => 0);
+my $server = IO::Socket::IP->new(%address, V6Only => 0, Listen => 64, ReuseAddr => 1) or die $@;
 STDOUT->autoflush;
 print 'Listening on port ', $server->sockport, "\n";
 $SIG{CHLD} = 'IGNORE';

@@ -39,15 +39,17 @@ describe('at boot', () => {
   });
 
   test.each([
-    ['starts a unit of the boot, and fails with it', 'multi-user.target', 1, ['systemctl start -- a.mount']],
-    ['leaves a disabled unit alone', 'a.mount', 0, []],
-  ])('the retry %s', (_, wantedBy, status, starts) => {
+    ['fails with the start', 'multi-user.target', 'start', 1, ['start']],
+    ['fails if the unit is gone soon after its start', 'multi-user.target', 'is-active', 1, ['start', '10', 'is-active']],
+    ['ends once the unit stays active', 'multi-user.target', 'nothing', 0, ['start', '10', 'is-active']],
+    ['leaves a disabled unit alone', 'a.mount', 'nothing', 0, []],
+  ])('the retry %s', (_, wantedBy, failing, status, actions) => {
     const unit = bundleOf('nas').get('hosts/kolab1/etc/systemd/system/quorate-retry@.service');
     const command = /^ExecStart=(.*)/m.exec(unit)[1].replaceAll('$$', '$').replace('%i', 'a.mount');
     const run = stubbedRun('retry', `#!/bin/sh\n${command}`, {
-      stubs: { systemctl: `[ $1 != start ] && echo ${wantedBy}` },
+      stubs: { systemctl: `[ $1 != ${failing} ] && echo ${wantedBy}`, sleep: '' },
     });
-    expect([run.status, run.calls.slice(1)]).toEqual([status, starts]);
+    expect([run.status, run.calls.slice(1).map((call) => call.split(' ')[1])]).toEqual([status, actions]);
   });
 
   test.each(TEMPLATES.map(({ id }) => id))('no data disk of %s can end in emergency mode', (id) => {

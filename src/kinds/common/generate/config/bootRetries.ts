@@ -23,8 +23,9 @@ RestartSec=15`;
 
 const RETRY = retryTemplate(
   'Repeat the start of %i until it succeeds',
-  `# A unit that is disabled stays stopped.
-ExecStart=/bin/sh -c '! systemctl list-dependencies --reverse --all --plain -- "$$0" | grep -qF multi-user.target || exec systemctl start -- "$$0"' %i`,
+  `# A unit that is disabled stays stopped. A start can report success and leave nothing running: a GlusterFS mount
+# appears for a moment even if it fails, and a service is skipped if its directory is not mounted.
+ExecStart=/bin/sh -c '! systemctl list-dependencies --reverse --all --plain -- "$$0" | grep -qF multi-user.target || { systemctl start -- "$$0" && sleep 10 && systemctl is-active -- "$$0"; }' %i`,
 );
 
 /**

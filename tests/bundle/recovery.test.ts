@@ -40,7 +40,13 @@ describe('at boot', () => {
 
   test.each([
     ['fails with the start', 'multi-user.target', 'start', 1, ['start']],
-    ['fails if the unit is gone soon after its start', 'multi-user.target', 'is-active', 1, ['start', '10', 'is-active']],
+    [
+      'fails if the unit is gone soon after its start',
+      'multi-user.target',
+      'is-active',
+      1,
+      ['start', '10', 'is-active'],
+    ],
     ['ends once the unit stays active', 'multi-user.target', 'nothing', 0, ['start', '10', 'is-active']],
     ['leaves a disabled unit alone', 'a.mount', 'nothing', 0, []],
   ])('the retry %s', (_, wantedBy, failing, status, actions) => {

@@ -29,7 +29,7 @@ describe('DRBD', () => {
       'connection { host alice; host charlie; net { fencing dont-care; }',
       'connection { host bob; host charlie; net { fencing dont-care; }',
     ]);
-    expect(file).toContain('quorum majority;\n    on-no-quorum io-error;\n    on-no-data-accessible io-error;');
+    expect(file).toContain('quorum majority;\n    on-no-quorum suspend-io;\n    on-no-data-accessible suspend-io;');
   });
 
   test('8.4 has its fencing in the disk section and scripts of its own', () => {

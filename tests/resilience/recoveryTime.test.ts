@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { DEFAULT_ASSUMPTIONS } from '../../src/core/resilience/assumptions.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import type { ServiceResilience } from '../../src/core/resilience/report.ts';
 import { engine } from '../../src/engine/engine.ts';
@@ -27,6 +28,14 @@ test('a primary with resource-and-stonith is frozen until its peer is fenced', (
 
 test('the loss of a diskless tiebreaker stalls no write', () => {
   expect(pauseOf(designOf('drbd-tie-breaker'), 'server-charlie')).toBe(0);
+});
+
+test('a cut-off primary waits for its handler, and with I/O errors also for the restart of its services', () => {
+  const pauseWith = (onNoQuorum) =>
+    pauseOf(withAll('drbd-tie-breaker', 'drbd-resource', { onNoQuorum }), 'network-replication');
+  const { stopSeconds, mountSeconds, startSeconds, clientSeconds } = DEFAULT_ASSUMPTIONS;
+  expect(pauseWith('suspend-io')).toBe(12.5);
+  expect(pauseWith('io-error')).toBe(12.5 + stopSeconds + mountSeconds + 3 * startSeconds + clientSeconds);
 });
 
 test('a kdump level takes its timeout before the next level is tried', () => {

@@ -69,7 +69,8 @@ export function tieBreakerDesign(fencing: 'dont-care' | 'resource-and-stonith' =
   build.floatingAddress('192.0.2.10', client, clusterId, mount);
   build.service('imap', '/srv/r0/imap', [alice, bob]);
   const design = putElements(engine.newDesign('Tie-breaker'), build.elements);
-  return patchElement(design, 'drbd-r0', { quorum: 'majority', fencing });
+  const onNoQuorum = fencing === 'dont-care' ? 'io-error' : 'suspend-io';
+  return patchElement(design, 'drbd-r0', { quorum: 'majority', fencing, onNoQuorum });
 }
 
 /** Three replicas, any of which may be primary. */

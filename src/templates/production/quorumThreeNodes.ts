@@ -60,7 +60,7 @@ export const quorumThreeNodes: Template = {
       [alice]: { siteId: racks[0] },
       [bob]: { siteId: racks[1] },
       [charlie]: { siteId: racks[2] },
-      'drbd-mail': { quorum: 'majority', onNoQuorum: 'io-error' },
+      'drbd-mail': { quorum: 'majority', onNoQuorum: 'suspend-io' },
     });
   },
 };

@@ -42,6 +42,16 @@ test('switching back to Pacemaker restores the fencing policy', () => {
   expect(editor.all('drbd-resource')).toMatchObject([{ fencing: 'resource-and-stonith', quorum: 'off' }]);
 });
 
+test('a third node under Pacemaker brings quorum with suspended writes, and I/O errors can still be chosen', () => {
+  const editor = clusterOfThree();
+  const cluster = clusterOf(editor);
+  editor.act(cluster, editor.actionIds(cluster).find((id) => id.startsWith('add-tie-breaker-')) ?? 'none');
+  expect(editor.all('drbd-resource')).toMatchObject([{ quorum: 'majority', onNoQuorum: 'suspend-io' }]);
+  const set = (design, field, value) => engine.fieldVerdict(design, 'drbd-kolab', field, value).edit(design, () => '');
+  const chosen = set(set(editor.design, 'onNoQuorum', 'io-error'), 'port', 7790);
+  expect(chosen.elements['drbd-kolab']).toMatchObject({ onNoQuorum: 'io-error', port: 7790 });
+});
+
 test('a resource that is new in a cluster of drbd-reactor is not set up for Pacemaker', () => {
   const editor = clusterOfThree();
   editor.act(clusterOf(editor), 'change-manager');

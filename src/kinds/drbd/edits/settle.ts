@@ -10,6 +10,7 @@ import type { ManagerInfo } from '#kinds/contract/kind.ts';
 import { defaultGeneration } from '../model/defaultGeneration.ts';
 import { diskfulReplicas } from '../model/diskfulReplicas.ts';
 import { Replica, Resource, Volume } from '../model/elements.ts';
+import { failsWritesWhileFencing } from '../model/failsWritesWhileFencing.ts';
 import { replicaOn } from '../model/replicaOn.ts';
 import { resourceUnder } from '../model/resourceUnder.ts';
 import { resourcesToSwitch } from '../model/switchToDrbd9.ts';
@@ -26,6 +27,7 @@ export function settle(before: ManagerInfo, after: ManagerInfo): Edit {
       for (const resource of switched) builder.patch(resource, { generation: '9' });
     }),
     followManager(before, after, switched),
+    followFencing(before, after),
     followMode(before.index, after.index),
     followLostParts(before.index, after.index),
     followPreferredServer(before.index, after.index),
@@ -103,6 +105,18 @@ function followManager(before: ManagerInfo, after: ManagerInfo, switched: readon
         const isPair = replicasOf(after.index, resource.id).length < 3 && resource.quorum === 'majority';
         builder.patch(resource, { fencing: 'resource-and-stonith', ...(isPair ? { quorum: 'off' } : {}) });
       }
+    }
+  });
+}
+
+/** A resource that comes to have both quorum and a fence-peer handler suspends its writes, unless the edit chose I/O errors. */
+function followFencing(before: ManagerInfo, after: ManagerInfo): Edit {
+  return buildEdit(after.index.catalog, (builder) => {
+    for (const resource of builder.index.all(Resource)) {
+      const old = before.index.find(Resource, resource.id);
+      if (old?.onNoQuorum !== resource.onNoQuorum || failsWritesWhileFencing(old, before)) continue;
+      if (failsWritesWhileFencing(resource, after))
+        builder.patch(resource, { onNoQuorum: 'suspend-io', onNoData: undefined });
     }
   });
 }

@@ -1,5 +1,6 @@
 import { isA } from '#core/model/element.ts';
 import type { RecoveryPhase } from '#core/resilience/report.ts';
+import { groupOf } from '#kinds/common/index.ts';
 import type { Recovery } from '#kinds/contract/kindResilience.ts';
 import { Resource, Volume } from '../model/elements.ts';
 import { resourceFacts } from '../simulation/facts.ts';
@@ -22,8 +23,24 @@ export function recoveryPhases(recovery: Recovery): readonly RecoveryPhase[] {
     if (primariesOf(resource, after.simulation).some((id) => !primaries.includes(id))) {
       return [{ phase: 'promotion', seconds: assumptions.promoteSeconds, basis: 'assumed' }];
     }
-    return stallOf(resource, recovery);
+    const [was, is] = [before, after].map(({ simulation }) => resourceFacts(simulation, resource.id)?.replicas);
+    const haveWritesFailed = primaries.some((id) => was?.[id]?.writesFailedAt !== is?.[id]?.writesFailedAt);
+    const stall = stallOf(resource, recovery);
+    return haveWritesFailed ? restartAfter(stall, recovery) : stall;
   });
+}
+
+/** The phases of a filesystem that has shut down during the stall, and is mounted again on the same server. */
+function restartAfter(stall: readonly RecoveryPhase[], { subject, after, assumptions }: Recovery): RecoveryPhase[] {
+  const basis = 'assumed, for the restart after I/O errors';
+  const services = groupOf(subject.element.id, after.index)?.services.length ?? 0;
+  return [
+    ...stall.map((one): RecoveryPhase => ({ ...one, phase: 'detection' })),
+    { phase: 'stop', seconds: assumptions.stopSeconds, basis },
+    { phase: 'mount', seconds: assumptions.mountSeconds, basis },
+    { phase: 'start', seconds: services * assumptions.startSeconds, basis },
+    { phase: 'clients', seconds: assumptions.clientSeconds, basis },
+  ];
 }
 
 /**

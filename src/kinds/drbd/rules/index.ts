@@ -38,6 +38,7 @@ import { rule as flushesOffWithoutBattery } from './flushes-off-without-battery/
 import { rule as generationNotOnTarget } from './generation-not-on-target/rule.ts';
 import { rule as ioBlocked } from './io-blocked/rule.ts';
 import { rule as ioErrorPassedOn } from './io-error-passed-on/rule.ts';
+import { rule as ioErrorWhileFencing } from './io-error-while-fencing/rule.ts';
 import { rule as keptDataOnSecondary } from './kept-data-on-secondary/rule.ts';
 import { rule as keptDataOverwrittenByMetadata } from './kept-data-overwritten-by-metadata/rule.ts';
 import { rule as linkSlowerThanWrites } from './link-slower-than-writes/rule.ts';
@@ -157,6 +158,7 @@ export const rules: readonly Rule[] = [
   generationNotOnTarget,
   ioBlocked,
   ioErrorPassedOn,
+  ioErrorWhileFencing,
   keptDataOnSecondary,
   keptDataOverwrittenByMetadata,
   linkSlowerThanWrites,

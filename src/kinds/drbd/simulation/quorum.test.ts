@@ -46,3 +46,17 @@ test.each([
     expect(primariesOf(index.all(Resource)[0], simulation)[0]).toBe(primary);
   }
 });
+
+test.each([
+  ['suspend-io', 'network-replication', false],
+  ['io-error', 'network-replication', true],
+  ['io-error', 'address-alice-replication', true],
+  ['io-error', 'address-bob-replication', false],
+])('with %s and without %s, the services of the primary are restarted: %s', (onNoQuorum, elementId, restarts) => {
+  const design = patchElement(tieBreakerDesign(), 'drbd-r0', { onNoQuorum });
+  const { simulation } = engine.analyze(design, [{ type: 'fail', elementId }]);
+  const told = simulation.steps.filter(({ why }) => why.includes('the filesystem shuts down'));
+  expect(told.map(({ text }) => text)).toEqual(
+    restarts ? ['alice has no DRBD quorum for r0 until its fence-peer handler returns.'] : [],
+  );
+});

@@ -18,7 +18,11 @@ export function countQuorum(scene: ResourceContext): void {
       continue;
     }
     const before = replicaOn(scene, serverId);
-    const quorate = hasDrbdQuorum(ballotOf(scene, serverId, role === 'tie-breaker'), policy, leastCopies);
+    const wins = (arePeersBanned: boolean): boolean =>
+      hasDrbdQuorum(ballotOf(scene, serverId, role === 'tie-breaker', arePeersBanned), policy, leastCopies);
+    const isUnaided = wins(false);
+    const quorate = isUnaided || (outdatesPeers(scene, serverId) && wins(true));
+    if (quorate && !isUnaided) waitForHandler(scene, serverId);
     const heard = scene.replicas.map((replica) => replica.serverId).filter((id) => isConnectedTo(scene, serverId, id));
     updateReplica(scene, serverId, { quorate, quorumWith: quorate ? [serverId, ...heard] : before.quorumWith });
     if (role !== 'tie-breaker' && quorate !== before.quorate) describeQuorum(scene, serverId, quorate);
@@ -30,6 +34,16 @@ function describeQuorum(scene: ResourceContext, serverId: ElementId, quorate: bo
   const text = `${serverName(scene, serverId)} ${verb} DRBD quorum for ${scene.resource.resourceName}.`;
   const effect = scene.resource.onNoQuorum === 'suspend-io' ? 'Writes are suspended.' : 'Writes fail with I/O errors.';
   logEvent(scene, { text, why: quorate ? '' : effect, mood: quorate ? 'good' : 'bad' }, [serverId]);
+}
+
+/** A primary has no quorum until its fence-peer handler returns. With `io-error`, that ends its mounts. */
+function waitForHandler(scene: ResourceContext, serverId: ElementId): void {
+  const { resource, context } = scene;
+  if (resource.onNoQuorum === 'suspend-io' || replicaOn(scene, serverId).writesFailedAt === context.at) return;
+  updateReplica(scene, serverId, { writesFailedAt: context.at });
+  const text = `${serverName(scene, serverId)} has no DRBD quorum for ${resource.resourceName} until its fence-peer handler returns.`;
+  const why = 'Writes fail with I/O errors, so the filesystem shuts down, and the cluster restarts what uses it.';
+  logEvent(scene, { text, why, mood: 'bad' }, [serverId]);
 }
 
 /**
@@ -49,16 +63,18 @@ function outdatesPeers(scene: ResourceContext, serverId: ElementId): boolean {
   );
 }
 
-function ballotOf(scene: ResourceContext, serverId: ElementId, isTieBreaker: boolean): DrbdVoteInput {
+function ballotOf(
+  scene: ResourceContext,
+  serverId: ElementId,
+  isTieBreaker: boolean,
+  arePeersBanned: boolean,
+): DrbdVoteInput {
   const own = replicaOn(scene, serverId);
   const remembered = own.quorumWith.length > 0 ? own.quorumWith : scene.replicas.map((replica) => replica.serverId);
   const others = diskful(scene).filter((replica) => replica.serverId !== serverId);
   const connected = others.filter((other) => isConnectedTo(scene, serverId, other.serverId));
   const absent = others.filter((other) => !connected.includes(other));
-  const outdated =
-    absent.length > 0 && outdatesPeers(scene, serverId)
-      ? absent
-      : absent.filter((other) => replicaOn(scene, other.serverId).disk === 'Outdated');
+  const outdated = absent.filter((other) => arePeersBanned || replicaOn(scene, other.serverId).disk === 'Outdated');
   const quorumless = absent.filter((other) => !outdated.includes(other) && !remembered.includes(other.serverId));
   const good = [...connected.map((other) => other.serverId), ...(isTieBreaker ? [] : [serverId])];
   const upToDate = good.filter((id) => replicaOn(scene, id).disk === 'UpToDate').length;

@@ -7,7 +7,7 @@ export interface BootUnit {
   readonly elementIds: readonly ElementId[];
 }
 
-/** A template unit that repeats a command until it succeeds. It then ends, so it never undoes a later stop or unmount. */
+/** A template unit that repeats a command until it succeeds. It then ends, and undoes no stop or unmount after that. */
 export function retryTemplate(description: string, settings: string, ...after: readonly string[]): string {
   return `[Unit]
 Description=${description}

@@ -57,6 +57,14 @@ describe.each(wizards.map((wizard) => [wizard.id, wizard] as const))('%s', (_id,
   });
 });
 
+test.each([{ servers: 3 }, { servers: 2, tieBreaker: true }])(
+  'a DRBD cluster with %j suspends its writes while it has no quorum',
+  (values) => {
+    const resources = engine.analyze(insert(drbdCluster, values)).index.all(Resource);
+    expect(resources).toMatchObject([{ quorum: 'majority', onNoQuorum: 'suspend-io' }]);
+  },
+);
+
 test.each<[WizardRequest['values'], TargetOs, Resource['generation'], number]>([
   [{ servers: 2 }, 'debian-12', '8.4', 1],
   [{ servers: 2 }, 'sles-15', '9', 2],

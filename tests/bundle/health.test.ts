@@ -151,6 +151,18 @@ describe('80-verify.sh --health', () => {
       THREE,
       { drbdsetup: prints(DRBD_9.replace('suspended:no', 'suspended:fencing')) },
     ],
+    [
+      1,
+      'DRBD mail has no quorum',
+      THREE,
+      {
+        drbdsetup: prints(
+          DRBD_9.replace('Primary suspended:no', 'Secondary suspended:quorum')
+            .replace('quorum:yes', 'quorum:no')
+            .replace('Connected role:Secondary', 'Connected role:Primary'),
+        ),
+      },
+    ],
     [1, '2 of 3 votes', THREE, { 'corosync-quorumtool': votes(2) }],
     [2, 'no quorum, with 1 of 2 votes', PAIR, { 'corosync-quorumtool': votes(1, 'No') }],
     [1, 'a Corosync link is down', PAIR, { 'corosync-cfgtool': 'echo nodeid: 2: disconnected' }],

@@ -12,7 +12,7 @@ drbd_health() {
       / connection:/ { peer = $1; state = value("connection"); apart += state != "Connected" }
       / connection:/ && state != "Connected" { report("1 " name " is disconnected from " peer " (" state ")") }
       / quorum:no/ { report((primary == "found" ? 2 : 1) " " name " has no quorum") }
-      / suspended:/ && value("suspended") != "no" { report("2 " name " has suspended its writes") }
+      / role:Primary/ && / suspended:/ && value("suspended") != "no" { report("2 " name " has suspended its writes") }
       / (peer-)?disk:/ && !index(diskless, " " peer " ") {
         disk = value("disk") value("peer-disk")
         if (disk != "UpToDate" && (state == "" || state == "Connected")) report("1 " name " is " disk " on " peer)

@@ -31,10 +31,11 @@ test('the loss of a diskless tiebreaker stalls no write', () => {
 });
 
 test('a cut-off primary waits for its handler, and with I/O errors also for the restart of its services', () => {
-  const pauseWith = (onNoQuorum) =>
-    pauseOf(withAll('drbd-tie-breaker', 'drbd-resource', { onNoQuorum }), 'network-replication');
+  const pauseWith = (onNoQuorum, fencing = 'resource-and-stonith') =>
+    pauseOf(withAll('drbd-tie-breaker', 'drbd-resource', { onNoQuorum, fencing }), 'network-replication');
   const { stopSeconds, mountSeconds, startSeconds, clientSeconds } = DEFAULT_ASSUMPTIONS;
   expect(pauseWith('suspend-io')).toBe(12.5);
+  expect(pauseWith('suspend-io', 'resource-only')).toBe(12.5);
   expect(pauseWith('io-error')).toBe(12.5 + stopSeconds + mountSeconds + 3 * startSeconds + clientSeconds);
 });
 

@@ -24,9 +24,9 @@ export function recoveryPhases(recovery: Recovery): readonly RecoveryPhase[] {
       return [{ phase: 'promotion', seconds: assumptions.promoteSeconds, basis: 'assumed' }];
     }
     const [was, is] = [before, after].map(({ simulation }) => resourceFacts(simulation, resource.id)?.replicas);
-    const haveWritesFailed = primaries.some((id) => was?.[id]?.writesFailedAt !== is?.[id]?.writesFailedAt);
-    const stall = stallOf(resource, recovery);
-    return haveWritesFailed ? restartAfter(stall, recovery) : stall;
+    const hasWaited = primaries.some((id) => was?.[id]?.waitedAt !== is?.[id]?.waitedAt);
+    const stall = stallOf(resource, recovery, hasWaited);
+    return hasWaited && resource.onNoQuorum === 'io-error' ? restartAfter(stall, recovery) : stall;
   });
 }
 
@@ -44,11 +44,11 @@ function restartAfter(stall: readonly RecoveryPhase[], { subject, after, assumpt
 }
 
 /**
- * The I/O stall of a primary that loses a peer. A write waits until the silent peer misses a keep-alive packet. With `resource-and-stonith`, I/O
- * then stays frozen until the fence-peer handler returns, and the handler waits for the cluster to fence a lost peer (drbd.conf(5);
+ * The I/O stall of a primary that loses a peer. A write waits until the silent peer misses a keep-alive packet. With `resource-and-stonith` or
+ * without quorum, I/O then stays frozen until the fence-peer handler returns, and the handler waits for the cluster to fence a lost peer (drbd.conf(5);
  * crm-fence-peer.sh).
  */
-function stallOf(resource: Resource, recovery: Recovery): RecoveryPhase[] {
+function stallOf(resource: Resource, recovery: Recovery, lacksQuorum: boolean): RecoveryPhase[] {
   const { before, after, assumptions } = recovery;
   const [was = [], is = []] = [before, after].map(
     ({ simulation }) => resourceFacts(simulation, resource.id)?.connected,
@@ -66,7 +66,7 @@ function stallOf(resource: Resource, recovery: Recovery): RecoveryPhase[] {
   const detection = (resource.pingInt ?? PING_INTERVAL) + PING_TIMEOUT;
   // Protocol A does not wait for the peer.
   const waiting = resource.protocol === 'A' ? 0 : detection;
-  if (resource.fencing !== 'resource-and-stonith') {
+  if (resource.fencing !== 'resource-and-stonith' && !lacksQuorum) {
     return waiting === 0 ? [] : [{ phase: 'stall', seconds: waiting, basis: 'DRBD ping-int and ping-timeout' }];
   }
   const fencing = recovery.peerLossPhases(primaryId).reduce((sum, { seconds }) => sum + seconds, 0);

@@ -15,8 +15,8 @@ export interface ReplicaFacts {
   readonly quorumWith: readonly ElementId[];
   /** The index of the event in which the replica was last resynchronized. Absent if it never was. */
   readonly syncedAt?: number;
-  /** The index of the last event in which writes failed until the fence-peer handler had restored quorum. */
-  readonly writesFailedAt?: number;
+  /** The index of the last event in which the replica had no quorum until its fence-peer handler returned. */
+  readonly waitedAt?: number;
 }
 
 /** The simulated state of a resource. */

@@ -48,15 +48,13 @@ test.each([
 });
 
 test.each([
-  ['suspend-io', 'network-replication', false],
-  ['io-error', 'network-replication', true],
-  ['io-error', 'address-alice-replication', true],
-  ['io-error', 'address-bob-replication', false],
-])('with %s and without %s, the services of the primary are restarted: %s', (onNoQuorum, elementId, restarts) => {
+  ['suspend-io', 'network-replication', ['Writes wait']],
+  ['io-error', 'network-replication', ['Writes fail']],
+  ['io-error', 'address-alice-replication', ['Writes fail']],
+  ['io-error', 'address-bob-replication', []],
+])('with %s and without %s, the log says of the wait for the handler: %j', (onNoQuorum, elementId, expected) => {
   const design = patchElement(tieBreakerDesign(), 'drbd-r0', { onNoQuorum });
   const { simulation } = engine.analyze(design, [{ type: 'fail', elementId }]);
-  const told = simulation.steps.filter(({ why }) => why.includes('the filesystem shuts down'));
-  expect(told.map(({ text }) => text)).toEqual(
-    restarts ? ['alice has no DRBD quorum for r0 until its fence-peer handler returns.'] : [],
-  );
+  const told = simulation.steps.filter(({ text }) => text.startsWith('alice has no DRBD quorum for r0 until'));
+  expect(told.map(({ why }) => /^Writes \w+/.exec(why)?.[0])).toEqual(expected);
 });

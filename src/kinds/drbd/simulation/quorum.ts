@@ -36,13 +36,19 @@ function describeQuorum(scene: ResourceContext, serverId: ElementId, quorate: bo
   logEvent(scene, { text, why: quorate ? '' : effect, mood: quorate ? 'good' : 'bad' }, [serverId]);
 }
 
-/** A primary has no quorum until its fence-peer handler returns. With `io-error`, that ends its mounts. */
+/**
+ * A primary has no quorum until its fence-peer handler returns. A monitor in that time removes its promotion score
+ * (ocf:linbit:drbd, drbd_update_master_score).
+ */
 function waitForHandler(scene: ResourceContext, serverId: ElementId): void {
   const { resource, context } = scene;
-  if (resource.onNoQuorum === 'suspend-io' || replicaOn(scene, serverId).writesFailedAt === context.at) return;
-  updateReplica(scene, serverId, { writesFailedAt: context.at });
+  if (replicaOn(scene, serverId).waitedAt === context.at) return;
+  updateReplica(scene, serverId, { waitedAt: context.at });
   const text = `${serverName(scene, serverId)} has no DRBD quorum for ${resource.resourceName} until its fence-peer handler returns.`;
-  const why = 'Writes fail with I/O errors, so the filesystem shuts down, and the cluster restarts what uses it.';
+  const why =
+    resource.onNoQuorum === 'suspend-io'
+      ? 'Writes wait. If Pacemaker happens to check the resource meanwhile, it restarts the services on the same server.'
+      : 'Writes fail with I/O errors, so the filesystem shuts down, and Pacemaker restarts the services on the same server.';
   logEvent(scene, { text, why, mood: 'bad' }, [serverId]);
 }
 

@@ -30,6 +30,8 @@ export interface Placement {
   readonly promotedOn: readonly ElementId[];
   /** True if the resource was started in partitions that cannot communicate, so neither can stop the other's instance. */
   readonly apart?: boolean;
+  /** True if the manager that promoted the resource is one that a fence handler cannot reach, such as drbd-reactor. */
+  readonly takesNoBans?: boolean;
   /** The servers on which the resource runs but is blocked, like a lock manager waiting for fencing or quorum. */
   readonly stalledOn?: readonly ElementId[];
   /** The server outside the cluster on which an operator has started the resource. */

@@ -75,7 +75,7 @@ function placeLists(
     // If one unit fails to start, drbd-reactor stops the others and demotes.
     if (winner === undefined || resources.some(({ elementIds }) => stopped.has(elementIds[0] ?? ''))) continue;
     const { startedOn } = placements.get(list.data.id) ?? { startedOn: [] };
-    placements.set(list.data.id, { startedOn, promotedOn: [winner] });
+    placements.set(list.data.id, { startedOn, promotedOn: [winner], takesNoBans: true });
     for (const { id } of resources) placements.set(id, { startedOn: [winner], promotedOn: [] });
   }
   return placements;

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { threeReplicaDesign, tieBreakerDesign } from '#tests/support/drbdVariants.ts';
+import { reactorTieBreakerDesign } from '#tests/support/reactorDesigns.ts';
 import { patchElement } from '#core/edits/edit.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
 import { engine } from '#engine/engine.ts';
@@ -45,6 +46,13 @@ test.each([
     expect(simulation.failed.has(elementId)).toBe(true);
     expect(primariesOf(index.all(Resource)[0], simulation)[0]).toBe(primary);
   }
+});
+
+test('without Pacemaker, a fence handler does not keep a cut-off primary in its role', () => {
+  const design = patchElement(reactorTieBreakerDesign(), 'drbd-r0', { fencing: 'resource-only' });
+  const { index, simulation } = engine.analyze(design, [{ type: 'fail', elementId: 'network-replication' }]);
+  expect(simulation.failed.has('network-replication')).toBe(true);
+  expect(primariesOf(index.all(Resource)[0], simulation)).toEqual([]);
 });
 
 test.each([

@@ -63,8 +63,8 @@ function isHeldBack(scene: ResourceContext, primary: ElementId, behind: ElementI
 
 /** True if a fence-peer handler can ban the other replicas through one cluster. */
 export function hasFencing({ resource, context }: ResourceContext): boolean {
-  const placement = placementOf(context.simulation, managedIdOf(resource));
-  return resource.fencing !== 'dont-care' && isManaged(resource, context.simulation) && placement.apart !== true;
+  const { apart, takesNoBans } = placementOf(context.simulation, managedIdOf(resource));
+  return resource.fencing !== 'dont-care' && isManaged(resource, context.simulation) && !apart && !takesNoBans;
 }
 
 /** When two primaries disconnect, one node's fence-peer handler wins, and the cluster demotes or fences the other node. */

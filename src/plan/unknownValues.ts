@@ -133,16 +133,17 @@ export function createStandInNamer(indexes: readonly DesignIndex[]): (text: stri
 /** A step without stand-ins. The check of a manual step is dropped if it has one. */
 export function withNamedStandIns(step: ChangeStep, named: (text: string) => string): ChangeStep {
   const { check = '', ...unchecked } = step;
-  const { title, explanation = '', diff = '' } = step;
+  const { title, explanation = '', diff = '', manualCommands } = step;
   const tested =
     step.impact === 'manual' && named(check) !== check ? { ...unchecked, outcome: 'unknown' as const } : step;
-  if ([title, explanation, diff].every((text) => named(text) === text)) return tested;
+  if ([title, explanation, diff, ...(manualCommands ?? [])].every((text) => named(text) === text)) return tested;
   const note = 'The imported files do not specify the values in angle brackets.';
   return {
     ...tested,
     title: named(title),
     explanation: `${named(explanation)} ${note}`.trim(),
     ...(diff && { diff: named(diff) }),
+    ...(manualCommands && { manualCommands: manualCommands.map(named) }),
   };
 }
 

@@ -5,6 +5,7 @@ import { AIMED } from './aimedChanges.ts';
 import { withNewStorage } from './newStorage.ts';
 import { patched, planOf, refusalOf, without } from './planning.ts';
 import { inOrder } from './repairs.ts';
+import { outcomeOf, SWEPT_DESIGNS } from './schemaEdits.ts';
 
 const firstOf = (design, type) => elementsOf(design, type)[0];
 const planEdit = (design, changes) => planOf(design, patched(design, changes));
@@ -141,6 +142,14 @@ describe('a SAN', () => {
     ]);
     expect(steps[0].manualCommands.join()).toMatch(/1.41:3260 --logout.*1.41:3260 -o delete.*1.51:3260 --login/);
     expect(steps[0].check).toMatch(/^! iscsiadm -m session.*1.41:3260.* && iscsiadm.*1.51:3260.*multipath -ll/);
+  });
+
+  test('names the values that an import lacks in the commands of a manual step', () => {
+    const imported = SWEPT_DESIGNS['collected san-guests']();
+    const { plan } = outcomeOf(imported, without(imported, firstOf(imported, 'san-path').id));
+    const [logOut] = inOrder(plan, ['Log out of']);
+    expect(logOut.manualCommands.join()).toMatch(/-T <[^>]*target[^>]*> -p /i);
+    expect(logOut.explanation).toContain('values in angle brackets');
   });
 
   test('loses all paths when its target gets another name', () => {

@@ -6,6 +6,7 @@ import { importedCluster } from '../import/runningCluster.ts';
 import { designOf } from '../support/designOf.ts';
 import { variants } from '../variants/index.ts';
 import { adding, patched, planOf, refusalOf, without } from './planning.ts';
+import { inOrder } from './repairs.ts';
 import { SWEPT_DESIGNS } from './schemaEdits.ts';
 import { withSecondResource } from './withSecondResource.ts';
 
@@ -267,4 +268,11 @@ test('removing the service that an address follows needs no manual step', () => 
   expect(outline(plan).filter((line) => line.startsWith('manual'))).toEqual([]);
   expect(expectedCib(plan, 'before')).toContain('IPaddr2');
   expect(expectedCib(plan, 'after')).not.toContain('IPaddr2');
+});
+
+test('a removed service is stopped with the instance that runs its daemon', () => {
+  const design = designOf('kolab-tiers');
+  const [stop] = inOrder(planOf(design, without(design, 'service-mx1')), ['Stop and disable']);
+  expect(stop.commands).toEqual(['systemctl disable --now postfix', 'systemctl stop postfix@-']);
+  expect(stop.check).toBe('! systemctl is-active --quiet postfix@-');
 });

@@ -45,13 +45,15 @@ function removalSteps(service: Service, { before, after, manualIds }: ChangeCont
   const next = after.index.find(Service, service.id);
   if (next && manualIds.has(next.id)) return [];
   const staying = configuredServices(after.index).filter((one) => serviceUnit(one, targetOs) === unit);
-  const word = quoteShell(unit);
   return candidateServersOf(service).flatMap((hostId): ChangeStep[] => {
     const others = staying.filter((one) => candidateServersOf(one).includes(hostId));
     // An instance of a unit that stays, such as one of two PostgreSQL clusters, is stopped by its own name.
     const daemon = daemonUnit(service, targetOs);
     if (others.some((one) => daemonUnit(one, targetOs) === daemon)) return [];
-    const name = others.length > 0 ? quoteShell(daemon) : word;
+    const [name, instance] = [quoteShell(others.length > 0 ? daemon : unit), quoteShell(daemon)];
+    // Naming the instance makes the step wait until it has stopped.
+    const alsoInstance = (verb: string): readonly string[] =>
+      name === instance ? [] : [`systemctl ${verb} ${instance}`];
     const mount = dataMountOf(service, hostId, before.index);
     const step: ChangeStep = {
       phase: 'clients',
@@ -62,9 +64,9 @@ function removalSteps(service: Service, { before, after, manualIds }: ChangeCont
       outage: { services: [service.name] },
       explanation: 'Its packages and its data are kept.',
       hostIds: [hostId],
-      commands: [`systemctl disable --now ${name}`],
-      check: `! systemctl is-active --quiet ${name}`,
-      undo: [`systemctl enable --now ${name}`],
+      commands: [`systemctl disable --now ${name}`, ...alsoInstance('stop')],
+      check: `! systemctl is-active --quiet ${instance}`,
+      undo: [`systemctl enable --now ${name}`, ...alsoInstance('start')],
       needs: [facts.former(service.id), ...(mount ? [facts.mount(mount.path), facts.former(mount.id)] : [])],
       elementIds: [service.id],
     };

@@ -138,6 +138,14 @@ function reportedChanges(
     const fields = RELATIONS.filter((field) => own && hasMore(element, own, field));
     if (fields.length > 0) change(element.id, fields);
   }
+  // Fencing levels are compared by their order, so a change of one device can be reported for another one of its cluster.
+  const clusterOf = (element: ElementBase | undefined): unknown => element && fieldValue(element, 'clusterId');
+  const reordered = new Set(
+    [...changes.values()].flatMap((one) => (one.fields.includes('level') ? [clusterOf(one.after)] : [])),
+  );
+  for (const element of index.elements)
+    if (element.type === 'fence-device' && before.elements[element.id] && reordered.has(clusterOf(element)))
+      change(element.id, ['level']);
   for (const { id } of changes.values()) {
     const owned = before.elements[id] ? [] : index.referrers(id).map(({ element }) => element.id);
     for (const one of owned) if (!before.elements[one] && !changes.has(one)) change(one, []);

@@ -6,6 +6,7 @@ import { findDifferences } from '../../src/engine/findDifferences.ts';
 import { planChange } from '../../src/plan/planChange.ts';
 import { elementsOf } from '../import/findingsOf.ts';
 import { deployedFiles, importDeployed } from '../integration/plan/deployedFiles.ts';
+import { designOf } from '../support/designOf.ts';
 import { variants } from '../variants/index.ts';
 
 const drawn = (id) => variants.find((variant) => variant.id === id).design();
@@ -63,3 +64,18 @@ test.each([
   const [files, edited] = [imported(edit(pair)), edit(imported(pair))];
   expect(findDifferences({ design: files, isConfig: true }, { design: edited, isConfig: false })).toEqual([]);
 });
+
+test.each(['alice', 'bob'])(
+  'a drawn target that moves the fence device of %s to the level of the watchdog changes the topology',
+  (name) => {
+    const design = designOf('drbd-tie-breaker');
+    const current = { design: importDeployed(deployedFiles(design), design, true), isConfig: true };
+    const target = patchElement(design, `fence-${name}`, { level: 2 });
+    expect(findDifferences(current, { design: target, isConfig: false })).toMatchObject([
+      { field: 'level', first: '2' },
+    ]);
+    const { steps } = planChange(current, target).value;
+    expect(steps.map(({ impact }) => impact)).not.toContain('manual');
+    expect(JSON.stringify(steps)).toContain(`fence_${name},watchdog`);
+  },
+);

@@ -8,6 +8,7 @@ import {
   QuorumDevice,
   quorumOptions,
 } from '../../index.ts';
+import { fenceAlternatives, hasFenceLevels } from '../../model/fenceAlternatives.ts';
 import {
   defineComparison,
   MANAGERS,
@@ -156,11 +157,19 @@ export const clusterComparisons: readonly Comparison[] = [
   }),
 ];
 
-/** A device's position among the fencing levels of its first target. A bundle orders devices without a level automatically. */
-function rankOf({ clusterId, targetIds, level }: FenceDevice, { index }: Side): number | string {
-  const rivals = index
-    .by(FenceDevice, 'clusterId', clusterId)
-    .filter((other) => other.targetIds.includes(targetIds[0] ?? ''));
-  if (level === undefined || rivals.some((other) => other.level === undefined)) return UNKNOWN;
-  return new Set(rivals.flatMap((other) => ((other.level ?? 0) <= level ? [other.level] : []))).size;
+/** A device's position among the fencing levels, by target if it differs. A bundle orders devices without a level automatically. */
+function rankOf({ id, clusterId, targetIds }: FenceDevice, side: Side): string {
+  const ranks = targetIds.flatMap((targetId) => {
+    const levels = fenceAlternatives(clusterId, targetId, side.index);
+    const rank = levels.findIndex((devices) => devices.some((device) => device.id === id)) + 1;
+    return hasFenceLevels(levels.flat()) ? { name: side.nameOf(targetId), rank } : [];
+  });
+  const [first] = ranks;
+  if (!first || ranks.length < targetIds.length) return UNKNOWN;
+  return ranks.every(({ rank }) => rank === first.rank)
+    ? String(first.rank)
+    : ranks
+        .map(({ name, rank }) => `${rank} for ${name}`)
+        .sort()
+        .join(', ');
 }

@@ -49,7 +49,7 @@ export const RESTRICTIONS = [
     from: PURE,
     to: /^(?!src\/)|^src\/platform\//,
     except: (from, to) =>
-      /^(diff|fflate|flatqueue|jsonc-parser|ipaddr\.js|marked|smol-toml|@rgrove\/parse-xml|@noble\/hashes\/.+)$/.test(
+      /^(diff|fflate|flatqueue|jsonc-parser|ipaddr\.js|lucide|marked|smol-toml|@rgrove\/parse-xml|@noble\/hashes\/.+)$/.test(
         to,
       ) ||
       (to === 'zod' && from === 'src/core/schema.ts'),

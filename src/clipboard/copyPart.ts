@@ -1,3 +1,5 @@
+import { filterAppearances, ownerOf } from '#core/model/appearance.ts';
+import { viewName, viewsOf } from '#core/model/views.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { containersOf, type Nesting } from '#core/model/nesting.ts';
@@ -43,7 +45,12 @@ export function copyPart(index: DesignIndex, tree: Nesting, ids: readonly Elemen
     });
   });
   const needed = leadingOut.flatMap(({ target, isNeeded }) => (isNeeded ? [target] : []));
+  const views = viewsOf(index.design).map((view) => ({
+    name: viewName(view),
+    appearance: filterAppearances(view.appearance, (key) => taken.has(ownerOf(key))),
+  }));
   return {
+    ...(views.some(({ appearance }) => Object.keys(appearance).length > 0) && { views }),
     versions: index.design.versions,
     roots: chosen.filter((id) => !isInside(id)),
     outside: Object.fromEntries(leadingOut.map(({ target: { id, type, name } }) => [id, { type, name }])),

@@ -1,3 +1,4 @@
+import type { Appearances } from '#core/model/appearance.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 
 /** The clipboard content, called a part: elements of a design with their original ids. They may refer to elements that were not copied. */
@@ -11,4 +12,6 @@ export interface Part {
   readonly elements: Readonly<Record<ElementId, ElementBase>>;
   /** Required elements outside the part, such as the network of an address. They are pasted if the design has no match. */
   readonly needed: Readonly<Record<ElementId, ElementBase>>;
+  /** The appearance of the elements in each view of their design. Absent if they have none. */
+  readonly views?: readonly { readonly name: string; readonly appearance: Appearances }[];
 }

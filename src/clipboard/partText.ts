@@ -3,6 +3,8 @@ import { MAX_DESIGN_LENGTH, parseJson } from '#core/model/loadDesign.ts';
 import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
 import { failAt, MAX_PROBLEMS, problemsOf, readElements, type LoadContext } from '#core/model/readElements.ts';
 import { ELEMENT_ID, referencesIn } from '#core/model/reference.ts';
+import { appearancesSchema } from '#core/model/viewSchema.ts';
+import { MAX_VIEW_NAME_LENGTH, MAX_VIEWS } from '#core/model/views.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
 import { z } from '#core/schema.ts';
 import type { Part } from './part.ts';
@@ -16,6 +18,10 @@ const envelope = z.strictObject({
   outside: z.record(id, z.strictObject({ type: z.string().max(80), name: z.string().max(MAX_NAME_LENGTH) })),
   elements: z.record(z.string(), z.unknown()),
   needed: z.record(z.string(), z.unknown()).default({}),
+  views: z
+    .array(z.strictObject({ name: z.string().max(MAX_VIEW_NAME_LENGTH), appearance: appearancesSchema }))
+    .max(MAX_VIEWS)
+    .exactOptional(),
 });
 
 /** Serializes copied elements as text for the clipboard. */
@@ -35,7 +41,7 @@ export function readPart(text: string, context: LoadContext): Result<Part, reado
   if (!json.ok) return fail([json.error]);
   const outer = envelope.safeParse(json.value);
   if (!outer.success) return fail(problemsOf(outer.error, ''));
-  const { versions, roots, outside } = outer.data;
+  const { versions, roots, outside, views } = outer.data;
   const read = readElements(outer.data.elements, versions, context);
   if (!read.ok) return read;
   const readNeeded = readElements(outer.data.needed, versions, context);
@@ -50,7 +56,7 @@ export function readPart(text: string, context: LoadContext): Result<Part, reado
   const problems = wrongTargets({ ...elements, ...needed }, context);
   return problems.length > 0
     ? fail(problems.slice(0, MAX_PROBLEMS))
-    : succeed({ versions, roots, outside, elements, needed });
+    : succeed({ versions, roots, outside, elements, needed, ...(views && { views }) });
 }
 
 /** Reports references among the pasted elements that point to the wrong type. They are pasted unchanged and would make the design unloadable. */

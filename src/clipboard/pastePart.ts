@@ -1,4 +1,8 @@
 import { nextOrder, putElement, putElements, removeElements, type NewId } from '#core/edits/edit.ts';
+import { patchViews } from '#core/edits/patchView.ts';
+import { appearanceOfCopies } from '#core/edits/setAppearance.ts';
+import { filterAppearances, keyNames } from '#core/model/appearance.ts';
+import { viewName } from '#core/model/views.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementBase, ElementCatalog, ElementId } from '#core/model/element.ts';
 import { metadataOf } from '#core/model/field.ts';
@@ -80,7 +84,20 @@ export function pastePart(
   const whole = removeElements(catalog, putElements(stub, raw), [NOWHERE]);
   const copies = raw.flatMap(({ id }) => whole.elements[id] ?? []);
   const next = putElements(design, assignUniqueValues(catalog, design, copies, movedSubnets(likes)));
-  return { design: next, roots: part.roots.flatMap((id) => next.elements[ids.get(id) ?? '']?.id ?? []) };
+  const roots = part.roots.flatMap((id) => next.elements[ids.get(id) ?? '']?.id ?? []);
+  return { design: withAppearance(next, part, ids), roots };
+}
+
+/** Each view takes the appearance from the view of the same name, or else from the first. */
+function withAppearance(design: Design, { views, outside }: Part, ids: ReadonlyMap<ElementId, ElementId>): Design {
+  if (!views) return design;
+  const known = new Set([...ids.values(), ...Object.keys(outside)]);
+  const isLost = (id: ElementId): boolean => known.has(id) && !Object.hasOwn(design.elements, id);
+  return patchViews(design, (view) => {
+    const source = views.find(({ name }) => name === viewName(view)) ?? views[0];
+    const copied = filterAppearances(appearanceOfCopies(source?.appearance, ids), (key) => !keyNames(key, isLost));
+    return { appearance: { ...view.appearance, ...copied } };
+  });
 }
 
 /** If the copy is pasted on a standby server of the original, the original's server becomes the copy's standby. */

@@ -1,5 +1,6 @@
 import { putElements } from '#core/edits/edit.ts';
 import { patchViews } from '#core/edits/patchView.ts';
+import { filterAppearances, keyNames, ownerOf } from '#core/model/appearance.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementBase, ElementCatalog, ElementId } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
@@ -14,7 +15,7 @@ export interface Cut {
 }
 
 /**
- * Restores what a cut removed: elements, their waivers and positions, and references to them. Later edits are kept. Undefined if
+ * Restores what a cut removed: elements, their waivers, positions and appearance, and references to them. Later edits are kept. Undefined if
  * one of the elements exists again. References are not validated, although their targets may have been deleted since.
  */
 export function restoreCut(catalog: ElementCatalog, design: Design, { before, after }: Cut): Design | undefined {
@@ -29,6 +30,7 @@ export function restoreCut(catalog: ElementCatalog, design: Design, { before, af
   const beside = assignUniqueValues(catalog, { ...design, elements: Object.fromEntries(newer) }, taken);
   const back = JSON.stringify(beside) === JSON.stringify(taken) ? taken : assignUniqueValues(catalog, design, taken);
   const waivers = Object.entries(before.waivers).filter(([key]) => !Object.hasOwn(after.waivers, key));
+  const isTaken = (id: ElementId): boolean => Object.hasOwn(before.elements, id) && !Object.hasOwn(after.elements, id);
   const ofTaken = <T>(record: Readonly<Record<ElementId, T>> = {}): Record<ElementId, T> =>
     Object.fromEntries(Object.entries(record).filter(([id]) => !Object.hasOwn(after.elements, id)));
   return {
@@ -38,6 +40,7 @@ export function restoreCut(catalog: ElementCatalog, design: Design, { before, af
         grid: restoredGrid(view.grid, was?.grid, after),
         positions: { ...view.positions, ...ofTaken(was?.positions) },
         memberLayouts: { ...view.memberLayouts, ...ofTaken(was?.memberLayouts) },
+        appearance: { ...view.appearance, ...filterAppearances(was?.appearance, (key) => keyNames(key, isTaken)) },
         deleted: Object.fromEntries(Object.entries(view.deleted ?? {}).filter(([id]) => !before.elements[id])),
       };
     }),
@@ -55,14 +58,14 @@ function withFieldsRestored(now: ElementBase, was: ElementBase, left: ElementBas
 /** Gives the cut elements their places again. An arrangement that has been reset since stays so. */
 function restoredGrid(now: Grid | undefined, was: Grid | undefined, { elements }: Design): Grid | undefined {
   if (was === undefined) return now;
-  const left = filterGrid(was, (id) => Object.hasOwn(elements, id));
+  const left = filterGrid(was, (id) => Object.hasOwn(elements, ownerOf(id)));
   if (JSON.stringify(left) === JSON.stringify(now ?? EMPTY_GRID)) return was;
   const placed = new Set(idsIn(now));
   return (
     now &&
     completeGrid(
       now,
-      filterGrid(was, (id) => placed.has(id) || !Object.hasOwn(elements, id)),
+      filterGrid(was, (id) => placed.has(id) || !Object.hasOwn(elements, ownerOf(id))),
     )
   );
 }

@@ -1,3 +1,5 @@
+import { appearanceAt, calloutIdOf } from '#core/model/appearance.ts';
+import type { DrawContext } from '#kinds/contract/kind.ts';
 import type { Design } from '#core/model/design.ts';
 import { bySiblingOrder, type DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
@@ -19,14 +21,16 @@ export interface ElementNote {
 }
 
 /**
- * The notes on elements. A note is hidden with its element's layer. If an element is never drawn, like a filesystem, its note goes to the nearest
+ * The notes on elements, except callouts. A note is hidden with its element's layer. If an element is never drawn, like a filesystem, its note goes to the nearest
  * drawn element.
  */
 export function collectNotes(
-  index: DesignIndex,
+  { index, settings }: DrawContext,
   contentOf: (style: DrawingStyle) => StyleContent,
 ): readonly ElementNote[] {
-  const annotated = index.elements.filter((element) => (element.note ?? '').trim() !== '');
+  const annotated = index.elements.filter(
+    ({ id, note = '' }) => note.trim() !== '' && !appearanceAt(settings.appearance, calloutIdOf(id))?.callout,
+  );
   if (annotated.length === 0) return [];
   const [inDocs, inCards] = [
     createAnchorFinder(index, contentOf('docs')),
@@ -39,7 +43,16 @@ export function collectNotes(
       ...(docsAnchorId !== undefined && { docsAnchorId }),
       ...(cardAnchorId !== undefined && { cardAnchorId }),
     };
-    return [{ element, note: { subject: subjectOf(element, index), text: element.note ?? '', ...anchors } }];
+    return [
+      {
+        element,
+        note: {
+          subject: appearanceAt(settings.appearance, element.id)?.label ?? subjectOf(element, index),
+          text: element.note ?? '',
+          ...anchors,
+        },
+      },
+    ];
   });
 }
 

@@ -75,7 +75,13 @@ export function createGestures({ kinds, catalog, isStorage, analyze, nesting }: 
     },
     removeVerdict: (design, ids, verb = 'Delete') =>
       removeVerdict(kinds, at(design), { ids, verb, settle: settling.edit }),
-    rename: (elementId, name) => settling.edit(renameElement(catalog, elementId, name), 'typed'),
+    rename: (id, name) => {
+      const hasDefaultHostName = (design: Design): boolean =>
+        kinds
+          .flatMap((kind) => kind.edits.hostCells?.(analyze(design).groupOf(id).index) ?? [])
+          .some(({ elementId, field, isDefault }) => elementId === id && field === 'hostName' && isDefault);
+      return settling.edit(renameElement(catalog, id, name, hasDefaultHostName), 'typed');
+    },
     fieldVerdict: (design, elementId, field, value) => {
       // A cleared field falls back to its default, which nobody has chosen.
       const typed = value === undefined ? [] : [{ elementId, field }];

@@ -6,6 +6,7 @@ import { addRelations } from '#diagram/cards/addRelations.ts';
 import { compactCards } from '#diagram/cards/compactCards.ts';
 import { resolveCards } from '#diagram/cards/resolveCards.ts';
 import { reuseCards } from '#diagram/cards/reuseCards.ts';
+import { applyAppearance, HIDDEN_LAYER, type Concealed } from '#diagram/model/applyAppearance.ts';
 import { elementsIn, isRelation, type ResolvedCards } from '#diagram/model/cardDiagram.ts';
 import type { LinkPart } from '#diagram/model/cardParts.ts';
 import type { Diagram, DiagramMark, DiagramPart, DiagramProxy, DiagramStatus } from '#diagram/model/diagram.ts';
@@ -27,6 +28,7 @@ import { withIdleCards } from '#diagram/cards/withIdleCards.ts';
 export interface DiagramContent {
   readonly context: DrawContext;
   readonly parts: readonly DiagramPart[];
+  readonly concealed: Concealed;
   readonly name: string;
   readonly direction: Diagram['direction'];
   /** False if every part is in a hidden layer. */
@@ -51,9 +53,17 @@ export function drawContent(
   context: DrawContext,
   docsView: DocsView = context.settings,
 ): DiagramContent {
-  const hiddenLayers = new Set(context.settings.hiddenLayers);
+  const hiddenLayers = new Set([...context.settings.hiddenLayers, HIDDEN_LAYER]);
   const perKind = once(() => kinds.map((kind) => ({ kind, parts: kind.diagram(context) })));
-  const parts = once(() => perKind().flatMap((entry) => entry.parts.map((part) => withFrame(part, context))));
+  const styled = once(() =>
+    applyAppearance(
+      perKind().flatMap((entry) => entry.parts.map((part) => withFrame(part, context))),
+      context.settings.appearance,
+      context.index,
+    ),
+  );
+  const parts = (): readonly DiagramPart[] => styled().parts;
+  const inDocs = { ...context.settings, ...docsView, hiddenLayers: [...docsView.hiddenLayers, HIDDEN_LAYER] };
   const cardParts = once(() => parts().filter(isCardPart));
   const relations = once(() =>
     cardParts()
@@ -71,15 +81,14 @@ export function drawContent(
     return related.links.some(isRelation) ? reuseCards(shown) : shown;
   };
   const standIns = once(() => parts().filter((part) => part.part === 'stand-in'));
-  const docsParts = once(() =>
-    projectDocs(parts(), docsView, (id) => context.index.get(id)?.order ?? 0, context.index),
-  );
+  const docsParts = once(() => projectDocs(parts(), inDocs, (id) => context.index.get(id)?.order ?? 0, context.index));
   const positions = once(() => createPositionFinder(cardParts, context));
   const isNamed = (entry: ReturnType<typeof perKind>[number]): boolean =>
     entry.kind.graphName !== undefined && entry.parts.some((part) => part.part !== 'mark');
   const content: DiagramContent = lazyObject<DiagramContent>({
     context: () => context,
     parts,
+    concealed: () => styled().concealed,
     direction: () => docsView.direction,
     name: () => perKind().findLast(isNamed)?.kind.graphName ?? 'design',
     hasVisibleParts: () => parts().some(layerFilter(hiddenLayers)),
@@ -88,13 +97,13 @@ export function drawContent(
         parts().filter((part) => part.part === 'mark'),
         context,
       ),
-    docs: () => drawDocsContent(docsParts(), standIns(), docsView, positions()),
+    docs: () => drawDocsContent(docsParts(), standIns(), inDocs, positions()),
     arrows: () => relations().filter(({ meaning }) => meaning === 'plain'),
     cards: () => addRelations(content.cardsBeside(new Set()), content.arrows, () => context.index),
     cardsBeside: () => (shownElsewhere) =>
       withRelations(
         resolveCards({
-          shownElsewhere,
+          shownElsewhere: new Set([...shownElsewhere, ...content.concealed.occupiedIds]),
           parts: cardParts(),
           standIns: standIns(),
           status: content.status,
@@ -108,7 +117,7 @@ export function drawContent(
         }),
       ),
     notes: () =>
-      collectNotes(context.index, (style) =>
+      collectNotes(context, (style) =>
         style === 'docs'
           ? { drawn: content.docs.drawn, parts: [...docsParts().groups, ...docsParts().boxes, ...docsParts().arrows] }
           : {

@@ -1,6 +1,7 @@
 import { createKeyedCache } from '#core/keyedCache.ts';
 import { lazyObject, memoize, once } from '#core/lazy.ts';
-import type { View, ViewSettings } from '#core/model/design.ts';
+import { ownerOf, type Appearance } from '#core/model/appearance.ts';
+import type { Position, View } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { settingsOf } from '#core/model/views.ts';
@@ -20,8 +21,6 @@ import { drawPart, emptyPart } from './drawPart.ts';
 import { coloredTypes, seriesColors, type SeriesColors } from './seriesColors.ts';
 import type { ElementId } from '#core/model/element.ts';
 
-type Positions = NonNullable<ViewSettings['positions']>;
-
 /** Draws designs from the contents of their independent groups, which are reused across edits. */
 export interface Drawer {
   /** Draws the whole design as one diagram. */
@@ -40,33 +39,39 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
 
   const drawGroups = perView((analysis, view): DrawnGroups => {
     const { design, groups } = analysis;
-    const { positions, grid: _grid, ...settings } = settingsOf(view);
+    const { positions, appearance, grid: _grid, ...settings } = settingsOf(view);
     const docsView = docsViewOf(kinds, view, indexesOf(analysis));
     const settingsKey = JSON.stringify([settings, docsView]);
     const colors = seriesColors(
       types,
       groups.map((group) => group.index),
     );
-    // Pass a group only its own positions and colors, so that changes to other groups do not redraw it.
+    // Pass a group only its own positions, appearance and colors, so that changes to other groups do not redraw it.
     const contentOf = (group: GroupAnalysis): DiagramContent => {
       const placed = positions && positionsIn(positions)(group.index);
-      const colored = coloredIn(group.index);
-      return contents(group, [settingsKey, placed?.key, ...colored.map((id) => colors.get(id))], () => {
+      const [styled, colored] = [appearance && appearanceIn(appearance)(group.index), coloredIn(group.index)];
+      return contents(group, [settingsKey, placed?.key, styled?.key, ...colored.map((id) => colors.get(id))], () => {
         const ownColors = new Map(colored.map((id) => [id, colors.get(id) ?? 0]));
-        const ownSettings = placed?.key === undefined ? settings : { ...settings, positions: placed.positions };
+        const ownSettings = {
+          ...settings,
+          ...(placed?.key && { positions: placed.own }),
+          ...(styled?.key && { appearance: styled.own }),
+        };
         return drawContent(kinds, drawContext(group.view, ownSettings, ownColors), docsView);
       });
     };
     const [shared, own] = [contentOf(groups[0]), groups.slice(1).map(contentOf)];
     const ownNotes = own.flatMap(({ notes }) => notes.filter(({ element }) => !groups[0].index.get(element.id)));
     const notes = numberNotes(design, [...shared.notes, ...ownNotes]);
-    const cards = once(() =>
-      addRelations(
+    const cards = once(() => {
+      const arrows = new Map([shared, ...own].flatMap((content) => content.arrows).map((one) => [linkIdOf(one), one]));
+      const hidden = new Set(own.flatMap(({ concealed }) => [...concealed.endIds]));
+      return addRelations(
         joinContents(shared, own),
-        [...new Map([shared, ...own].flatMap(({ arrows }) => arrows).map((one) => [linkIdOf(one), one])).values()],
+        [...arrows.values()].filter(({ from, to }) => !hidden.has(from) && !hidden.has(to)),
         (id) => analysis.groupOf(id).index,
-      ),
-    );
+      );
+    });
     return { shared, own, colors, docsView, notes, cards };
   });
 
@@ -136,13 +141,16 @@ interface DrawnGroups {
 }
 
 const ownCardsOf = memoize(({ cards, context: { index } }: DiagramContent) =>
-  withoutShared(cards, (id) => index.catalog.get(index.get(id)?.type ?? '')?.isShared === true),
+  withoutShared(cards, (id) => index.catalog.get(index.get(ownerOf(id))?.type ?? '')?.isShared === true),
 );
 const sharedCards = createKeyedCache<DiagramContent, ResolvedCards>();
 
 function joinContents(shared: DiagramContent, own: readonly DiagramContent[]): ResolvedCards {
   const groups = own.map(ownCardsOf);
-  const shown = new Set(groups.flatMap(({ sharedIds }) => sharedIds));
+  const shown = new Set([
+    ...groups.flatMap(({ sharedIds }) => sharedIds),
+    ...own.flatMap(({ concealed }) => concealed.occupiedIds),
+  ]);
   return joinCards(
     sharedCards(shared, [...shown], () => shared.cardsBeside(shown)),
     groups,
@@ -153,13 +161,16 @@ function toSection(content: DiagramContent, notes: readonly DiagramNote[]): Diag
   return { diagram: toDiagram(content, '', notes, []), index: content.context.index };
 }
 
-/** The positions of the elements in an index. The key is undefined if there are none. */
-const positionsIn = memoize((all: Positions) =>
-  memoize((index: DesignIndex): { readonly key: string | undefined; readonly positions: Positions } => {
-    const own = index.elements.flatMap(({ id }) => {
-      const position = Object.hasOwn(all, id) ? all[id] : undefined;
-      return position ? [[id, position] as const] : [];
-    });
-    return { key: own.length === 0 ? undefined : JSON.stringify(own), positions: Object.fromEntries(own) };
-  }),
-);
+/** The entries of a record that belong to the elements of an index. The key is undefined if there are none. */
+function entriesIn<T>(
+  all: Readonly<Record<string, T>>,
+): (index: DesignIndex) => { key: string | undefined; own: typeof all } {
+  const byOwner = groupBy(Object.entries(all), ([key]) => ownerOf(key));
+  return memoize((index: DesignIndex) => {
+    const own = index.elements.flatMap(({ id }) => byOwner.get(id) ?? []);
+    return { key: own.length === 0 ? undefined : JSON.stringify(own), own: Object.fromEntries(own) };
+  });
+}
+
+const positionsIn = memoize(entriesIn<Position>);
+const appearanceIn = memoize(entriesIn<Appearance>);

@@ -1,9 +1,11 @@
 import { allow } from '#core/edits/verdict.ts';
+import { ownerOf } from '#core/model/appearance.ts';
 import type { Design } from '#core/model/design.ts';
 import { filterGrid, idsIn } from '#core/model/grid.ts';
 import { gridToStore, siblingsOf, type Siblings } from '#diagram/placement/siblings.ts';
 import { moveToSlot, slotsToward } from '#diagram/placement/slots.ts';
 import { offerArrangedStyle, useDiagramStyle } from '../state/diagramStyle.ts';
+import { appearanceTarget } from '../state/appearance.ts';
 import { selectedElements } from '../state/selection.ts';
 import { shownDrawing } from '../state/shownDrawing.ts';
 import { patchShownView, shownView } from '../state/shownView.ts';
@@ -16,12 +18,13 @@ const SIDES = { left: 'left', right: 'right', up: 'above', down: 'below' } as co
 /** Stores the new arrangement of one container in the shown view. */
 export function storeSiblings(design: Design, siblings: Siblings): Design {
   const grid = gridToStore(siblings, shownView(design).grid);
-  return patchShownView(design, { grid: filterGrid(grid, (id) => Object.hasOwn(design.elements, id)) });
+  return patchShownView(design, { grid: filterGrid(grid, (id) => Object.hasOwn(design.elements, ownerOf(id))) });
 }
 
 /** Moves the selected boxes by one place among their siblings. */
 export function nudgeSelected(direction: Direction): void {
-  const [design, layout, selected] = [currentDesign(), shownDrawing()?.layout(), selectedElements()];
+  const [design, layout] = [currentDesign(), shownDrawing()?.layout()];
+  const selected = selectedElements().length > 0 ? selectedElements() : appearanceTarget().keys;
   if (useDiagramStyle.getState().graphviz) return offerArrangedStyle();
   const siblings = layout && selected.map((id) => siblingsOf(layout, id)).find(Boolean);
   const ids = idsIn(siblings?.grid).filter((id) => selected.includes(id));
@@ -33,7 +36,7 @@ export function nudgeSelected(direction: Direction): void {
     );
     return;
   }
-  const name = ids.length === 1 ? design.elements[first]?.name || 'unnamed' : `${ids.length} boxes`;
+  const name = ids.length === 1 ? (design.elements[first]?.name ?? 'the note') || 'unnamed' : `${ids.length} boxes`;
   const moved = slotsToward(siblings, first, SIDES[direction])
     .map((slot) => moveToSlot(siblings, ids, slot))
     .find(Boolean);

@@ -19,7 +19,8 @@ import { editElementText } from './editText.ts';
 import { boxElement } from './focusBox.ts';
 import { focusedViewOf } from './focusNewElement.ts';
 import { rowElement } from './focusRow.ts';
-import { editLineText } from './lineCommands.ts';
+import { toggleHidden } from './toggleHidden.ts';
+import { addCallout, editLineText } from './lineCommands.ts';
 import { followLink } from './pickTarget.ts';
 import { moveIntoSibling, moveOutOfParent, shiftElement } from './shiftElement.ts';
 import { showFindingsOf } from './showFindingsOf.ts';
@@ -44,6 +45,24 @@ const COMMANDS: readonly ElementCommand[] = [
     keys: ['F2', 'Enter'],
     act: (id, place) => (place === 'diagram' ? editElementText(id) : startRenaming(id, place)),
     actOnLine: editLineText,
+  },
+  {
+    id: 'hide',
+    label: 'Hide or show in this view',
+    words: 'appearance invisible unhide',
+    keys: [],
+    act: () => toggleHidden(),
+    actOnLine: () => toggleHidden(),
+  },
+  {
+    id: 'add-callout',
+    label: 'Add callout',
+    words: 'note comment annotation',
+    keys: [],
+    act: (id) => {
+      const element = currentDesign().elements[id];
+      if (element) addCallout(element);
+    },
   },
   {
     id: 'add-to',
@@ -120,6 +139,7 @@ const COMMANDS: readonly ElementCommand[] = [
     keys: [`Ctrl+Shift+${arrow}`],
     isHeld: true,
     act: () => nudgeSelected(direction),
+    actOnLine: () => nudgeSelected(direction),
   })),
   {
     id: 'findings-of',

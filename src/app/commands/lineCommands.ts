@@ -1,11 +1,15 @@
 import { allow, refuse } from '#core/edits/verdict.ts';
+import { CALLOUT_KEY, calloutIdOf, isCallout } from '#core/model/appearance.ts';
+import type { ElementBase } from '#core/model/element.ts';
+import { appearanceVerdict } from '../state/appearance.ts';
+import { selectLine } from '../state/selectedLine.ts';
 import { engine } from '#engine/editorEngine.ts';
 import type { LineRef } from '#kinds/contract/line.ts';
 import { startRenaming } from '../state/elementUi.ts';
-import { applyVerdict, currentDesign, notify, select } from '../state/store.ts';
+import { applyVerdict, currentDesign, select } from '../state/store.ts';
 import { applyLink } from './applyAddition.ts';
 
-/** What to say about a line that has no text or cannot be deleted by itself. */
+/** What to say about a line that cannot be deleted by itself. */
 export function explainLine({ elementIds: [id = ''] }: LineRef): string {
   return `This line follows from the settings of ${currentDesign().elements[id]?.name}. Select that element to change it.`;
 }
@@ -16,9 +20,17 @@ export function deleteLine(ref: LineRef): void {
 }
 
 export function editLineText(line: LineRef, typed?: string): void {
-  const text = engine.line(currentDesign(), line)?.text;
-  if (text === undefined) notify(explainLine(line), 'bad');
-  else startRenaming(typeof text === 'string' ? text : (line.elementIds[0] ?? ''), 'diagram', { line, typed });
+  startRenaming(line.elementIds[0] ?? '', 'diagram', { line, typed });
+}
+
+/** Shows the note of an element as a callout, and lets the user type one if it has none. */
+export function addCallout({ id, name, note }: ElementBase): void {
+  const line = { elementIds: [id], key: CALLOUT_KEY };
+  if (!note?.trim()) editLineText(line);
+  else if (
+    applyVerdict(appearanceVerdict(`Show the note on ${name} as a callout`, [calloutIdOf(id)], { callout: true }))
+  )
+    selectLine(line);
 }
 
 /** What the menu and the inspector offer for a line that is not an element. */
@@ -26,8 +38,13 @@ export function lineCommands(ref: LineRef): readonly { readonly label: string; r
   const design = currentDesign();
   const line = engine.line(design, ref);
   const [ownerId = ''] = ref.elementIds;
+  const isNote = isCallout(`${ownerId}~${ref.key}`);
+  const asFootnote = appearanceVerdict(`Show ${line?.title} as a footnote`, [calloutIdOf(ownerId)], {
+    callout: undefined,
+  });
   return [
-    ...(line?.text === undefined ? [] : [{ label: 'Edit label', keys: 'F2', run: () => editLineText(ref) }]),
+    { label: isNote ? 'Edit note' : 'Edit label', keys: 'F2', run: () => editLineText(ref) },
+    ...(isNote ? [{ label: 'Show as a footnote', run: () => applyVerdict(asFootnote) && select([ownerId]) }] : []),
     ...(line?.actions ?? []).map(({ label, edit }) => ({ label, run: () => applyLink(allow(label, edit), ownerId) })),
     { label: `Select ${design.elements[ownerId]?.name}`, run: () => select([ownerId]) },
     ...(line?.remove ? [{ label: 'Delete', keys: 'Del', run: () => deleteLine(ref) }] : []),

@@ -10,14 +10,16 @@ import { deleteSelected } from '../commands/deleteSelected.ts';
 import { editSelectedText } from '../commands/editText.ts';
 import { failOrRecover, isolateOrReconnect, canChangeStorage, openStorageChange } from '../commands/elementCommands.ts';
 import { focusNewElement, focusedViewOf } from '../commands/focusNewElement.ts';
-import { lineCommands } from '../commands/lineCommands.ts';
+import { toggleHidden } from '../commands/toggleHidden.ts';
+import { appearanceTarget, sharedAppearance } from '../state/appearance.ts';
+import { useShownView } from '../state/shownView.ts';
+import { addCallout, lineCommands } from '../commands/lineCommands.ts';
 import { followLink } from '../commands/pickTarget.ts';
 import { shiftElement } from '../commands/shiftElement.ts';
 import { showFindingsOf } from '../commands/showFindingsOf.ts';
 import { closeMenu, openTargets, startRenaming, type MenuAt } from '../state/elementUi.ts';
 import { findingsWithin, useFindingCount } from '../state/findings/findingCounts.ts';
 import { isFailed, isIsolated } from '../state/scenario.ts';
-import { selectedLine } from '../state/selectedLine.ts';
 import { applyVerdict, useEditor } from '../state/store.ts';
 import { ElementIcon } from '../ui/ElementIcon.tsx';
 import { MenuItem } from '../ui/Menu.tsx';
@@ -69,9 +71,12 @@ export function ElementMenu({ at }: { readonly at: MenuAt }) {
               onClosed={(run) => (next.current = run)}
             />
           ) : at.line ? (
-            lineCommands(at.line).map(({ run, ...item }) => (
-              <MenuItem key={item.label} {...item} onSelect={() => (next.current = run)} />
-            ))
+            <>
+              {lineCommands(at.line).map(({ run, ...item }) => (
+                <MenuItem key={item.label} {...item} onSelect={() => (next.current = run)} />
+              ))}
+              <HideItem />
+            </>
           ) : (
             <BackgroundItems />
           )}
@@ -97,7 +102,7 @@ function ElementItems({
   const broken = useEditor((state) => isFailed(state.events, elementId));
   const isCutOff = useEditor((state) => isIsolated(state.events, { elementId }));
   const count = useEditor((state) => state.selection.length);
-  const type = design.elements[elementId]?.type ?? '';
+  const element = design.elements[elementId];
   const actions = engine.actions(design, elementId);
   const findings = useFindingCount(findingsWithin, elementId)?.count ?? 0;
   const closed = (run: () => void) => () => onClosed(run);
@@ -118,10 +123,10 @@ function ElementItems({
       <MenuItem
         label="Rename"
         keys="F2"
-        onSelect={closed(() =>
-          place === 'diagram' && selectedLine() ? editSelectedText() : startRenaming(elementId, place),
-        )}
+        onSelect={closed(() => (place === 'diagram' ? editSelectedText() : startRenaming(elementId, place)))}
       />
+      <HideItem />
+      <MenuItem label="Add callout" onSelect={closed(() => element && addCallout(element))} />
       <MenuItem label="Add element…" keys="Ctrl+arrow" onSelect={closed(() => openTargets(elementId, 'add', place))} />
       <MenuItem label="Link to…" keys="Alt+L" onSelect={closed(() => openTargets(elementId, 'link'))} />
       <MenuItem label="Draw arrow to…" keys="Alt+A" onSelect={closed(() => openTargets(elementId, 'arrow'))} />
@@ -137,10 +142,10 @@ function ElementItems({
           onSelect={closed(() => showFindingsOf(elementId))}
         />
       )}
-      {engine.catalog.get(type)?.canFail === true && (
+      {engine.catalog.get(element?.type ?? '')?.canFail === true && (
         <MenuItem label={broken ? 'Recover' : 'Simulate failure'} onSelect={() => failOrRecover(elementId)} />
       )}
-      {canBeIsolated(design.elements[elementId]) && (
+      {canBeIsolated(element) && (
         <MenuItem
           label={isCutOff ? 'Reconnect' : 'Cut off from the network'}
           onSelect={() => isolateOrReconnect(elementId)}
@@ -154,6 +159,11 @@ function ElementItems({
       <MenuItem label={count > 1 ? `Delete ${count} elements` : 'Delete'} keys="Del" onSelect={deleteSelected} />
     </>
   );
+}
+
+function HideItem() {
+  const { hidden } = sharedAppearance(useShownView(), appearanceTarget().keys);
+  return <MenuItem label={hidden ? 'Show in this view' : 'Hide in this view'} onSelect={() => toggleHidden()} />;
 }
 
 /** Reorders an element among its siblings without dragging. It is disabled at either end. */

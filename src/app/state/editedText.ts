@@ -1,16 +1,29 @@
+import { inSequence } from '#core/edits/edit.ts';
+import { namesFor } from '#core/edits/rename.ts';
+import { sequentialIds } from '#core/edits/sequentialIds.ts';
+import { setNote } from '#core/edits/setNote.ts';
 import { allow, refuse, type Verdict } from '#core/edits/verdict.ts';
+import { calloutIdOf, isCallout } from '#core/model/appearance.ts';
+import type { Design } from '#core/model/design.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import { metadataOf } from '#core/model/field.ts';
 import { fieldShape } from '#core/model/fieldShape.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
+import { MAX_NAME_LENGTH, MAX_NOTE_LENGTH } from '#core/model/nameLength.ts';
 import { parseSize, printSize } from '#core/model/size.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { succeed } from '#core/result.ts';
+import { drawnTitleOf } from '#diagram/model/titleOf.ts';
 import { engine } from '#engine/editorEngine.ts';
+import type { LineRef } from '#kinds/contract/line.ts';
+import { toPastTense } from '../ui/toPastTense.ts';
+import { appearanceVerdict, lineTarget, sharedAppearance, type AppearanceTarget } from './appearance.ts';
 import { useDiagramStyle } from './diagramStyle.ts';
-import { endRenaming, useElementUi, type Renaming } from './elementUi.ts';
-import { patchShownView, shownView } from './shownView.ts';
-import { applyVerdict, commit, currentDesign, notify, useEditor } from './store.ts';
+import { useElementUi, type Renaming } from './elementUi.ts';
+import { locateLine } from './selectedLine.ts';
+import { shownDrawing } from './shownDrawing.ts';
+import { shownView } from './shownView.ts';
+import { applyVerdict, commit, currentDesign, notify } from './store.ts';
 import { validateName } from './validateName.ts';
 
 /** A text that is edited in place. */
@@ -22,49 +35,101 @@ export interface EditedText {
   end(text: string | undefined): void;
 }
 
-/** What the user sees at that place: the label of a line, a field such as an address or a size, or else the name. */
+/**
+ * What the user sees at that place: a note, a field such as an address or a size, or the name. Where the diagram would not show the typed text as
+ * one of these, it becomes a label in this view.
+ */
 export function editedText(element: ElementBase, renaming: Renaming | undefined): EditedText {
-  const line = renaming?.line && engine.line(currentDesign(), renaming.line);
-  const text = line?.text;
-  if (typeof text === 'object') {
-    return textOf(`Label of ${line?.title}`, text.value, (typed) => {
-      const why = typed === '' ? undefined : validateName(typed, element);
-      return why === undefined ? allow(`Label ${line?.title}`, text.set(typed)) : refuse(why);
-    });
-  }
+  if (renaming?.place !== 'diagram') return nameText(element, () => true);
+  if (renaming.line) return lineText(element, renaming.line);
+  const target = { keys: [element.id], name: element.name };
+  const { label } = sharedAppearance(shownView(currentDesign()), target.keys);
   return (
-    (renaming?.place === 'diagram' ? fieldText(element, renaming.shown ?? element.name) : undefined) ?? {
-      label: `New name for ${element.name || element.type}`,
-      value: element.name,
-      validate: (name) => validateName(name, element),
-      end: (name) => {
-        const before = useEditor.getState();
-        endRenaming(element.id, name);
-        // Some rows show no name, so the change would go unseen.
-        const { history, notice } = useEditor.getState();
-        if (history === before.history) return;
-        const said = notice && notice !== before.notice ? notice.text : `Renamed ${element.name} to ${name}.`;
-        if (isTitledByRole(element)) notify(`${said} The diagram shows roles instead of names.`, 'good', SHOW_NAMES);
-        else if (renaming?.shown?.includes(element.name) === false && notice === before.notice) notify(said);
-      },
-    }
+    fieldText(element, renaming.shown ?? element.name, target) ??
+    (label === undefined
+      ? nameText(element, (design, name) => titleIn(design, element)?.includes(name) !== false)
+      : labelText(target, label))
   );
 }
 
-const SHOW_NAMES = {
-  label: 'Show names',
-  run: (): void =>
-    void applyVerdict(allow('Label servers with names', (design) => patchShownView(design, { titles: 'names' }))),
-};
-
-/** True if the diagram calls a server Master or Slave. */
-function isTitledByRole({ id }: ElementBase): boolean {
-  const view = shownView(currentDesign());
-  if (view.titles !== 'roles' || useDiagramStyle.getState().style !== 'docs') return false;
-  return engine.draw(engine.analyze(currentDesign()), [], view).status.get(id)?.roleTitle !== undefined;
+function titleIn(design: Design, { id }: ElementBase): string | undefined {
+  const { diagram } = engine.drawSections(engine.analyze(design), shownView(design)).sectionOf(id);
+  return drawnTitleOf(diagram, useDiagramStyle.getState().style, id);
 }
 
-function fieldText(element: ElementBase, shown: string): EditedText | undefined {
+function nameText(element: ElementBase, isShown: (design: Design, name: string) => boolean): EditedText {
+  const { id, name: old, type } = element;
+  const validate = (name: string): string | undefined => validateName(name, element);
+  return {
+    label: `New name for ${old || type}`,
+    value: old,
+    validate,
+    end: (text = old) => {
+      useElementUi.setState({ renaming: undefined });
+      const [name, why] = [text.trim(), validate(text)];
+      if (name === old) return;
+      if (why !== undefined) return notify(`${why} The name is still ${old}.`, 'bad');
+      const [label, edit] = [`Rename ${old || type} to ${name || 'nothing'}`, engine.rename(id, name)];
+      if (!isShown(edit(currentDesign(), sequentialIds(currentDesign().elements)), name))
+        return void applyVerdict(labelVerdict({ keys: [id], name: old }, name));
+      commit(label, edit);
+      reportNames(element, name, label);
+    },
+  };
+}
+
+/** Says what became of the hostname or of another name in the configuration, and offers to change one that has stayed. */
+function reportNames(before: ElementBase, name: string, step: string): void {
+  const [[suggested], after] = [namesFor(before, name), currentDesign().elements[before.id]];
+  if (!suggested || after?.name !== name) return;
+  const { field, old, wanted } = suggested;
+  const schema = engine.catalog.get(before.type)?.fields[field];
+  const what = ((schema && metadataOf(schema)?.label) ?? field).replace(/^[A-Z](?=[a-z])/, (first) =>
+    first.toLowerCase(),
+  );
+  if (fieldValue(after, field) === wanted) return notify(`${toPastTense(step)} The ${what} is now ${wanted}.`);
+  notify(`${toPastTense(step)} The ${what} is still ${old || 'empty'}.`, 'good', {
+    label: `Change it to ${wanted}`,
+    run: () => void applyVerdict(engine.fieldVerdict(currentDesign(), before.id, field, wanted)),
+  });
+}
+
+function lineText(element: ElementBase, ref: LineRef): EditedText {
+  if (isCallout(`${element.id}~${ref.key}`)) return noteText(element);
+  const [target, { text, title } = {}] = [lineTarget(ref), engine.line(currentDesign(), ref)];
+  const { label } = sharedAppearance(shownView(currentDesign()), target.keys);
+  if (label !== undefined || text === undefined) {
+    const shapes = locateLine(shownDrawing(), ref)?.item.shapes ?? [];
+    return labelText(target, label ?? shapes.flatMap((shape) => (shape.tag === 'text' ? shape.text : [])).join(', '));
+  }
+  if (typeof text === 'string') return nameText(element, () => true);
+  return textOf(`Label of ${title}`, text.value, (typed) =>
+    text.pattern?.test(typed) === false || typed.length > MAX_NAME_LENGTH
+      ? labelVerdict(target, typed)
+      : allow(`Label ${title}`, text.set(typed)),
+  );
+}
+
+function noteText({ id, name, note = '' }: ElementBase): EditedText {
+  return textOf(`Note on ${name}`, note.trim().replace(/\s*\n\s*/g, ' '), (typed) => {
+    if (typed.length > MAX_NOTE_LENGTH) return refuse(`Enter at most ${MAX_NOTE_LENGTH} characters.`);
+    const { edit } = appearanceVerdict('', [calloutIdOf(id)], { callout: typed !== '' });
+    return allow(`Change the note on ${name}`, inSequence([setNote(id, typed), edit]));
+  });
+}
+
+function labelText(target: AppearanceTarget, value: string): EditedText {
+  return textOf(`Label of ${target.name}`, value, (typed) => labelVerdict(target, typed));
+}
+
+/** An empty text restores the usual label. */
+export function labelVerdict({ keys, name }: AppearanceTarget, label: string): Verdict {
+  if (label.length > MAX_NAME_LENGTH) return refuse(`Enter at most ${MAX_NAME_LENGTH} characters.`);
+  const step = label.trim() === '' ? `Reset the label of ${name}` : `Label ${name} in this view`;
+  return appearanceVerdict(step, keys, { label: label.trim() && label });
+}
+
+function fieldText(element: ElementBase, shown: string, target: AppearanceTarget): EditedText | undefined {
   // A rename carries hostnames and paths along, but no addresses.
   const texts = shown.split(' · ').filter((text) => text !== element.name || isIpAddress(text));
   return Object.entries(engine.catalog.get(element.type)?.fields ?? {}).flatMap(([field, schema]) => {
@@ -73,6 +138,8 @@ function fieldText(element: ElementBase, shown: string): EditedText | undefined 
     const value = isSize ? printSize(stored) : fieldShape(schema)?.kind === 'text' && stored;
     if (typeof value !== 'string' || !texts.includes(value)) return [];
     return textOf(`${note?.label} of ${element.name}`, value, (typed) => {
+      // Words that are typed over an address describe it.
+      if (isIpAddress(value) && /[g-z\P{ASCII}]|^[a-f ]+$/iu.test(typed)) return labelVerdict(target, typed);
       const read = isSize ? parseSize(typed) : succeed(typed);
       if (!read.ok) return refuse(read.error);
       const why = schema.safeParse(read.value).error?.issues[0]?.message;
@@ -93,9 +160,7 @@ function textOf(label: string, value: string, verdictOf: (text: string) => Verdi
     },
     end: (text = value) => {
       useElementUi.setState({ renaming: undefined });
-      const verdict = text.trim() === value ? undefined : verdictOf(text.trim());
-      if (verdict?.ok) commit(verdict.label, verdict.edit);
-      else if (verdict) notify(verdict.why, 'bad');
+      if (text.trim() !== value) applyVerdict(verdictOf(text.trim()));
     },
   };
 }

@@ -1,12 +1,9 @@
 import type { Allowed } from '#core/edits/verdict.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { fieldValue } from '#core/model/fieldValue.ts';
-import { engine } from '#engine/editorEngine.ts';
 import type { LineRef } from '#kinds/contract/line.ts';
 import { createStore } from '../ui/createStore.ts';
 import { showEditingPane } from './shellState.ts';
-import { commit, currentDesign, refuseIfReadOnly, notify, select } from './store.ts';
-import { validateName } from './validateName.ts';
+import { refuseIfReadOnly, select } from './store.ts';
 
 /** A context menu at a window position, for an element, a line that is none, or the background. */
 export interface MenuAt {
@@ -90,26 +87,6 @@ export function startRenaming(
   if (refuseIfReadOnly()) return;
   showEditingPane(place);
   useElementUi.setState({ renaming: { elementId, place, ...more } });
-}
-
-/** Applies the new name, if any, and closes the text box. An invalid name is reported and the old one is kept. */
-export function endRenaming(elementId: ElementId, name: string | undefined): void {
-  useElementUi.setState({ renaming: undefined });
-  const before = currentDesign().elements[elementId];
-  const old = before?.name;
-  const wanted = name?.trim();
-  if (!before || old === undefined || wanted === undefined || wanted === old) return;
-  const why = validateName(wanted, before);
-  if (why !== undefined) {
-    notify(`${why} The name is still ${old}.`, 'bad');
-    return;
-  }
-  commit(`Rename ${old || before.type} to ${wanted || 'nothing'}`, engine.rename(elementId, wanted));
-  const after = currentDesign().elements[elementId];
-  const hostName = after && fieldValue(after, 'hostName');
-  // Scripts use the hostname, so show it when a rename changes it too.
-  if (typeof hostName === 'string' && hostName !== fieldValue(before, 'hostName') && hostName !== wanted)
-    notify(`Changed the hostname of ${wanted} to ${hostName}.`);
 }
 
 /** The panes in which elements can have the keyboard focus. */

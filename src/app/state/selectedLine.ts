@@ -1,19 +1,28 @@
+import { isCallout, ownerOf } from '#core/model/appearance.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { Subject } from '#diagram/drawing/drawing.ts';
+import type { TiledDrawing, TileItem } from '#diagram/tiles/tiledDrawing.ts';
 import { engine } from '#engine/editorEngine.ts';
 import type { LineRef } from '#kinds/contract/line.ts';
 import { currentDesign, select, useEditor, type EditorState, type SelectedLine } from './store.ts';
 
-/** The line that an item of the drawing shows. Undefined for a box or frame. */
+/** The line that an item of the drawing shows. Undefined for a box or frame. A callout is selected like a line, because it is no element either. */
 export function lineOf({ kind, key, elementId, alsoIds = [] }: Subject): LineRef | undefined {
-  return kind === 'arrow'
-    ? { elementIds: [...new Set([elementId, ...alsoIds])], key: key.slice(key.indexOf('~') + 1) }
+  return kind === 'arrow' || isCallout(elementId)
+    ? { elementIds: [...new Set([ownerOf(elementId), ...alsoIds])], key: key.slice(key.indexOf('~') + 1) }
     : undefined;
 }
 
 export function showsLine(item: Subject, line: LineRef | undefined): boolean {
   const own = line && lineOf(item);
   return own !== undefined && own.key === line?.key && own.elementIds.includes(line.elementIds[0] ?? '');
+}
+
+/** The item that draws a line or a callout. */
+export function locateLine(drawing: TiledDrawing | undefined, line: LineRef): TileItem | undefined {
+  const tile = drawing?.locate(line.elementIds[0] ?? '')?.tile;
+  const item = tile?.items().find((one) => !one.isCaption && showsLine(one, line));
+  return tile && item && { tile, item };
 }
 
 /** The line of a DOM node of the diagram. A handle belongs to the selected line. */

@@ -1,7 +1,7 @@
 const REGULAR_VERBS =
-  `add align allow assign attach change clear colocate configure connect convert correct create decrease
-  delete detach disable duplicate enable encrypt enlarge export fix group grow increase insert join limit link lower manage mount
-  move number paste prevent probe raise reduce remove rename renumber reorder replace replicate require resize restrict reverse schedule start store switch turn
+  `add align allow assign attach change clear colocate color configure connect convert correct create decrease
+  delete detach disable duplicate enable encrypt enlarge export fix group grow increase insert join label limit link lower manage mount
+  move number paste prevent probe raise reduce remove rename renumber reorder replace replicate require resize restrict reverse schedule show start store switch turn
   ungroup unmount use waive`.split(/\s+/);
 
 const PAST_TENSE = new Map([
@@ -11,6 +11,7 @@ const PAST_TENSE = new Map([
     cut: 'cut',
     format: 'formatted',
     give: 'gave',
+    hide: 'hid',
     leave: 'left',
     make: 'made',
     map: 'mapped',

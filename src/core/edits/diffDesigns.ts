@@ -4,7 +4,7 @@ import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementId } from '../model/element.ts';
 import { metadataOf } from '../model/field.ts';
 import { describeGoal } from '../model/goal.ts';
-import { memberLayoutChanges, viewChanges } from './diffViews.ts';
+import { drawingChanges, viewChanges } from './diffViews.ts';
 import type { FieldChange } from './fieldChange.ts';
 import { formatFieldValue } from './formatFieldValue.ts';
 
@@ -48,7 +48,7 @@ function elementChange(
   const fields = [
     ...fieldChanges(before, after, id),
     ...place,
-    ...memberLayoutChanges(before.design, after.design, id),
+    ...drawingChanges(before.design, after.design, id),
     ...waiverChanges(before.design, after.design, id),
   ];
   const kind = !old ? 'added' : !now ? 'removed' : 'changed';

@@ -1,3 +1,6 @@
+import { memoize } from '../lazy.ts';
+import { ICON_LABELS, isCallout, ownerOf } from '../model/appearance.ts';
+import { groupBy } from '../model/groupBy.ts';
 import { describeScenario } from '../model/describeScenario.ts';
 import { memberLayoutOf, type Design, type View, type ViewSettings } from '../model/design.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
@@ -114,13 +117,38 @@ function positionChange({ positions: before }: ViewSettings, { positions: after 
   };
 }
 
-export function memberLayoutChanges(before: Design, after: Design, id: ElementId): FieldChange[] {
+/** The changes to how the views draw an element and its lines. */
+export function drawingChanges(before: Design, after: Design, id: ElementId): FieldChange[] {
   if (before.view === after.view && before.views === after.views) return [];
   return pairViews(before, after).flatMap(([old, now]) => {
-    const [was, is] = [old, now].map((view) => MEMBER_LAYOUTS[memberLayoutOf(view, id) ?? 'automatic']);
-    return was === is ? [] : [{ label: labelIn(after, now, 'Member layout'), before: was, after: is }];
+    const fields = {
+      'Member layout': (view: View) => MEMBER_LAYOUTS[memberLayoutOf(view, id) ?? 'automatic'],
+      Appearance: (view: View) => describeAppearance(view).get(id) ?? 'Default',
+    };
+    return Object.entries(fields).flatMap(([label, valueOf]) =>
+      valueOf(old) === valueOf(now)
+        ? []
+        : { label: labelIn(after, now, label), before: valueOf(old), after: valueOf(now) },
+    );
   });
 }
+
+const describeAppearance = memoize(({ appearance = {} }: View): ReadonlyMap<ElementId, string> => {
+  const sorted = Object.entries(appearance).sort(([a], [b]) => (a < b ? -1 : 1));
+  const describe = ([key, { label, color, icon, hidden, labelAt, callout }]: (typeof sorted)[number]): string =>
+    (key === ownerOf(key) || isCallout(key) ? '' : 'line: ') +
+    [
+      callout && 'note as a callout',
+      label && `“${label}”`,
+      color,
+      icon && `icon ${ICON_LABELS[icon]}`,
+      labelAt !== undefined && `label at ${Math.round(100 * labelAt)}%`,
+      hidden && 'hidden',
+    ]
+      .filter(Boolean)
+      .join(', ');
+  return new Map([...groupBy(sorted, ([key]) => ownerOf(key))].map(([id, own]) => [id, own.map(describe).join('; ')]));
+});
 
 /** Layers that only the second view hides. */
 function addedLayers(one: ViewSettings, other: ViewSettings): string | undefined {

@@ -1,3 +1,4 @@
+import { filterAppearances, keyNames, mapKey, ownerOf } from '../model/appearance.ts';
 import type { Design, View } from '../model/design.ts';
 import type { ElementId } from '../model/element.ts';
 import { EMPTY_GRID, filterGrid, mapGrid } from '../model/grid.ts';
@@ -9,7 +10,7 @@ export type ViewPatch = {
 };
 
 const ARRANGEMENT: ReadonlySet<string> = new Set(['positions', 'memberLayouts']);
-const OMITTED_IF_EMPTY: ReadonlySet<string> = new Set([...ARRANGEMENT, 'caption', 'scenario', 'deleted']);
+const OMITTED_IF_EMPTY: ReadonlySet<string> = new Set([...ARRANGEMENT, 'appearance', 'caption', 'scenario', 'deleted']);
 
 /** A view with other values, or the same view if none differs. Empty values are removed, so that resetting one restores the original file text. */
 export function withPatch(view: View, patch: ViewPatch): View {
@@ -51,13 +52,14 @@ export function patchView(design: Design, patch: ViewPatch, at = 0): Design {
   return patchViews(design, (_view, own) => (own === at ? patch : {}));
 }
 
-/** Prepares the views for the deletion of elements: they lose their places, and a view that refers to them keeps their names. */
+/** Prepares the views for the deletion of elements: they lose their places and appearance, and a view that refers to them keeps their names. */
 export function releaseFromViews(design: Design, ids: ReadonlySet<ElementId>): Design {
   const kept = <T>(record: Readonly<Record<ElementId, T>> = {}): Record<ElementId, T> =>
     Object.fromEntries(Object.entries(record).filter(([id]) => !ids.has(id)));
   const names = Object.fromEntries([...ids].map((id) => [id, design.elements[id]?.name ?? '']));
-  return patchViews(design, ({ grid, positions, memberLayouts, deleted }) => ({
-    grid: grid && filterGrid(grid, (id) => !ids.has(id)),
+  return patchViews(design, ({ grid, positions, memberLayouts, appearance, deleted }) => ({
+    grid: grid && filterGrid(grid, (id) => !ids.has(ownerOf(id))),
+    appearance: filterAppearances(appearance, (key) => !keyNames(key, (id) => ids.has(id))),
     positions: kept(positions),
     memberLayouts: kept(memberLayouts),
     deleted: { ...deleted, ...names },
@@ -84,8 +86,10 @@ export function withArrangementOf(design: Design, id: ElementId, modelId: Elemen
 /** Makes each view refer to an element instead of the one that it replaces. */
 export function withSuccessor(design: Design, id: ElementId, formerId: ElementId): Design {
   const follow = (one: ElementId): ElementId => (one === formerId ? id : one);
-  return patchViews(withArrangementOf(design, id, formerId), ({ grid, selection, scenario }) => ({
-    grid: grid && mapGrid(grid, follow),
+  const followIn = (key: string): string => mapKey(key, (one) => (one === formerId ? id : undefined));
+  return patchViews(withArrangementOf(design, id, formerId), ({ grid, appearance = {}, selection, scenario }) => ({
+    grid: grid && mapGrid(grid, followIn),
+    appearance: Object.fromEntries(Object.entries(appearance).map(([key, own]) => [followIn(key), own])),
     selection: selection?.map(follow),
     scenario: scenario?.map((event) => ({ ...event, elementId: follow(event.elementId) })),
   }));

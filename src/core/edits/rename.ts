@@ -1,11 +1,12 @@
 import type { Design } from '../model/design.ts';
 import { indexDesign } from '../model/designIndex.ts';
 import type { ElementBase, ElementCatalog, ElementId } from '../model/element.ts';
-import type { FieldMetadata } from '../model/field.ts';
+import { metadataOf, type FieldMetadata } from '../model/field.ts';
 import { fieldValue } from '../model/fieldValue.ts';
 import { isHostName } from '../network/isHostName.ts';
 import { derivedName } from './derivedName.ts';
 import { putElements, withFields, type Edit } from './edit.ts';
+import { valueOriginOf } from './valueOrigins.ts';
 
 const LONGEST = 63;
 
@@ -30,31 +31,44 @@ const WORD = /^[A-Za-z][A-Za-z0-9_-]*$/;
 const PATH = /^\/[A-Za-z0-9._/-]+$/;
 
 /**
- * Renames an element. Configuration names that equaled the old name follow if the new name is valid for them; a hostname is always derived ("Mail
- * server" gives mail-server). Generated names such as "r0 on alice" are updated too.
+ * Renames an element. Configuration names that equaled the old name follow if the new name is valid for them, and a hostname is derived ("Mail
+ * server" gives mail-server), unless the user has given them. Generated names such as "r0 on alice" are updated too. `hasDefaultHostName` decides
+ * for files that do not record where a hostname came from.
  */
-export function renameElement(catalog: ElementCatalog, id: ElementId, name: string): Edit {
+export function renameElement(
+  catalog: ElementCatalog,
+  id: ElementId,
+  name: string,
+  hasDefaultHostName: (design: Design) => boolean,
+): Edit {
   return (design) => {
     const element = design.elements[id];
     if (!element || element.name === name) return design;
-    const names = machineNames(element, name);
-    const isHostEntered = 'hostName' in names && names['hostName'] !== fieldValue(element, 'hostName');
-    const origins = isHostEntered && { valueOrigins: { ...element.valueOrigins, hostName: 'entered' } };
-    return patchWithDerivedNames(catalog, design, id, { name, ...names, ...origins });
+    const follows = (field: string, old: string): boolean => {
+      const stored = element.valueOrigins?.[field];
+      // A path that is typed over a path is the new path.
+      if (field !== 'hostName') return field === 'path' || (stored !== 'entered' && !element.imported);
+      if (old !== element.name && old !== hostNameFor(element.name)) return false;
+      const schema = catalog.get(element.type)?.fields[field];
+      const origin = valueOriginOf(element, field, (schema && metadataOf(schema)) ?? { label: field });
+      return stored === 'named' || (origin === undefined ? hasDefaultHostName(design) : origin === 'example');
+    };
+    const names = namesFor(element, name).filter(({ field, old }) => follows(field, old));
+    const origins = names.some(({ field }) => field === 'hostName') && { ...element.valueOrigins, hostName: 'named' };
+    return patchWithDerivedNames(catalog, design, id, {
+      name,
+      ...Object.fromEntries(names.map(({ field, wanted }) => [field, wanted])),
+      ...(origins && { valueOrigins: origins }),
+    });
   };
 }
 
-/** The configuration names, such as the hostname, that change along with the display name. */
-function machineNames(element: ElementBase, name: string): Record<string, string> {
-  const next = machineNamesOf(element).flatMap(([field, old]) => {
-    const wanted = field === 'hostName' ? nextHostName(element.name, old, name) : nextWord(element.name, old, name);
-    return wanted === undefined ? [] : [[field, wanted] as const];
+/** The configuration names, such as the hostname, that a new display name suggests in place of the present ones. */
+export function namesFor(element: ElementBase, name: string): { field: string; old: string; wanted: string }[] {
+  return machineNamesOf(element).flatMap(([field, old]) => {
+    const wanted = field === 'hostName' ? hostNameFor(name) : nextWord(element.name, old, name);
+    return wanted === undefined || wanted === old ? [] : { field, old, wanted };
   });
-  return Object.fromEntries(next);
-}
-
-function nextHostName(shown: string, old: string, name: string): string | undefined {
-  return old === shown || old === hostNameFor(shown) ? hostNameFor(name) : undefined;
 }
 
 function nextWord(shown: string, old: string, name: string): string | undefined {

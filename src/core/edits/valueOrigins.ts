@@ -97,13 +97,18 @@ export interface FieldPlace {
   readonly field: string;
 }
 
-/** Records that the user has typed or confirmed the values. */
+/** Records that the user has typed or confirmed the values, if they could be examples or could follow a rename. */
 export function markEntered(catalog: ElementCatalog, design: Design, places: readonly FieldPlace[]): Design {
   const marked = new Map<ElementId, ElementBase>();
   for (const { elementId, field } of places) {
     const element = marked.get(elementId) ?? design.elements[elementId];
     const schema = element && catalog.get(element.type)?.fields[field];
-    if (!schema || !metadataOf(schema)?.example || element.valueOrigins?.[field] === 'entered') continue;
+    if (
+      !schema ||
+      !(metadataOf(schema)?.example || field.endsWith('Name')) ||
+      element.valueOrigins?.[field] === 'entered'
+    )
+      continue;
     marked.set(elementId, { ...element, valueOrigins: { ...element.valueOrigins, [field]: 'entered' } });
   }
   return putElements(design, [...marked.values()]);

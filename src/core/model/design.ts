@@ -1,3 +1,4 @@
+import type { Appearances } from './appearance.ts';
 import type { Assumptions } from './assumptions.ts';
 import type { ElementBase, ElementId } from './element.ts';
 import type { Goal } from './goal.ts';
@@ -58,6 +59,8 @@ export interface ViewSettings {
   readonly positions?: Readonly<Record<ElementId, Position>>;
   /** The arrangement of members that the author chose for each cluster or pool in the diagram. */
   readonly memberLayouts?: Readonly<Record<ElementId, MemberLayout>>;
+  /** The labels, colors and icons that the author chose, what is hidden, and which notes are callouts. */
+  readonly appearance?: Appearances;
 }
 
 /** One figure of the design: its diagram settings, and what it shows. */

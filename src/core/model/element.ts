@@ -19,8 +19,8 @@ export interface ElementBase {
   readonly frameId?: ElementId;
   /** Present if the element was imported from configuration files. */
   readonly imported?: ElementOrigin;
-  /** By field: whether the user has typed or confirmed the value, or the example that Quorate has made up. */
-  readonly valueOrigins?: Readonly<Record<string, 'entered' | `example:${string}`>>;
+  /** By field: whether the user has typed or confirmed the value, whether it follows a typed name, or the example that Quorate has made up. */
+  readonly valueOrigins?: Readonly<Record<string, 'entered' | 'named' | `example:${string}`>>;
   /** The identifiers that a plan has carried over from running hosts, by key. They override those that the generators derive. */
   readonly identifiers?: Readonly<Record<string, string>>;
 }
@@ -98,7 +98,9 @@ const baseShape = {
   valueOrigins: z
     .record(
       z.string().regex(/^[a-z]\w{0,40}$/),
-      z.string().regex(/^entered$|^example:/, 'Expected "entered", or "example:" followed by the value'),
+      z
+        .string()
+        .regex(/^entered$|^named$|^example:/, 'Expected "entered", "named", or "example:" followed by the value'),
     )
     .exactOptional(),
   identifiers: z

@@ -18,8 +18,8 @@ export interface FieldMetadata {
     | 'KiB/s'
     | 'Mbit/s'
     | '%';
-  /** `color` edits a color in the form #rrggbb. `lines` edits text with line breaks. */
-  readonly editor?: 'color' | 'lines';
+  /** `lines` edits text with line breaks. An `appearance` field has no editor of its own: it is the default of each view's appearance. */
+  readonly editor?: 'appearance' | 'lines';
   readonly source?: string;
   /** Normalizes the notation of the text or of each list entry. Applied to typed input, and offered as a fix for loaded values. */
   readonly format?: ValueFormat;

@@ -1,4 +1,5 @@
 import { z } from '../schema.ts';
+import { ICON_LABELS, type IconName } from './appearance.ts';
 import { MAX_COORDINATE, PAGE_WIDTHS, type Design } from './design.ts';
 import type { Grid } from './grid.ts';
 import type { LoadProblem } from './integrity.ts';
@@ -31,8 +32,10 @@ const event = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('promote'), elementId: id, serverId: id }),
 ]);
 
+const placedId = z.string().regex(/^[a-z][a-z0-9-]{0,79}(?:~note)?$/);
+
 const grid: z.ZodType<Grid> = z.union(
-  [id, z.strictObject({ direction: z.enum(['row', 'column']), items: z.array(z.lazy(() => grid)) })],
+  [placedId, z.strictObject({ direction: z.enum(['row', 'column']), items: z.array(z.lazy(() => grid)) })],
   'Expected an element id, or an object with a direction (row or column) and items',
 );
 
@@ -48,6 +51,20 @@ const limitedGrid = z.preprocess((value, context) => {
     context.addIssue({ code: 'custom', message: `Maximum is ${MAX_GRID_DEPTH} nested rows and columns` });
   return value;
 }, grid);
+
+export const colorSchema = (): z.ZodString => z.string().regex(/^#[0-9a-f]{6}$/, 'Expected a color such as #2f68b8.');
+
+export const appearancesSchema = z.record(
+  z.string().regex(/^[a-z][a-z0-9-]{0,79}(?:~[a-z0-9~-]{1,300})?$/),
+  z.strictObject({
+    label: z.string().max(MAX_NAME_LENGTH).exactOptional(),
+    color: colorSchema().exactOptional(),
+    icon: z.enum(Object.keys(ICON_LABELS) as [IconName, ...IconName[]]).exactOptional(),
+    hidden: z.boolean().exactOptional(),
+    labelAt: z.number().min(0).max(1).exactOptional(),
+    callout: z.boolean().exactOptional(),
+  }),
+);
 
 const layers = z.array(z.string().max(80)).max(200);
 
@@ -72,6 +89,7 @@ const fields = {
   grid: limitedGrid.exactOptional(),
   positions: z.record(id, position).exactOptional(),
   memberLayouts: z.record(id, z.enum(['row', 'column'])).exactOptional(),
+  appearance: appearancesSchema.exactOptional(),
 };
 
 export const firstViewSchema = z.strictObject(fields);

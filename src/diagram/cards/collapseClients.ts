@@ -19,10 +19,18 @@ export function collapseClients(
   const signatureOf = (card: Card): string =>
     JSON.stringify([
       card.state,
+      card.tint,
+      card.symbol,
       card.enclosureIds,
       footnoteOf(card.title),
-      card.rows.map((row) => [isAddress(row) ? footnoteOf(row.label) : row.label, row.details, row.state]),
-      linksOf(card).map((link) => [link.to, link.isInterrupted]),
+      card.rows.map((row) => [
+        isAddress(row) ? footnoteOf(row.label) : row.label,
+        row.details,
+        row.state,
+        row.tint,
+        row.symbol,
+      ]),
+      linksOf(card).map((link) => [link.to, link.isInterrupted, link.tint, link.hasOwnLabel && link.label]),
     ]);
   const [first, ...rest] = cards;
   const firstRun: [Card, ...Card[]] = [first];

@@ -52,7 +52,8 @@ export function emptyEnclosures(shown: readonly FramePart[], occupied: ReadonlyS
       isGroup: true,
       ...(role === 'site'
         ? { role: 'other', icon: 'address', subtitles: ['no servers'] }
-        : { role: 'empty frame', icon: 'none', subtitles: [], tint }),
+        : { role: 'empty frame', icon: 'none', subtitles: [] }),
+      tint,
       name,
       title,
       order: 0,

@@ -12,11 +12,13 @@ const MOST_CABLES = 6;
 export function mergeLinks([first, ...others]: readonly [Link, ...Link[]]): Link {
   if (others.length === 0) return first;
   const all = [first, ...others];
-  const lines = [...new Set(all.flatMap((link) => link.label))];
+  const labeled = all.some((link) => link.hasOwnLabel) ? all.filter((link) => link.hasOwnLabel) : all;
+  const lines = [...new Set(labeled.flatMap((link) => link.label))];
   const shown = lines.length > MOST_LABEL_LINES ? lines.slice(0, MOST_LABEL_LINES - 1) : lines;
   return {
     ...first,
     alsoIds: [...first.alsoIds, ...others.flatMap((link) => [link.elementId, ...link.alsoIds])],
+    mergedIds: [...(first.mergedIds ?? []), ...others.flatMap((link) => [link.id, ...(link.mergedIds ?? [])])],
     label: shown === lines ? lines : [...shown, `and ${lines.length - shown.length} more`],
     isInterrupted: all.every((link) => link.isInterrupted),
   };

@@ -127,8 +127,8 @@ function onePerCard(rows: readonly RowPart[]): RowPart[] {
   return [...groupBy(rows, (row) => row.cardId).values()].map(([first]) => first);
 }
 
-function cardInsteadOf({ elementId, icon, label: name, details: subtitles, siteId }: RowPart): CardPart {
-  return { part: 'card', elementId, role: 'other', icon, name, title: name, subtitles, order: 0, siteId };
+function cardInsteadOf({ elementId, icon, label: name, details: subtitles, siteId, symbol, tint }: RowPart): CardPart {
+  return { part: 'card', elementId, role: 'other', icon, name, title: name, subtitles, order: 0, siteId, symbol, tint };
 }
 
 /** The servers that run a service or a mount that can fail over, whether or not its layer is shown. */
@@ -145,7 +145,7 @@ function workingServers({ parts, status }: CardSources): ReadonlySet<ElementId |
 }
 
 function toRow(part: RowPart, id: string, annotations: readonly AnnotationPart[], status: CardSources['status']): Row {
-  const { elementId, section, icon, label, color } = part;
+  const { elementId, section, icon, label, color, symbol, tint } = part;
   const isCardDown = status.get(part.cardId ?? '')?.failed === true;
   const standby: RowState = isCardDown ? { word: 'unavailable', tone: 'plain' } : { word: 'standby', tone: 'standby' };
   return {
@@ -161,6 +161,8 @@ function toRow(part: RowPart, id: string, annotations: readonly AnnotationPart[]
     isStandby: part.isStandby === true,
     isGroup: part.isGroup === true,
     color,
+    symbol,
+    tint,
   };
 }
 
@@ -216,7 +218,7 @@ function resolveLinks(
   for (const part of parts) {
     const [from, to] = [follow(part.from, part.serverId), follow(part.to, part.serverId)];
     if (!from || !to) continue;
-    const { elementId, meaning, heads, label, detourLabel, color, isCable } = part;
+    const { elementId, meaning, heads, label, detourLabel, color, isCable, tint, hasOwnLabel, labelAt } = part;
     const isUse = meaning === 'use';
     if (isUse && from.rowId !== undefined && to.cardId + (to.rowId ?? '') !== from.cardId) {
       uses.set(from.rowId, [`on ${to.usedAs}`]);
@@ -234,6 +236,9 @@ function resolveLinks(
       label,
       detourLabel,
       color,
+      tint,
+      hasOwnLabel,
+      labelAt,
       ...(isCable && { isCable }),
       isInterrupted:
         part.isCut === true || isRefused || from.isDown || to.isDown || status.get(elementId)?.failed === true,

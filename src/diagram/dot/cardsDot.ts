@@ -8,8 +8,8 @@ import { spanTitle } from '../cards/frameSpans.ts';
 import { wrapText } from '../model/measureText.ts';
 import { isRelation, type Card, type Link, type Row } from '../model/cardDiagram.ts';
 import type { Diagram } from '../model/diagram.ts';
-import { cardTone, frameTone, lineLook } from '../model/looks.ts';
-import { paletteOf, rowTone, seriesColor, type DrawingTheme, type Palette } from '../model/theme.ts';
+import { cardTone, frameTone, lineLook, seriesColor, tintedRowTone } from '../model/looks.ts';
+import { paletteOf, rowTone, type DrawingTheme, type Palette } from '../model/theme.ts';
 import { EDGE_FONT_SIZE, lineAttributes, placeLines, portName, withPortsBelow } from './blockLines.ts';
 import { chainNetworks, networkText } from './chainNetworks.ts';
 import { labelText } from './labelText.ts';
@@ -161,7 +161,11 @@ function writeBlock(block: Block, writer: Writer): DotStatement[] {
     );
     const html = withPortsBelow(table, card, lines);
     const [name, cellIds] = [card.elementId, [undefined, ...slots.map((rows) => rows[column]?.id)]];
-    return { statement: 'node', name, attributes: [['class', card.role]], html, partId: name, cellIds };
+    // For the DOT import, which cannot tell a name from a hostname.
+    const { technicalName: stated = '' } = card;
+    const isTitle = stated === '' || stated === card.name || (card.alsoIds.length > 0 && !card.isNarrow);
+    const hostName: DotAttributes = isTitle ? [] : [['hostname', dotText(stated)]];
+    return { statement: 'node', name, attributes: [['class', card.role], ...hostName], html, partId: name, cellIds };
   });
   const framed = whole.reduceRight<DotStatement[]>(
     (inside, span) => [
@@ -260,7 +264,8 @@ function writeBox(card: Card, writer: Writer): DotStatement {
 
 function frameTable(span: FrameSpan, inner: string, { palette }: Writer): string {
   const title = `<tr><td align="left">${dotHtml(spanTitle(span)) || ' '}</td></tr>`;
-  const color = span.frame?.isFailed === true ? palette.bad.line : palette.active.line;
+  const { frame } = span;
+  const color = frame?.isFailed || frame?.tint !== undefined ? frameTone(frame, palette).line : palette.active.line;
   return `<table border="1" style="dashed" color="${color}" cellspacing="0" cellpadding="5">${title}<tr><td>${inner}</td></tr></table>`;
 }
 
@@ -274,19 +279,20 @@ function cardTable(card: Card, column: number, slots: readonly Slot[], { palette
   const title = `<b>${dotHtml(card.title) || ' '}</b><br/>${small([...card.subtitles, ...(card.state === undefined ? [] : [card.state])].join(' · '), palette.softInk)}`;
   const rowCell = (row: Row | undefined, slot: number): string => {
     const isFact = slots[slot]?.some((one) => one?.section === 'fact') === true;
-    const tone = rowTone(row?.state.tone ?? 'plain', palette);
+    const tone = row ? tintedRowTone(row, palette) : { ...rowTone('plain', palette), outline: undefined };
+    const outline = tone.outline === undefined ? '' : ` border="2" color="${tone.outline}"`;
     const state = row === undefined || row.state.tone === 'plain' ? [] : [row.state.word];
     const details = [...(row?.details ?? []), ...state];
     const content = isFact
       ? small([row?.label ?? '', ...details].join(' · '), palette.ink)
       : `${dotHtml(row?.label ?? '') || ' '}<br/>${small(details.join(' · '), tone.ink)}`;
-    return cell(content, isFact ? header : tone.fill, ` port="${portName(slots, slot)}"`);
+    return cell(content, isFact && outline === '' ? header : tone.fill, ` port="${portName(slots, slot)}"${outline}`);
   };
   const border = isDown
     ? palette.bad.line
-    : card.color === undefined
+    : (card.color ?? card.tint) === undefined
       ? palette.card.line
-      : seriesColor(palette, card.color);
+      : cardTone(card, palette).line;
   const rows = [cell(title, header), ...slots.map((own, slot) => rowCell(own[column], slot))].join('');
   return `<table border="0" cellborder="1" cellspacing="0" cellpadding="5" color="${border}">${rows}\n</table>`;
 }

@@ -1,12 +1,13 @@
 import type { DotAst, DotAttributes } from '#formats/dot/dotAst.ts';
 import type { Diagram, DiagramStatus, DrawnBox, DrawnGroup } from '../model/diagram.ts';
-import { FAILURE_TONE, showsFailure } from '../model/docsLook.ts';
+import { docsTint, FAILURE_TONE, showsFailure } from '../model/docsLook.ts';
 import { dottedArrowsOf } from '../model/findInterrupted.ts';
 import { isSketchArrow } from '../model/isSketchArrow.ts';
 import { patchDiagram } from '../model/patchDiagram.ts';
+import { paletteOf } from '../model/theme.ts';
 import { positionOf, splitDiagram } from '../model/splitDiagram.ts';
 import { titleOf } from '../model/titleOf.ts';
-import { sketchArrowDot, sketchBoxDot, sketchFrameDot } from './docsSketchDot.ts';
+import { sketchArrowDot, sketchBoxDot, sketchFrameDot, specified } from './docsSketchDot.ts';
 import type { DotStyle } from './dotStyle.ts';
 import { labelText } from './labelText.ts';
 import { writeDot } from './writeDot.ts';
@@ -36,18 +37,18 @@ const docsDotStyle: DotStyle = {
           ...(labelOf(box) === name ? [] : ([['label', labelText(labelOf(box))]] as const)),
           ...(showsFailure(status)
             ? failedBox(status)
-            : [...docsFill(status, common.length > 0), ...troubledBox(box, status)]),
+            : new Map([...docsFill(box, status, common.length > 0), ...troubledBox(box, status)])),
           ['class', classOf(box)],
         ],
   arrow: (arrow) => [
     ...(arrow.label === undefined ? [] : [['label', labelText(arrow.label)] as const]),
-    ...(isSketchArrow(arrow) ? sketchArrowDot(arrow) : arrow.line ? [['style', arrow.line] as const] : []),
+    ...(isSketchArrow(arrow) ? sketchArrowDot(arrow) : specified({ style: arrow.line, color: arrow.tint })),
   ],
 };
 
 /** Subgraphs inherit attributes, so every group in such a diagram specifies its look. */
 function hasSketchFrames({ groups }: Diagram): boolean {
-  return groups.some(({ shape }) => shape === 'frame' || shape === 'tier');
+  return groups.some(({ shape, tint }) => shape === 'frame' || shape === 'tier' || tint !== undefined);
 }
 
 /** The same applies in a frame whose look shows a state. */
@@ -71,7 +72,7 @@ function docsFrame(group: DrawnGroup, { direction, status, groups, frames }: Dia
   if (status.get(group.elementId)?.role !== 'active') return rankdir;
   return frames === 'outlined'
     ? [...rankdir, ['penwidth', '2']]
-    : [...rankdir, ['style', 'filled'], ['color', 'lightgrey']];
+    : [...rankdir, ['style', 'filled'], ...stateFill('lightgrey', group.tint)];
 }
 
 /** A frame that has failed is red and dotted, and one that is cut off or unavailable is red and dashed. */
@@ -98,10 +99,15 @@ function troubledBox({ shape }: DrawnBox, status: DiagramStatus): DotAttributes 
   return troubledFrame(isStopped ? { ...status, isUnavailable: true } : status);
 }
 
-function docsFill({ fillInDocs, access }: DiagramStatus, isFilled: boolean): DotAttributes {
-  if (!fillInDocs || access === undefined) return [];
-  const color = ['color', ACCESS_COLORS[access]] as const;
-  return isFilled ? [color] : [['style', 'filled'], color];
+function docsFill({ tint }: DrawnBox, { fillInDocs, access }: DiagramStatus, isFilled: boolean): DotAttributes {
+  const own = tint && docsTint(tint, paletteOf('docs', 'light'), 'frame').fill;
+  const fill = fillInDocs && access !== undefined ? ACCESS_COLORS[access] : own;
+  return fill === undefined ? [] : [...(isFilled ? [] : [['style', 'filled'] as const]), ...stateFill(fill, tint)];
+}
+
+/** Where the fill shows a state, the author's color is only the outline. */
+function stateFill(fill: string, tint: string | undefined): DotAttributes {
+  return Object.entries(tint === undefined ? { color: fill } : { color: tint, fillcolor: fill, penwidth: '2' });
 }
 
 /** The docs style in the DOT language. All edges are at the top level, which every Graphviz since 2.42 draws correctly. */

@@ -61,6 +61,7 @@ export function sketchArrowDot(arrow: DrawnArrow): DotAttributes {
   });
 }
 
-function specified(attributes: Readonly<Record<string, string | undefined>>): DotAttributes {
+/** The attributes that have a value. */
+export function specified(attributes: Readonly<Record<string, string | undefined>>): DotAttributes {
   return Object.entries(attributes).flatMap(([name, value]) => (value === undefined ? [] : [[name, value] as const]));
 }

@@ -77,7 +77,8 @@ export function linkSubject(
       ? `between ${from} and ${to}`
       : `${from} ${link.meaning === 'dependency' ? 'depends on' : 'to'} ${to}`;
   const label = phrase(...link.label, ends, link.isInterrupted ? 'interrupted' : '', describeFinding(worst));
-  return { key: `arrow ${link.id}`, elementId: link.elementId, alsoIds: link.alsoIds, kind: 'arrow', label };
+  const { id, elementId, alsoIds, mergedIds } = link;
+  return { key: `arrow ${id}`, elementId, alsoIds, mergedIds, kind: 'arrow', label };
 }
 
 /** The subjects of all parts of a diagram, for a layout that is not Quorate's own. */

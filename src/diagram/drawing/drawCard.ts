@@ -1,10 +1,11 @@
 import { roundCoordinate } from '../layout/geometry.ts';
 import type { Point, Rect } from '../layout/layout.ts';
+import { grow } from '../layout/rects.ts';
 import type { BadgeSeverity } from '../model/badges.ts';
 import type { Card } from '../model/cardDiagram.ts';
-import { cardTone, isDown } from '../model/looks.ts';
+import { cardTone, isDown, seriesColor, tintedRowTone } from '../model/looks.ts';
 import type { Font } from '../model/measureText.ts';
-import { rowTone, seriesColor, type Palette, type Tone } from '../model/theme.ts';
+import type { Palette, Tone } from '../model/theme.ts';
 import { CARD, FONTS, isBox, pillWidth, type TextLine } from '../typeset/typesetCard.ts';
 import type { PlacedRow } from '../typeset/typesetPeers.ts';
 import { drawBadge } from './drawBadge.ts';
@@ -65,11 +66,11 @@ export function drawCardHeader(
   worst: BadgeSeverity | undefined,
 ): Shape[] {
   const ink = card.color === undefined ? palette.softInk : seriesColor(palette, card.color);
-  const icon = isBox(card)
-    ? drawIcon(card.icon, [rect.x + 17, rect.y + 18], 18, ink)
-    : drawIcon(card.icon, [rect.x + 16, rect.y + 15], 14, ink);
+  const icon = card.symbol ?? card.icon;
   return [
-    ...(card.icon === 'none' ? [] : [icon]),
+    ...(isBox(card)
+      ? drawIcon(icon, [rect.x + 17, rect.y + 18], 18, ink)
+      : drawIcon(icon, [rect.x + 16, rect.y + 15], 14, ink)),
     ...drawLines(lines, rect, palette.ink, palette),
     ...(card.state === undefined || isBox(card) || card.isNarrow ? [] : drawPill(card.state, rect, palette)),
     ...(worst === undefined ? [] : drawBadge(worst, [rect.x + rect.width - 3, rect.y + 1], palette)),
@@ -101,23 +102,29 @@ export function drawRow(
   palette: Palette,
   worst?: BadgeSeverity,
 ): Shape[] {
-  const tone = rowTone(row.state.tone, palette);
+  const tone = tintedRowTone(row, palette);
   const isFact = row.section === 'fact';
   const isLast = rect.y + rect.height >= card.rect.y + card.rect.height;
   const inner = { x: rect.x + 0.6, y: rect.y, width: rect.width - 1.2, height: rect.height - (isLast ? 0.6 : 0) };
   const baseline = rect.y + (lines[0]?.y ?? 16);
   const center: Point = [rect.x + 16, baseline - 4];
-  const header = isDown(card.card) ? palette.bad.fill : palette.active.fill;
+  const header = cardTone(card.card, palette).fill;
   const iconColor = row.color === undefined ? tone.line : seriesColor(palette, row.color);
   const state = drawText(row.state.word, [rect.x + rect.width - CARD.padding, baseline], 'state', tone.ink);
+  const background = (): Shape[] => {
+    const { fill, outline: stroke } = tone;
+    if (stroke !== undefined) return [drawRect(grow(rect, -2.5, -1), { rx: 3, fill, stroke, strokeWidth: 1.6 })];
+    if (isFact) return [drawRect({ ...inner, x: rect.x + 2, width: rect.width - 4 }, { fill: header })];
+    return [
+      drawRect(inner, { fill, ...(isLast && { rx: RADIUS - 0.6 }) }),
+      ...(isLast ? [drawRect({ ...inner, height: inner.height - RADIUS }, { fill })] : []),
+      drawRect({ ...inner, height: 0.7 }, { fill: palette.group.line }),
+    ];
+  };
   return [
-    isFact
-      ? drawRect({ ...inner, x: rect.x + 2, width: rect.width - 4 }, { fill: header })
-      : drawRect(inner, { fill: tone.fill, ...(isLast && { rx: RADIUS - 0.6 }) }),
-    ...(isLast && !isFact ? [drawRect({ ...inner, height: inner.height - RADIUS }, { fill: tone.fill })] : []),
-    ...(isFact ? [] : [drawRect({ ...inner, height: 0.7 }, { fill: palette.group.line })]),
+    ...background(),
     ...(worst === undefined
-      ? [drawIcon(row.icon, center, isFact ? 11 : 14, iconColor)]
+      ? drawIcon(row.symbol ?? row.icon, center, isFact ? 11 : 14, iconColor)
       : drawBadge(worst, center, palette)),
     ...drawLines(lines, rect, row.isStandby ? palette.softInk : palette.ink, palette),
     ...(row.state.tone === 'plain' || row.isNarrow

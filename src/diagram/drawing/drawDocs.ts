@@ -60,9 +60,9 @@ export function docsSubjects(diagram: Diagram): Subjects {
     return [elementId, { key: keyOf(elementId), elementId, kind: part.part, label: label(part) }];
   };
   const lineOf = (arrow: DrawnArrow): [string, LineSubject] => {
-    const { id, elementId, alsoIds = [], from, to, toBorderOf, heads } = arrow;
+    const { id, elementId, alsoIds = [], mergedIds, from, to, toBorderOf, heads } = arrow;
     const ends = { fromKey: keyOf(from), toKey: keyOf(toBorderOf ?? to), heads };
-    return [id, { key: `arrow ${id}`, elementId, alsoIds, kind: 'arrow', label: label(arrow), ends }];
+    return [id, { key: `arrow ${id}`, elementId, alsoIds, mergedIds, kind: 'arrow', label: label(arrow), ends }];
   };
   return {
     frames: new Map(diagram.groups.map(subjectOf)),

@@ -1,8 +1,8 @@
 import { curvePath, polygonPoints, roundCoordinate } from '../layout/geometry.ts';
 import type { Point } from '../layout/layout.ts';
 import type { BadgeSeverity } from '../model/badges.ts';
-import { DASHES, lineLook } from '../model/looks.ts';
-import { seriesColor, type Palette } from '../model/theme.ts';
+import { DASHES, lineLook, seriesColor } from '../model/looks.ts';
+import type { Palette } from '../model/theme.ts';
 import { BUS_SWITCH, busLabel, switchLabel, switchWidth } from '../typeset/lineLabels.ts';
 import { widthOf } from '../typeset/typesetCard.ts';
 import type { PlacedRow } from '../typeset/typesetPeers.ts';
@@ -92,11 +92,11 @@ export function drawSwitch(
   worst: BadgeSeverity | undefined,
 ): Shape[] {
   const isFailed = row.state.tone === 'bad';
-  const stroke = isFailed ? palette.bad.line : seriesColor(palette, network.color ?? 0);
+  const stroke = isFailed ? palette.bad.line : seriesColor(palette, row.tint ?? network.color ?? 0);
   const center: Point = [rect.x + 11, rect.y + rect.height / 2];
   return [
     drawRect(rect, { rx: 3, fill: isFailed ? palette.bad.fill : palette.card.fill, stroke, strokeWidth: 1.2 }),
-    ...(worst === undefined ? [drawIcon(row.icon, center, 11, stroke)] : drawBadge(worst, center, palette)),
+    ...(worst === undefined ? drawIcon(row.symbol ?? row.icon, center, 11, stroke) : drawBadge(worst, center, palette)),
     drawText(switchLabel(row), [rect.x + BUS_SWITCH.textLeft, center[1] + 4], 'detail', palette.ink),
   ];
 }

@@ -147,11 +147,12 @@ function parentOf(span: Outline | undefined): Pick<DrawingItem, 'parentKey'> {
 function drawFrame({ span: { frame }, rect }: PlacedSpan, palette: Palette, isOutlined: boolean): Shape[] {
   const tone = frameTone(frame, palette);
   const isSite = frame?.role === 'site';
+  const isBare = isSite && !frame.isFailed && frame.tint === undefined;
   return [
     drawRect(rect, {
       rx: 10,
-      fill: isOutlined || (isSite && !frame.isFailed) ? palette.paper : tone.fill,
-      stroke: isSite && !frame.isFailed ? palette.active.line : tone.line,
+      fill: isOutlined || isBare ? palette.paper : tone.fill,
+      stroke: isBare ? palette.active.line : tone.line,
       strokeWidth: 1.2,
       ...(isSite && { strokeDasharray: '7 4' }),
     }),

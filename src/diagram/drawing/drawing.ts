@@ -50,6 +50,8 @@ export interface DrawingItem {
   readonly elementId: ElementId;
   /** Further elements that the item represents, such as the other clients of a collapsed card. */
   readonly alsoIds?: readonly ElementId[];
+  /** The ids of further lines that the item's line is merged from. */
+  readonly mergedIds?: readonly string[] | undefined;
   readonly kind: 'group' | 'box' | 'arrow';
   /** The accessible label: "Data Disk, read-write, in alice". */
   readonly label: string;
@@ -74,7 +76,10 @@ export interface DrawingItem {
 }
 
 /** What an item stands for, whatever its shapes are. */
-export type Subject = Pick<DrawingItem, 'key' | 'elementId' | 'alsoIds' | 'kind' | 'label' | 'isCaption' | 'isStandby'>;
+export type Subject = Pick<
+  DrawingItem,
+  'key' | 'elementId' | 'alsoIds' | 'mergedIds' | 'kind' | 'label' | 'isCaption' | 'isStandby'
+>;
 
 export interface LineSubject extends Subject {
   readonly ends: Omit<NonNullable<DrawingItem['connector']>, 'points'>;

@@ -40,13 +40,13 @@ export function drawPlainGroup(group: DrawnGroup, place: Rect, context: RenderCo
   const isActive = status.role === 'active';
   const tinted = tint === undefined ? palette.group : docsTint(tint, palette, 'frame');
   const own = status.isUnavailable === true ? docsTint(palette.bad.fill, palette, 'frame') : tinted;
-  const tone = isOutlined ? { ...own, fill: 'none' } : isActive ? palette.active : own;
+  const tone = isOutlined ? { ...own, fill: 'none' } : isActive ? withOutline(palette.active, tint, palette) : own;
   return [
     drawRect(place, {
       ...((shape === 'frame' || shape === 'tier') && { rx: RADIUS }),
       fill: tone.fill,
       ...(shape === 'tier' && { strokeDasharray: '9 3' }),
-      ...(isActive && isOutlined ? { strokeWidth: 2 } : {}),
+      ...(isActive && (isOutlined || tint !== undefined) ? { strokeWidth: 2 } : {}),
       ...outline(status, palette, tone),
     }),
     ...drawLines(title, { x, y: place.y + 4, width, height }, tone.ink),
@@ -60,7 +60,7 @@ export function drawPlainBox(box: DrawnBox, place: Rect, context: RenderContext)
   const { palette, status } = context;
   // In an overview, a stopped service is where a broken path ends.
   const isStopped = box.home !== undefined && box.home === box.parentId && status.access === 'none';
-  const tone = isStopped || showsFailure(status) ? FAILURE_TONE : plainTone(status, palette);
+  const tone = isStopped || showsFailure(status) ? FAILURE_TONE : plainTone(box, status, palette);
   const [rx, ry] = [place.width / 2, place.height / 2];
   return [
     {
@@ -70,6 +70,7 @@ export function drawPlainBox(box: DrawnBox, place: Rect, context: RenderContext)
       rx: roundCoordinate(rx),
       ry: roundCoordinate(ry),
       fill: tone.fill,
+      ...(box.tint !== undefined && { strokeWidth: 2 }),
       ...outline(status, palette, tone),
     },
     ...drawLines(box.label, place, tone.ink),
@@ -84,7 +85,7 @@ function drawAuthorsBox(box: DrawnBox, place: Rect, { palette, status }: RenderC
   const [x, y] = [place.x + (place.width - width) / 2, place.y + (place.height - height) / 2];
   return [
     drawRect(place, { rx: RADIUS, fill: isJunction(box) ? tone.line : tone.fill, ...outline(status, palette, tone) }),
-    ...(icon ? [drawIcon(box.icon ?? 'none', [x + icon[0], y + icon[1]], DOCS_ICON_SIZE, tone.ink)] : []),
+    ...(icon ? drawIcon(box.icon ?? 'none', [x + icon[0], y + icon[1]], DOCS_ICON_SIZE, tone.ink) : []),
     ...lines.map(({ text, size, at }) => drawText(text, [x + at[0], y + at[1]], size, tone.ink)),
   ];
 }
@@ -142,10 +143,15 @@ function outline({ failed, isUnavailable }: DiagramStatus, { ink }: Palette, ton
   return isUnavailable === true ? { stroke: ink, strokeWidth: 2, strokeDasharray: '6 4' } : { stroke: tone.line };
 }
 
-function plainTone({ fillInDocs, access }: RenderContext['status'], palette: RenderContext['palette']): Tone {
-  if (!fillInDocs) return palette.card;
-  if (access === undefined) return palette.note;
-  return { 'read-write': palette.good, 'read-only': palette.caution, none: palette.bad }[access];
+function plainTone({ tint }: DrawnBox, { fillInDocs, access }: DiagramStatus, palette: Palette): Tone {
+  if (!fillInDocs) return tint === undefined ? palette.card : docsTint(tint, palette, 'frame');
+  const tones = { 'read-write': palette.good, 'read-only': palette.caution, none: palette.bad };
+  return withOutline(access === undefined ? palette.note : tones[access], tint, palette);
+}
+
+/** Where the fill shows a state, the author's color is only the outline. */
+function withOutline(tone: Tone, tint: string | undefined, palette: Palette): Tone {
+  return tint === undefined ? tone : { ...tone, line: docsTint(tint, palette).line };
 }
 
 /** Centers a text in a rectangle. */

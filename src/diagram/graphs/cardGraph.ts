@@ -112,6 +112,7 @@ export function cardGraph(
         rows: from && to && !isReversed ? [from, to] : undefined,
         label: sizeOf(link.label),
         detourLabel: detourLabelOf(link) === link.label ? undefined : sizeOf(detourLabelOf(link)),
+        labelAt: isReversed && link.labelAt !== undefined ? 1 - link.labelAt : link.labelAt,
         isLabelSplit: link.label.length === 2,
         isReplication: link.meaning === 'replication',
         bundle: merges ? bundle : undefined,

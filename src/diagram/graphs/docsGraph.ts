@@ -84,6 +84,7 @@ function toEdge(arrow: DrawnArrow, tree: DiagramTree, isDense: boolean): LayoutE
     ends: [from, target],
     bundle: merges ? [target, meaning, tint].join() : undefined,
     label: height === 0 ? undefined : { width, height },
+    labelAt: arrow.labelAt,
     isReversed: turned === true,
     isReplication: meaning === 'replication',
   };

@@ -67,6 +67,8 @@ export interface LayoutEdge {
   readonly detourLabel?: Size | undefined;
   /** The label has two lines, and a horizontal edge can run between them. */
   readonly isLabelSplit?: boolean;
+  /** Where the author wants the label, from 0 at the first end to 1 at the second. */
+  readonly labelAt?: number | undefined;
   /** The end is ranked before the start. */
   readonly isReversed?: boolean;
   readonly isReplication?: boolean;

@@ -1,3 +1,4 @@
+import { isCallout } from '#core/model/appearance.ts';
 import type { CardDiagram, Link } from '../model/cardDiagram.ts';
 import type { RowState } from '../model/cardParts.ts';
 import type { Diagram, DiagramStatus } from '../model/diagram.ts';
@@ -71,7 +72,7 @@ function docsLegend(diagram: Diagram): LegendEntry[] {
   const isBroken = diagram.arrows.some(
     ({ meaning, isCut }) => isCut === true && (meaning === 'dependency' || meaning === 'member'),
   );
-  const meanings = new Set<string>(diagram.arrows.map(({ meaning }) => meaning));
+  const meanings = new Set<string>(diagram.arrows.flatMap(({ id, meaning }) => (isCallout(id) ? [] : meaning)));
   // This style draws the use of storage like a plain arrow.
   const relations = RELATIONS.filter(({ sample }) => meanings.has(sample)).map((entry) =>
     entry.sample === 'plain' && meanings.has('use') ? { ...entry, words: 'use of storage, or a plain arrow' } : entry,
@@ -121,7 +122,7 @@ function cardsLegend(diagram: CardDiagram): LegendEntry[] {
   return [
     ...TONES.flatMap(([tone, entry]) => (tones.has(tone) ? [entry] : [])),
     ...(hasFailed ? [{ sample: 'failed', words: 'failed' } as const] : []),
-    ...LINES.filter(({ sample }) => links.some(({ meaning }) => meaning === sample)),
+    ...LINES.filter(({ sample }) => links.some(({ id, meaning }) => meaning === sample && !isCallout(id))),
     ...(links.some((link) => link.isInterrupted && !isRelation(link))
       ? [{ sample: 'interrupted', words: 'interrupted' } as const]
       : []),

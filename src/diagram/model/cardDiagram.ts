@@ -1,6 +1,6 @@
 import type { ElementId } from '#core/model/element.ts';
 import type { Grid } from '#core/model/grid.ts';
-import type { CardPart, FramePart, Icon, LinkPart, RowState, Section } from './cardParts.ts';
+import type { CardPart, FramePart, Icon, LinkPart, RowState, Section, SeriesColor } from './cardParts.ts';
 import type { Positioned } from './readingOrder.ts';
 import type { SortKey } from './sortKey.ts';
 
@@ -20,7 +20,9 @@ export interface Row {
   /** The state is below the label instead of beside it. */
   readonly isNarrow?: boolean;
   readonly isGroup: boolean;
-  readonly color: number | undefined;
+  readonly color: SeriesColor | undefined;
+  readonly symbol?: Icon | undefined;
+  readonly tint?: string | undefined;
 }
 
 export interface Card extends Omit<CardPart, 'part' | 'layer' | 'docs' | 'siteId' | 'frameId'>, Positioned {
@@ -53,11 +55,23 @@ export interface LinkEnd {
 
 export interface Link extends Pick<
   LinkPart,
-  'elementId' | 'meaning' | 'heads' | 'label' | 'detourLabel' | 'color' | 'isCable' | 'line' | 'tint'
+  | 'elementId'
+  | 'meaning'
+  | 'heads'
+  | 'label'
+  | 'detourLabel'
+  | 'color'
+  | 'isCable'
+  | 'line'
+  | 'tint'
+  | 'hasOwnLabel'
+  | 'labelAt'
 > {
   /** Unique in the diagram: the element's id, `~` and the key. */
   readonly id: string;
   readonly alsoIds: readonly ElementId[];
+  /** The ids of the other links that it is merged from. */
+  readonly mergedIds?: readonly string[];
   readonly from: LinkEnd;
   readonly to: LinkEnd;
   readonly isInterrupted: boolean;
@@ -79,7 +93,7 @@ export interface CardDiagram {
 export type ResolvedCards = Pick<CardDiagram, 'cards' | 'frames' | 'links'>;
 
 /** The id of the link that is drawn for a part. */
-export function linkIdOf({ elementId, key = 'line' }: LinkPart): string {
+export function linkIdOf({ elementId, key = 'line' }: Pick<LinkPart, 'elementId' | 'key'>): string {
   return `${elementId}~${key}`;
 }
 

@@ -18,6 +18,23 @@ interface PartBase {
   readonly elementId: ElementId;
   /** The part is left out while this layer is hidden. */
   readonly layer?: string;
+  /** The color that the author chose, as #rrggbb. */
+  readonly tint?: string | undefined;
+}
+
+/** An index into the palette's series, or the author's color of a network or fabric as #rrggbb. */
+export type SeriesColor = number | string;
+
+/** What cards and rows have in common. */
+interface BoxBase extends PartBase {
+  /** It also tells the type of a row. */
+  readonly icon: Icon;
+  /** The icon that the author chose to draw instead. */
+  readonly symbol?: Icon | undefined;
+  /** The hostname, address or path. It is in the small print unless it is the title. */
+  readonly technicalName?: string;
+  /** The color of a fabric or a network. */
+  readonly color?: SeriesColor | undefined;
 }
 
 /** Where a box of the docs style differs from the card or row that it is derived from. */
@@ -40,10 +57,9 @@ export interface ArrowInDocs extends Partial<Pick<DiagramArrow, 'from' | 'to' | 
 }
 
 /** A machine, a switch, a GlusterFS volume, a network or a box of the author. A network is drawn as a bus. */
-export interface CardPart extends PartBase {
+export interface CardPart extends BoxBase {
   readonly part: 'card';
   readonly role: 'server' | 'storage' | 'fabric' | 'network' | 'box' | 'empty frame' | 'other';
-  readonly icon: Icon;
   readonly name: string;
   readonly title: string;
   readonly subtitles: readonly string[];
@@ -54,10 +70,6 @@ export interface CardPart extends PartBase {
   readonly frameId?: ElementId;
   /** The location whose frame contains the card. */
   readonly siteId?: ElementId | undefined;
-  /** The color that the author chose, as #rrggbb. */
-  readonly tint?: string | undefined;
-  /** An index into the palette's series, for a fabric or a network. */
-  readonly color?: number;
   /** In the docs style, a server is a frame and any other card a box, unless stated here. False omits it. */
   readonly docs?: BoxInDocs | GroupInDocs | false;
 }
@@ -66,8 +78,6 @@ export interface CardPart extends PartBase {
 export interface FramePart extends PartBase {
   readonly part: 'frame';
   readonly role: 'group' | 'site' | 'tier' | 'plain';
-  /** The color that the author chose, as #rrggbb. */
-  readonly tint?: string | undefined;
   readonly name: string;
   readonly title: string;
   /** The members of the cluster or pool. They are laid out side by side even while the frame is hidden. */
@@ -80,7 +90,7 @@ export interface FramePart extends PartBase {
 }
 
 /** A line on a card. An element may have a row on several cards; those rows are drawn at the same height. */
-export interface RowPart extends PartBase {
+export interface RowPart extends BoxBase {
   readonly part: 'row';
   /** Distinguishes several rows of one element on a card. Links refer to the row as `<elementId>~<key>`. */
   readonly key?: string;
@@ -89,7 +99,6 @@ export interface RowPart extends PartBase {
   /** The location of the element's own card, if it gets one. */
   readonly siteId?: ElementId | undefined;
   readonly section: Section;
-  readonly icon: Icon;
   readonly label: string;
   readonly details: readonly string[];
   /** By default, the state is derived from the `access` in the element's `DiagramMark`. */
@@ -102,7 +111,6 @@ export interface RowPart extends PartBase {
   readonly usedAs?: string;
   /** Further elements that the row represents. */
   readonly alsoIds?: readonly ElementId[];
-  readonly color?: number | undefined;
   /** In the docs style, an element's first row is a box in the frame of its card, unless stated here. False omits it. */
   readonly docs?: BoxInDocs | GroupInDocs | false;
 }
@@ -130,9 +138,12 @@ export interface LinkPart extends PartBase {
   /** If an end is not drawn, the stand-in on this server is used. */
   readonly serverId?: ElementId;
   readonly meaning: 'replication' | 'use' | 'path' | 'network' | 'vote' | 'dependency' | 'member' | 'plain';
-  /** The line style and color that the author chose for a plain arrow. */
+  /** The line style that the author chose for a plain arrow. */
   readonly line?: LineStyle | undefined;
-  readonly tint?: string | undefined;
+  /** The label is the author's, and replaces those of the links that merge with it. */
+  readonly hasOwnLabel?: boolean | undefined;
+  /** Where the author has put the label, from 0 at the start of the line to 1 at its end. */
+  readonly labelAt?: number | undefined;
   readonly heads: 'forward' | 'both' | 'none';
   readonly label: readonly string[];
   /** Shown if `label` is empty and the link cannot be drawn as a straight line between its two rows. */
@@ -141,7 +152,7 @@ export interface LinkPart extends PartBase {
   readonly isCut?: boolean;
   /** The line starts at its own card, even if all cards of a frame have the same link. */
   readonly isCable?: boolean | undefined;
-  readonly color?: number | undefined;
+  readonly color?: SeriesColor | undefined;
   /** In the docs style, a link is an arrow, even within one card. False omits it. */
   readonly docs?: ArrowInDocs | false;
 }

@@ -95,6 +95,8 @@ export interface DrawnArrow extends DiagramArrow {
   readonly id: string;
   /** Further elements that the line represents, such as a second path between the same ends. The line is intact if one of them works. */
   readonly alsoIds?: readonly ElementId[];
+  /** The ids that their arrows would have. */
+  readonly mergedIds?: readonly string[];
   /** The target is used as a whole and tolerates the failure of one part, even if its border is not drawn. */
   readonly toWhole?: boolean;
   /** True if the arrow's end comes before its start in drawing order. */

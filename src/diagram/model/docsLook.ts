@@ -37,7 +37,7 @@ export function docsLineOf(
   palette: Palette,
 ): DocsLine {
   if (meaning === 'dependency' || meaning === 'member') {
-    const stroke = docsTint(isCut === true ? COLORS.bad.line : COLORS.dependency, palette).line;
+    const stroke = docsTint(isCut === true ? COLORS.bad.line : (tint ?? COLORS.dependency), palette).line;
     const pattern = PATTERNS[isCut === true ? 'dashed' : meaning === 'member' ? 'dotted' : 'solid'];
     return { stroke, strokeWidth: 1.5, ...pattern, headFill: palette.paper };
   }

@@ -45,9 +45,10 @@ export interface DiagramBox {
     | 'quorum'
     | 'address'
     | 'box';
-  /** For the shape `box`: the symbol beside the label, the lines below it, and the author's color as #rrggbb. */
+  /** For the shape `box`: the symbol beside the label, and the lines below it. */
   readonly icon?: Icon;
   readonly description?: readonly string[];
+  /** The color that the author chose, as #rrggbb. */
   readonly tint?: string;
   readonly inside: readonly ElementId[];
   /** The server that the element runs on. It is drawn inside that server in an overview, and otherwise beside it, as in the Kolab documentation. */
@@ -72,9 +73,11 @@ export interface DiagramArrow {
   readonly subject?: string;
   readonly heads: 'forward' | 'both' | 'none';
   readonly meaning: 'replication' | 'use' | 'path' | 'access' | 'dependency' | 'plain' | 'member';
-  /** The line style and color that the author chose for a plain arrow. */
+  /** The line style that the author chose for a plain arrow. */
   readonly line?: LineStyle;
-  readonly tint?: string;
+  /** The author's color as #rrggbb, and where the author has put the label, from 0 at the start to 1 at the end. */
+  readonly tint?: string | undefined;
+  readonly labelAt?: number | undefined;
   /** For each end, the elements that take its place if it is not drawn, nearest first. */
   readonly fallbacks?: readonly [from: readonly ElementId[], to: readonly ElementId[]];
   /** The line leads from a frame to a member that the frame cannot surround. */

@@ -1,25 +1,4 @@
+import type { IconName } from '#core/model/appearance.ts';
+
 /** The symbol in front of a row or a card title. */
-export type Icon =
-  | 'server'
-  | 'disk'
-  | 'lun'
-  | 'service'
-  | 'mount'
-  | 'export'
-  | 'controller'
-  | 'switch'
-  | 'network'
-  | 'fence'
-  | 'power'
-  | 'quorum'
-  | 'address'
-  | 'tier'
-  | 'users'
-  | 'internet'
-  | 'firewall'
-  | 'router'
-  | 'cloud'
-  | 'backup'
-  | 'database'
-  | 'storage'
-  | 'none';
+export type Icon = IconName | 'disk' | 'lun' | 'export' | 'fence' | 'quorum' | 'address' | 'tier';

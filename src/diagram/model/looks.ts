@@ -1,5 +1,6 @@
-import type { Card, Frame, Link } from './cardDiagram.ts';
-import { seriesColor, type Palette, type Tone } from './theme.ts';
+import type { Card, Frame, Link, Row } from './cardDiagram.ts';
+import type { SeriesColor } from './cardParts.ts';
+import { rowTone, type Palette, type Tone } from './theme.ts';
 import { tintTone } from './tintTone.ts';
 
 /** How a line of the workbench style is drawn. */
@@ -22,6 +23,12 @@ const WIDTHS: Readonly<Record<Link['meaning'], number>> = {
   plain: 1,
 };
 
+/** The color of a network or fabric. */
+export function seriesColor(palette: Palette, color: SeriesColor): string {
+  const { series } = palette;
+  return typeof color === 'string' ? tintTone(color, palette, 0).line : (series[color % series.length] ?? series[0]);
+}
+
 /** An interrupted link is dotted, and a broken dependency is also red and bold. A quorum vote and the line to a member of a tier are dashed. */
 export function lineLook(
   link: Pick<Link, 'meaning' | 'color' | 'tint' | 'line' | 'isInterrupted'>,
@@ -29,25 +36,28 @@ export function lineLook(
 ): LineLook {
   const { meaning, color, tint, line = 'solid', isInterrupted } = link;
   const width = WIDTHS[meaning];
+  const strokeOr = (usual: string, own = tint ?? color): string =>
+    own === undefined ? usual : seriesColor(palette, own);
   if (meaning === 'plain') {
-    const stroke = tint === undefined ? palette.ink : tintTone(tint, palette, 0).line;
+    const stroke = tint === undefined ? palette.ink : seriesColor(palette, tint);
     return line === 'bold' ? { stroke, width: 2.6, pattern: 'solid' } : { stroke, width, pattern: line };
   }
   const pattern = isInterrupted ? 'dotted' : meaning === 'vote' || meaning === 'member' ? 'dashed' : 'solid';
   if (meaning === 'dependency' || meaning === 'member') {
     return isInterrupted
       ? { stroke: palette.bad.line, width: width + 1, pattern }
-      : { stroke: palette.dependency, width, pattern };
+      : { stroke: strokeOr(palette.dependency), width, pattern };
   }
   const usual = meaning === 'replication' ? palette.replication : meaning === 'path' ? palette.path : palette.use;
-  return { stroke: color === undefined ? usual : seriesColor(palette, color), width, pattern };
+  return { stroke: strokeOr(usual), width, pattern };
 }
 
 /** The colors of a frame. Without a frame, those of the outline around cards with a common edge. */
 export function frameTone(frame: Frame | undefined, palette: Palette): Tone {
   if (frame?.isFailed === true || frame?.isUnavailable === true) return palette.bad;
+  if (frame?.tint !== undefined) return plainFrameTone(frame.tint, palette);
   if (frame?.role === 'tier') return { ...palette.group, line: palette.dependency };
-  return frame?.role === 'plain' ? plainFrameTone(frame.tint, palette) : palette.group;
+  return frame?.role === 'plain' ? plainFrameTone(undefined, palette) : palette.group;
 }
 
 function plainFrameTone(tint: string | undefined, palette: Palette): Tone {
@@ -67,4 +77,12 @@ export function cardTone(card: Card, palette: Palette): Tone {
   if (card.tint !== undefined) return tintTone(card.tint, palette, 0.5);
   if (card.icon === 'tier') return { ...palette.group, line: palette.dependency };
   return card.color === undefined ? palette.active : { ...palette.active, line: seriesColor(palette, card.color) };
+}
+
+/** The colors of a row. The author's color fills it only if it has no state to show, and is otherwise its outline. */
+export function tintedRowTone({ state, tint }: Row, palette: Palette): Tone & { readonly outline?: string } {
+  const tone = rowTone(state.tone, palette);
+  if (tint === undefined) return tone;
+  const { fill, line } = tintTone(tint, palette, 0.25);
+  return { ...tone, ...(state.tone === 'plain' && { fill }), outline: line };
 }

@@ -1,4 +1,5 @@
 import type { ElementId } from '#core/model/element.ts';
+import { linkIdOf } from './cardDiagram.ts';
 import type { DiagramProxy, DrawnArrow } from './diagram.ts';
 import type { DiagramArrow } from './docsParts.ts';
 import type { Nesting } from './nestParts.ts';
@@ -39,6 +40,7 @@ export function placeArrows(
       drawn.set(sight, {
         ...alike,
         alsoIds: [...(alike.alsoIds ?? []), arrow.elementId],
+        mergedIds: [...(alike.mergedIds ?? []), linkIdOf(arrow)],
         // Every dependency is needed, while one of several paths is enough.
         isCut: [alike, arrow][arrow.meaning === 'dependency' ? 'some' : 'every'](({ isCut }) => isCut === true),
       });
@@ -47,7 +49,7 @@ export function placeArrows(
     const border = to.borderOf ?? arrow.toBorderOf;
     const drawnBorder = border !== undefined && parents.has(border) ? border : undefined;
     const { toBorderOf: _wanted, fallbacks: _fallbacks, ...rest } = arrow;
-    const id = `${arrow.elementId}~${arrow.key ?? 'line'}`;
+    const id = linkIdOf(arrow);
     const backward = (positions.get(from.id) ?? -1) > (positions.get(to.id) ?? -1);
     const placed = { ...rest, id, backward, from: from.id, to: to.id, ...(border !== undefined && { toWhole: true }) };
     drawn.set(sight, drawnBorder === undefined ? placed : { ...placed, toBorderOf: drawnBorder });

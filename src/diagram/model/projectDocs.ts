@@ -1,9 +1,12 @@
+import { appearanceAt } from '#core/model/appearance.ts';
 import type { ViewSettings } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { once } from '#core/lazy.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { singleLine } from '#formats/dot/dotText.ts';
+import { withLineLook } from './applyAppearance.ts';
+import { linkIdOf } from './cardDiagram.ts';
 import type { BoxInDocs, CardPart, FramePart, GroupInDocs, Icon, LinkPart, RowPart } from './cardParts.ts';
 import type { DiagramPart } from './diagram.ts';
 import type { DiagramArrow, DiagramBox, DiagramFiller, DiagramGroup, DiagramStack } from './docsParts.ts';
@@ -23,7 +26,7 @@ export interface DocsParts {
 }
 
 /** The settings in which the docs style can differ from the stored ones. */
-export interface DocsView extends Pick<ViewSettings, 'hiddenLayers' | 'direction'> {
+export interface DocsView extends Pick<ViewSettings, 'hiddenLayers' | 'direction' | 'appearance'> {
   /** True if the diagram shows dependencies, tiers or boxes. Services are then drawn inside their servers. */
   readonly isOverview?: boolean;
 }
@@ -34,7 +37,7 @@ type Place = Pick<DiagramBox, 'inside' | 'order'>;
 /** Derives the docs style from the description of a design: frames and machines become groups, rows become boxes, and links become arrows. */
 export function projectDocs(
   parts: readonly DiagramPart[],
-  { hiddenLayers, direction, isOverview }: DocsView,
+  { hiddenLayers, direction, isOverview, appearance }: DocsView,
   orderOf: (id: ElementId) => number,
   index?: DesignIndex,
 ): DocsParts {
@@ -67,7 +70,8 @@ export function projectDocs(
     isSketchArrow(arrow) ? { ...arrow, fallbacks: [nearest()(arrow.from), nearest()(arrow.to)] } : arrow;
   const arrows = parts.flatMap((part): DiagramArrow[] => {
     if (part.part === 'link') return toArrow(part, isShown).map(withFallbacks);
-    if (part.part === 'frame') return heldBy(part).length === 0 ? memberLines(part) : [];
+    if (part.part === 'frame' && heldBy(part).length === 0)
+      return memberLines(part).map((line) => withLineLook(line, appearanceAt(appearance, linkIdOf(line))));
     return part.part === 'arrow' ? [part] : [];
   });
   // Reversed, so that the first frame that claims a member gets it.
@@ -78,9 +82,8 @@ export function projectDocs(
 }
 
 function toGroup(part: Placed, { group: shape, stem }: GroupInDocs, { inside, order }: Place): DiagramGroup {
-  const { elementId, layer } = part;
+  const { elementId, layer, tint } = part;
   const label = part.part === 'row' ? part.label : shape === 'tier' ? part.title : part.name;
-  const tint = part.part === 'frame' ? part.tint : undefined;
   return {
     part: 'group',
     elementId,
@@ -101,7 +104,7 @@ function toBox(
   place: Place,
   uses: readonly string[],
 ): DiagramBox {
-  const { elementId, icon, layer } = part;
+  const { elementId, icon, layer, tint } = part;
   const [label, details] = part.part === 'row' ? [part.label, part.details] : [part.name, part.subtitles];
   const detail = details.filter((text) => text !== '').join(', ');
   return {
@@ -112,15 +115,16 @@ function toBox(
     ...(uses.length > 0 && { name: `${label} for ${uses.join(' and ')}` }),
     ...(detail !== '' && { detail }),
     ...(layer !== undefined && { layer }),
+    ...(tint !== undefined && { tint }),
     ...(part.part === 'card' && part.role === 'box' && authorsBox(part)),
     ...docs,
     ...place,
   };
 }
 
-function authorsBox({ name, icon, subtitles, tint }: CardPart): Partial<DiagramBox> {
+function authorsBox({ name, icon, subtitles }: CardPart): Partial<DiagramBox> {
   const description = subtitles.map(singleLine).filter((line) => line !== '');
-  return { shape: 'box', label: singleLine(name), icon, description, ...(tint !== undefined && { tint }) };
+  return { shape: 'box', label: singleLine(name), icon, description };
 }
 
 const SHAPES = [
@@ -155,7 +159,7 @@ const MEANINGS = {
 
 function toArrow(link: LinkPart, isShown: (layer: string | undefined) => boolean): DiagramArrow[] {
   if (link.docs === false) return [];
-  const { elementId, key, serverId, heads, meaning, layer, line, tint } = link;
+  const { elementId, key, serverId, heads, meaning, layer, line, tint, labelAt } = link;
   const { label, labelLayer, isCut = link.isCut, ...docs } = link.docs ?? {};
   // A network comes before the machines that it connects.
   const [from, to] = meaning === 'network' ? [link.to, link.from] : [link.from, link.to];
@@ -173,6 +177,7 @@ function toArrow(link: LinkPart, isShown: (layer: string | undefined) => boolean
       ...(label !== undefined && label !== '' && isShown(labelLayer) && { label }),
       ...(line !== undefined && { line }),
       ...(tint !== undefined && { tint }),
+      ...(labelAt !== undefined && { labelAt }),
       ...(isCut === true && { isCut }),
       ...docs,
     },

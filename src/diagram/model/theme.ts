@@ -175,11 +175,6 @@ export function paletteFor({ style, graphviz, theme, contrast }: DiagramAppearan
   return style === 'docs' ? docsInGraphviz : paletteOf(style, theme);
 }
 
-/** The color of the network or fabric with this index. */
-export function seriesColor({ series }: Palette, index: number): string {
-  return series[index % series.length] ?? series[0];
-}
-
 export function rowTone(tone: RowState['tone'], palette: Palette): Tone {
   const plain = { ...palette.card, line: palette.softInk, ink: palette.softInk };
   const standby = { ...plain, fill: palette.standby };

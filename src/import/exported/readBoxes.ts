@@ -115,7 +115,7 @@ function contradictingColors(
   );
   return boxes.flatMap(({ node }) => {
     const part = nodes.get(node.name);
-    const access = accessByColor(node.attributes['color'] ?? '');
+    const access = accessByColor(node.attributes['fillcolor'] ?? node.attributes['color'] ?? '');
     if (!part || access === undefined || isPrimary.get(part) !== (access === 'none')) return [];
     const message = 'The color of the disk contradicts the replication direction. The direction was used.';
     return [{ place: part.place, message }];

@@ -175,15 +175,19 @@ function cardPart(node: DotNode, { title, subtitles }: CardTable, within: readon
   const details = subtitles.filter((text) => !STATE.test(text));
   const part = { name: title, place: `node "${node.name}"`, details, within };
   const has = (pattern: RegExp): boolean => detailOf(part, pattern) !== undefined;
+  // Earlier releases have the hostname as the title, and the name below it.
+  const stated = node.attributes['hostname'];
+  const namesOf = (other = title): Pick<DrawnPart, 'name' | 'hostName'> =>
+    stated === undefined ? { name: other, hostName: title } : { name: title, hostName: plainText(stated) };
   switch (node.attributes['class']) {
     case 'server':
       return has(/^\d+ identical clients$/)
         ? { ...part, role: 'unknown' }
-        : { ...part, role: 'server', name: details[0] ?? title, hostName: title };
+        : { ...part, role: 'server', ...namesOf(details[0]) };
     case 'storage':
       return has(/^(iSCSI|Fibre Channel)$/)
         ? { ...part, role: 'array' }
-        : { ...part, role: 'filer', name: details.find((text) => !/^\d heads?$/.test(text)) ?? title, hostName: title };
+        : { ...part, role: 'filer', ...namesOf(details.find((text) => !/^\d heads?$/.test(text))) };
     case 'fabric':
       return details.length > 0
         ? { ...part, role: 'volume', name: title.replace(/^Volume /, '') }

@@ -14,8 +14,8 @@ export interface Line {
   readonly title: string;
   /** The line is how its element is drawn, so selecting or deleting it means that element. */
   readonly isElement?: true;
-  /** The element whose name the line shows, or a label of its own. */
-  readonly text?: ElementId | { readonly value: string; set(value: string): Edit };
+  /** The element whose name the line shows, or a field that it shows. Text that is neither, or does not match `pattern`, labels the line in one view. */
+  readonly text?: ElementId | { readonly value: string; readonly pattern?: RegExp; set(value: string): Edit };
   readonly remove?: Edit;
   /** Attaches the start (0) or the end (1) to another element. */
   moveEnd?(end: 0 | 1, target: ElementBase): Verdict;
@@ -23,8 +23,8 @@ export interface Line {
 }
 
 /** A line that is its element. */
-export function elementLine({ id, name }: ElementBase, text: ElementId = id): Line {
-  return { title: name, isElement: true, text };
+export function elementLine({ name }: ElementBase): Line {
+  return { title: name, isElement: true };
 }
 
 /** A line that shows one reference of an element. Deleting it sets `fields`. */

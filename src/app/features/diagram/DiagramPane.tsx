@@ -9,6 +9,7 @@ import {
   type MouseEvent,
   type RefObject,
 } from 'react';
+import type { Design } from '#core/model/design.ts';
 import { drawSample, SAMPLE } from '#diagram/legend/drawSample.ts';
 import { paletteFor, type DiagramAppearance, type DrawingTheme } from '#diagram/model/theme.ts';
 import { frameOf } from '#diagram/tiles/frameOf.ts';
@@ -79,9 +80,11 @@ export interface Editing {
 function DiagramLegend({
   drawing,
   look,
+  hasExamples,
 }: {
   readonly drawing: TiledDrawing | undefined;
   readonly look: DiagramAppearance;
+  readonly hasExamples: boolean;
 }) {
   const entries = useMemo(() => drawing?.legend() ?? [], [drawing]);
   const palette = paletteFor(look);
@@ -103,6 +106,7 @@ function DiagramLegend({
             {entry.words}
           </li>
         ))}
+        {hasExamples && <li className="italic">example value</li>}
       </ul>
       <Button look="quiet" className="shrink-0 whitespace-nowrap" onClick={() => openDialog({ name: 'words' })}>
         <ScrollText aria-hidden="true" size={14} /> Describe…
@@ -184,6 +188,7 @@ export function DiagramPane({
             design={design}
             isStale={isStale}
             hasBadges={style === 'workbench' || graphviz}
+            marksExamples={!isFixed}
           />
         ) : null}
         {drawing && isSimulating && <OutageOverlay drawing={drawing} viewport={controls.viewport} />}
@@ -207,7 +212,13 @@ export function DiagramPane({
         )}
       </div>
       {(caption ?? shownIds ?? scenario) !== undefined && <ViewNotes isEditable={!isFixed} />}
-      {hasLegend && !isEmpty && <DiagramLegend drawing={drawing} look={look} />}
+      {hasLegend && !isEmpty && (
+        <DiagramLegend
+          drawing={drawing}
+          look={look}
+          hasExamples={!isFixed && design !== undefined && hasExamples(design)}
+        />
+      )}
     </div>
   );
 }
@@ -224,6 +235,12 @@ function StaleOverlay({ isBusy }: { readonly isBusy: boolean }) {
       {isBusy && <progress aria-label="Laying out the diagram" />}
     </div>
   ) : null;
+}
+
+function hasExamples({ elements }: Design): boolean {
+  for (const id in elements)
+    if (Object.values(elements[id]?.valueOrigins ?? {}).some((origin) => origin.startsWith('example:'))) return true;
+  return false;
 }
 
 const ignore = (): void => {};

@@ -15,16 +15,18 @@ interface Props {
   readonly isTabStop: boolean;
   /** The name, type and container of the element, for its first item. */
   readonly description: string | undefined;
+  /** The values of the element that Quorate has made up, one on each line. */
+  readonly examples: string | undefined;
 }
 
 /** One item of the diagram. The pane handles clicks and drags, and finds the element by `data-element`. */
 export const DrawnItem = memo(
-  function DrawnItem({ item, x, y, isSelected, isTabStop, description }: Props) {
+  function DrawnItem({ item, x, y, isSelected, isTabStop, description, examples }: Props) {
     const transform = x === 0 && y === 0 ? undefined : `translate(${x} ${y})`;
     if (item.isCaption) {
       return (
         <g transform={transform} className="pointer-events-none" aria-hidden="true">
-          <Shapes shapes={localShapes(item)} />
+          <Shapes shapes={localShapes(item)} examples={examples} />
         </g>
       );
     }
@@ -44,7 +46,7 @@ export const DrawnItem = memo(
       >
         {description !== undefined && <desc>{description}</desc>}
         <ItemFrame item={item} isSelected={isSelected} />
-        <Shapes shapes={localShapes(item)} />
+        <Shapes shapes={localShapes(item)} examples={examples} />
       </g>
     );
   },
@@ -53,6 +55,7 @@ export const DrawnItem = memo(
     before.y === after.y &&
     before.isSelected === after.isSelected &&
     before.isTabStop === after.isTabStop &&
+    before.examples === after.examples &&
     before.description === after.description &&
     before.item.alsoIds?.join() === after.item.alsoIds?.join() &&
     sameItem(before.item, after.item),

@@ -1,4 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { isCallout } from '#core/model/appearance.ts';
+import { locateLine } from '../../state/selectedLine.ts';
 import { changedElements } from '#core/model/changedElements.ts';
 import type { Position } from '#core/model/design.ts';
 import { findBox, type Box } from '#diagram/tiles/boxes.ts';
@@ -28,7 +30,7 @@ function RenameOverlay({ drawing, controls }: Pick<EditorProps, 'drawing' | 'con
   const line = useElementUi(({ renaming }) => renaming?.line);
   if (!element) return null;
   const { viewport, paneSize } = controls;
-  const item = drawing?.locate(element.id);
+  const item = (line && locateLine(drawing, line)) ?? drawing?.locate(element.id);
   const points = line && drawing ? pointsOfLine(drawing, line) : [];
   const [a, b] = points.slice((points.length >> 1) - 1);
   const onLine = a &&
@@ -50,7 +52,11 @@ function RenameOverlay({ drawing, controls }: Pick<EditorProps, 'drawing' | 'con
       <RenameBox
         key={element.id}
         element={element}
-        onDone={() => (line ? lineElement(line)?.focus({ preventScroll: true }) : focusBox(element.id))}
+        onDone={() => {
+          const drawn = line && lineElement(line);
+          if (drawn) drawn.focus({ preventScroll: true });
+          else focusBox(element.id);
+        }}
       />
     </div>
   );
@@ -136,7 +142,7 @@ export function DiagramEditor({ pane, drawing, isStale, controls }: EditorProps)
         return;
       const pointer = surface.pointerAt({ x, y });
       const [box] = pointer ? hitBoxes(pointer.drawing, pointer.point) : [];
-      setHoveredId(box?.isStandby === false ? box.id : undefined);
+      setHoveredId(box?.isStandby === false && !isCallout(box.id) ? box.id : undefined);
     };
     const leave = (): void => setHoveredId(undefined);
     element.addEventListener('pointermove', hover);

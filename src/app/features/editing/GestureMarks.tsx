@@ -46,6 +46,8 @@ export function GestureMarks({
       </>
     );
   }
+  if (gesture.kind === 'slide')
+    return over?.landing && <rect {...over.landing} rx={4} data-mark="landing" className="fill-accent" />;
   const from = gesture.kind === 'link' ? handleOf(gesture.box) : gesture.kind === 'reconnect' && gesture.start;
   const target = findBox(drawing, over?.targetId);
   return (
@@ -73,7 +75,7 @@ export function GestureMarks({
   );
 }
 
-type Targeted = Exclude<Gesture, { kind: 'marquee' }>;
+type Targeted = Exclude<Gesture, { kind: 'marquee' | 'slide' }>;
 
 const knownAnswers = memoize((_gesture: Targeted) => new Map<ElementId, boolean>());
 

@@ -1,3 +1,4 @@
+import { isCallout, ownerOf } from '#core/model/appearance.ts';
 import type { Position } from '#core/model/design.ts';
 import { boxesAround, findBox, type Box } from '#diagram/tiles/boxes.ts';
 import { editSelectedText } from '../../commands/editText.ts';
@@ -8,7 +9,7 @@ import { activeTool } from '../../state/tool.ts';
 import type { Surface } from './createDropZone.ts';
 import type { DropZone } from './dropZone.ts';
 import { currentGesture, setGesture, type Gesture } from './gesture.ts';
-import { hitBoxes, pointsOfLine } from './hitBoxes.ts';
+import { distanceFrom, hitBoxes, pointsOfLine } from './hitBoxes.ts';
 import { ignoreClick, onEscape } from './onEscape.ts';
 import type { Pointer } from './placeArrivals.ts';
 
@@ -53,7 +54,7 @@ export function attachPointer(surface: PointerSurface): () => void {
     cancelAnimationFrame(frame);
     const gesture = currentGesture();
     if (!gesture) return;
-    if ('box' in gesture && !currentDesign().elements[gesture.box.id]) cancel();
+    if ('box' in gesture && !currentDesign().elements[ownerOf(gesture.box.id)]) cancel();
     else zone.hover(last.at, last.isCopy);
     if (!press?.isDrag) return;
     frame = requestAnimationFrame(() => {
@@ -187,6 +188,14 @@ function pressOf(event: PointerEvent, surface: PointerSurface): Press | undefine
   const { selection } = useEditor.getState();
   const isFinger = event.pointerType === 'touch';
   const [box] = hitBoxes(pointer.drawing, pointer.point);
+  const pressed = box && isCallout(box.id) ? undefined : lineAt(event.target);
+  const isOnNotes = pointer.drawing.tiles.some(
+    (tile) => tile.id === 'notes' && !distanceFrom(tile.bounds, pointer.point),
+  );
+  if (pressed || (isOnNotes && !isFinger)) {
+    const gesture: Gesture = { kind: 'slide', line: pressed, isLabel: event.target instanceof SVGTextElement };
+    return { ...press, gesture, needsHold: isFinger && line?.key !== pressed?.key };
+  }
   if (box) {
     const gesture: Gesture = { kind: 'move', box, along: draggedWith(box, pointer), start: pointer.point };
     return { ...press, gesture, needsHold: isFinger && !selection.includes(box.id) };

@@ -1,5 +1,6 @@
 import type { Verdict } from '#core/edits/verdict.ts';
 import { memoize } from '#core/lazy.ts';
+import { isCallout } from '#core/model/appearance.ts';
 import type { Design, Position } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { findBox, type Box } from '#diagram/tiles/boxes.ts';
@@ -12,11 +13,12 @@ import { focusDropped } from '../../commands/focusNewElement.ts';
 import { GRAPHVIZ_PLACES, offerArrangedStyle } from '../../state/diagramStyle.ts';
 import { openTargets, setChoiceMenu } from '../../state/elementUi.ts';
 import { selectLine } from '../../state/selectedLine.ts';
-import { currentDesign, select, whyReadOnly } from '../../state/store.ts';
+import { applyVerdict, currentDesign, notify, select, whyReadOnly } from '../../state/store.ts';
 import type { DropZone } from './dropZone.ts';
 import { currentGesture, setGesture, useGesture, type Gesture, type DropPreview } from './gesture.ts';
 import { boxesWithin, distanceFrom, hitBoxes, rectBetween } from './hitBoxes.ts';
 import { withPlacement, type Pointer } from './placeArrivals.ts';
+import { planSlide } from './planSlide.ts';
 import { copyTarget, planAddition, planLinkEnd, planMove, planLineEnd, type GesturePlan } from './planGesture.ts';
 
 export interface Surface {
@@ -29,6 +31,10 @@ export interface Surface {
 
 /** A link released on the background within this many pixels of its source is canceled. */
 const LINK_DISTANCE = 30;
+/** A drag of at most this many pixels was meant as a click. */
+const SLIP = 12;
+
+const NOTHING_MOVED = 'Nothing moved. Positions follow from the order, so drop it beside, above or below another box.';
 
 /** Shows what the current gesture would do, and carries it out. */
 export function createDropZone({ pointerAt, contains, keepInPlace }: Surface): DropZone {
@@ -58,7 +64,7 @@ export function createDropZone({ pointerAt, contains, keepInPlace }: Surface): D
 function dropPreviewOf(gesture: Gesture, pointer: Pointer, isCopy: boolean): DropPreview | undefined {
   const why = gesture.kind === 'marquee' ? undefined : whyReadOnly();
   if (why !== undefined) return { targetId: undefined, ok: false, text: why };
-  if (gesture.kind === 'move' && isCopy) {
+  if (gesture.kind === 'move' && isCopy && !isCallout(gesture.box.id)) {
     const targetId = copyTarget(pointer, gesture.box);
     const verdict = copyVerdict(pointer.design, gesture.box.id, targetId);
     return { targetId, ok: verdict.ok, text: verdict.ok ? verdict.label : verdict.why };
@@ -77,6 +83,8 @@ function planOf(gesture: Gesture, pointer: Pointer, hasAltKey: boolean): Gesture
       return planLine(pointer, gesture.box.id, hasAltKey);
     case 'reconnect':
       return planLineEnd(pointer, gesture);
+    case 'slide':
+      return planSlide(pointer, gesture);
     case 'marquee':
       return undefined;
   }
@@ -118,8 +126,12 @@ function carryOut(gesture: Gesture, pointer: Pointer, { at, isCopy }: Release): 
       (verdict) => applyGesture(verdict) && selectLine(addedLine(pointer.design, currentDesign()) ?? gesture.line),
     );
   }
+  if (gesture.kind === 'slide') {
+    const { verdict } = planSlide(pointer, gesture);
+    return !verdict.ok && verdict.why === GRAPHVIZ_PLACES ? offerArrangedStyle() : void applyVerdict(verdict);
+  }
   const ids = [gesture.box.id, ...(gesture.kind === 'move' ? gesture.along : [])];
-  if (gesture.kind === 'move' && isCopy) {
+  if (gesture.kind === 'move' && isCopy && !isCallout(gesture.box.id)) {
     const into = copyTarget(pointer, gesture.box);
     duplicate(ids, { into }, (verdict) => withPlacement(pointer, verdict, into));
     return;
@@ -130,7 +142,11 @@ function carryOut(gesture: Gesture, pointer: Pointer, { at, isCopy }: Release): 
   if (!plan.verdict.ok && plan.verdict.why === GRAPHVIZ_PLACES) return offerArrangedStyle();
   applyOrAsk(plan.verdict, at, (verdict) => {
     if (gesture.kind === 'link') applyLink(verdict, gesture.box.id);
-    else if (applyGesture(verdict)) select(ids.filter((id) => currentDesign().elements[id]));
+    else if (applyGesture(verdict)) {
+      select(ids.filter((id) => currentDesign().elements[id]));
+      const dragged = Math.hypot(pointer.point.x - gesture.start.x, pointer.point.y - gesture.start.y) * pointer.scale;
+      if (currentDesign() === pointer.design && dragged > SLIP) notify(NOTHING_MOVED, 'bad');
+    }
   });
 }
 

@@ -12,6 +12,8 @@ export type Gesture =
   | { readonly kind: 'move'; readonly box: Box; readonly along: readonly ElementId[]; readonly start: Position }
   | { readonly kind: 'link'; readonly box: Box }
   | { readonly kind: 'reconnect'; readonly line: LineRef; readonly end: 0 | 1; readonly start: Position }
+  /** Drags the label of a line, or else the line or the footnotes, which cannot move. */
+  | { readonly kind: 'slide'; readonly line: LineRef | undefined; readonly isLabel: boolean }
   | { readonly kind: 'marquee'; readonly start: Position; readonly kept: readonly ElementId[] };
 
 /** What releasing the pointer would do, for the drag feedback. */

@@ -1,10 +1,11 @@
+import { isCallout } from '#core/model/appearance.ts';
 import type { Position } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { Point, Rect } from '#diagram/layout/layout.ts';
 import { boxesAround, boxesIn, boxesOf, tileBounds, type Box } from '#diagram/tiles/boxes.ts';
 import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
 import type { LineRef } from '#kinds/contract/line.ts';
-import { showsLine } from '../../state/selectedLine.ts';
+import { locateLine } from '../../state/selectedLine.ts';
 
 /** In points: the hit tolerance around a line, and the thickness of the insertion line. */
 const LINE_REACH = 6;
@@ -49,8 +50,11 @@ export function rectBetween(a: Position, b: Position): Rect {
 /** The boxes that are entirely inside an area. */
 export function boxesWithin(drawing: TiledDrawing, area: Rect): Box[] {
   return boxesOf(drawing).filter(
-    ({ x, y, width, height, isStandby }) =>
-      !isStandby && distanceFrom(area, { x, y }) === 0 && distanceFrom(area, { x: x + width, y: y + height }) === 0,
+    ({ id, x, y, width, height, isStandby }) =>
+      !isStandby &&
+      !isCallout(id) &&
+      distanceFrom(area, { x, y }) === 0 &&
+      distanceFrom(area, { x: x + width, y: y + height }) === 0,
   );
 }
 
@@ -76,7 +80,6 @@ export function edgeOf({ x, y, width, height }: Rect, isVertical: boolean, isEnd
 
 /** The corners of a line, from its start to its end. Empty if it is not drawn. */
 export function pointsOfLine(drawing: TiledDrawing, line: LineRef): readonly Position[] {
-  const tile = drawing.locate(line.elementIds[0] ?? '')?.tile;
-  const points = tile?.items().find((item) => showsLine(item, line))?.connector?.points;
-  return tile && points ? points.map(([x, y]) => ({ x: tile.x + x, y: tile.y + y })) : [];
+  const found = locateLine(drawing, line);
+  return found?.item.connector?.points.map(([x, y]) => ({ x: found.tile.x + x, y: found.tile.y + y })) ?? [];
 }

@@ -1,5 +1,6 @@
 import { allow, refuse, type Payload, type Verdict } from '#core/edits/verdict.ts';
 import { memoize } from '#core/lazy.ts';
+import { isCallout } from '#core/model/appearance.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { idsIn } from '#core/model/grid.ts';
@@ -68,6 +69,7 @@ export function copyTarget(pointer: Pointer, { id }: Box): ElementId | undefined
 /** Plans the drop of a dragged box and the other selected elements. */
 export function planMove(pointer: Pointer, box: Box, along: readonly ElementId[]): GesturePlan {
   const { design, drawing, point, scale } = pointer;
+  if (isCallout(box.id)) return planArrangement(pointer, box, []);
   const homeId = engine.nesting(design).containerOf(box.id);
   const { parent } = box;
   const stay: GesturePlan = { targetId: parent?.id, verdict: allow('', (same) => same), hint: '' };
@@ -221,7 +223,7 @@ function planArrangement(pointer: Pointer, box: Box, along: readonly ElementId[]
   };
 }
 
-function refusal(why: string): GesturePlan {
+export function refusal(why: string): GesturePlan {
   return { targetId: undefined, verdict: refuse(why), hint: why };
 }
 
@@ -233,7 +235,7 @@ function withHint(plan: DropPlan): GesturePlan {
 }
 
 function nameOf(design: Design, id: ElementId): string {
-  return design.elements[id]?.name || 'unnamed';
+  return isCallout(id) ? 'the note' : design.elements[id]?.name || 'unnamed';
 }
 
 const knownDeletions = memoize((_design: Design) => new Map<string, readonly ElementBase[]>());

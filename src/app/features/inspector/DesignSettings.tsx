@@ -11,6 +11,7 @@ import { patchShownView, useShownView } from '../../state/shownView.ts';
 import { commit } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { FieldRow } from './FieldRow.tsx';
+import { HiddenList } from './HiddenList.tsx';
 import { LabeledSelect } from './LabeledSelect.tsx';
 import { NoteField } from './NoteField.tsx';
 import { PageWidthField } from './PageWidthField.tsx';
@@ -141,6 +142,7 @@ export function DesignSettings({ design }: { readonly design: Design }) {
           }}
         />
         <LayerChoice hidden={hidden} />
+        <HiddenList design={design} />
       </section>
     </div>
   );

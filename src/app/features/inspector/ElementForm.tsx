@@ -10,6 +10,7 @@ import { engine } from '#engine/editorEngine.ts';
 import { commit } from '../../state/store.ts';
 import { isLabel, validateName } from '../../state/validateName.ts';
 import { AdvancedFields } from './AdvancedFields.tsx';
+import { isOffered } from './FieldEditor.tsx';
 import { FieldRow } from './FieldRow.tsx';
 import { SchemaField, type NamedField } from './SchemaField.tsx';
 import { TextBox } from './TextBox.tsx';
@@ -29,7 +30,8 @@ export function ElementForm({
 }) {
   const shown = Object.entries(type.fields)
     .map(([name, schema]): NamedField => ({ name, schema, note: metadataOf(schema) }))
-    .filter(({ note }) => isShown(note, element));
+    .filter(({ note }) => isShown(note, element))
+    .filter((field) => isOffered({ ...field, index, selfId: element.id, value: fieldValue(element, field.name) }));
   const isRare = ({ note }: NamedField): boolean => note?.advanced === true;
   const row = (field: NamedField) => (
     <SettledField key={field.name} isSettled={isSettled} element={element} index={index} field={field} />

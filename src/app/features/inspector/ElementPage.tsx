@@ -1,4 +1,4 @@
-import { HeartPulse, Trash2, Zap } from 'lucide-react';
+import { ChevronDown, HeartPulse, Trash2, Zap } from 'lucide-react';
 import { useMemo, type ReactNode } from 'react';
 import type { Action } from '#core/edits/verdict.ts';
 import { memberLayoutOf, type Design, type MemberLayout } from '#core/model/design.ts';
@@ -16,10 +16,12 @@ import { useFindings } from '../../state/findings/checkedAnalysis.ts';
 import { isFailed, toggleFailure } from '../../state/scenario.ts';
 import { showTab } from '../../state/shellState.ts';
 import { patchShownView, shownView, useShownView } from '../../state/shownView.ts';
-import { commit, currentDesign, useEditor } from '../../state/store.ts';
+import { commit, useEditor } from '../../state/store.ts';
 import { useShownState } from '../../state/useShownState.ts';
 import { Button } from '../../ui/Button.tsx';
 import { lookOf } from '../../ui/severity.ts';
+import { Menu, MenuItem } from '../../ui/Menu.tsx';
+import { AppearanceFields } from './AppearanceFields.tsx';
 import { ElementForm } from './ElementForm.tsx';
 import { findNextSteps, type NextSteps } from './findNextSteps.ts';
 import { LabeledSelect } from './LabeledSelect.tsx';
@@ -89,6 +91,7 @@ export function ElementPage({ element, analysis }: { readonly element: ElementBa
         <MemberLayoutField design={analysis.design} element={element} />
         <NoteField element={element} note={element.note} />
       </div>
+      <AppearanceFields element={element} />
       {below}
     </div>
   );
@@ -117,12 +120,7 @@ function surroundingsOf(
         <ElementFindings elementId={id} />
       </>
     ),
-    below: (
-      <>
-        <ElementActions element={element} offered={next.steps} />
-        <Relations element={element} index={index} />
-      </>
-    ),
+    below: <Relations element={element} index={index} />,
   };
 }
 
@@ -133,7 +131,11 @@ function NextStepButtons({
   hasMoreItems,
 }: NextSteps & { readonly design: Design; readonly elementId: ElementId }) {
   const steps = useSafeSteps(design, candidates);
-  if (steps.length === 0 && !hasMoreItems) return null;
+  const others = useMemo(
+    () => engine.actions(design, elementId).filter(({ id }) => candidates.every((step) => step.id !== id)),
+    [design, elementId, candidates],
+  );
+  if (steps.length + others.length === 0 && !hasMoreItems) return null;
   return (
     <section aria-label="Next steps" className="-mt-1.5 flex flex-wrap gap-1">
       {steps.map((step) => (
@@ -145,6 +147,19 @@ function NextStepButtons({
         <Button size="small" onClick={() => openTargets(elementId, 'add')}>
           Add…
         </Button>
+      )}
+      {others.length > 0 && (
+        <Menu
+          trigger={
+            <Button size="small">
+              More actions <ChevronDown aria-hidden="true" size={12} />
+            </Button>
+          }
+        >
+          {others.map((action) => (
+            <MenuItem key={action.id} label={action.label} onSelect={() => applyAction(action)} />
+          ))}
+        </Menu>
       )}
     </section>
   );
@@ -194,22 +209,5 @@ function FailureButton({ elementId }: { readonly elementId: ElementId }) {
       {broken ? <HeartPulse aria-hidden="true" size={14} /> : <Zap aria-hidden="true" size={14} />}
       {broken ? 'Recover' : 'Simulate failure'}
     </Button>
-  );
-}
-
-/** The element's actions that are not already `offered` as next steps. */
-function ElementActions({ element, offered }: { readonly element: ElementBase; readonly offered: readonly Action[] }) {
-  const actions = engine
-    .actions(currentDesign(), element.id)
-    .filter(({ id }) => offered.every((step) => step.id !== id));
-  if (actions.length === 0) return null;
-  return (
-    <section aria-label="Actions" className="flex flex-wrap gap-1.5 border-t border-line pt-3">
-      {actions.map((action) => (
-        <Button key={action.id} onClick={() => applyAction(action)}>
-          {action.label}
-        </Button>
-      ))}
-    </section>
   );
 }

@@ -8,7 +8,6 @@ import { normalizeValue } from '#core/model/valueFormat.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
 import { referenceCandidates, referenceTargets } from '../../state/referenceTargets.ts';
 import { VirtualRows } from '../../ui/VirtualRows.tsx';
-import { ColorField } from './ColorField.tsx';
 import { LinesField } from './LinesField.tsx';
 import type { EditedField } from './editedField.ts';
 import { RowsField } from './RowsField.tsx';
@@ -49,7 +48,6 @@ const MARK = decimalSeparator();
 
 /** The editor that fits the field's schema. */
 export function FieldEditor(field: EditedField) {
-  if (field.note?.editor === 'color') return <ColorField {...field} />;
   if (field.note?.editor === 'lines') return <LinesField {...field} />;
   const shape = fieldShape(field.schema);
   switch (shape?.kind) {
@@ -165,14 +163,28 @@ function ReferenceField({ spec, ...field }: EditedField & { readonly spec: Refer
   );
 }
 
+type Listed = Pick<EditedField, 'index' | 'selfId' | 'note' | 'value'>;
+
+function listOptions({ index, selfId, note, value }: Listed, spec: ReferenceSpec): ReturnType<typeof referenceTargets> {
+  const self = index.get(selfId);
+  const other = self && note?.exceptIn !== undefined ? fieldValue(self, note.exceptIn) : undefined;
+  return referenceTargets(index, spec, selfId).filter(
+    ({ id }) => id !== other || (Array.isArray(value) && value.includes(id)),
+  );
+}
+
+/** False for a field that the appearance covers, and for one that refers to elements while the design has none to choose. */
+export function isOffered(field: Listed & Pick<EditedField, 'schema'>): boolean {
+  const shape = fieldShape(field.schema);
+  if (shape?.kind === 'reference list') return listOptions(field, shape.spec).length > 0;
+  if (shape?.kind !== 'reference' || field.value !== undefined) return field.note?.editor !== 'appearance';
+  return referenceCandidates(field.index, shape.spec, field.selfId).length > 0;
+}
+
 /** A list of checkboxes. Checked items keep their order, and new ones are appended. */
 function ReferenceListField({ spec, ...field }: EditedField & { readonly spec: ReferenceSpec }) {
   const chosen = Array.isArray(field.value) ? (field.value as readonly string[]) : [];
-  const self = field.index.get(field.selfId);
-  const other = self && field.note?.exceptIn !== undefined ? fieldValue(self, field.note.exceptIn) : undefined;
-  const targets = referenceTargets(field.index, spec, field.selfId).filter(
-    ({ id }) => id !== other || chosen.includes(id),
-  );
+  const targets = listOptions(field, spec);
   if (targets.length === 0) return <p className="py-1 text-sm text-muted">No options are available yet.</p>;
   return (
     <div

@@ -8,6 +8,7 @@ import { deleteSelected } from '../../commands/deleteSelected.ts';
 import { qualifiedName } from '../../state/referenceTargets.ts';
 import { select } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
+import { AppearanceFields } from './AppearanceFields.tsx';
 import { SharedForm } from './SharedForm.tsx';
 
 /** The inspector for several elements: their common fields, a delete button, and a list for selecting one of them. */
@@ -48,10 +49,11 @@ export function MultiSelection({
         </Button>
         <Button onClick={() => select([])}>Clear selection</Button>
       </div>
+      <AppearanceFields />
       {type && isOneType ? (
         <SharedForm key={type.type} elements={elements} type={type} index={index} />
       ) : (
-        <p className="text-xs text-muted">To edit elements together, select elements of the same type.</p>
+        <p className="text-xs text-muted">To edit other properties together, select elements of the same type.</p>
       )}
     </div>
   );

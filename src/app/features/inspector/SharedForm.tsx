@@ -8,7 +8,7 @@ import { isShown } from '#core/model/isShown.ts';
 import type { z } from '#core/schema.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { AdvancedFields } from './AdvancedFields.tsx';
-import { FieldEditor } from './FieldEditor.tsx';
+import { FieldEditor, isOffered } from './FieldEditor.tsx';
 import { FieldRow } from './FieldRow.tsx';
 import { storeFieldOfAll } from './storeField.ts';
 
@@ -30,7 +30,8 @@ export function SharedForm({
   const ids = elements.map(({ id }) => id);
   const fields = Object.entries(type.fields)
     .map(([name, schema]): SharedField => ({ name, schema, note: metadataOf(schema) }))
-    .filter((field) => !type.parents.includes(field.name) && isForAll(field, elements));
+    .filter((field) => !type.parents.includes(field.name) && isForAll(field, elements))
+    .filter((field) => isOffered({ ...field, index, selfId: first.id, value: fieldValue(first, field.name) }));
   const isRare = ({ note }: SharedField): boolean => note?.advanced === true;
   const row = ({ name, schema, note }: SharedField) => {
     const id = `all-${name}`;

@@ -1,6 +1,9 @@
-import { ChevronRight } from 'lucide-react';
+import { ChevronRight, EyeOff } from 'lucide-react';
 import { memo, type KeyboardEvent, type MouseEvent } from 'react';
 import { shallow } from 'zustand/shallow';
+import { appearanceAt } from '#core/model/appearance.ts';
+import { viewAt } from '#core/model/views.ts';
+import { useEditor } from '../../state/store.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { focusRow } from '../../commands/focusRow.ts';
 import type { OutlineRow } from '../../commands/outlineRows.ts';
@@ -41,11 +44,20 @@ export const OutlineRowView = memo(function OutlineRowView({
   // A collapsed row includes the findings of its descendants.
   const findings = useFindingCount(row.isOpen === false ? findingsWithin : ownFindings, element.id);
   const isRenaming = useElementUi(({ renaming }) => renaming?.elementId === element.id && renaming.place === 'outline');
+  const isHidden = useEditor(
+    ({ history, viewPosition }) => appearanceAt(viewAt(history.present, viewPosition).appearance, element.id)?.hidden,
+  );
   const type = engine.catalog.get(element.type)?.label ?? element.type;
   return (
     <div
       role="treeitem"
-      aria-label={[row.name, type, ...stateLabels(state), ...findingLabels(findings?.count)].join(', ')}
+      aria-label={[
+        row.name,
+        type,
+        ...(isHidden ? ['hidden in this view'] : []),
+        ...stateLabels(state),
+        ...findingLabels(findings?.count),
+      ].join(', ')}
       aria-level={row.level}
       aria-posinset={row.place}
       aria-setsize={row.siblings}
@@ -81,6 +93,7 @@ export const OutlineRowView = memo(function OutlineRowView({
           <span title={`${row.name} (${type})`} className="min-w-8 truncate">
             {row.name}
           </span>
+          {isHidden && <EyeOff aria-hidden="true" size={13} className="shrink-0 text-faint" />}
           <RowState state={state} />
           <FindingsBadge elementId={element.id} findings={findings} />
         </>

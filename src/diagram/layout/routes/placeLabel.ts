@@ -9,16 +9,18 @@ export interface LabelTask {
   readonly size: Size;
   /** A horizontal line can run through the middle of the label. */
   readonly isSplit: boolean;
+  /** The share of the line's length at which the label should be. */
+  readonly at?: number | undefined;
 }
 
 /** The distance of a label from its line, and the further height of a label that its line runs through. */
 const [SIDE_GAP, TOP_GAP, SPLIT_GAP] = [7, 3, 6];
 
-/** The place beside a line where its label touches the least. Long segments and their middles are preferred. */
+/** The place beside a line where its label touches the least. The author's place is preferred, or else long segments and their middles. */
 export function placeLabel(task: LabelTask, obstacles: Obstacles): { readonly rect: Rect; readonly isClear: boolean } {
   let [best, least] = [{ x: 0, y: 0, ...task.size }, Infinity];
-  for (const segment of segmentsOf(task.points).sort((a, b) => distance(...b) - distance(...a))) {
-    for (const point of pointsAlong(segment, obstacles)) {
+  for (const [segment, points] of task.at === undefined ? usualStops(task, obstacles) : stopsAround(task, task.at)) {
+    for (const point of points) {
       for (const rect of placesAt(point, segment, task)) {
         const padded = grow(rect, 4, 1.5);
         const cost = obstacles.near(padded).reduce((sum, one) => {
@@ -32,6 +34,38 @@ export function placeLabel(task: LabelTask, obstacles: Obstacles): { readonly re
     }
   }
   return { rect: best, isClear: false };
+}
+
+type Stops = readonly [segment: Segment, points: readonly Point[]];
+
+function* usualStops({ points }: LabelTask, obstacles: Obstacles): Generator<Stops> {
+  for (const segment of segmentsOf(points).sort((a, b) => distance(...b) - distance(...a)))
+    yield [segment, pointsAlong(segment, obstacles)];
+}
+
+/** Points along the whole line, from the one at a share of its length outward. */
+function stopsAround({ points }: LabelTask, share: number): Stops[] {
+  return stopsOnLine(points)
+    .sort((a, b) => Math.abs(a.share - share) - Math.abs(b.share - share))
+    .map(({ segment, point }) => [segment, [point]]);
+}
+
+/** The places on a line at which a label can be, in steps of one percent. */
+export function stopsOnLine(points: readonly Point[]): { share: number; segment: Segment; point: Point }[] {
+  const segments = segmentsOf(points);
+  const total = segments.reduce((sum, segment) => sum + distance(...segment), 0);
+  let end = 0;
+  return segments.flatMap((segment) => {
+    const [start, length] = [end, (100 * distance(...segment)) / (total || 1)];
+    end += length;
+    return Array.from({ length: Math.ceil(end) - Math.ceil(start) }, (_, at) => Math.ceil(start) + at).map(
+      (percent) => ({
+        share: percent / 100,
+        segment,
+        point: interpolatePoint(...segment, (percent - start) / length),
+      }),
+    );
+  });
 }
 
 /** The middle of the longest stretch between the borders that a segment crosses, and then points from the segment's middle outward. */

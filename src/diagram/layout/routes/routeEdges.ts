@@ -97,7 +97,7 @@ export function routeEdges(graph: LayoutGraph, rects: ReadonlyMap<string, Rect>,
     const size = route?.joinsRows ? edge.label : (edge.detourLabel ?? edge.label);
     if (!route || !size) return;
     const { rect, isClear } = placeLabel(
-      { id, points: route.points, size, isSplit: isSplit && size === edge.label },
+      { id, points: route.points, size, isSplit: isSplit && size === edge.label, at: edge.labelAt },
       obstacles,
     );
     routes.set(id, { ...route, label: rect });

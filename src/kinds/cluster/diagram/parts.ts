@@ -139,6 +139,7 @@ function addressParts(address: FloatingAddress, context: ViewContext): DiagramPa
       section: 'service',
       icon: 'address',
       label,
+      technicalName: address.ip,
       details: ['VIP', ...(remark ? [remark] : [])],
       state: current === undefined ? { word: 'stopped', tone: 'bad' } : { word: 'active', tone: 'active' },
       layer,

@@ -130,6 +130,7 @@ export function cardAddress(
     section: 'fact',
     icon: 'network',
     label: ip,
+    technicalName: ip,
     details: [...(network ? [network.name] : []), ...details],
     color,
     layer: 'addresses',
@@ -160,9 +161,8 @@ function siteFrame({ id, name, siteId }: Site): DiagramPart {
 }
 
 function serverCard({ id, name, hostName, order, siteId }: Server): DiagramPart {
-  const title = hostName === '' ? name : hostName;
-  const subtitles = name.toLowerCase() === title.toLowerCase() ? [] : [name];
-  return { part: 'card', elementId: id, role: 'server', icon: 'server', name, title, subtitles, order, siteId };
+  const texts = { name, title: name, subtitles: [], technicalName: hostName };
+  return { part: 'card', elementId: id, role: 'server', icon: 'server', ...texts, order, siteId };
 }
 
 function networkBus({ id, name, cidr, order }: Network, { colorOf }: DrawContext): DiagramPart {
@@ -329,13 +329,18 @@ function mountParts(mount: Mount, context: DrawContext): DiagramPart[] {
   const { serverId, runs } = currentHost(mount, context);
   const { id: elementId, name, path, sourceId } = mount;
   const filesystem = context.index.find(Filesystem, sourceId);
-  const details = [
-    ...(path === name ? [] : [path]),
-    ...(filesystem
-      ? [FILESYSTEM_NAMES[filesystem.fsType], ...volumeDetails(filesystem.backingId, filesystem.id, context)]
-      : []),
-  ];
-  const row = { elementId, section: 'mount', icon: 'mount', label: name, details, usedAs: path } as const;
+  const details = filesystem
+    ? [FILESYSTEM_NAMES[filesystem.fsType], ...volumeDetails(filesystem.backingId, filesystem.id, context)]
+    : [];
+  const row = {
+    elementId,
+    section: 'mount',
+    icon: 'mount',
+    label: name,
+    details,
+    technicalName: path,
+    usedAs: path,
+  } as const;
   const rows = floatingRows({ ...row, layer: 'mounts' }, serverId, candidateServersOf(mount))
     .map(activeOn(activeHosts(mount, context)))
     .map(markCorrupted(mount, context));

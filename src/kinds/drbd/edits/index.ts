@@ -19,11 +19,7 @@ export const edits = editsOf({
   linkAdvice,
   beforeRemoval: promoteSurvivors,
   line: (element) =>
-    isA(Replica, element)
-      ? elementLine(element, element.resourceId)
-      : isA(Resource, element) || isA(RemoteCopy, element)
-        ? elementLine(element)
-        : undefined,
+    isA(Replica, element) || isA(Resource, element) || isA(RemoteCopy, element) ? elementLine(element) : undefined,
   actions,
   settle,
 });

@@ -25,8 +25,6 @@ export function diagram(context: DrawContext): readonly DiagramPart[] {
 
 function filerParts(filer: Filer, context: DrawContext): DiagramPart[] {
   const { id, name, hostName, heads, order, siteId } = filer;
-  const title = hostName === '' ? name : hostName;
-  const subtitles = [...(title === name ? [] : [name]), heads === 'pair' ? '2 heads' : '1 head'];
   return [
     {
       part: 'card',
@@ -34,8 +32,9 @@ function filerParts(filer: Filer, context: DrawContext): DiagramPart[] {
       role: 'storage',
       icon: 'server',
       name,
-      title,
-      subtitles,
+      title: name,
+      technicalName: hostName,
+      subtitles: [heads === 'pair' ? '2 heads' : '1 head'],
       order,
       siteId,
       docs: { group: 'filer' },

@@ -25,8 +25,13 @@ import { clientBoxesOf } from '../../model/storage/externalClients.ts';
 export function line(element: ElementBase, key: string, { index }: EditContext): Line | undefined {
   const other = index.get(key.replace(/^(?:needs|member|client)-/, ''));
   if (isA(Arrow, element))
-    return { ...elementLine(element), moveEnd: (end, target) => moveArrowEnd(element, end, target, index) };
-  if (isA(Address, element) || isA(Subnet, element) || isA(Standby, element)) return elementLine(element);
+    return {
+      ...elementLine(element),
+      text: element.id,
+      moveEnd: (end, target) => moveArrowEnd(element, end, target, index),
+    };
+  if (isA(Standby, element)) return { ...elementLine(element), text: element.id };
+  if (isA(Address, element) || isA(Subnet, element)) return elementLine(element);
   if (key.startsWith('client-'))
     return referenceLine(element, other, {
       clientBoxIds: clientBoxesOf(element, index).flatMap((box) => (box === other ? [] : box.id)),
@@ -49,13 +54,13 @@ export function line(element: ElementBase, key: string, { index }: EditContext):
   const set =
     (path: string): Edit =>
     (design) =>
-      path === ''
-        ? design
-        : patchWithDerivedNames(index.catalog, design, element.id, {
-            path,
-            ...nameAfterFieldChange(element, 'path', path),
-          });
-  return source && isA(Mount, element) ? { ...source, text: { value: element.path, set } } : undefined;
+      patchWithDerivedNames(index.catalog, design, element.id, {
+        path,
+        ...nameAfterFieldChange(element, 'path', path),
+      });
+  return source && isA(Mount, element)
+    ? { ...source, text: { value: element.path, pattern: /^\/\S*$/, set } }
+    : undefined;
 }
 
 function replicationLine({ id, name, replication: value }: Tier): Line | undefined {

@@ -2,6 +2,7 @@ import { defineElement, type ElementOf } from '#core/model/element.ts';
 import { field } from '#core/model/field.ts';
 import { MAX_NOTE_LENGTH } from '#core/model/nameLength.ts';
 import { drawnRef, ref } from '#core/model/reference.ts';
+import { colorSchema } from '#core/model/viewSchema.ts';
 import { z } from '#core/schema.ts';
 import { dependencyLabelsField, dependencyRefs } from './fieldSchemas.ts';
 import { subnetFormat } from '../values/addressFormats.ts';
@@ -36,7 +37,11 @@ export const Box = defineElement(
       help: 'Drawn below the name.',
       editor: 'lines',
     }),
-    icon: field(z.enum(Object.keys(BOX_ICONS) as [BoxIcon, ...BoxIcon[]]), { label: 'Icon', options: BOX_ICONS }),
+    icon: field(z.enum(Object.keys(BOX_ICONS) as [BoxIcon, ...BoxIcon[]]), {
+      label: 'Icon',
+      options: BOX_ICONS,
+      editor: 'appearance',
+    }),
     color: colorField(),
     siteId: field(ref('site', 'clear').optional(), { label: 'Location' }),
     address: field(z.string().max(300).optional(), {
@@ -101,6 +106,5 @@ export const Arrow = defineElement(
 export type Arrow = ElementOf<typeof Arrow>;
 
 function colorField(): z.ZodOptional<z.ZodString> {
-  const color = z.string().regex(/^#[0-9a-f]{6}$/, 'Expected a color such as #2f68b8.');
-  return field(color.optional(), { label: 'Color', editor: 'color' });
+  return field(colorSchema().optional(), { label: 'Color', editor: 'appearance' });
 }

@@ -11,8 +11,8 @@ import { Drawer, EDITING, Inspector, Outline, Palette } from './lazyEditorParts.
 import { onReset } from '../ui/createStore.ts';
 
 /** The height that the drawer opens to, in percent of the column. It is the last height that left room for the diagram. */
-let openHeight = 50;
-onReset(() => (openHeight = 50));
+let openHeight: number | undefined;
+onReset(() => (openHeight = undefined));
 
 /** Keeps the size of the drawer's panel and the drawer state in sync, both ways. Returns the panel's `onResize` handler. */
 function useDrawerSize(): (size: PanelSize, id: unknown, previous: PanelSize | undefined) => void {
@@ -37,9 +37,11 @@ function measure(): DrawerState {
 
 function resizeTo(state: DrawerState): void {
   if (state === measure()) return;
+  // In a low window, the diagram gets the larger part.
+  const share = openHeight ?? (innerHeight < 700 ? 40 : 50);
   if (state === 'closed') panes.drawer.current?.collapse();
   // The library does not shrink a panel whose only neighbor is collapsed, so the neighbor is resized.
-  else panes.diagram.current?.resize(`${state === 'open' ? 100 - openHeight : 0}%`);
+  else panes.diagram.current?.resize(`${state === 'open' ? 100 - share : 0}%`);
 }
 
 /** The height of the drawer's tab row, whose buttons are larger on touchscreens. */

@@ -114,7 +114,10 @@ function noteText({ id, name, note = '' }: ElementBase): EditedText {
   return textOf(`Note on ${name}`, note.trim().replace(/\s*\n\s*/g, ' '), (typed) => {
     if (typed.length > MAX_NOTE_LENGTH) return refuse(`Enter at most ${MAX_NOTE_LENGTH} characters.`);
     const { edit } = appearanceVerdict('', [calloutIdOf(id)], { callout: typed !== '' });
-    return allow(`Change the note on ${name}`, inSequence([setNote(id, typed), edit]));
+    return allow(
+      `${note.trim() === '' ? 'Add a callout to' : 'Change the note on'} ${name}`,
+      inSequence([setNote(id, typed), edit]),
+    );
   });
 }
 

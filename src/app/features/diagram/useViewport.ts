@@ -2,6 +2,8 @@ import { select } from 'd3-selection';
 import { useCallback, useEffect, useLayoutEffect, useRef, useState, type RefObject } from 'react';
 import type { Drawing } from '#diagram/drawing/drawing.ts';
 import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
+import { useShell } from '../../state/shellState.ts';
+import { isWide } from '../../ui/useWide.ts';
 import { useEditor } from '../../state/store.ts';
 import { textScale } from '../../ui/textScale.ts';
 import { attachZoom } from './attachZoom.ts';
@@ -9,6 +11,7 @@ import {
   createZoom,
   firstView,
   fitsWhole,
+  LOW_PANE,
   fitView,
   frameAround,
   isNearlyFitted,
@@ -55,12 +58,14 @@ export function useViewport(
   const [wasWhole, setWasWhole] = useState(false);
   const margin = Math.min(room, size.width / 16, size.height / 16);
   const [width, height] = [size.width - 2 * margin, size.height - 2 * margin];
+  const isLow = useShell(({ drawer }) => drawer === 'open') && isWide() && size.height < LOW_PANE;
   const isWhole =
-    own === 'whole' || fitsWhole(drawing?.view, { width: width / textScale, height: height / textScale }, wasWhole);
+    own === 'whole' ||
+    fitsWhole(drawing?.view, { width: width / textScale, height: height / textScale }, wasWhole, isLow);
   const staysWhole = isWhole && drawing?.boxCount !== 0;
   if (drawing && !isStale && width > 0 && height > 0 && staysWhole !== wasWhole) setWasWhole(staysWhole);
   const inner = magnified(textScale, { width, height }, (pane) =>
-    isWhole ? fitView(drawing?.view, pane) : firstView(drawing, pane),
+    isWhole ? fitView(drawing?.view, pane) : firstView(drawing, pane, isLow),
   );
   const exact = { ...inner, x: inner.x + margin, y: inner.y + margin };
   // A small change of the drawing, such as a typed letter, may use half of the margin. A new scale would lay out all text again.

@@ -68,13 +68,17 @@ const WHOLE = 0.35;
 /** A diagram that was shown whole stays so down to this scale, while it grows or its pane shrinks. */
 const STILL_WHOLE = 0.12;
 
+/** Above an open panel, a pane that is lower than this many pixels shows a readable part instead of a thumbnail. */
+export const LOW_PANE = 290;
+
 /** True if automatic fitting shows the whole diagram, and not a readable part of it. */
 export function fitsWhole(
   view: Drawing['view'] | undefined,
   pane: { readonly width: number; readonly height: number },
   wasWhole = false,
+  isLow = false,
 ): boolean {
-  return fitView(view, pane).scale >= (wasWhole ? STILL_WHOLE : WHOLE);
+  return fitView(view, pane).scale >= (isLow ? READABLE : wasWhole ? STILL_WHOLE : WHOLE);
 }
 
 /**
@@ -84,8 +88,9 @@ export function fitsWhole(
 export function firstView(
   drawing: Pick<TiledDrawing, 'view' | 'centerX'> | undefined,
   pane: { readonly width: number; readonly height: number },
+  isLow = false,
 ): Viewport {
-  if (!drawing || fitsWhole(drawing.view, pane)) return fitView(drawing?.view, pane);
+  if (!drawing || fitsWhole(drawing.view, pane, false, isLow)) return fitView(drawing?.view, pane);
   const { view, centerX } = drawing;
   const heart = centerX - view.x;
   const free = { x: pane.width - view.width * READABLE, y: pane.height - view.height * READABLE };

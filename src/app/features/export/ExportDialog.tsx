@@ -40,13 +40,17 @@ export function ExportDialog({ at, onClose }: { readonly at: 'link' | undefined;
       {analysis.events.length > 0 && (
         <p className="pb-2 text-sm text-warn">The diagram shows the current failure scenario.</p>
       )}
-      <ImageRows scope={scope} choice={choice} />
+      <ImageRows scope={scope} choice={choice}>
+        <Row
+          label="DOT"
+          hint={`For editing by hand; Graphviz draws it as ${choice.graphviz ? 'in the preview' : 'shown below'}`}
+        >
+          <CopyButton name="DOT" text={dot} />
+          <DownloadButton name="DOT" onClick={() => downloadFile(`${name}.dot`, dot, 'text/vnd.graphviz')} />
+        </Row>
+      </ImageRows>
       <PageRow scope={scope} choice={choice} />
       {!choice.graphviz && dot !== '' && <ScopePreview scope={scope} choice={choice} />}
-      <Row label="DOT" hint="For editing by hand; Graphviz draws it as shown above">
-        <CopyButton name="DOT" text={dot} />
-        <DownloadButton name="DOT" onClick={() => downloadFile(`${name}.dot`, dot, 'text/vnd.graphviz')} />
-      </Row>
       <Row label="reST block" hint="“.. graphviz::” for Sphinx">
         <CopyButton name="reST block" text={rest} />
         <DownloadButton name="reST block" onClick={() => downloadFile(`${name}.rst`, rest, 'text/x-rst')} />

@@ -1,5 +1,5 @@
 import { Copy, Download } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { STYLE_NAMES } from '#core/model/views.ts';
 import type { Result } from '#core/result.ts';
 import { printDrawio, printPlacedDot, type SvgImage } from '#diagram/image/printImage.ts';
@@ -30,15 +30,18 @@ const SQUARES = {
 };
 
 const EMBEDDED =
-  'SVG and PNG files contain the whole design, including fence (IPMI) addresses, hidden layers and notes. Anyone who has the file can read it.';
+  'SVG and PNG files contain the whole design, including fence (IPMI) addresses, notes and all that is hidden. Anyone who has the file can read it.';
 const NOT_EMBEDDED = 'The design is not embedded. SVG and PNG files cannot be reopened in Quorate.';
 
 export function ImageRows({
   scope: { analysis, view, only },
   choice,
+  children,
 }: {
   readonly scope: DiagramScope;
   readonly choice: DiagramAppearance;
+  /** The row of the DOT, which is in sight with those of the images. */
+  readonly children: ReactNode;
 }) {
   const [scale, setScale] = useState(2);
   const [isTransparent, setTransparent] = useState(false);
@@ -56,16 +59,14 @@ export function ImageRows({
     hasBadges,
     embedsDesign,
   });
-  if (!latest) return <p className="pb-2 text-sm text-muted">Rendering the image…</p>;
-  const { drawn, isOld } = latest;
-  if (!drawn.ok) return <p className="pb-2 text-sm text-bad">{drawn.error}</p>;
-  const svgImage = drawn.value;
+  const svgImage = latest?.drawn.ok ? latest.drawn.value : undefined;
+  const isOld = latest?.isOld !== false;
   const name = fileStem(analysis.design, only, view);
   const isWhole = (only ?? view.selection) === undefined;
   // An image of part of the diagram does not embed the design, so it discloses only what it shows.
   const held = embedsDesign && isWhole ? analysis.design : undefined;
-  const savePng = async (): Promise<void> => {
-    const png = await pngOf(svgImage, held, scale);
+  const savePng = async (image: SvgImage): Promise<void> => {
+    const png = await pngOf(image, held, scale);
     if (!png.ok) return notify(png.error, 'bad');
     downloadFile(`${name}.png`, png.value, 'image/png');
   };
@@ -81,77 +82,90 @@ export function ImageRows({
   const arranged = `Arranged as in the ${STYLE_NAMES[choice.style]} style, not as in the preview`;
   return (
     <>
-      <div className={`mb-2 h-52 rounded-md border border-line p-2 ${surface}`}>
-        <SvgPreview svg={svgImage.text} alt="Preview of the exported diagram" />
+      <div className="grid gap-x-4 md:grid-cols-2">
+        <div className="min-w-0">
+          <div className={`mb-2 h-52 rounded-md border border-line p-2 ${svgImage ? surface : ''}`}>
+            {svgImage && <SvgPreview svg={svgImage.text} alt="Preview of the exported diagram" />}
+            {!latest && <p className="text-sm text-muted">Rendering the image…</p>}
+            {latest?.drawn.ok === false && <p className="text-sm text-bad">{latest.drawn.error}</p>}
+          </div>
+          {svgImage && <PageFit view={view} choice={choice} image={svgImage} />}
+          <div className="flex flex-wrap gap-x-5 pb-2">
+            <Tick label="Title" checked={hasTitle} onChange={setTitle} />
+            <Tick label="Legend" checked={hasLegend} onChange={setLegend} />
+            <Tick label="Transparent background" checked={isTransparent} onChange={setTransparent} />
+            {!choice.graphviz && (
+              <Tick
+                label="Finding badges"
+                checked={hasBadges}
+                onChange={(checked) => useImageContent.setState({ hasBadges: checked })}
+              />
+            )}
+            {isWhole && (
+              <Tick
+                label="Embed design"
+                checked={embedsDesign}
+                onChange={(checked) => useImageContent.setState({ embedsDesign: checked })}
+              />
+            )}
+          </div>
+          <p aria-live="polite" className="pb-2 text-xs text-muted">
+            {held ? EMBEDDED : NOT_EMBEDDED}
+          </p>
+        </div>
+        <div className="min-w-0 max-md:order-first">
+          {svgImage && (
+            <>
+              <Row
+                label="SVG"
+                hint={`Vector image, ${formatKilobytes(svgImage.text)}${held ? '; can be reopened in Quorate' : ''}`}
+              >
+                <CopyButton name="SVG" disabled={isOld} text={svgImage.text} />
+                <DownloadButton
+                  name="SVG"
+                  disabled={isOld}
+                  onClick={() => downloadFile(`${name}.svg`, svgImage.text, 'image/svg+xml')}
+                />
+              </Row>
+              <Row
+                label="PNG"
+                hint={`${Math.ceil(svgImage.width * scale)} × ${Math.ceil(svgImage.height * scale)} pixels${held ? '; the file can be reopened in Quorate' : ''}`}
+              >
+                <select
+                  aria-label="PNG size"
+                  className={`${INPUT_CLASSES} max-w-20`}
+                  value={scale}
+                  onChange={(event) => setScale(Number(event.target.value))}
+                >
+                  {PNG_SCALES.map((factor) => (
+                    <option key={factor} value={factor}>
+                      {factor}×
+                    </option>
+                  ))}
+                </select>
+                <Button
+                  aria-label="Copy PNG"
+                  disabled={isOld}
+                  onClick={() => void copyAsPng(pngOf(svgImage, undefined, scale))}
+                >
+                  <Copy aria-hidden="true" size={14} /> Copy
+                </Button>
+                <DownloadButton name="PNG" disabled={isOld} onClick={() => void savePng(svgImage)} />
+              </Row>
+            </>
+          )}
+          {children}
+          <Row
+            label="draw.io"
+            hint={choice.graphviz ? arranged : 'Editable shapes and connectors; the design is not embedded'}
+          >
+            <DownloadButton
+              name="draw.io file"
+              onClick={() => void saveAs('drawio', 'application/vnd.jgraph.mxfile', printDrawio)}
+            />
+          </Row>
+        </div>
       </div>
-      <PageFit view={view} choice={choice} image={svgImage} />
-      <div className="flex flex-wrap gap-x-5 pb-2">
-        <Tick label="Title" checked={hasTitle} onChange={setTitle} />
-        <Tick label="Legend" checked={hasLegend} onChange={setLegend} />
-        <Tick label="Transparent background" checked={isTransparent} onChange={setTransparent} />
-        {!choice.graphviz && (
-          <Tick
-            label="Finding badges"
-            checked={hasBadges}
-            onChange={(checked) => useImageContent.setState({ hasBadges: checked })}
-          />
-        )}
-        {isWhole && (
-          <Tick
-            label="Embed design"
-            checked={embedsDesign}
-            onChange={(checked) => useImageContent.setState({ embedsDesign: checked })}
-          />
-        )}
-      </div>
-      <p aria-live="polite" className="pb-2 text-xs text-muted">
-        {held ? EMBEDDED : NOT_EMBEDDED}
-      </p>
-      <Row
-        label="SVG"
-        hint={`Vector image, ${formatKilobytes(svgImage.text)}${held ? '; can be reopened in Quorate' : ''}`}
-      >
-        <CopyButton name="SVG" disabled={isOld} text={svgImage.text} />
-        <DownloadButton
-          name="SVG"
-          disabled={isOld}
-          onClick={() => downloadFile(`${name}.svg`, svgImage.text, 'image/svg+xml')}
-        />
-      </Row>
-      <Row
-        label="PNG"
-        hint={`${Math.ceil(svgImage.width * scale)} × ${Math.ceil(svgImage.height * scale)} pixels${held ? '; the file can be reopened in Quorate' : ''}`}
-      >
-        <select
-          aria-label="PNG size"
-          className={`${INPUT_CLASSES} max-w-20`}
-          value={scale}
-          onChange={(event) => setScale(Number(event.target.value))}
-        >
-          {PNG_SCALES.map((factor) => (
-            <option key={factor} value={factor}>
-              {factor}×
-            </option>
-          ))}
-        </select>
-        <Button
-          aria-label="Copy PNG"
-          disabled={isOld}
-          onClick={() => void copyAsPng(pngOf(svgImage, undefined, scale))}
-        >
-          <Copy aria-hidden="true" size={14} /> Copy
-        </Button>
-        <DownloadButton name="PNG" disabled={isOld} onClick={() => void savePng()} />
-      </Row>
-      <Row
-        label="draw.io"
-        hint={choice.graphviz ? arranged : 'Editable shapes and connectors; the design is not embedded'}
-      >
-        <DownloadButton
-          name="draw.io file"
-          onClick={() => void saveAs('drawio', 'application/vnd.jgraph.mxfile', printDrawio)}
-        />
-      </Row>
       <Row label="Placed DOT" hint={choice.graphviz ? arranged : 'Graphviz draws it as in the preview, without icons'}>
         <DownloadButton
           name="placed DOT"
@@ -198,20 +212,7 @@ function useSvgImage(
   analysis: Analysis,
   wish: ImageOptions,
 ): { readonly drawn: Result<SvgImage, string>; readonly isOld: boolean } | undefined {
-  const { view, style, graphviz, theme, background, only, hasTitle, hasLegend, hasBadges, embedsDesign } = wish;
-  const asked = [
-    analysis,
-    view,
-    style,
-    graphviz,
-    theme,
-    background,
-    only,
-    hasTitle,
-    hasLegend,
-    hasBadges,
-    embedsDesign,
-  ];
+  const asked = [analysis, ...Object.values<unknown>({ ...wish })];
   const [svgImage, setImage] = useState<{
     readonly drawn: Result<SvgImage, string>;
     readonly asked: readonly unknown[];

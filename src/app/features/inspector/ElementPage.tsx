@@ -143,12 +143,7 @@ function NextStepButtons({
           {step.label}
         </Button>
       ))}
-      {hasMoreItems && (
-        <Button size="small" onClick={() => openTargets(elementId, 'add')}>
-          Add…
-        </Button>
-      )}
-      {others.length > 0 && (
+      {(hasMoreItems || others.length > 0) && (
         <Menu
           trigger={
             <Button size="small">
@@ -156,6 +151,7 @@ function NextStepButtons({
             </Button>
           }
         >
+          {hasMoreItems && <MenuItem label="Add element…" onSelect={() => openTargets(elementId, 'add')} />}
           {others.map((action) => (
             <MenuItem key={action.id} label={action.label} onSelect={() => applyAction(action)} />
           ))}

@@ -3,13 +3,12 @@ import { engine } from '#engine/editorEngine.ts';
 import { commit } from '../../state/store.ts';
 import { LabeledSelect } from './LabeledSelect.tsx';
 import { BOOTED_STORAGE } from '#core/model/bootedStorage.ts';
-import { joinNames } from '#core/rules/formatNames.ts';
 
 export function TargetOsField({ design }: { readonly design: Design }) {
   return (
     <LabeledSelect
       label="Target OS"
-      help={`Determines the packages, paths and service names in the bundle. ${describeTests(design)}`}
+      help={`Determines packages and paths. ${describeTests(design)}`.trim()}
       value={design.imported?.targetOsUnknown ? 'unknown' : design.targetOs}
       options={
         { ...(design.imported?.targetOsUnknown && { unknown: 'Unknown' }), ...TARGET_OS } as Record<
@@ -26,8 +25,7 @@ export function TargetOsField({ design }: { readonly design: Design }) {
 
 function describeTests({ targetOs, imported }: Design): string {
   if (imported?.targetOsUnknown) return '';
-  const booted = BOOTED_STORAGE[targetOs];
-  return booted
-    ? `Failover was tested on booted hosts with this system for ${joinNames(booted)}.`
-    : 'Bundles for this system were checked offline only, never on booted hosts.';
+  return BOOTED_STORAGE[targetOs]
+    ? 'The bundle’s README says what was tested on booted hosts.'
+    : 'Checked offline only, never on booted hosts.';
 }

@@ -5,6 +5,7 @@ import { useElementKeys } from '#app/commands/useElementKeys.ts';
 import { ElementOverlays } from '#app/components/ElementOverlays.tsx';
 import { RenameBox } from '#app/components/RenameBox.tsx';
 import { DrawnItem } from '#app/features/diagram/DrawnItem.tsx';
+import { useDiagramStyle } from '#app/state/diagramStyle.ts';
 import { closeMenu, useElementUi } from '#app/state/elementUi.ts';
 import { lineOf, selectAt, selectedLine } from '#app/state/selectedLine.ts';
 import { useFocusTracking } from '#app/state/selection.ts';
@@ -25,6 +26,7 @@ const drawn = await Promise.all(
           const key = /^(?:needs|replica|member|network|line)/.exec(lineOf(item)?.key ?? '') ?? '';
           return {
             design,
+            style,
             item,
             what: `${item.kind === 'arrow' ? 'line' : 'shape'} of ${design.elements[item.elementId]?.type} ${key}`,
           };
@@ -55,9 +57,10 @@ function Surface({ item, otherId }) {
 
 const press = (key, more = {}) => fireEvent.keyDown(document.activeElement, { key, ...more });
 
-test.each(THINGS)('the $what answers each gesture, or says why not', async ({ design, item }) => {
+test.each(THINGS)('the $what answers each gesture, or says why not', async ({ design, style, item }) => {
   const otherId = Object.keys(design.elements).find((id) => id !== item.elementId);
   const { container } = await renderEditor(design, <Surface item={item} otherId={otherId} />);
+  act(() => useDiagramStyle.setState({ style }));
   const [ref, { elementId }] = [lineOf(item), item];
   const line = ref && engine.line(design, ref);
   const isElement = !ref || line?.isElement === true;
@@ -76,26 +79,16 @@ test.each(THINGS)('the $what answers each gesture, or says why not', async ({ de
   click();
   expect([useEditor.getState().selection[0], selectedLine()]).toEqual([isElement ? elementId : undefined, ref]);
 
-  const text = ref ? line?.text : elementId;
   for (const start of [() => press('x'), () => press('F2'), () => act(() => void editSelectedText())]) {
     click();
     start();
-    if (text === undefined) expectRefusal();
-    else {
-      fireEvent.change(document.activeElement, { target: { value: 'x7' } });
-      press('Enter');
-      const now = currentDesign().elements;
-      if (typeof text === 'string') expect(Object.values(now[text])).toContain('x7');
-      else
-        for (const id of ref.elementIds)
-          expect(engine.line(currentDesign(), { ...ref, elementIds: [id] }).text.value).toBe('x7');
-      expect(now[otherId].name).not.toBe('x7');
-      if (!ref)
-        expect(
-          JSON.stringify(engine.draw(engine.analyze(currentDesign()), []).cards) + useEditor.getState().notice?.text,
-        ).toContain('x7');
-      act(undoStep);
-    }
+    fireEvent.change(document.activeElement, { target: { value: 'x7 X' } });
+    press('Enter');
+    expect(currentDesign().elements[otherId].name).not.toBe('x7 X');
+    const { items } = await drawingOf(currentDesign(), [], style);
+    const own = items.filter((one) => one.elementId === elementId && (one.kind === 'arrow') === (ref !== undefined));
+    expect(own.flatMap(({ shapes }) => shapes.flatMap((shape) => shape.text ?? [])).join(' ')).toContain('x7 X');
+    act(undoStep);
   }
 
   click();

@@ -131,9 +131,9 @@ test('a service shows its default unit, which follows its software and instance,
   expect(await messageOf('common/resource-option-malformed')).toContain('"pg data" is not a valid name');
 });
 
-test('elements of several types are not edited together', async () => {
+test('elements of several types share only their appearance', async () => {
   await inspect('nas', 'disk', 'mount');
-  expect(document.body.textContent).toContain('To edit elements together, select elements of the same type.');
+  expect(document.body.textContent).toContain('To edit other properties together, select elements of the same type.');
 });
 
 test('a cluster that names no manager shows Pacemaker as the default', async () => {

@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { setAppearance } from '../../src/core/edits/setAppearance.ts';
+import { isRelation } from '../../src/diagram/model/cardDiagram.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { layersHiddenIn, PRESET_NAMES } from '../../src/diagram/model/layerPresets.ts';
 import { engine } from '../../src/engine/engine.ts';
@@ -54,6 +56,18 @@ function errorsOf(design: Design): string[] {
 
 describe.each(CASES)('%s in the %s style', (id, style) => {
   const template = templateNamed(id);
+
+  test('is imported the same with colors on everything and labels on its lines', async () => {
+    const { arrows, cards } = engine.draw(engine.analyze(template));
+    const lineIds = [...arrows, ...cards.links].filter((line) => !isRelation(line)).map((line) => line.id);
+    const colored = setAppearance(template, Object.keys(template.elements), { color: '#8a55c4' });
+    const [plain, tidied] = await Promise.all(
+      [template, setAppearance(colored, lineIds, { label: 'Own text' })].map((one) =>
+        importedDot(exportDot(one, style)),
+      ),
+    );
+    expect([topologyOf(tidied.design), tidied.problems]).toEqual([topologyOf(plain.design), plain.problems]);
+  });
 
   test('is drawn the same after export and import', async () => {
     const { design } = await importedDot(exportDot(template, style));

@@ -92,14 +92,14 @@ describe('the workbench style', () => {
   });
 
   test('reports the mounts that still name a renamed filer', async () => {
-    const { exports, problems } = await edited('nas', 'workbench', '<b>nas1</b>', '<b>nas2</b>');
+    const { exports, problems } = await edited('nas', 'workbench', '>nas1 · ', '>nas2 · ');
     expect(exports).toEqual(['NAS:/export/kolab']);
     expect(problems).toContain('The row is on "nas1:/export/kolab", which is not drawn');
   });
 
   test('does not expand a range of clients without bounds', async () => {
     const range = '<b>web1 … web999999999</b><br/>999999999 identical clients<br/>';
-    const { servers, problems } = await edited('gluster-arbiters', 'workbench', '<b>web1</b>', range);
+    const { servers, problems } = await edited('gluster-arbiters', 'workbench', '<b>Web 1</b>', range);
     expect(servers).toHaveLength(4);
     expect(problems).toContain('node "server-web1": Not recognized');
   });

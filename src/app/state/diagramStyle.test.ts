@@ -57,11 +57,10 @@ test('a read-only design can be shown in Graphviz, and stays unchanged', () => {
   expect([shown(), currentDesign()]).toEqual(['graphviz docs', saved]);
 });
 
-test('renaming a server that is titled by its role offers to show the names', async () => {
+test('text that is typed over a role labels the server, and leaves its hostname', async () => {
   await startFromTemplate('drbd-single-primary');
   editedText(currentDesign().elements['server-alice'], { elementId: 'server-alice', place: 'diagram' }).end('mail1');
-  const { text, action } = useEditor.getState().notice;
-  expect(text).toContain('shows roles instead of names');
-  action.run();
-  expect(currentDesign().view.titles).toBe('names');
+  expect(useEditor.getState().notice.text).toBe('Labeled alice in this view.');
+  expect(currentDesign().view.appearance).toEqual({ 'server-alice': { label: 'mail1' } });
+  expect(currentDesign().elements['server-alice']).toMatchObject({ name: 'alice', hostName: 'alice' });
 });

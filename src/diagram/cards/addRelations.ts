@@ -85,7 +85,7 @@ function createPeerTest({ frames, links }: ResolvedCards): (a: Card | undefined,
 }
 
 function toLink(part: LinkPart, from: Target, to: Target): Link {
-  const { elementId, meaning, heads, line, tint, hasOwnLabel, labelAt } = part;
+  const { elementId, meaning, heads, line, tint, originalLabel, labelAt } = part;
   return {
     id: linkIdOf(part),
     elementId,
@@ -94,10 +94,10 @@ function toLink(part: LinkPart, from: Target, to: Target): Link {
     to: endOf(to),
     meaning,
     heads,
-    label: [...part.label, ...(meaning === 'plain' || hasOwnLabel ? [] : servicesNamed(part, from, to))],
+    label: [...part.label, ...(meaning === 'plain' || originalLabel ? [] : servicesNamed(part, from, to))],
     line,
     tint,
-    hasOwnLabel,
+    originalLabel,
     labelAt,
     isInterrupted: part.isCut === true,
   };

@@ -30,7 +30,7 @@ export function collapseClients(
         row.tint,
         row.symbol,
       ]),
-      linksOf(card).map((link) => [link.to, link.isInterrupted, link.tint, link.hasOwnLabel && link.label]),
+      linksOf(card).map((link) => [link.to, link.isInterrupted, link.tint, link.originalLabel && link.label]),
     ]);
   const [first, ...rest] = cards;
   const firstRun: [Card, ...Card[]] = [first];
@@ -38,12 +38,16 @@ export function collapseClients(
   let [run, signature] = [firstRun, signatureOf(first)];
   for (const card of rest) {
     const own = signatureOf(card);
-    const isNext = setting === 'collapsed' || isSequence([run.at(-1)?.title ?? '', card.title]);
+    const isNext = setting === 'collapsed' || textsOf([run.at(-1) ?? card, card]).every(isSequence);
     if (own === signature && isNext) run.push(card);
     else otherRuns.push((run = [card]));
     signature = own;
   }
   return [collapse(firstRun), ...otherRuns.map(collapse)];
+}
+
+function textsOf(cards: readonly Card[]): [titles: string[], hostNames: string[]] {
+  return [cards.map(({ title }) => title), cards.map(({ technicalName, title }) => technicalName || title)];
 }
 
 function isAddress(row: Row): boolean {
@@ -54,13 +58,14 @@ function collapse(cards: Cards): Card {
   const [first, ...others] = cards;
   if (others.length === 0) return first;
   const count = `${cards.length} identical clients`;
-  const titles = cards.map((card) => card.title);
-  const title = rangeOf(titles);
+  const [titles, hostNames] = textsOf(cards);
+  const hostRange = rangeOf(hostNames);
+  const title = hostRange && (rangeOf(titles) ?? hostRange);
   return {
     ...first,
     name: rangeOf(cards.map((card) => card.name)) ?? title ?? count,
     title: title ?? count,
-    subtitles: title === undefined ? titles : [count],
+    subtitles: hostRange === undefined ? hostNames : [count, ...(title?.startsWith(hostRange) ? [] : [hostRange])],
     alsoIds: others.map((card) => card.elementId),
     rows: first.rows.map((row, at) => {
       const same = cards.flatMap((card) => card.rows[at] ?? []);

@@ -12,13 +12,14 @@ const MOST_CABLES = 6;
 export function mergeLinks([first, ...others]: readonly [Link, ...Link[]]): Link {
   if (others.length === 0) return first;
   const all = [first, ...others];
-  const labeled = all.some((link) => link.hasOwnLabel) ? all.filter((link) => link.hasOwnLabel) : all;
+  const labeled = all.some((link) => link.originalLabel) ? all.filter((link) => link.originalLabel) : all;
   const lines = [...new Set(labeled.flatMap((link) => link.label))];
   const shown = lines.length > MOST_LABEL_LINES ? lines.slice(0, MOST_LABEL_LINES - 1) : lines;
   return {
     ...first,
     alsoIds: [...first.alsoIds, ...others.flatMap((link) => [link.elementId, ...link.alsoIds])],
     mergedIds: [...(first.mergedIds ?? []), ...others.flatMap((link) => [link.id, ...(link.mergedIds ?? [])])],
+    ...(labeled !== all && { originalLabel: [...new Set(all.flatMap((link) => link.originalLabel ?? link.label))] }),
     label: shown === lines ? lines : [...shown, `and ${lines.length - shown.length} more`],
     isInterrupted: all.every((link) => link.isInterrupted),
   };

@@ -218,7 +218,7 @@ function resolveLinks(
   for (const part of parts) {
     const [from, to] = [follow(part.from, part.serverId), follow(part.to, part.serverId)];
     if (!from || !to) continue;
-    const { elementId, meaning, heads, label, detourLabel, color, isCable, tint, hasOwnLabel, labelAt } = part;
+    const { elementId, meaning, heads, label, detourLabel, color, isCable, tint, originalLabel, labelAt } = part;
     const isUse = meaning === 'use';
     if (isUse && from.rowId !== undefined && to.cardId + (to.rowId ?? '') !== from.cardId) {
       uses.set(from.rowId, [`on ${to.usedAs}`]);
@@ -237,7 +237,7 @@ function resolveLinks(
       detourLabel,
       color,
       tint,
-      hasOwnLabel,
+      originalLabel,
       labelAt,
       ...(isCable && { isCable }),
       isInterrupted:

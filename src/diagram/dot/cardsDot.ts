@@ -12,7 +12,7 @@ import { cardTone, frameTone, lineLook, seriesColor, tintedRowTone } from '../mo
 import { paletteOf, rowTone, type DrawingTheme, type Palette } from '../model/theme.ts';
 import { EDGE_FONT_SIZE, lineAttributes, placeLines, portName, withPortsBelow } from './blockLines.ts';
 import { chainNetworks, networkText } from './chainNetworks.ts';
-import { labelText } from './labelText.ts';
+import { labelText, originalLabelOf } from './labelText.ts';
 import { SPLINES } from './writeDot.ts';
 
 /**
@@ -162,10 +162,9 @@ function writeBlock(block: Block, writer: Writer): DotStatement[] {
     const html = withPortsBelow(table, card, lines);
     const [name, cellIds] = [card.elementId, [undefined, ...slots.map((rows) => rows[column]?.id)]];
     // For the DOT import, which cannot tell a name from a hostname.
-    const { technicalName: stated = '' } = card;
-    const isTitle = stated === '' || stated === card.name || (card.alsoIds.length > 0 && !card.isNarrow);
-    const hostName: DotAttributes = isTitle ? [] : [['hostname', dotText(stated)]];
-    return { statement: 'node', name, attributes: [['class', card.role], ...hostName], html, partId: name, cellIds };
+    const heading: DotAttributes =
+      card.technicalName && card.subtitles.includes(card.technicalName) ? [['heading', 'name']] : [];
+    return { statement: 'node', name, attributes: [['class', card.role], ...heading], html, partId: name, cellIds };
   });
   const framed = whole.reduceRight<DotStatement[]>(
     (inside, span) => [
@@ -345,6 +344,7 @@ function lineStyle(link: Link, isBack: boolean, writer: Writer): DotAttributes {
     color: link.meaning === 'plain' ? authorsColor(link.tint, stroke, writer) : stroke,
     ...(width >= 2 && { penwidth: '2' }),
     ...(pattern !== 'solid' && { style: pattern }),
+    ...Object.fromEntries(originalLabelOf(link)),
   });
 }
 

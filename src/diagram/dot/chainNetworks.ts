@@ -25,7 +25,11 @@ export function chainNetworks(block: Block): Block {
     return ends.slice(1).map(({ link, end }, at): Link => {
       const left = ends[at] ?? { link, end };
       const isInterrupted = link.isInterrupted || left.link.isInterrupted;
-      return { ...link, from: left.end, to: end, label: [networkText(bus.network)], isInterrupted };
+      // The first line also stands for the link of the first card.
+      const own = at === 0 ? [left.link, link] : [link];
+      const label = [networkText(bus.network), ...own.flatMap((one) => one.label)];
+      const originalLabel = label.length > 1 ? label.slice(0, 1) : undefined;
+      return { ...link, from: left.end, to: end, label, originalLabel, tint: link.tint ?? own[0]?.tint, isInterrupted };
     });
   });
   const [first, ...others] = block.cards;

@@ -9,7 +9,7 @@ import { positionOf, splitDiagram } from '../model/splitDiagram.ts';
 import { titleOf } from '../model/titleOf.ts';
 import { sketchArrowDot, sketchBoxDot, sketchFrameDot, specified } from './docsSketchDot.ts';
 import type { DotStyle } from './dotStyle.ts';
-import { labelText } from './labelText.ts';
+import { labelText, originalLabelOf } from './labelText.ts';
 import { writeDot } from './writeDot.ts';
 
 /** The color names of the Kolab diagrams: green can be read and written, red cannot be reached. */
@@ -42,6 +42,7 @@ const docsDotStyle: DotStyle = {
         ],
   arrow: (arrow) => [
     ...(arrow.label === undefined ? [] : [['label', labelText(arrow.label)] as const]),
+    ...originalLabelOf(arrow),
     ...(isSketchArrow(arrow) ? sketchArrowDot(arrow) : specified({ style: arrow.line, color: arrow.tint })),
   ],
 };

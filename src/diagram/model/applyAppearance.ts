@@ -131,9 +131,14 @@ export function withLineLook<T extends LinkPart | DiagramArrow>(
     ...(labelAt !== undefined && { labelAt }),
   };
   if (!label) return styled;
-  if (part.part === 'arrow') return { ...styled, label };
+  if (part.part === 'arrow') return { ...styled, label, originalLabel: [part.label ?? ''] };
   const { labelLayer: _layer, ...docs } = part.docs || {};
-  return { ...styled, label: [label], hasOwnLabel: true, docs: part.docs !== false && { ...docs, label } };
+  return {
+    ...styled,
+    label: [label],
+    originalLabel: part.label,
+    docs: part.docs !== false && { ...docs, label, originalLabel: [docs.label ?? ''] },
+  };
 }
 
 /** A name or label never replaces a hostname, address or path. */

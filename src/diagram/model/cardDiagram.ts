@@ -64,7 +64,7 @@ export interface Link extends Pick<
   | 'isCable'
   | 'line'
   | 'tint'
-  | 'hasOwnLabel'
+  | 'originalLabel'
   | 'labelAt'
 > {
   /** Unique in the diagram: the element's id, `~` and the key. */

@@ -51,7 +51,9 @@ export interface GroupInDocs extends Partial<Pick<DiagramGroup, 'inside' | 'stem
 }
 
 /** Where an arrow of the docs style differs from its link. The arrow has a label only if one is given here. */
-export interface ArrowInDocs extends Partial<Pick<DiagramArrow, 'from' | 'to' | 'label' | 'subject' | 'isCut'>> {
+export interface ArrowInDocs extends Partial<
+  Pick<DiagramArrow, 'from' | 'to' | 'label' | 'originalLabel' | 'subject' | 'isCut'>
+> {
   /** The label is left out while this layer is hidden. */
   readonly labelLayer?: string;
 }
@@ -140,8 +142,8 @@ export interface LinkPart extends PartBase {
   readonly meaning: 'replication' | 'use' | 'path' | 'network' | 'vote' | 'dependency' | 'member' | 'plain';
   /** The line style that the author chose for a plain arrow. */
   readonly line?: LineStyle | undefined;
-  /** The label is the author's, and replaces those of the links that merge with it. */
-  readonly hasOwnLabel?: boolean | undefined;
+  /** The usual label, if the author has replaced it. The author's also replaces those of the links that merge with this one. */
+  readonly originalLabel?: readonly string[] | undefined;
   /** Where the author has put the label, from 0 at the start of the line to 1 at its end. */
   readonly labelAt?: number | undefined;
   readonly heads: 'forward' | 'both' | 'none';

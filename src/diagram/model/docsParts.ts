@@ -69,6 +69,8 @@ export interface DiagramArrow {
   /** If an end is not drawn, the stand-in on this server is used. Stand-ins can differ by server. */
   readonly serverId?: ElementId;
   readonly label?: string;
+  /** The usual label, if the author has replaced it. */
+  readonly originalLabel?: readonly string[];
   /** What is replicated, for sentences: "DRBD r0". */
   readonly subject?: string;
   readonly heads: 'forward' | 'both' | 'none';

@@ -46,6 +46,11 @@ export function visibleEdges(graph: DotGraph): VisibleEdge[] {
   return graph.edges.filter((edge) => !isInvisible(edge.attributes)).map(readEdge);
 }
 
+/** The label of an edge, or the one that its author has replaced. */
+export function edgeLabelOf({ attributes: { original, label, xlabel, taillabel = '' } }: DotEdge): string {
+  return original ? original.trimStart() : label || xlabel || taillabel;
+}
+
 function readEdge(source: DotEdge): VisibleEdge {
   const { tail, head, attributes } = source;
   const endOf = (node: string, side: 'tail' | 'head'): EdgeEnd => ({
@@ -59,7 +64,7 @@ function readEdge(source: DotEdge): VisibleEdge {
     from: dir === 'back' ? end : start,
     to: dir === 'back' ? start : end,
     heads: dir === 'both' || dir === 'none' ? dir : 'forward',
-    label: attributes['label'] || attributes['xlabel'] || (attributes['taillabel'] ?? ''),
+    label: edgeLabelOf(source),
     place: `edge "${tail}" -> "${head}"`,
     source,
   };

@@ -8,7 +8,7 @@ import type { ImportProblem } from '../draft.ts';
 import { MAX_DOT_NODES } from '../limits.ts';
 import { framePlace } from '../sketch/sketch.ts';
 import { detailOf, type DrawnPart, type DrawnTopology, type PartRole } from './drawnTopology.ts';
-import { nestingOf } from './graphParts.ts';
+import { edgeLabelOf, nestingOf } from './graphParts.ts';
 import { linkCards, type Card } from './linkCards.ts';
 import { expandClients, plainText, readCardTable, type CardTable, type TableRow } from './readCardTable.ts';
 
@@ -83,7 +83,7 @@ function withNetworkNodes(graph: DotGraph): DotGraph {
   const isNetwork = ({ attributes }: DotEdge): boolean =>
     !isInvisible(attributes) && ['tailport', 'headport'].every((end) => /^fact\d/.test(attributes[end] ?? ''));
   const lines = graph.edges.filter(isNetwork);
-  const labelOf = ({ attributes }: DotEdge): string => attributes['taillabel'] ?? attributes['label'] ?? 'network';
+  const labelOf = (line: DotEdge): string => edgeLabelOf(line) || 'network';
   const { join, find } = createDisjointSets();
   for (const line of lines) join(`${labelOf(line)} at ${line.tail}`, `${labelOf(line)} at ${line.head}`);
   const chains = [...groupBy(lines, (line) => find(`${labelOf(line)} at ${line.tail}`))];
@@ -175,10 +175,9 @@ function cardPart(node: DotNode, { title, subtitles }: CardTable, within: readon
   const details = subtitles.filter((text) => !STATE.test(text));
   const part = { name: title, place: `node "${node.name}"`, details, within };
   const has = (pattern: RegExp): boolean => detailOf(part, pattern) !== undefined;
-  // Earlier releases have the hostname as the title, and the name below it.
-  const stated = node.attributes['hostname'];
+  // Without the attribute, as in earlier releases, the title is the hostname and the name is below it.
   const namesOf = (other = title): Pick<DrawnPart, 'name' | 'hostName'> =>
-    stated === undefined ? { name: other, hostName: title } : { name: title, hostName: plainText(stated) };
+    node.attributes['heading'] === 'name' ? { name: title, hostName: other } : { name: other, hostName: title };
   switch (node.attributes['class']) {
     case 'server':
       return has(/^\d+ identical clients$/)

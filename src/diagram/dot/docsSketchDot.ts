@@ -28,7 +28,7 @@ export function sketchBoxDot(box: DrawnBox, { failed, isUnavailable }: DiagramSt
   const shape = isJunction(box) ? 'point' : (SHAPES[icon] ?? 'box');
   const styles = [shape === 'box' && 'rounded', fill && 'filled', isDown && 'dashed'].filter(Boolean);
   return specified({
-    label: labelText([label, ...description].join('\n')),
+    label: labelText([label, ...description].filter(Boolean).join('\n')),
     shape,
     style: styles.join(',') || undefined,
     color: tint,

@@ -143,7 +143,7 @@ function carryOut(gesture: Gesture, pointer: Pointer, { at, isCopy }: Release): 
   applyOrAsk(plan.verdict, at, (verdict) => {
     if (gesture.kind === 'link') applyLink(verdict, gesture.box.id);
     else if (applyGesture(verdict)) {
-      select(ids.filter((id) => currentDesign().elements[id]));
+      if (!isCallout(gesture.box.id)) select(ids.filter((id) => currentDesign().elements[id]));
       const dragged = Math.hypot(pointer.point.x - gesture.start.x, pointer.point.y - gesture.start.y) * pointer.scale;
       if (currentDesign() === pointer.design && dragged > SLIP) notify(NOTHING_MOVED, 'bad');
     }

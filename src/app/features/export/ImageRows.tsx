@@ -90,28 +90,6 @@ export function ImageRows({
             {latest?.drawn.ok === false && <p className="text-sm text-bad">{latest.drawn.error}</p>}
           </div>
           {svgImage && <PageFit view={view} choice={choice} image={svgImage} />}
-          <div className="flex flex-wrap gap-x-5 pb-2">
-            <Tick label="Title" checked={hasTitle} onChange={setTitle} />
-            <Tick label="Legend" checked={hasLegend} onChange={setLegend} />
-            <Tick label="Transparent background" checked={isTransparent} onChange={setTransparent} />
-            {!choice.graphviz && (
-              <Tick
-                label="Finding badges"
-                checked={hasBadges}
-                onChange={(checked) => useImageContent.setState({ hasBadges: checked })}
-              />
-            )}
-            {isWhole && (
-              <Tick
-                label="Embed design"
-                checked={embedsDesign}
-                onChange={(checked) => useImageContent.setState({ embedsDesign: checked })}
-              />
-            )}
-          </div>
-          <p aria-live="polite" className="pb-2 text-xs text-muted">
-            {held ? EMBEDDED : NOT_EMBEDDED}
-          </p>
         </div>
         <div className="min-w-0 max-md:order-first">
           {svgImage && (
@@ -129,7 +107,7 @@ export function ImageRows({
               </Row>
               <Row
                 label="PNG"
-                hint={`${Math.ceil(svgImage.width * scale)} × ${Math.ceil(svgImage.height * scale)} pixels${held ? '; the file can be reopened in Quorate' : ''}`}
+                hint={`${Math.ceil(svgImage.width * scale)} × ${Math.ceil(svgImage.height * scale)} pixels${held ? '; can be reopened' : ''}`}
               >
                 <select
                   aria-label="PNG size"
@@ -164,6 +142,28 @@ export function ImageRows({
               onClick={() => void saveAs('drawio', 'application/vnd.jgraph.mxfile', printDrawio)}
             />
           </Row>
+          <div className="flex flex-wrap gap-x-4 border-t border-line pt-2 pb-1">
+            <Tick label="Title" checked={hasTitle} onChange={setTitle} />
+            <Tick label="Legend" checked={hasLegend} onChange={setLegend} />
+            <Tick label="Transparent background" checked={isTransparent} onChange={setTransparent} />
+            {!choice.graphviz && (
+              <Tick
+                label="Finding badges"
+                checked={hasBadges}
+                onChange={(checked) => useImageContent.setState({ hasBadges: checked })}
+              />
+            )}
+            {isWhole && (
+              <Tick
+                label="Embed design"
+                checked={embedsDesign}
+                onChange={(checked) => useImageContent.setState({ embedsDesign: checked })}
+              />
+            )}
+          </div>
+          <p aria-live="polite" className="pb-2 text-xs text-muted">
+            {held ? EMBEDDED : NOT_EMBEDDED}
+          </p>
         </div>
       </div>
       <Row label="Placed DOT" hint={choice.graphviz ? arranged : 'Graphviz draws it as in the preview, without icons'}>

@@ -94,7 +94,7 @@ export function AppearanceFields({ element }: { readonly element?: ElementBase }
   );
 }
 
-const SWATCH = 'size-6 shrink-0 rounded-full border border-line-strong max-lg:size-9';
+const SWATCH = 'size-6 shrink-0 rounded-md border border-line-strong max-lg:size-9';
 
 function ColorChoice({
   color,
@@ -105,7 +105,7 @@ function ColorChoice({
 }) {
   const name = useId();
   return (
-    <div className="flex flex-wrap items-center gap-1">
+    <div className="flex flex-wrap items-center justify-between">
       <div role="radiogroup" aria-label="Color" className="contents">
         {[['Default color', undefined] as const, ...Object.entries(COLORS)].map(([label, value]) => (
           <input
@@ -117,7 +117,7 @@ function ColorChoice({
             checked={color === value}
             onChange={() => onChoose(value, false)}
             style={{ background: value }}
-            className={`${SWATCH} cursor-pointer appearance-none ring-ink ring-offset-1 ring-offset-surface forced-color-adjust-none checked:ring-2`}
+            className={`${SWATCH} cursor-pointer appearance-none ring-ink ring-inset forced-color-adjust-none checked:ring-2`}
           />
         ))}
       </div>
@@ -125,7 +125,7 @@ function ColorChoice({
         type="color"
         aria-label="Other color"
         title="Other color"
-        className="h-6 w-7 shrink-0 max-lg:size-9"
+        className="size-6 shrink-0 max-lg:size-9"
         value={color ?? '#ffffff'}
         onChange={({ target }) => onChoose(target.value, true)}
       />

@@ -28,6 +28,7 @@ import { moveFocus } from '../../ui/moveFocus.ts';
 import { adjacentItem } from './adjacentItem.ts';
 import { DiagramBadges } from './DiagramBadges.tsx';
 import { DrawnItem } from './DrawnItem.tsx';
+import { isOutlined } from './isOutlined.ts';
 import { itemsInView, renderedArea } from './itemsInView.ts';
 import { originOf } from './localShapes.ts';
 import { SinglePointMarks } from './SinglePointMarks.tsx';
@@ -178,11 +179,7 @@ export function DiagramView({
             key={item.key}
             item={item}
             {...originOf(tile, item)}
-            isSelected={
-              selected.has(item.elementId) ||
-              showsLine(item, line) ||
-              (item.kind !== 'arrow' && item.alsoIds?.some((id) => selected.has(id)) === true)
-            }
+            isSelected={isOutlined(item, selected) || showsLine(item, line)}
             isTabStop={item === tabStop?.item}
             description={descriptions.get(item)}
             examples={marksExamples ? examplesOf(design.elements[item.elementId]) : undefined}

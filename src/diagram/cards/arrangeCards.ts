@@ -10,11 +10,14 @@ import { connectBlocks } from './connectBlocks.ts';
 import { findPeers, type Peers } from './findPeers.ts';
 import { isSketch } from './findRegions.ts';
 import { createSpanFinder } from './frameSpans.ts';
+import { mergeFabrics } from './mergeFabrics.ts';
 import { mergeLinks, mergeIntoSharedEdges, type SharedEdge } from './mergeLinks.ts';
 import { rankRanges } from './rankRanges.ts';
 
 /** Groups the cards into blocks and tiers, and reduces the links to the drawn edges. One result per connected component, in reading order. */
-export const arrangeCards: (diagram: CardDiagram) => readonly Arrangement[] = memoize(arrange);
+export const arrangeCards: (diagram: CardDiagram) => readonly Arrangement[] = memoize((diagram) =>
+  arrange(mergeFabrics(diagram)),
+);
 
 function arrange(diagram: CardDiagram): Arrangement[] {
   const all = findPeers(diagram);
@@ -35,12 +38,12 @@ function arrange(diagram: CardDiagram): Arrangement[] {
     links.filter((link) => isInner(link) && link.meaning !== 'use'),
     (link) => blockIdOf(link.from.cardId),
   );
-  const canOutline = createOutlineTest(diagram);
+  const canOutline = createOutlineTest(diagram, all);
   const shared = mergeIntoSharedEdges(
     links.filter((link) => !isInner(link) && !local.has(link.to.cardId)),
     (cardId) => {
-      const cards = peersOf.get(cardId)?.cards ?? [];
-      return canOutline(cards, buses.get(cardId) ?? []) ? cards.length : Infinity;
+      const own = peersOf.get(cardId);
+      return own && !canOutline(own, buses.get(cardId) ?? []) ? Infinity : (own?.cards.length ?? 0);
     },
     (id) => frameEnds.get(id) ?? { blockId: blockIdOf(id), cardId: id },
   );
@@ -76,27 +79,34 @@ function arrange(diagram: CardDiagram): Arrangement[] {
   );
 }
 
-/** Tests whether one outline can surround some peers, which it cannot if the author has put something else between them. */
-function createOutlineTest({
-  grid,
-  cards,
-  frames,
-}: CardDiagram): (peers: readonly Card[], buses: readonly LocalBus[]) => boolean {
-  if (grid === undefined) return () => true;
+/**
+ * Tests whether one outline can surround some peers that have no frame. It cannot if the author has put something else between them, or if it would
+ * divide a rack that they share with another card.
+ */
+function createOutlineTest(
+  { grid, cards, frames }: CardDiagram,
+  all: readonly Peers[],
+): (peers: Peers, buses: readonly LocalBus[]) => boolean {
   const shown = frames.filter(({ isHidden }) => !isHidden);
   const drawn = new Set([...cards, ...shown].map(({ elementId }) => elementId));
   const [placed, framed] = [
-    filterGrid(grid, (id) => drawn.has(id)),
+    grid && filterGrid(grid, (id) => drawn.has(id)),
     new Set(shown.flatMap(({ memberIds }) => memberIds)),
   ];
-  return (peers, buses) =>
-    peers.every(({ elementId }) => framed.has(elementId)) ||
-    areTogether(
-      placed,
-      new Set(
-        [...peers, ...buses.map(({ network }) => network)].flatMap((card) => [card.elementId, ...card.enclosureIds]),
-      ),
+  const whole = new Set(all.flatMap(({ regions }) => regions.map(({ id }) => id)));
+  return ({ cards: peers, regions }, buses) => {
+    if (peers.every(({ elementId }) => framed.has(elementId))) return true;
+    if (peers.some(({ enclosureIds }) => whole.has(enclosureIds[regions.length] ?? ''))) return false;
+    return (
+      placed === undefined ||
+      areTogether(
+        placed,
+        new Set(
+          [...peers, ...buses.map(({ network }) => network)].flatMap((card) => [card.elementId, ...card.enclosureIds]),
+        ),
+      )
     );
+  };
 }
 
 function toPart(own: readonly Omit<Block, 'rank'>[], shared: readonly SharedEdge[], hasSketch: boolean): Arrangement {

@@ -72,6 +72,8 @@ export interface CardPart extends BoxBase {
   readonly frameId?: ElementId;
   /** The location whose frame contains the card. */
   readonly siteId?: ElementId | undefined;
+  /** For a switch, the network that it carries. */
+  readonly networkId?: ElementId | undefined;
   /** In the docs style, a server is a frame and any other card a box, unless stated here. False omits it. */
   readonly docs?: BoxInDocs | GroupInDocs | false;
 }

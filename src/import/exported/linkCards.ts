@@ -15,7 +15,7 @@ export interface Card {
   /** Identifies the cards that are drawn side by side. */
   readonly block: string;
   readonly part: DrawnPart;
-  /** The rows that state an address or a number of paths. */
+  /** The rows that state an address, a number of paths, or the network of a switch. */
   readonly facts: TableRow[];
   /** The other rows, by port, without standbys. */
   readonly rows: Map<string, DrawnPart>;
@@ -98,26 +98,37 @@ function linkAddresses({ cards, connectionsOf, links, problems }: Linking): Draw
     ({ name }) => name,
   );
   const named = new Map<string, DrawnPart>();
+  // The cable to an iSCSI switch also connects a server to the network of that switch.
+  const networksAt = ({ from, to: { part, facts } }: Connection): DrawnPart[] =>
+    from.part.role === 'server' && part.role === 'switch'
+      ? facts.map(({ label: name, details }) => {
+          const key = [name, ...details].join(' · ');
+          const network = named.get(key) ?? { role: 'network', name, place: part.place, details, within: [] };
+          named.set(key, network);
+          return network;
+        })
+      : [part].filter(({ role }) => role === 'network');
   for (const card of cards.filter(({ part }) => part.role !== 'network')) {
     const { part: to } = card;
-    const lines = connectionsOf(card).filter((one) => one.to.part.role === 'network');
+    const lines = connectionsOf(card).flatMap((one) => networksAt(one).map((bus) => ({ edge: one.edge, bus })));
     const stated = new Set<DrawnPart>();
     for (const { label, details } of card.facts.filter((fact) => isIpAddress(fact.label))) {
       const [name = '', ...options] = details;
       const place = `${to.place}, row "${label}"`;
-      const connected = lines.find((line) => line.to.part.name === name)?.to.part;
+      const connected = lines.find(({ bus }) => bus.name === name)?.bus;
       if (!connected && buses.size > 0) {
         problems.push({ place, message: `No edge leads to a network named "${name}". The row was used.` });
       }
       const from = connected ??
         buses.get(name)?.[0] ??
         named.get(name) ?? { role: 'network', name, place, details: [], within: [] };
-      if (!buses.has(name)) named.set(name, from);
+      if (!connected && !buses.has(name)) named.set(name, from);
       stated.add(from);
       links.push({ meaning: 'line', from, to, label: [label, ...options].join(', '), place });
     }
-    for (const { edge, to: bus } of lines) {
-      if (!stated.has(bus.part)) links.push({ meaning: 'line', from: bus.part, to, label: '', place: edge.place });
+    for (const { edge, bus } of lines) {
+      if (!stated.has(bus)) links.push({ meaning: 'line', from: bus, to, label: '', place: edge.place });
+      stated.add(bus);
     }
   }
   return [...named.values()];

@@ -208,13 +208,14 @@ function plainPart({ name: node, attributes }: DotNode, within: readonly DrawnPa
   };
 }
 
-/** The role of the part that a row represents. Undefined if the row only shows an address or the paths through a switch. */
+/** The role of the part that a row represents. Undefined if the row only shows an address, the paths through a switch, or a switch's network. */
 function rowRole(row: TableRow, card: DrawnPart): PartRole | undefined {
   const has = (pattern: RegExp): boolean => detailOf(row, pattern) !== undefined;
   switch (row.port.replace(/\d+$/, '')) {
     case 'fact':
       if (has(/^(power feed|switch|hypervisor|enclosure)$/)) return 'failure-domain';
       if (card.role === 'array') return 'controller';
+      if (card.role === 'switch') return undefined;
       if (/fencing$/i.test(row.label)) return 'fence';
       return isIpAddress(row.label) || /^\d+ paths?$/.test(row.label) ? undefined : 'unknown';
     case 'service':

@@ -44,7 +44,7 @@ export function diagram(context: DrawContext): readonly DiagramPart[] {
 }
 
 function switchParts(item: SanSwitch, color: number, { index, simulation }: DrawContext): DiagramPart[] {
-  const { id, name, order, siteId } = item;
+  const { id, name, order, siteId, networkId } = item;
   const paths = index.by(SanPath, 'switchId', id);
   const works = (path: SanPath): boolean => isAlive(path, wiringOf(index, simulation));
   const line = { part: 'link', meaning: 'path', heads: 'none', color, layer: LAYER } as const;
@@ -52,7 +52,7 @@ function switchParts(item: SanSwitch, color: number, { index, simulation }: Draw
   const ports = groupBy(perController.keys(), (one) => index.find(SanController, one)?.arrayId);
   const card = { elementId: id, role: 'fabric', icon: 'switch', name, title: name, order, siteId, color } as const;
   return [
-    { part: 'card', ...card, subtitles: [], layer: LAYER },
+    { part: 'card', ...card, subtitles: [], networkId, layer: LAYER },
     ...[...groupBy(paths, (path) => path.serverId)].map(([serverId, own]): DiagramPart => ({
       part: 'row',
       elementId: own[0].id,

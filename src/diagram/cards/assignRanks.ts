@@ -17,7 +17,25 @@ export function assignRanks(
 ): ReadonlyMap<ElementId, number> {
   const networks = new Set(blocks.filter(({ cards }) => cards[0].role === 'network').map(idOf));
   const ids = blocks.map(idOf).filter((id) => !networks.has(id));
-  const downward = edges.filter(({ from, to }) => !networks.has(from.blockId) && !networks.has(to.blockId));
+  const attached = groupBy(edges, (edge) => edge.to.blockId);
+  const direct = edges.filter(({ from, to }) => !networks.has(from.blockId) && !networks.has(to.blockId));
+  const routers = new Set(blocks.filter(({ cards }) => cards[0].icon === 'router').map(idOf));
+  // A router goes below the servers of its network, unless it leads to one of their peers.
+  const toRouters = [...networks].flatMap((id) => {
+    const own = (attached.get(id) ?? []).filter(({ link }) => link.meaning === 'network');
+    return own
+      .filter(({ from }) => routers.has(from.blockId))
+      .flatMap(({ from: to }) =>
+        own
+          .filter(
+            ({ from }) =>
+              !routers.has(from.blockId) &&
+              !direct.some((one) => one.from.blockId === to.blockId && one.to.blockId === from.blockId),
+          )
+          .map((edge) => ({ ...edge, to })),
+      );
+  });
+  const downward = [...direct, ...toRouters];
   const levels = new Map<ElementId, number>();
   for (const row of rowsOf(
     blocks.filter((block) => !networks.has(idOf(block))),
@@ -33,7 +51,6 @@ export function assignRanks(
   }
 
   const ranks = new Map(ids.map((id) => [id, 2 * (levels.get(id) ?? 0) + 2]));
-  const attached = groupBy(edges, (edge) => edge.to.blockId);
   const inRegion = groupBy(blocks, (block) => block.regions.at(-1));
   for (const network of blocks.filter((block) => networks.has(idOf(block)))) {
     const [id, region] = [idOf(network), network.regions.at(-1)];

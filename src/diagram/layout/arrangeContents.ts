@@ -68,8 +68,38 @@ function createPlacer({ grid }: LayoutGraph, tree: GraphTree): (id: string, auto
       places.delete(place);
       return own && (own.length === 1 ? own[0].id : filterGrid(automatic, (one) => own.includes(tree.nodeOf(one))));
     });
-    return completeGrid(placed, automatic);
+    const known = new Set(idsIn(placed));
+    const usersOf = groupBy(tree.edgesIn(id), ({ children }) => children[1]);
+    const isLoose = (one: string): boolean =>
+      tree.nodeOf(one).bus?.isLocal === false &&
+      !known.has(one) &&
+      usersOf.get(one)?.some(({ children }) => !tree.nodeOf(children[0]).bus) === true;
+    const rest = completeGrid(
+      placed,
+      filterGrid(automatic, (one) => !isLoose(one)),
+    );
+    const loose = idsIn(automatic).filter(isLoose);
+    return besideUsers(rest, loose, (one) => usersOf.get(one)?.map(({ children }) => children[0]) ?? []);
   };
+}
+
+/** Adds networks to the author's rows as `withBuses` does: below the first row that one connects, or above it if it connects no other. */
+function besideUsers(grid: Grid, buses: readonly string[], usersOf: (bus: string) => readonly string[]): Grid {
+  if (buses.length === 0) return grid;
+  if (typeof grid === 'string') return joinGrids('column', [...buses, grid]);
+  const { direction, items } = grid;
+  const placeOf = new Map(items.flatMap((item, at) => idsIn(item).map((one) => [one, at] as const)));
+  const places = groupBy(buses, (bus) => {
+    const own = new Set(usersOf(bus).flatMap((one) => placeOf.get(one) ?? []));
+    const first = Math.min(...own);
+    if (direction === 'column') return own.size > 1 ? `below ${first}` : `in ${first}`;
+    return own.size > 1 || typeof items[first] === 'string' ? 'above' : `in ${first}`;
+  });
+  const filled = items.flatMap((item, at) => [
+    besideUsers(item, places.get(`in ${at}`) ?? [], usersOf),
+    ...(places.get(`below ${at}`) ?? []),
+  ]);
+  return joinGrids('column', [...(places.get('above') ?? []), joinGrids(direction, filled)]);
 }
 
 function automaticGrid(

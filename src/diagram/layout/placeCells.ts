@@ -1,4 +1,4 @@
-import type { Axis, LayoutGraph, Range, Rect } from './layout.ts';
+import { PAGE, type Axis, type LayoutGraph, type Range, type Rect } from './layout.ts';
 import { gapKey, type Cell } from './measureCells.ts';
 import { across, AXES, boundsAround, clamp, pointOn } from './rects.ts';
 
@@ -113,7 +113,10 @@ function wantedStart(cell: Cell, pulls: readonly Pull[], isLazy: boolean): numbe
     if (bus.isLocal) return (first + second - cell.size[0]) / 2;
     // Other lines leave a frame or card in the middle.
     const ends = pulls.map(({ other }) => other).sort((a, b) => a.size[0] - b.size[0]);
-    const wanted = ends.map((end) => centerOf(end, 0) - Math.min(110, end.size[0] / 2 - 50) - cell.size[0]);
+    // The title of a frame can cover the left half of a router in it.
+    const offsetAt = ({ node, size }: Cell): number =>
+      node?.like === 'box' && node.parentId !== PAGE ? -22 : Math.min(110, size[0] / 2 - 50);
+    const wanted = ends.map((end) => centerOf(end, 0) - offsetAt(end) - cell.size[0]);
     return Math.min(...(ends.length > 2 || ends.every((end) => end.at[1] > cell.at[1]) ? wanted : wanted.slice(0, 1)));
   }
   const strong = pulls.filter(({ other }) => other.size[axis] * MUCH_LARGER > cell.size[axis]);

@@ -62,6 +62,8 @@ export function routeEdges(graph: LayoutGraph, rects: ReadonlyMap<string, Rect>,
   const mustMerge = ({ edge }: Connection): boolean =>
     !graph.hasDiagonals && bundles.has(edge.bundle) && !obstacles.rails.has(edge.ends[1]);
   const busOf = ({ edge }: Connection): LayoutNode['bus'] => graphTree(graph).nodeOf(edge.ends[1]).bus;
+  const isRouter = (one: Connection): boolean =>
+    busOf(one) !== undefined && graphTree(graph).nodeOf(one.edge.ends[0]).like === 'box';
   // The lines among peers go first and are always straight. Any other is left to the search if it would cross a line.
   const turnOf = (one: Connection): number => (one.edge.isReplication || busOf(one)?.isLocal ? 0 : busOf(one) ? 2 : 1);
   const straight = (one: Connection): boolean =>
@@ -107,7 +109,9 @@ export function routeEdges(graph: LayoutGraph, rects: ReadonlyMap<string, Rect>,
       shortages.push({ ...need, axis: 1, amount: size.height }, { ...need, axis: 0, amount: size.width / 3 });
   };
 
-  for (const one of all.filter(({ edge }) => urgent.has(edge.id))) if (straight(one) || bent(one)) label(one);
+  // A label must not take the place of the line from a router to its network.
+  if (urgent.size > 0) all.filter((one) => isRouter(one) && straight(one)).forEach(label);
+  for (const one of open().filter(({ edge }) => urgent.has(edge.id))) if (straight(one) || bent(one)) label(one);
   if (graph.edges.length > MOST_EXACT.edges) {
     const onLane = createLaneRouter(bounds, obstacles);
     for (const one of open()) if (one.edge.bundle === undefined && take(one, onLane(one))) label(one);

@@ -180,8 +180,9 @@ function networkBus({ id, name, cidr, order }: Network, { colorOf }: DrawContext
   };
 }
 
-/** A routed subnet is drawn as a router on its network, with the figures of its link. */
-function subnetParts({ id: elementId, name, networkId, cidr, speed, roundTrip, order }: Subnet): DiagramPart[] {
+/** A routed subnet is drawn as a router at its location, with the figures of its link. */
+function subnetParts(subnet: Subnet): DiagramPart[] {
+  const { id: elementId, name, networkId, locationId, cidr, speed, roundTrip, order } = subnet;
   const layer = 'networks';
   const link = [
     'routed',
@@ -198,6 +199,7 @@ function subnetParts({ id: elementId, name, networkId, cidr, speed, roundTrip, o
       title: name,
       subtitles: [cidr, link.join(', ')],
       order,
+      siteId: locationId,
       layer,
     },
     {

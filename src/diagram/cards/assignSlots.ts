@@ -1,14 +1,19 @@
 import { groupBy } from '#core/model/groupBy.ts';
-import type { Row } from '../model/cardDiagram.ts';
+import type { Card, Link, Row } from '../model/cardDiagram.ts';
 import { SECTIONS } from '../model/cardParts.ts';
 import { createDisjointSets } from '#core/model/disjointSets.ts';
-import type { Block } from './arrangement.ts';
 
 /** The card rows that are drawn at the same height in a block, indexed by card. */
 export type Slot = readonly (Row | undefined)[];
 
 /** Aligns the rows of a block's cards. Rows of the same element, and linked rows, are drawn at the same height (slot). */
-export function assignSlots({ cards, links }: Pick<Block, 'cards' | 'links'>): Slot[] {
+export function assignSlots({
+  cards,
+  links,
+}: {
+  readonly cards: readonly Card[];
+  readonly links: readonly Link[];
+}): Slot[] {
   const { join, find } = createDisjointSets();
   for (const { from, to } of links) if (from.rowId !== undefined && to.rowId !== undefined) join(from.rowId, to.rowId);
   const entries = cards.flatMap((card, column) => card.rows.map((row, position) => ({ row, column, position })));

@@ -1,4 +1,3 @@
-import { arrangeCards } from '../cards/arrangeCards.ts';
 import type { Rect } from '../layout/layout.ts';
 import { atOrigin } from '../layout/packLayouts.ts';
 import { routeEdges } from '../layout/routes/routeEdges.ts';
@@ -6,7 +5,6 @@ import type { Diagram, DrawnBox, DrawnGroup } from '../model/diagram.ts';
 import type { DrawingStyle } from '../model/theme.ts';
 import { titleOf } from '../model/titleOf.ts';
 import { fitCard } from '../typeset/fitCard.ts';
-import { typesetPeers } from '../typeset/typesetPeers.ts';
 import { cardParts, partsOf, type DiagramLayout, type Part } from './parts.ts';
 
 export interface LaidOutDiagram {
@@ -69,7 +67,7 @@ function withHealthyNesting(diagram: Diagram, healthy: Diagram): Diagram {
 
 /** The parts with each card typeset into its healthy size. Undefined if one does not fit. */
 function fitCards(diagram: Diagram, healthy: Diagram): readonly Part[] | undefined {
-  const typeset = arrangeCards(healthy.cards).flatMap(({ blocks }) => blocks.flatMap(typesetPeers));
+  const typeset = partsOf(healthy, 'workbench').flatMap(({ cards = [] }) => cards);
   const places = new Map(typeset.map((one) => [one.card.elementId, one]));
   let fits = true;
   const parts = cardParts(diagram, (own) => {

@@ -4,6 +4,7 @@ import { idsIn } from '#core/model/grid.ts';
 import { arrangeCards } from '../cards/arrangeCards.ts';
 import { cardGraph } from '../graphs/cardGraph.ts';
 import { docsGraph } from '../graphs/docsGraph.ts';
+import { fitToPage } from '../layout/fitToPage.ts';
 import type { Layout, LayoutGraph, Rankings, Rect } from '../layout/layout.ts';
 import { layOutGraph } from '../layout/layOutGraph.ts';
 import { joinLayouts, packParts } from '../layout/packLayouts.ts';
@@ -12,7 +13,7 @@ import type { BadgeSeverity } from '../model/badges.ts';
 import type { Card, Link, Row } from '../model/cardDiagram.ts';
 import type { Diagram } from '../model/diagram.ts';
 import { siblingKey } from '../model/nestParts.ts';
-import { layoutWidthFor } from '../model/page.ts';
+import { layoutWidthFor, roomyWidthFor } from '../model/page.ts';
 import { withWorstFindings } from '../model/placeFindings.ts';
 import type { Positioned } from '../model/readingOrder.ts';
 import type { SortKey } from '../model/sortKey.ts';
@@ -31,6 +32,8 @@ export interface Part extends Positioned {
   /** The elements that it shows as frames, boxes or rows, and as lines. */
   readonly boxIds: readonly ElementId[];
   readonly lineIds: readonly ElementId[];
+  /** Its cards, in the workbench style. */
+  readonly cards?: readonly TypesetCard[];
   /** One rectangle for each box, and that of its card for each row. */
   boxesIn(layout: Layout): readonly Rect[];
   /** The items in painting order. `findings` replace those of the diagram, and appear only in the accessible labels. */
@@ -69,13 +72,14 @@ export function cardParts(diagram: Diagram, fit?: (card: TypesetCard) => Typeset
   };
   const placed = new Map(idsIn(placement.grid).map((id, at) => [id, at]));
   const look = { isOutlined: frames === 'outlined', isRounded: lines === 'curved' };
-  const parts = arrangeCards(diagram.cards).map((arrangement): Part => {
-    const content = cardGraph(arrangement, placed, fit);
+  return toParts(arrangeCards(diagram.cards), diagram, 'workbench', (arrangement, wrapWidth) => {
+    const content = cardGraph(arrangement, placed, wrapWidth, fit);
     const typeset = [...content.cards.values()].map(({ card }) => card);
     const cards = [...typeset, ...content.networks.values()];
     return {
-      graph: { nodes: content.nodes, edges: content.edges, ...settings },
+      graph: { nodes: content.nodes, edges: content.edges, ...settings, isTight: wrapWidth !== undefined },
       position: arrangement.position,
+      cards: [...content.cards.values()],
       sortKey: arrangement.blocks[0]?.cards[0].sortKey ?? { numbers: [], id: '' },
       boxIds: [
         ...[...content.outlines.values()].flatMap(({ frame }) => frame?.elementId ?? []),
@@ -93,7 +97,6 @@ export function cardParts(diagram: Diagram, fit?: (card: TypesetCard) => Typeset
         }),
     };
   });
-  return withStoredGrid(parts, diagram);
 }
 
 function idsOf({ elementId, alsoIds }: Card | Row | Link): ElementId[] {
@@ -110,27 +113,41 @@ function docsParts(diagram: Diagram): readonly Part[] {
   const stacked = new Set(
     placement.memberLayouts && diagram.cards.frames.flatMap((frame) => (frame.isStacked ? frame.memberIds : [])),
   );
-  const parts = splitDiagram(diagram).flatMap((part): Part[] => {
+  const pieces = splitDiagram(diagram).flatMap((part) => {
     const nested = [...part.groups, ...part.boxes];
-    return nested.slice(0, 1).map((first) => ({
-      graph: { ...docsGraph(part, stacked), ...settings },
-      position: positionOf(part),
-      // As in `splitDiagram`, connected components without a group come last.
-      sortKey: { numbers: [first.part === 'group' ? 0 : 1, ...siblingKey(first).numbers], id: first.elementId },
-      boxIds: nested.map(({ elementId }) => elementId),
-      lineIds: part.arrows.map(({ elementId }) => elementId),
-      boxesIn: ({ rects }) => part.boxes.flatMap(({ elementId }) => rects.get(elementId) ?? []),
-      draw: (layout, palette, findings) =>
-        drawDocs(layout, findings ? { ...part, status: withWorstFindings(part.status, findings) } : part, palette),
-    }));
+    return nested.slice(0, 1).map((first) => ({ part, nested, first, graph: docsGraph(part, stacked) }));
   });
-  return withStoredGrid(parts, diagram);
+  return toParts(pieces, diagram, 'docs', ({ part, nested, first, graph }, wrapWidth) => ({
+    graph: { ...graph, ...settings, isTight: wrapWidth !== undefined },
+    position: positionOf(part),
+    // As in `splitDiagram`, connected components without a group come last.
+    sortKey: { numbers: [first.part === 'group' ? 0 : 1, ...siblingKey(first).numbers], id: first.elementId },
+    boxIds: nested.map(({ elementId }) => elementId),
+    lineIds: part.arrows.map(({ elementId }) => elementId),
+    boxesIn: ({ rects }) => part.boxes.flatMap(({ elementId }) => rects.get(elementId) ?? []),
+    draw: (layout, palette, findings) =>
+      drawDocs(layout, findings ? { ...part, status: withWorstFindings(part.status, findings) } : part, palette),
+  }));
 }
 
-/** A stored grid can put any two things side by side, so it makes one part of all. */
-function withStoredGrid(parts: readonly Part[], diagram: Diagram): readonly Part[] {
+/** The part of each connected component. A stored grid can put any two things side by side, so it makes one part of all. */
+function toParts<T>(
+  pieces: readonly T[],
+  diagram: Diagram,
+  style: DrawingStyle,
+  describe: (piece: T, wrapWidth?: number) => Part,
+): Part[] {
+  const [[first, ...others], { grid, pageWidth }] = [pieces, diagram.placement];
+  const width = roomyWidthFor(pageWidth, style);
+  if (first === undefined || grid === undefined)
+    return pieces.map((piece) => fitToPage((wrapWidth) => describe(piece, wrapWidth), width));
+  const describeAll = (wrapWidth?: number): Part =>
+    joinParts([describe(first, wrapWidth), ...others.map((piece) => describe(piece, wrapWidth))], diagram);
+  return [fitToPage(describeAll, width)];
+}
+
+function joinParts(parts: readonly [Part, ...Part[]], diagram: Diagram): Part {
   const [[first], { grid, containers }] = [parts, diagram.placement];
-  if (!first || grid === undefined) return parts;
   const nodes = parts.flatMap(({ graph }) => graph.nodes);
   const drawn = new Set(nodes.map(({ id }) => id));
   const owners = new Map(
@@ -138,19 +155,18 @@ function withStoredGrid(parts: readonly Part[], diagram: Diagram): readonly Part
   );
   const hiddenAround = (id: string): string[] =>
     [owners.get(id) ?? id, ...(containers.get(id) ?? [])].filter((one) => !drawn.has(one));
-  return [
-    {
-      graph: {
-        ...first.graph,
-        grid,
-        nodes: nodes.map((node) => ({ ...node, hiddenIds: hiddenAround(node.id) })),
-        edges: parts.flatMap(({ graph }) => graph.edges),
-      },
-      sortKey: first.sortKey,
-      boxIds: parts.flatMap(({ boxIds }) => boxIds),
-      lineIds: parts.flatMap(({ lineIds }) => lineIds),
-      boxesIn: (layout) => parts.flatMap((part) => part.boxesIn(layout)),
-      draw: (...args) => parts.flatMap((part) => part.draw(...args)),
+  return {
+    graph: {
+      ...first.graph,
+      grid,
+      nodes: nodes.map((node) => ({ ...node, hiddenIds: hiddenAround(node.id) })),
+      edges: parts.flatMap(({ graph }) => graph.edges),
     },
-  ];
+    sortKey: first.sortKey,
+    cards: parts.flatMap(({ cards = [] }) => cards),
+    boxIds: parts.flatMap(({ boxIds }) => boxIds),
+    lineIds: parts.flatMap(({ lineIds }) => lineIds),
+    boxesIn: (layout) => parts.flatMap((part) => part.boxesIn(layout)),
+    draw: (...args) => parts.flatMap((part) => part.draw(...args)),
+  };
 }

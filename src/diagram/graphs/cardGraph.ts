@@ -18,10 +18,11 @@ export interface CardGraph extends Pick<LayoutGraph, 'nodes' | 'edges'> {
 
 const BUS = { height: 20, line: 44 };
 
-/** `placed` numbers the ids of the stored grid. `fit` can give a card another size. */
+/** `placed` numbers the ids of the stored grid. `wrapWidth` makes the setting tight. `fit` can give a card another size. */
 export function cardGraph(
   { blocks, edges, position }: Arrangement,
   placed: ReadonlyMap<string, number>,
+  wrapWidth: number | undefined,
   fit = (card: TypesetCard): TypesetCard => card,
 ): CardGraph {
   const nodes: LayoutNode[] = [];
@@ -39,7 +40,7 @@ export function cardGraph(
       if (!outlines.has(id)) {
         byPlace.set(place, id);
         outlines.set(id, outline);
-        nodes.push(frameNode(outline, parentId));
+        nodes.push(frameNode(outline, parentId, wrapWidth !== undefined));
       }
       drawnAs.set(outline.id, id);
       return id;
@@ -60,7 +61,7 @@ export function cardGraph(
       open([...block.regions, ...block.spans.filter((span) => span.first <= first && last <= span.last)]);
     if (block.cards[0].role === 'network') addBus(block.cards[0], around(0, 0), false);
     else {
-      typesetPeers(block)
+      typesetPeers(block, wrapWidth)
         .map(fit)
         .forEach((one, at) => {
           cards.set(one.card.elementId, one);
@@ -98,8 +99,11 @@ export function cardGraph(
     const rect = cards.get(id)?.rows.find(({ row }) => row.id === rowId)?.rect;
     return rect && [rect.y, rect.y + rect.height];
   };
+  // The rack of an almost empty card is not stretched either.
+  const children = groupBy(nodes, ({ parentId }) => parentId);
+  const isSmall = ({ id, drop }: LayoutNode): boolean => children.get(id)?.every(isSmall) ?? drop !== undefined;
   return {
-    nodes,
+    nodes: nodes.map((node) => (node.frame && isSmall(node) ? { ...node, like: undefined } : node)),
     edges: lines.map(({ link, ends, bundle }): LayoutEdge => {
       const [from, to] = [rowAt(ends[0], link.from), rowAt(ends[1], link.to)];
       const merges = bundle !== undefined && (bundles.get(bundle)?.length ?? 0) > (isRelation(link) ? 2 : 4);
@@ -125,10 +129,12 @@ export function cardGraph(
   };
 }
 
-function frameNode(outline: Outline, parentId: string): LayoutNode {
+function frameNode(outline: Outline, parentId: string, isTight: boolean): LayoutNode {
   const { id, frame } = outline;
   const { lines, width: exact, extraHeight } = typesetTitle(outline);
-  const [{ padding, titleHeight }, width] = [FRAME, 12 * Math.ceil(exact / 12)];
+  const padding = isTight ? FRAME.tightPadding : FRAME.padding;
+  // The title is indented by the usual padding.
+  const width = 12 * Math.ceil(exact / 12) + (lines.length === 0 ? 0 : 2 * (FRAME.padding - padding));
   return {
     id,
     parentId,
@@ -138,19 +144,20 @@ function frameNode(outline: Outline, parentId: string): LayoutNode {
     keepsOrder: frame?.role !== 'plain',
     frame: {
       padding,
-      top: lines.length === 0 ? padding : titleHeight + extraHeight,
+      top: lines.length === 0 ? padding : FRAME.titleHeight + extraHeight,
       title: { width, height: 18 + extraHeight },
       role: frame ? undefined : 'decoration',
     },
   };
 }
 
-function cardNode({ card, rect: { width, height } }: TypesetCard, block: Block): Omit<LayoutNode, 'parentId'> {
+function cardNode({ card, rect: { width, height }, drop }: TypesetCard, block: Block): Omit<LayoutNode, 'parentId'> {
   const { elementId: id, role, icon } = card;
   return {
     id,
     width,
     height,
+    ...(drop !== undefined && { drop }),
     hasRows: card.rows.length > 0,
     like: isBox(card) ? 'box' : undefined,
     keepsOrder: role === 'server' || role === 'storage' || icon === 'switch',

@@ -30,6 +30,8 @@ export interface LayoutNode extends Size {
   readonly hasRows?: boolean;
   /** Neighbors with the same value and a similar size get one size. */
   readonly like?: string | undefined;
+  /** How far the node is below the top of its peers, so that a line between their rows is straight. */
+  readonly drop?: number;
   /** Nodes with the same value are side by side in their given order, or stacked. */
   readonly peers?: string | undefined;
   readonly isStacked?: boolean;
@@ -88,6 +90,8 @@ export interface LayoutGraph {
   readonly grid?: Grid | undefined;
   /** The width at which automatic rows wrap. */
   readonly maxWidth?: number | undefined;
+  /** The gaps within rows are narrow. */
+  readonly isTight?: boolean;
 }
 
 export interface Route {

@@ -38,7 +38,8 @@ export interface Measurer {
 
 /** The distance between parallel lines. */
 export const TRACK = 10;
-const GAP = { peers: 16, apart: 24, linked: 34, bus: 16, localBus: 4 };
+const GAP = { peers: 16, apart: 24, linked: 34, bus: 16, localBus: 4, besideLabel: 18 };
+const TIGHT_GAP = { ...GAP, peers: 12, apart: 16, linked: 28, besideLabel: 0 };
 /** Like neighbors get one size if the smaller has this share of the larger. */
 const SIMILAR = 0.75;
 
@@ -74,13 +75,16 @@ export function createMeasurer(
   const measureNode = (node: LayoutNode): Cell => {
     const { id: key, frame, copyOf } = node;
     const size: Pair = copyOf === undefined ? [node.width, node.height] : ofNode(copyOf).size;
-    const leaf: Cell = { ...LEAF, key, node, size, at: [0, 0], insets: NO_INSETS };
+    const leaf: Cell = { ...LEAF, key, node, size, at: [0, 0], insets: NO_INSETS, baseline: -(node.drop ?? 0) };
     const grid = contents.get(key)?.grid;
     if (!frame || grid === undefined) return leaf;
     const content = ofGrid(key, grid);
     // A box that the title covers moves aside, so that lines can reach it from above.
     const first = tree.nodeOf(idsIn(grid)[0] ?? key);
-    const lines = frame.isTitleCentered || first.frame || first.isRound ? 0 : (entering.get(first.id)?.length ?? 0);
+    // In the author's rows, they can as well come from the side.
+    const isFixed =
+      (graph.isTight === true && graph.grid !== undefined) || frame.isTitleCentered || first.frame || first.isRound;
+    const lines = isFixed ? 0 : (entering.get(first.id)?.length ?? 0);
     const covered = lines === 0 ? 0 : Math.max(0, frame.title.width + 8 + 14 * Math.min(3, lines) - first.width);
     const inset = (axis: Axis, side: 0 | 1): number => {
       const room = (inward.get(key) ?? []).map(({ edge }) => 18 + axis * extentOf(edge.label, 1));
@@ -131,7 +135,7 @@ export function createMeasurer(
       isRigid,
     );
     const fixedGap = axis === 1 ? tree.nodeOf(containerId).frame?.content?.gap : undefined;
-    const split = { axis, items, isRigid, spans } as const;
+    const split = { axis, items, isRigid, spans, gap: graph.isTight && axis === 0 ? TIGHT_GAP : GAP } as const;
     const gaps = items.map((item, at) =>
       at === 0 ? 0 : (fixedGap ?? gapBefore(at, split, tree)) + (extras.get(gapKey(item, axis, 'before')) ?? 0),
     );
@@ -166,6 +170,7 @@ interface Span {
 
 interface SplitDraft extends Pick<Cell, 'axis' | 'items' | 'isRigid'> {
   readonly spans: readonly Span[];
+  readonly gap: typeof GAP;
 }
 
 function extentOf(label: Size | undefined, axis: Axis): number {
@@ -176,24 +181,25 @@ function isBuses({ node, items }: Cell): boolean {
   return node ? node.bus !== undefined : items.every(isBuses);
 }
 
-function gapBefore(at: number, { axis, items, isRigid, spans }: SplitDraft, tree: GraphTree): number {
+function gapBefore(at: number, { axis, items, isRigid, spans, gap }: SplitDraft, tree: GraphTree): number {
   const crossing = spans.filter(({ first, last }) => first < at && at <= last);
   const ending = crossing.filter(({ first, last }) => (isRigid ? last - first === 1 : first === at - 1 || last === at));
   const labels = ending
     .filter(({ last }) => last === at)
     .map(({ lifted: { edge } }) => extentOf(axis === 0 ? edge.label : (edge.detourLabel ?? edge.label), axis));
   const label =
-    Math.max(0, ...labels) + (axis === 0 && ending.some(({ lifted: { edge } }) => edge.rows && edge.label) ? 18 : 0);
+    Math.max(0, ...labels) +
+    (axis === 0 && ending.some(({ lifted: { edge } }) => edge.rows && edge.label) ? gap.besideLabel : 0);
   const buses = items.slice(at - 1, at + 1).filter(isBuses);
-  if (axis === 1 && items[at]?.node?.bus?.isLocal) return GAP.localBus;
-  if (buses.length === 2) return GAP.bus / (axis + 1);
-  if (ending.length === 0) return isRigid ? GAP.peers : GAP.apart;
+  if (axis === 1 && items[at]?.node?.bus?.isLocal) return gap.localBus;
+  if (buses.length === 2) return gap.bus / (axis + 1);
+  if (ending.length === 0) return isRigid ? gap.peers : gap.apart;
   const lines = ending
     .map(({ lifted }) => lifted.edge)
     .filter(({ ends, isReplication }) => !isReplication && !tree.nodeOf(ends[1]).bus);
   const count = new Set(lines.map(({ bundle, ends }) => bundle ?? ends.join())).size;
   const tracks = Math.max(0, Math.min(count - 2, Math.round(1.5 * Math.sqrt(count))));
-  return (buses.length > 0 ? GAP.apart : GAP.linked) + label + tracks * TRACK;
+  return (buses.length > 0 ? gap.apart : gap.linked) + label + tracks * TRACK;
 }
 
 /** The room for the edges that pass an item: below it in a row, and on both sides in a column. */

@@ -45,27 +45,36 @@ const measurerOf = memoize(({ size, weight }: Font) =>
   memoizeText((text) => measureText(singleLine(text), size, weight)),
 );
 
-/** The width that a card needs. It grows in steps and includes room for any state, so that most changes move nothing. */
-export function cardWidth(card: Card): number {
-  if (isBox(card)) return boxWidth(card);
-  const header = Math.max(
+/**
+ * The width that a card needs. It grows in steps and includes room for any state, so that most changes move nothing. In a tight setting, details
+ * wrap at `wrapWidth`.
+ */
+export function cardWidth(card: Card, wrapWidth?: number): number {
+  const step = wrapWidth === undefined ? 12 : 4;
+  const inSteps = (width: number): number => Math.ceil(width / step) * step;
+  if (isBox(card)) return Math.min(BOX.maxWidth, inSteps(boxWidth(card)));
+  const longest = Math.max(
     widthOf(card.title, 'title') + pillRoom(card),
     ...card.subtitles.map((text) => widthOf(text, 'detail')),
   );
-  const width = CARD.textLeft + Math.max(header, ...card.rows.map(rowWidth)) + CARD.padding;
-  return Math.min(
-    CARD.maxWidth,
-    Math.max(card.isNarrow ? CARD.narrowWidth : CARD.minWidth, Math.ceil(width / 12) * 12),
-  );
+  // Subtitles that almost fit on one line are not wrapped.
+  const joined = widthOf(card.subtitles.join(SEPARATOR), 'detail');
+  const header = card.rows.length === 0 && joined <= longest + 12 ? Math.max(joined, longest) : longest;
+  // Unlike an address, the network of a switch can fail.
+  const state = card.networkId === undefined ? 0 : widthOf(LONGEST_STATES.fact, 'state') + 8;
+  const rows = card.rows.map((row) => rowWidth(row, wrapWidth) + (row.icon === 'network' ? state : 0));
+  const width = CARD.textLeft + Math.max(header, ...rows) + CARD.padding;
+  return Math.min(CARD.maxWidth, Math.max(card.isNarrow ? CARD.narrowWidth : CARD.minWidth, inSteps(width)));
 }
 
-function rowWidth(row: Row): number {
+function rowWidth(row: Row, wrapWidth: number | undefined): number {
   // A list of services wraps.
   if (row.isNarrow) return Math.min(CARD.narrowWidth, widthOf(row.label, 'label'));
   const head = widthOf(row.label, labelFont(row)) + stateRoom(row);
   const details = widthOf(row.details.join(SEPARATOR), 'detail');
   const inline = head + details + 6;
-  const limit = (row.section === 'fact' ? CARD.maxWidth : MAX_INLINE_WIDTH) - CARD.textLeft - CARD.padding;
+  const most = wrapWidth ?? (row.section === 'fact' ? CARD.maxWidth : MAX_INLINE_WIDTH);
+  const limit = most - CARD.textLeft - CARD.padding;
   if (isCompact(row) && inline <= limit) return inline;
   const longest = Math.max(0, ...row.details.map((text) => widthOf(text, 'detail')));
   return Math.max(head, longest, Math.min(details, limit));
@@ -98,10 +107,7 @@ function textLeftOf({ icon }: Card): number {
 function boxWidth(card: Card): number {
   const texts = [widthOf(card.title, 'title'), ...card.subtitles.map((text) => widthOf(text, 'detail'))];
   const width = textLeftOf(card) + Math.max(widthOf('unavailable', 'state'), ...texts) + BOX.padding;
-  return Math.min(
-    BOX.maxWidth,
-    Math.max(card.role === 'box' ? BOX.minWidth : CARD.minWidth, Math.ceil(width / 12) * 12),
-  );
+  return Math.max(card.role === 'box' ? BOX.minWidth : CARD.minWidth, width);
 }
 
 /** The name, the lines of the description, and the state. The text of a box without an icon is centered. */

@@ -5,7 +5,7 @@ import { wrapText } from '../model/measureText.ts';
 import { FONTS, widthOf } from './typesetCard.ts';
 
 /** The dimensions of a frame, in points. */
-export const FRAME = { padding: 12, titleHeight: 30 } as const;
+export const FRAME = { padding: 12, tightPadding: 8, titleHeight: 30 } as const;
 export const TITLE_LINE_HEIGHT = 16;
 
 const MAX_WIDTH = 520;

@@ -28,6 +28,8 @@ export interface End {
   readonly side: 0 | 1;
   /** The best place along that side, which keeps the lines there in order. */
   port: number;
+  /** On a card, the room that is left to the lines before and after it, which it would otherwise cross. */
+  reserved: Range;
 }
 
 /** An edge that is ready to be routed. */
@@ -63,6 +65,7 @@ export function connectionsOf(
       isAround: id !== otherId && tree.pathTo(otherId).includes(id),
       side: children[0] === children[1] || centerOf(rectOf(id))[axis] < centerOf(rectOf(otherId))[axis] ? 1 : 0,
       port: 0,
+      reserved: [0, 0],
     });
     const inner = edge.ends.flatMap((id) => tree.pathTo(id).slice(tree.pathTo(containerId).length, -1));
     const [from, to] = edge.ends;
@@ -108,15 +111,18 @@ function spreadPorts(terminals: readonly [Terminal, ...Terminal[]]): void {
   let port = middleOf(range) - (scale * total) / 2;
   sorted.forEach((terminal, at) => {
     terminal.end.port = port;
+    if (end.hasRows && axis === 1)
+      terminal.end.reserved = [Math.min(1, at) * PORT_PITCH, Math.min(1, sorted.length - 1 - at) * PORT_PITCH];
     port += scale * (pitches[at] ?? 0);
   });
 }
 
 /** Where a line along an axis can meet an end, away from its corners. */
-export function portRange({ rect, isRound }: End, axis: Axis): Range {
+export function portRange({ rect, isRound, reserved }: End, axis: Axis): Range {
   const [start, end] = rangeOf(rect, across(axis));
   const inset = isRound ? (end - start) / 5 : Math.min(axis === 0 ? 8 : 12, (end - start) / 4);
-  return [start + inset, end - inset];
+  const [before, after] = axis === 1 ? reserved : [0, 0];
+  return [start + inset + before, end - inset - after];
 }
 
 /** The point at which a line along an axis meets a side of an end. */

@@ -15,7 +15,8 @@ export function mergeFabrics(diagram: CardDiagram): CardDiagram {
   const cables = new Set(links.filter(({ isCable }) => isCable).map(keyOf));
   const [carried, needed] = [groupBy(cards, ({ networkId }) => networkId), new Set<ElementId>()];
   for (const link of links) {
-    if (link.meaning !== 'network' || !cables.has(keyOf(link))) needed.add(link.from.cardId).add(link.to.cardId);
+    if (link.meaning !== 'network' || link.label.length > 0 || !cables.has(keyOf(link)))
+      needed.add(link.from.cardId).add(link.to.cardId);
   }
   const merged = new Map(
     cards

@@ -189,7 +189,10 @@ function writeBlock(block: Block, writer: Writer): DotStatement[] {
         statement: 'edge',
         tail: link.from.cardId,
         head: link.to.cardId,
-        attributes: lineStyle(link, false, writer),
+        attributes: [
+          ...(link.label.length > 0 ? [['label', labelOf(link)] as const] : []),
+          ...lineStyle(link, false, writer),
+        ],
         partId: link.id,
       };
     });

@@ -186,6 +186,8 @@ export {
 } from './edits/hostTable/hostTableParts.ts';
 export {
   addNetwork,
+  realNetworks,
+  sharedNetworks,
   assignAddress,
   hasAddress,
   isDefaultAddress,

@@ -1,5 +1,6 @@
 import { buildEdit } from '#core/edits/editBuilder.ts';
 import { allow, refuse, choiceOf, type Verdict } from '#core/edits/verdict.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
 import { formatNames, joinNames } from '#core/rules/formatNames.ts';
 import {
@@ -74,12 +75,13 @@ function dropCluster(target: ElementBase | undefined, context: EditContext): Ver
       'Add a cluster',
       buildEdit(index.catalog, (builder) => addCluster(builder)),
     );
-  if (!isA(Server, target) && !isA(Site, target) && !isA(Tier, target)) return undefined;
+  // Other containers, such as a tier or a pool, stand for their servers.
+  if (!isA(Server, target) && !isA(Site, target) && !isA(Tier, target) && !hasMembers(target, index)) return undefined;
   const own = clusterOf(index, target.id);
   if (own) return refuse(`${target.name} is already a node of ${own.name}.`);
   const candidates = isA(Server, target)
     ? withPartners(target, context)
-    : isA(Tier, target)
+    : !isA(Site, target)
       ? serversAt(target, context)
       : index
           .by(Server, 'siteId', target.id)
@@ -91,10 +93,17 @@ function dropCluster(target: ElementBase | undefined, context: EditContext): Ver
   return (isA(Server, target) ? allow : addingMissing)(
     `Add a cluster with ${formatNames(nodes)}`,
     buildEdit(index.catalog, (builder) => {
-      const { id } = addCluster(builder);
+      const { id } = addCluster(
+        builder,
+        nodes.map((node) => node.id),
+      );
       for (const node of nodes) joinCluster(builder, id, node.id);
     }),
   );
+}
+
+function hasMembers({ id }: ElementBase, index: DesignIndex): boolean {
+  return index.children(id).some(({ type }) => index.catalog.get(type)?.namedAfter !== undefined);
 }
 
 /** A cluster is where its nodes are. */

@@ -4,7 +4,15 @@ import type { EditBuilder } from '#core/edits/editBuilder.ts';
 import { unusedNumber } from '#core/edits/unused.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { assignAddress, joinNetwork, Network, Server, nextFreeAddress } from '#kinds/common/index.ts';
+import {
+  assignAddress,
+  joinNetwork,
+  Network,
+  Server,
+  nextFreeAddress,
+  realNetworks,
+  sharedNetworks,
+} from '#kinds/common/index.ts';
 import { CLUSTER_NAME, MEMBER_NODE_ID } from '../model/claims.ts';
 import { Cluster, FenceDevice, Member } from '../model/elements.ts';
 import { isReactor } from '../model/managers.ts';
@@ -14,8 +22,8 @@ const HEAD_START = 5;
 /** The subnet for the addresses of fence devices if the design has no management network. */
 const MANAGEMENT = { cidr: '10.3.1.0/24' };
 
-/** Adds a cluster with fencing enabled and two rings: the cluster network and the client network. */
-export function addCluster(builder: EditBuilder): Cluster {
+/** Adds a cluster with fencing enabled, and with rings that suit the servers that will join it. */
+export function addCluster(builder: EditBuilder, serverIds: readonly ElementId[] = []): Cluster {
   const clusters = builder.index.all(Cluster);
   const at = unusedNumber(
     clusters.map((cluster) => Number(/\d+$/.exec(cluster.clusterName)?.[0] ?? 0)),
@@ -29,9 +37,19 @@ export function addCluster(builder: EditBuilder): Cluster {
     noQuorumPolicy: 'stop',
     stickiness: 200,
   });
-  const rings = [joinNetwork(builder, 'cluster', []), joinNetwork(builder, 'client', [])];
-  builder.patch(cluster, { ringNetworkIds: rings.map((network) => network.id) });
+  builder.patch(cluster, { ringNetworkIds: chooseRings(builder, serverIds).map(({ id }) => id) });
   return cluster;
+}
+
+/** Up to two real networks of the servers. In a sketch, a private network that they share or else a new one, and the client network. */
+function chooseRings(builder: EditBuilder, serverIds: readonly ElementId[]): readonly Network[] {
+  const shared = sharedNetworks(builder.index, 'cluster', serverIds);
+  const real = realNetworks(builder.index, 'cluster', serverIds);
+  if (real.length > 0) return (shared.length > 0 ? shared : real).slice(0, 2);
+  return [
+    shared.find(({ purpose }) => purpose !== 'client') ?? joinNetwork(builder, 'cluster', []),
+    shared.find(({ purpose }) => purpose === 'client') ?? joinNetwork(builder, 'client', []),
+  ];
 }
 
 /**

@@ -3,16 +3,7 @@ import type { Action } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
 import type { ResourceManager } from '#core/resources/managedResource.ts';
-import {
-  actionOf,
-  addServer,
-  Disk,
-  formatActions,
-  freeDataDisks,
-  MAX_TARGETS,
-  Server,
-  mountsOf,
-} from '#kinds/common/index.ts';
+import { actionOf, addServer, Disk, formatActions, freeDataDisks, MAX_TARGETS, Server } from '#kinds/common/index.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
 import { diskfulReplicas } from '../model/diskfulReplicas.ts';
 import { Replica, Resource, Volume } from '../model/elements.ts';
@@ -34,14 +25,14 @@ export function actions(element: ElementBase, context: EditContext): readonly Ac
   if (isA(Server, element)) return replicateServerActions(element, context);
   if (isA(Replica, element)) {
     const resource = index.find(Resource, element.resourceId);
-    return resource ? [...primaryAction(element, resource, index), ...unmountedModeAction(resource, index)] : [];
+    return resource ? [...primaryAction(element, resource, index), ...modeAction(resource, index)] : [];
   }
   return isA(Disk, element) ? diskActions(element, index) : [];
 }
 
 function resourceActions(resource: Resource, index: DesignIndex): Action[] {
   return [
-    ...unmountedModeAction(resource, index),
+    ...modeAction(resource, index),
     ...diskfulReplicas(resource.id, index).flatMap((replica) => primaryAction(replica, resource, index)),
     ...index
       .by(Volume, 'resourceId', resource.id)
@@ -120,12 +111,6 @@ function diskActions(disk: Disk, index: DesignIndex): Action[] {
   return [
     ...(own ? primaryAction(own, resource, index) : []),
     ...(found ? volumeActions(found.volume, index) : []),
-    ...unmountedModeAction(resource, index),
+    ...modeAction(resource, index),
   ];
-}
-
-/** A mounted resource has “Change storage to…” instead, which also changes its filesystem and mounts. */
-function unmountedModeAction(resource: Resource, index: DesignIndex): Action[] {
-  const isMounted = index.by(Volume, 'resourceId', resource.id).some(({ id }) => mountsOf(index, id).length > 0);
-  return isMounted ? [] : modeAction(resource, index);
 }

@@ -9,12 +9,14 @@ import { managerOn } from '#core/resources/managerOn.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import {
   Disk,
-  Network,
+  type Network,
   Server,
   Service,
   Site,
+  findOrAddMatchingDisk,
   freeDataDisks,
-  hasAddress,
+  realNetworks,
+  sharedNetworks,
   provideStorage,
   serversAt,
   whyDiskIsTaken,
@@ -31,11 +33,7 @@ const SET_SIZE = 3;
 export function dropVolume(target: ElementBase | undefined, context: EditContext): Verdict | undefined {
   const { index } = context;
   const pool = index.find(Pool, index.by(Peer, 'serverId', target?.id ?? '')[0]?.poolId ?? target?.id);
-  if (pool)
-    return allow(
-      `Add a volume to ${pool.name}`,
-      buildEdit(index.catalog, (builder) => addGlusterVolume(builder, pool.id)),
-    );
+  if (pool) return addVolumeTo(pool, index);
   const [disk] = isA(Server, target) ? freeDataDisks(index, target.id) : [];
   if (disk) return allow(`Add a GlusterFS pool with a brick on ${target?.name}`, poolOf([disk], index));
   if (target && !isA(Site, target))
@@ -47,6 +45,24 @@ export function dropVolume(target: ElementBase | undefined, context: EditContext
     addFilledPool(target, context),
     target ? undefined : allow('Add an empty GlusterFS pool with a volume', poolOf([], index)),
   ]);
+}
+
+/** The volume gets a brick on each peer, in whole sets of three. A peer without a free data disk gets one. */
+function addVolumeTo(pool: Pool, index: DesignIndex): Verdict {
+  const peerIds = index.by(Peer, 'poolId', pool.id).map(({ serverId }) => serverId);
+  const serverIds = peerIds.slice(0, Math.max(SET_SIZE, peerIds.length - (peerIds.length % SET_SIZE)));
+  return allow(
+    `Add a volume to ${pool.name}`,
+    buildEdit(index.catalog, (builder) => {
+      const volume = addGlusterVolume(builder, pool.id);
+      let model: Disk | undefined;
+      for (const serverId of serverIds) {
+        const disk = findOrAddMatchingDisk(builder, model, serverId);
+        model ??= disk;
+        addBrick(builder, volume.id, disk);
+      }
+    }),
+  );
 }
 
 /** The first brick of a design comes with its pool and volume. */
@@ -72,14 +88,10 @@ function poolOf(disks: readonly Disk[], { catalog }: DesignIndex): Edit {
   });
 }
 
-/** A pool of several servers uses a network that they all have, rather than invented addresses. */
+/** A pool uses a network that its servers all have, rather than invented addresses. One server of a sketch shares none yet. */
 function sharedNetworkOf(disks: readonly Disk[], index: DesignIndex): Network | undefined {
-  const shared = index
-    .all(Network)
-    .filter(({ id }) => disks.length > 1 && disks.every(({ serverId }) => hasAddress(index, serverId, id)));
-  return ['storage', 'replication', 'client'].flatMap((wanted) =>
-    shared.filter(({ purpose }) => purpose === wanted),
-  )[0];
+  const serverIds = disks.map(({ serverId }) => serverId);
+  return (disks.length > 1 ? sharedNetworks : realNetworks)(index, 'storage', serverIds)[0];
 }
 
 /** A free disk of each idle server, in whole sets. Neighbors in the list are in different locations, so that a set spans them. */

@@ -52,7 +52,12 @@ function joinWriters(writers: readonly Server[], index: DesignIndex): Fix | unde
     edit: buildEdit(index.catalog, (builder) => {
       const joining = outside.filter(({ id }) => builder.index.get(id) && !clusterOf(builder.index, id));
       if (joining.length === 0) return;
-      const { id: clusterId } = cluster ?? addCluster(builder);
+      const { id: clusterId } =
+        cluster ??
+        addCluster(
+          builder,
+          joining.map(({ id }) => id),
+        );
       for (const { id } of joining) joinCluster(builder, clusterId, id);
     }),
   };

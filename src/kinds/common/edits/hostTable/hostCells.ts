@@ -18,7 +18,7 @@ import {
   numberedColumn,
 } from './hostTableParts.ts';
 import { LOCATION_COLUMNS, locationCells } from './locationCells.ts';
-import { isDefaultAddress, isDefaultSubnet, assignAddress, joinNetwork } from '../networks/networks.ts';
+import { isDefaultAddress, isDefaultSubnet, assignAddress, findOrAddNetwork } from '../networks/networks.ts';
 import { subnetsOfNetwork } from '../../model/servers/subnets.ts';
 import { subnetOf } from '../../model/links/subnetOf.ts';
 
@@ -69,7 +69,11 @@ export function addableColumns(index: DesignIndex): readonly AddableColumn[] {
     })),
     ...lacking.map((purpose): AddableColumn => ({
       ...networkColumn({ id: `new ${purpose}`, name: purpose, purpose }),
-      add: (builder, serverId) => joinNetwork(builder, purpose, [serverId]).id,
+      add: (builder, serverId) => {
+        const { id } = findOrAddNetwork(builder, purpose);
+        assignAddress(builder, serverId, id);
+        return id;
+      },
     })),
     ...Array.from({ length: MAX_DISKS }, (_, at) => diskColumns(at + 1)).flat(),
   ];

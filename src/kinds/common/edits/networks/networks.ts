@@ -75,14 +75,66 @@ export function hasAddress(index: DesignIndex, serverId: ElementId, networkId: E
   return index.by(Address, 'serverId', serverId).some((address) => address.networkId === networkId);
 }
 
+/** The networks that can carry the traffic of each purpose, best first. */
+const SUBSTITUTES: Readonly<Record<Purpose, readonly Purpose[]>> = {
+  client: ['client'],
+  management: ['management'],
+  replication: ['replication', 'storage', 'cluster', 'client'],
+  storage: ['storage', 'replication', 'client', 'cluster'],
+  cluster: ['cluster', 'replication', 'client', 'storage'],
+};
+
+/** The networks in which all these servers have addresses, and which can serve a purpose, best first. */
+export function sharedNetworks(
+  index: DesignIndex,
+  purpose: Purpose,
+  serverIds: readonly ElementId[],
+): readonly Network[] {
+  const shared = index
+    .all(Network)
+    .filter(({ id }) => serverIds.length > 0 && serverIds.every((serverId) => hasAddress(index, serverId, id)));
+  return SUBSTITUTES[purpose].flatMap((wanted) => shared.filter((network) => network.purpose === wanted));
+}
+
 /**
- * Returns a network with this purpose and gives each server an address in it. Prefers a network that the servers already share, then the first with
- * that purpose, or else adds a network.
+ * Like `sharedNetworks`, but only those in which the user has given one of the servers its address. A given subnet is enough if the design has no
+ * network for the purpose. In that case, no servers means all that have an address, because any of them may follow.
+ */
+export function realNetworks(
+  index: DesignIndex,
+  purpose: Purpose,
+  serverIds: readonly ElementId[],
+): readonly Network[] {
+  const isLacking = index.all(Network).every((network) => network.purpose !== purpose);
+  const ids = new Set(serverIds.length === 0 && isLacking ? index.all(Address).map((one) => one.serverId) : serverIds);
+  return sharedNetworks(index, purpose, [...ids]).filter((network) => {
+    const isGiven = (element: Network | Address, field: string, value: string): boolean => {
+      const origin = element.valueOrigins?.[field];
+      // Older files record no origins, but their made-up addresses are in the default subnets.
+      return origin ? origin !== `example:${value}` : element.imported !== undefined || !isDefaultSubnet(network.cidr);
+    };
+    return (
+      (isLacking && serverIds.length > 0 && isGiven(network, 'cidr', network.cidr)) ||
+      index.by(Address, 'networkId', network.id).some((one) => ids.has(one.serverId) && isGiven(one, 'ip', one.ip))
+    );
+  });
+}
+
+/** The first network with this purpose, or else a new one. */
+export function findOrAddNetwork(builder: EditBuilder, purpose: Purpose): Network {
+  return builder.index.all(Network).find((network) => network.purpose === purpose) ?? addNetwork(builder, purpose);
+}
+
+/**
+ * Returns a network for a purpose, and gives each server an address in it. Servers that share a real network get no made-up one, even if it has
+ * another purpose. The checks then report what sharing it costs.
  */
 export function joinNetwork(builder: EditBuilder, purpose: Purpose, serverIds: readonly ElementId[]): Network {
-  const candidates = builder.index.all(Network).filter((network) => network.purpose === purpose);
-  const shared = candidates.find((network) => serverIds.every((id) => hasAddress(builder.index, id, network.id)));
-  const network = shared ?? candidates[0] ?? addNetwork(builder, purpose);
+  const { index } = builder;
+  const network =
+    sharedNetworks(index, purpose, serverIds).find((one) => one.purpose === purpose) ??
+    realNetworks(index, purpose, serverIds)[0] ??
+    findOrAddNetwork(builder, purpose);
   for (const serverId of serverIds) assignAddress(builder, serverId, network.id);
   return network;
 }

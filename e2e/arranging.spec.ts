@@ -135,6 +135,25 @@ test('a server leaves its cluster only when it is dragged well past the frame', 
   await expect(workbench.box(/^fence_bob/)).toHaveCount(0);
 });
 
+test('a selected cluster moves as a whole when it is dragged by a server, and its buttons fit', async ({
+  workbench,
+  page,
+}) => {
+  await page.getByRole('button', { name: 'Zoom out' }).click();
+  const bob = workbench.box(/^bob, Server/);
+  await restOf(bob);
+  await workbench.box(CLUSTER).click({ position: { x: 120, y: 8 } });
+  await bob.click({ position: { x: 60, y: 8 }, modifiers: ['Shift'] });
+  await expect(page.getByRole('button', { name: 'Clear selection' })).toBeInViewport({ ratio: 1 });
+  const [from, frame] = [await restOf(bob), await areaOf(workbench.box(CLUSTER))];
+  await page.mouse.move(from.x, from.top + 8);
+  await page.mouse.down();
+  await page.mouse.move(from.x, frame.y - 55, { steps: 8 });
+  await expect(workbench.part(testIds.gesture)).toContainText(/Move kolab|kolab stays here/);
+  await page.mouse.up();
+  await expect(workbench.box(/^fence_bob/)).toHaveCount(1);
+});
+
 test('the inspector stacks the members of a cluster', async ({ workbench, page }) => {
   const [alice, bob] = [workbench.box(/^alice, Server/), workbench.box(/^bob, Server/)];
   expect((await restOf(bob)).top).toBe((await restOf(alice)).top);

@@ -202,7 +202,7 @@ test('a client of an export is added by clicks, and joins no cluster', async ({ 
   const source = inspector.getByLabel('Source', { exact: true });
   const share = await source.locator('option', { hasText: 'export' }).first().textContent();
   await source.selectOption({ label: share ?? '' });
-  await expect(workbench.part(testIds.status)).toContainText('Also updated:');
+  await expect(workbench.part(testIds.status)).toContainText('Also added:');
   await expect(workbench.part(testIds.undo)).toHaveAttribute('aria-label', /Mount .* at \/srv\/archive/);
 });
 

@@ -182,7 +182,7 @@ test('deleting a node says where its services went and what went with it', async
   await workbench.clickCard(/^alice/);
   await page.keyboard.press('Delete');
   await expect(workbench.part(testIds.status)).toContainText(
-    /Deleted alice\. Moved .*IMAP.* to bob\. Also deleted: .*fence_alice/,
+    /Deleted alice\. Moved .*IMAP.* to bob\. Changed the role of kolab on bob from Secondary to Primary\. Also deleted: .*fence_alice/,
   );
   await expect(workbench.box(/^IMAP, Service in bob/)).toBeVisible();
 });

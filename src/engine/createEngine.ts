@@ -26,7 +26,7 @@ import type { Part } from '#clipboard/part.ts';
 import { readPart } from '#clipboard/partText.ts';
 import { createGestures, type Gestures } from './createGestures.ts';
 import { markUncertain, uncertainStatements } from './findUncertain.ts';
-import { describeDeletions } from './describeDeletions.ts';
+import { describeEdit, type EditEffects, type Request } from './describeEdit.ts';
 import { describeTopology, type DescriptionSection } from './describeTopology.ts';
 import { docsViewOf, indexesOf } from './docsView.ts';
 import { drawDiagram } from './drawDiagram.ts';
@@ -69,8 +69,8 @@ export interface EditorEngine extends Clipboard, Omit<Gestures, 'settle' | 'fitC
   openDraft(draft: Draft): Design;
   /** Deletes elements and what depends on them, without follow-up changes. A user's deletion is `removeVerdict`. */
   remove(design: Design, ids: readonly ElementId[]): Design;
-  /** A sentence that names what an edit has deleted besides the elements `namedIds`. Undefined if there is nothing. */
-  describeDeletions(before: Design, after: Design, namedIds?: readonly ElementId[]): string | undefined;
+  /** What an edit has added, deleted and replaced besides what was requested. */
+  readonly describeEdit: (before: Design, after: Design, request: Request) => EditEffects;
   /** Sets the target OS, along with the settings that depend on what it includes. */
   setTargetOs(targetOs: TargetOs): Edit;
   /** The containment tree of the design's boxes. The same design gives the same object. */
@@ -139,7 +139,7 @@ export function createEngine(kinds: readonly Kind[], templates: readonly Templat
       );
     },
     remove: (design, ids) => removeElements(catalog, design, ids),
-    describeDeletions: (before, after, namedIds) => describeDeletions(catalog, before, after, new Set(namedIds)),
+    describeEdit: (before, after, request) => describeEdit(analyze(before).index, analyze(after).index, request),
     setTargetOs: (targetOs) =>
       settle((design) => ({
         ...design,

@@ -1,7 +1,7 @@
 import { inSequence, type Edit } from '#core/edits/edit.ts';
 import { renameElement } from '#core/edits/rename.ts';
 import { markEntered } from '#core/edits/valueOrigins.ts';
-import { mapEdit, refuse, type Verdict } from '#core/edits/verdict.ts';
+import { mapEdit, refuse, withSubject, type Verdict } from '#core/edits/verdict.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementCatalog, ElementId } from '#core/model/element.ts';
 import type { Nesting } from '#core/model/nesting.ts';
@@ -85,7 +85,8 @@ export function createGestures({ kinds, catalog, isStorage, analyze, nesting }: 
     fieldVerdict: (design, elementId, field, value) => {
       // A cleared field falls back to its default, which nobody has chosen.
       const typed = value === undefined ? [] : [{ elementId, field }];
-      const verdict = settling.verdict(fieldVerdict(at(design), elementId, { field, value }));
+      const change = fieldVerdict(at(design), elementId, { field, value });
+      const verdict = withSubject(settling.verdict(change), { ids: [elementId], field });
       return mapEdit(verdict, (edit) => (current, newId) => markEntered(catalog, edit(current, newId), typed));
     },
     actions: (design, elementId) => {

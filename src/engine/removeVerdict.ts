@@ -30,7 +30,7 @@ export function removeVerdict(kinds: readonly Kind[], context: EditContext, { id
     inSequence([settle(prepare), settle((current) => removeElements(catalog, current, ids))]),
   );
   const note = describeMoves(context, context.at(prepare(design, sequentialIds(design.elements))));
-  return note === '' ? verdict : { ...verdict, note };
+  return { ...verdict, subject: { ids }, ...(note !== '' && { note }) };
 }
 
 function describeMoves({ index: before }: EditContext, { index: after }: EditContext): string {

@@ -1,5 +1,6 @@
-import { act, screen, waitFor, within } from '@testing-library/react';
+import { act, render, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
+import { Notices } from '#app/components/Notices.tsx';
 import { Inspector } from '#app/features/inspector/Inspector.tsx';
 import { TopBar } from '#app/shell/TopBar.tsx';
 import { useSaving } from '#app/state/saving.ts';
@@ -66,7 +67,14 @@ test('services follow the new path of a mount, and addresses a new subnet', asyn
   await inspect('drbd-single-primary', 'mount');
   const findings = await currentFindings();
   await fill(field('Mount point'), '/var/mail');
-  await waitFor(() => expect(useEditor.getState().notice?.text).toContain('Also updated'));
+  render(<Notices />);
+  await user.click(await screen.findByRole('button', { name: 'Show all' }));
+  expect(useEditor.getState().notice.text).toMatch(
+    /^Changed mount point of \S+ Changed the data directory of LDAP from/,
+  );
+  expect(screen.getByRole('list', { name: 'All changes' }).textContent).toContain(
+    'Changed the data directory of IMAP from /srv/kolab/imap to /var/mail/imap',
+  );
   selectElements('IMAP');
   expect(field('Data directory').value).toBe('/var/mail/imap');
   selectElements('client');

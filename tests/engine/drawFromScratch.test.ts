@@ -216,7 +216,7 @@ describe('deleting', () => {
     const editor = drbdPair();
     editor.drop('service-imap', 'vdb on alice');
     expect(editor.remove('alice')).toBe(
-      'Moved /srv/r0 and IMAP to bob. Also deleted: OS Disk, Data Disk, fence_alice, 3 addresses and the DRBD replica r0 on alice.',
+      'Moved /srv/r0 and IMAP to bob. Changed the role of r0 on bob from Secondary to Primary. Also deleted: OS Disk, Data Disk, fence_alice, 3 addresses and the DRBD replica r0 on alice.',
     );
     expect(serversOf(editor, 'IMAP')).toEqual(['bob']);
     editor.drop('server', 'Cluster 1');

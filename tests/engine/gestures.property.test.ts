@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { sequentialIds } from '../../src/core/edits/sequentialIds.ts';
-import type { Verdict } from '../../src/core/edits/verdict.ts';
+import type { Allowed, Verdict } from '../../src/core/edits/verdict.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { checkIntegrity } from '../../src/core/model/integrity.ts';
 import { fixesOf } from '../../src/core/rules/fixDesign.ts';
@@ -42,8 +42,8 @@ function gestureOf(design: Design, [kind, which, where]: readonly [Kind, number,
 }
 
 /** The deleted elements that neither the label nor the notice names or counts. Memberships are implied by their members. */
-function unnamedDeletions(before: Design, after: Design, label: string, subjectId?: string): string[] {
-  const text = `${label} ${engine.describeDeletions(before, after, subjectId === undefined ? [] : [subjectId]) ?? ''}`;
+function unnamedDeletions(before: Design, after: Design, gesture: Allowed, subjectId?: string): string[] {
+  const text = `${gesture.label} ${engine.describeEdit(before, after, gesture).text}`;
   const deleted = Object.values(before.elements).filter(({ id }) => !after.elements[id]);
   return deleted
     .filter(({ type, name }) => {
@@ -106,7 +106,7 @@ test.each(STARTS.map((design, at) => [design.title, design, at] as const))(
           checkIntegrity(next, engine.catalog, (type) => type in engine.layers),
           gesture.label,
         ).toEqual([]);
-        expect(unnamedDeletions(design, next, gesture.label, gesture.subjectId), gesture.label).toEqual([]);
+        expect(unnamedDeletions(design, next, gesture, gesture.subjectId), gesture.label).toEqual([]);
         expect(kind === 'link' ? movedBoxes(design, next) : [], gesture.label).toEqual([]);
         expect(deadEnds(next), gesture.label).toEqual([]);
         design = next;

@@ -78,7 +78,9 @@ export function startEditor(design: Design = engine.newDesign('By hand')): TestE
       const [before, ids] = [current, elements.map((name) => find(name).id)];
       const verdict = engine.removeVerdict(current, ids);
       carryOut(verdict);
-      return [verdict.ok && verdict.note, engine.describeDeletions(before, current, ids)].filter(Boolean).join(' ');
+      return verdict.ok
+        ? [verdict.note, engine.describeEdit(before, current, verdict).text].filter(Boolean).join(' ')
+        : '';
     },
     duplicate: (element) => void carryOut(engine.duplicateVerdict(current, [find(element).id], 'beside')),
     choices: (from, to) => {

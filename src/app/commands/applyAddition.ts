@@ -41,10 +41,9 @@ function withVisibleDependencies(verdict: Verdict): Verdict {
   });
 }
 
-/** Applies the edit of a gesture. What it adds is shown, and the notice names what it deletes. Returns true if applied. */
+/** Applies the edit of a gesture. What it adds is shown. Returns true if applied. */
 export function applyGesture(verdict: Verdict, item?: string): boolean {
-  const isNamed = verdict.ok && verdict.label.includes(' and delete ');
-  return applyVerdict(withVisibleAdditions(verdict, item), isNamed ? undefined : engine.describeDeletions);
+  return applyVerdict(withVisibleAdditions(verdict, item));
 }
 
 /** Extends an edit to show the elements that it adds in the view on the screen, in the same undo step. */

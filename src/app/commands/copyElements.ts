@@ -1,6 +1,6 @@
 import type { PastePlace } from '#clipboard/clipboard.ts';
 import { printPart } from '#clipboard/partText.ts';
-import { mapEdit, type Verdict } from '#core/edits/verdict.ts';
+import { mapEdit, withSubject, type Verdict } from '#core/edits/verdict.ts';
 import type { Design } from '#core/model/design.ts';
 import { bySiblingOrder } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
@@ -66,7 +66,10 @@ export function duplicate(
 function takeCopies(verdict: Verdict, chosen: readonly ElementBase[]): boolean {
   const before = currentDesign().elements;
   const isDone = applyVerdict(
-    mapEdit(verdict, (edit) => (design, newId) => besideOriginals(design, edit(design, newId), chosen)),
+    mapEdit(
+      withSubject(verdict, { copiedTypes: chosen.map(({ type }) => type) }),
+      (edit) => (design, newId) => besideOriginals(design, edit(design, newId), chosen),
+    ),
   );
   if (isDone) selectCopies(before, chosen);
   return isDone;

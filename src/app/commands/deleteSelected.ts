@@ -26,7 +26,5 @@ export function cutSelected(text: string): void {
 
 function remove(word: 'Delete' | 'Cut', ids: readonly ElementId[]): void {
   if (ids.length === 0) return;
-  applyVerdict(engine.removeVerdict(currentDesign(), ids, word), (before, after) =>
-    engine.describeDeletions(before, after, ids),
-  );
+  applyVerdict(engine.removeVerdict(currentDesign(), ids, word));
 }

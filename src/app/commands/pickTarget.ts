@@ -17,7 +17,7 @@ export function pickTarget({ elementId, purpose, place }: TargetList, { verdict,
   } else if (purpose !== 'move') applyLink(verdict, elementId);
   else {
     const others = otherSelected(elementId);
-    const together = moveTogether(currentDesign(), verdict, others, targetId);
+    const together = moveTogether(currentDesign(), verdict, [elementId, ...others], targetId);
     if (applyGesture(together)) select([elementId, ...others]);
   }
 }

@@ -41,7 +41,12 @@ export function wrapInContainer(design: Design, ids: readonly ElementId[], item:
       added.elements[aroundId]?.type === 'frame'
     )
       return { label, design: added, aroundId };
-    const move = moveTogether(added, engine.dropVerdict(added, { move: first }, aroundId), others, aroundId);
+    const move = moveTogether(
+      added,
+      engine.dropVerdict(added, { move: first }, aroundId),
+      [first, ...others],
+      aroundId,
+    );
     if (!move.ok) continue;
     const moved = move.edit(added, newId);
     if ([first, ...others].every((id) => isHeldBy(moved, id, aroundId)))

@@ -13,6 +13,8 @@ import { createStore } from '../ui/createStore.ts';
 
 /** How long a notice is shown, in milliseconds. Errors stay longer. */
 const SHOWN = { good: 5_000, bad: 12_000 };
+/** A long notice stays until it can be read, at this many milliseconds per character. */
+const PER_CHARACTER = 70;
 
 /** The serial number of the notice whose display time has expired. */
 const useGone = createStore<{ readonly serial: number }>(() => ({ serial: 0 }));
@@ -32,14 +34,14 @@ export function Notices({ place = 'page' }: { readonly place?: Place }) {
   const card = useRef<HTMLDivElement>(null);
   const coversFocus = useCoversFocus(card, shown?.serial);
   // In full screen, the current finding occupies the bottom edge.
-  const position =
-    coversFocus || place === 'figure' ? 'top-14' : place === 'status bar' ? 'bottom-0 lg:absolute lg:px-0' : 'bottom-0';
+  const isAtTop = coversFocus || place === 'figure';
+  const position = isAtTop ? 'top-14' : place === 'status bar' ? 'bottom-0 lg:absolute lg:px-0' : 'bottom-0';
   return (
     <div
       data-test={testIds.status}
       className={`pointer-events-none fixed inset-x-0 z-40 flex justify-center px-3 whitespace-normal text-ink max-sm:px-0 ${position}`}
     >
-      <NoticeCard card={card} notice={shown} isInDialog={place === 'dialog'} />
+      <NoticeCard card={card} notice={shown} isInDialog={place === 'dialog'} isAtTop={isAtTop} />
     </div>
   );
 }
@@ -62,35 +64,41 @@ function useIsReady(place: Place): boolean {
 }
 
 /**
- * A notice. It stays while its buttons are hovered or focused, then restores the focus. Clicks on its text pass through, except in a dialog, which
+ * A notice. It stays while its list is open or its buttons are hovered or focused, then restores the focus. Clicks on its text pass through, except in a dialog, which
  * they would close.
  */
 function NoticeCard({
   card,
   notice,
   isInDialog,
+  isAtTop,
 }: {
   readonly card: RefObject<HTMLDivElement | null>;
   readonly notice: Notice | undefined;
   readonly isInDialog: boolean;
+  readonly isAtTop: boolean;
 }) {
   // A flag would not change if the pointer enters and leaves between two renders.
   const [pointerExits, setPointerExits] = useState(0);
   const [hasFocus, setHasFocus] = useState(false);
+  const [expandedSerial, setExpandedSerial] = useState<number>();
   const before = useRef<FocusLocation>(undefined);
   const isLastStep = useEditor(({ history, readOnly }) => {
     const last = history.past.at(-1);
     return !readOnly && last !== undefined && notice?.text.startsWith(toPastTense(last.label)) === true;
   });
   const { serial, mood = 'good' } = notice ?? {};
+  const details = notice?.details ?? [];
+  const isExpanded = serial !== undefined && serial === expandedSerial;
+  const duration = Math.max(SHOWN[mood], (notice?.text.length ?? 0) * PER_CHARACTER);
   useEffect(() => {
-    if (serial === undefined) return undefined;
+    if (serial === undefined || isExpanded) return undefined;
     // The state only restarts the timer. It can lag behind the pointer, and a focused button fires no blur event when it is removed.
     const timer = setTimeout(() => {
       if (!card.current?.matches(':hover, :focus-within')) useGone.setState({ serial });
-    }, SHOWN[mood]);
+    }, duration);
     return () => clearTimeout(timer);
-  }, [card, serial, mood, pointerExits, hasFocus]);
+  }, [card, serial, duration, isExpanded, pointerExits, hasFocus]);
   /** Restores the focus, because the clicked button is about to be removed. */
   const leave = (act: () => void) => () => {
     if (hasFocus && before.current) returnFocus(before.current);
@@ -109,7 +117,7 @@ function NoticeCard({
       onBlur={() => setHasFocus(false)}
       className={
         notice
-          ? `flex max-w-3xl items-center gap-2 rounded-md border border-line-strong bg-raised pr-1 pl-3 text-sm max-sm:w-full max-sm:rounded-none max-sm:border-x-0 max-sm:border-b-0 [&_button]:pointer-events-auto ${isInDialog ? 'pointer-events-auto' : ''}`
+          ? `relative flex max-w-3xl items-center gap-2 rounded-md border border-line-strong bg-raised pr-1 pl-3 text-sm max-sm:w-full max-sm:rounded-none max-sm:border-x-0 max-sm:border-b-0 [&_button]:pointer-events-auto ${isInDialog ? 'pointer-events-auto' : ''}`
           : ''
       }
     >
@@ -119,6 +127,28 @@ function NoticeCard({
       <div role="status" className="min-w-0 flex-1 break-words">
         {notice && <span key={serial}>{notice.text}</span>}
       </div>
+      {details.length > 0 && (
+        <Button
+          look="word"
+          className="shrink-0 lg:min-h-6 lg:py-0"
+          aria-expanded={isExpanded}
+          onClick={() => setExpandedSerial(isExpanded ? undefined : serial)}
+        >
+          Show all
+        </Button>
+      )}
+      {isExpanded && (
+        <ul
+          aria-label="All changes"
+          // A scrollable region must be reachable by keyboard.
+          tabIndex={0}
+          className={`pointer-events-auto absolute inset-x-0 max-h-[50vh] overflow-y-auto rounded-md border border-line-strong bg-raised px-3 py-2 break-words shadow-raised ${isAtTop ? 'top-full mt-1' : 'bottom-full mb-1'}`}
+        >
+          {details.map((line, at) => (
+            <li key={`${at} ${line}`}>{line}</li>
+          ))}
+        </ul>
+      )}
       {notice && !isInDialog && isLastStep && (
         <Button look="word" className="lg:min-h-6 lg:py-0" onClick={leave(undoStep)}>
           <Undo2 aria-hidden="true" size={14} /> Undo

@@ -1,12 +1,13 @@
 import type { Edit } from '#core/edits/edit.ts';
 import { designBeforeEdit, pushHistory, redo, startHistory, undo, type History } from '#core/edits/history.ts';
-import type { Verdict } from '#core/edits/verdict.ts';
+import type { Allowed, Subject, Verdict } from '#core/edits/verdict.ts';
 import { changedElements } from '#core/model/changedElements.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { NO_EVENTS, type ScenarioEvent } from '#core/model/simulationState.ts';
 import { stripBidiControls } from '#core/model/stripBidiControls.ts';
 import { viewsOf } from '#core/model/views.ts';
+import type { EditorEngine } from '#engine/createEngine.ts';
 import type { LineRef } from '#kinds/contract/line.ts';
 import { newId } from '#platform/newId.ts';
 import { createStore } from '../ui/createStore.ts';
@@ -45,6 +46,8 @@ export interface Notice {
   readonly mood: 'good' | 'bad';
   /** A button that the notice offers. */
   readonly action?: { readonly label: string; readonly run: () => void } | undefined;
+  /** The full list of what the text summarizes. */
+  readonly details?: readonly string[] | undefined;
   /** Numbers the notices, starting at 1. */
   readonly serial: number;
 }
@@ -72,10 +75,60 @@ export function currentDesign(): Design {
   return get().history.present;
 }
 
-/** Applies an edit as one undo step named `label`. Consecutive edits with the same key replace each other. */
-export function commit(label: string, edit: Edit, coalesceKey?: string): void {
-  if (refuseIfReadOnly()) return;
-  advance(label, edit(designBeforeEdit(get().history, coalesceKey), newId), get().designId, coalesceKey);
+let describeEdit: EditorEngine['describeEdit'] | undefined;
+
+/** The editor registers how edits are described, because the start page uses this store before the engine has loaded. */
+export function setEditDescriber(describe: EditorEngine['describeEdit']): void {
+  describeEdit = describe;
+}
+
+/** The pause in milliseconds after which typing counts as finished. */
+const TYPING = 800;
+
+let typingTimer: ReturnType<typeof setTimeout> | undefined;
+
+/**
+ * Applies an edit as one undo step named `label`. Consecutive edits with the same key replace each other. A notice appears only if the edit does
+ * more than was asked for, and not before typing pauses.
+ */
+export function commit(label: string, edit: Edit, coalesceKey?: string, subject?: Subject): void {
+  const before = applyEdit(label, edit, coalesceKey);
+  if (!before) return;
+  const { history, notice } = get();
+  const show = (): void => {
+    if (currentDesign() === history.present && get().notice === notice) report(before, { label, subject }, 'effects');
+  };
+  if (coalesceKey === undefined) show();
+  else typingTimer = setTimeout(show, TYPING);
+}
+
+/** Like `commit`, but always with a notice. */
+export function commitAndNotify(label: string, edit: Edit): void {
+  const before = applyEdit(label, edit);
+  if (before) report(before, { label }, 'always');
+}
+
+/** Returns the design that the edit was applied to, or undefined if nothing has changed. */
+function applyEdit(label: string, edit: Edit, coalesceKey?: string): Design | undefined {
+  if (refuseIfReadOnly()) return undefined;
+  const { history, designId } = get();
+  const before = designBeforeEdit(history, coalesceKey);
+  advance(label, edit(before, newId), designId, coalesceKey);
+  if (currentDesign() === history.present) return undefined;
+  clearTimeout(typingTimer);
+  return before;
+}
+
+/** Shows the notice of the last edit: its label, and what else it has added, deleted and replaced. */
+function report(
+  before: Design,
+  request: Pick<Allowed, 'label' | 'note' | 'subject'>,
+  when: 'always' | 'effects',
+): void {
+  const effects = describeEdit?.(before, currentDesign(), request);
+  if (when === 'effects' && !effects?.text) return;
+  const text = [toPastTense(request.label), request.note, effects?.text].filter(Boolean).join(' ');
+  showNotice({ text, mood: 'good', details: effects?.details.map(stripBidiControls) });
 }
 
 const REFUSALS = {
@@ -125,23 +178,19 @@ export function shownPosition(): number {
   return get().viewPosition;
 }
 
-/** Applies the edit of a verdict, or shows why it was refused. `describe` adds a sentence to the notice. Returns true if it was allowed. */
-export function applyVerdict(
-  verdict: Verdict,
-  describe?: (before: Design, after: Design) => string | undefined,
-): boolean {
+/** Applies the edit of a verdict with a notice, or shows why it was refused. Returns true if it was allowed. */
+export function applyVerdict(verdict: Verdict): boolean {
   if (!verdict.ok) {
     notify(verdict.why, 'bad');
     return false;
   }
   if (refuseIfReadOnly()) return false;
-  const before = currentDesign();
-  commit(verdict.label, verdict.edit);
+  const before = applyEdit(verdict.label, verdict.edit);
   // A drop that changes nothing needs no notice.
-  if (currentDesign() === before) return true;
+  if (!before) return true;
   const added = changedElements(before.elements, currentDesign().elements).added.find(({ id }) => !before.elements[id]);
   if (added) select([added.id]);
-  notify([toPastTense(verdict.label), verdict.note, describe?.(before, currentDesign())].filter(Boolean).join(' '));
+  report(before, verdict, 'always');
   return true;
 }
 
@@ -226,7 +275,11 @@ export function setScenario(events: readonly ScenarioEvent[]): void {
 
 /** Shows a temporary notice, which screen readers also announce. */
 export function notify(text: string, mood: 'good' | 'bad' = 'good', action?: Notice['action']): void {
-  set(({ notice }) => ({ notice: { text: stripBidiControls(text), mood, action, serial: (notice?.serial ?? 0) + 1 } }));
+  showNotice({ text, mood, action });
+}
+
+function showNotice({ text, ...rest }: Omit<Notice, 'serial'>): void {
+  set(({ notice }) => ({ notice: { text: stripBidiControls(text), ...rest, serial: (notice?.serial ?? 0) + 1 } }));
 }
 
 function step(

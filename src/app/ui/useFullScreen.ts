@@ -1,7 +1,8 @@
 import { useSyncExternalStore } from 'react';
 
 export function useFullScreen(): boolean {
-  return useSyncExternalStore(onChange, () => document.fullscreenElement !== null);
+  // The property is undefined in a browser without the Fullscreen API.
+  return useSyncExternalStore(onChange, () => Boolean(document.fullscreenElement));
 }
 
 function onChange(onStoreChange: () => void): () => void {

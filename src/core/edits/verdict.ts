@@ -21,6 +21,16 @@ export interface Allowed {
   readonly addsMissing?: true;
   /** A sentence about effects that the label does not mention, to show after the edit. */
   readonly note?: string;
+  readonly subject?: Subject | undefined;
+}
+
+/** What the user has addressed with an edit. The message after the edit reports only what else has changed. */
+export interface Subject {
+  /** The elements to delete, or those in which `field` was typed. */
+  readonly ids?: readonly ElementId[];
+  readonly field?: string;
+  /** The types of the elements to paste. */
+  readonly copiedTypes?: readonly string[];
 }
 
 export interface Refused {
@@ -68,6 +78,10 @@ export function plainMeaning(verdict: Verdict): Allowed | undefined {
 
 export function asFallback(verdict: Verdict): Verdict {
   return verdict.ok ? { ...verdict, isFallback: true } : verdict;
+}
+
+export function withSubject(verdict: Verdict, subject: Subject): Verdict {
+  return verdict.ok ? { ...verdict, subject } : verdict;
 }
 
 /** Extends the edit of a verdict and those of its choices. */

@@ -1,17 +1,17 @@
 import { isCallout, ownerOf } from '#core/model/appearance.ts';
 import type { Position } from '#core/model/design.ts';
-import { boxesAround, findBox, type Box } from '#diagram/tiles/boxes.ts';
+import type { Box } from '#diagram/tiles/boxes.ts';
 import { editSelectedText } from '../../commands/editText.ts';
 import { closeMenu, startRenaming, useElementUi } from '../../state/elementUi.ts';
 import { elementAt, lineAt, selectAt, selectedLine } from '../../state/selectedLine.ts';
 import { currentDesign, useEditor } from '../../state/store.ts';
 import { activeTool } from '../../state/tool.ts';
 import type { Surface } from './createDropZone.ts';
+import { draggedBoxes } from './draggedBoxes.ts';
 import type { DropZone } from './dropZone.ts';
 import { currentGesture, setGesture, type Gesture } from './gesture.ts';
 import { distanceFrom, hitBoxes, pointsOfLine } from './hitBoxes.ts';
 import { ignoreClick, onEscape } from './onEscape.ts';
-import type { Pointer } from './placeArrivals.ts';
 
 export interface PointerSurface extends Surface {
   readonly pane: HTMLElement;
@@ -197,21 +197,11 @@ function pressOf(event: PointerEvent, surface: PointerSurface): Press | undefine
     return { ...press, gesture, needsHold: isFinger && line?.key !== pressed?.key };
   }
   if (box) {
-    const gesture: Gesture = { kind: 'move', box, along: draggedWith(box, pointer), start: pointer.point };
+    const gesture: Gesture = { kind: 'move', ...draggedBoxes(pointer.drawing, box, selection), start: pointer.point };
     return { ...press, gesture, needsHold: isFinger && !selection.includes(box.id) };
   }
   if (isFinger && activeTool() !== 'several') return undefined;
   return { ...press, gesture: { kind: 'marquee', start: pointer.point, kept: isAdding(event) ? selection : [] } };
-}
-
-/** The other selected boxes, without those that move with their container anyway. */
-function draggedWith(box: Box, { drawing }: Pointer): readonly string[] {
-  const selected = new Set(useEditor.getState().selection);
-  if (!selected.has(box.id)) return [];
-  return [...selected].filter((id) => {
-    const other = findBox(drawing, id);
-    return other && id !== box.id && !boxesAround(other.parent).some((outer) => selected.has(outer.id));
-  });
 }
 
 function isAdding({ shiftKey, ctrlKey, metaKey }: MouseEvent): boolean {

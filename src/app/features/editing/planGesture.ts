@@ -2,7 +2,7 @@ import { allow, refuse, type Payload, type Verdict } from '#core/edits/verdict.t
 import { memoize } from '#core/lazy.ts';
 import { isCallout } from '#core/model/appearance.ts';
 import type { Design } from '#core/model/design.ts';
-import type { ElementBase, ElementId } from '#core/model/element.ts';
+import type { ElementId } from '#core/model/element.ts';
 import { idsIn } from '#core/model/grid.ts';
 import type { Rect } from '#diagram/layout/layout.ts';
 import { siblingsOf } from '#diagram/placement/siblings.ts';
@@ -10,7 +10,7 @@ import { markerOf, moveToSlot, slotAt } from '#diagram/placement/slots.ts';
 import { boxesAround, boxesOf, findBox, nodeIdOf, type Box } from '#diagram/tiles/boxes.ts';
 import { engine } from '#engine/editorEngine.ts';
 import type { LineRef } from '#kinds/contract/line.ts';
-import { deletedBy, addDeletionsToLabel } from '../../commands/addDeletionsToLabel.ts';
+import { newId } from '#platform/newId.ts';
 import { storeSiblings } from '../../commands/arrangeBoxes.ts';
 import { moveTogether } from '../../commands/moveTogether.ts';
 import { GRAPHVIZ_PLACES } from '../../state/diagramStyle.ts';
@@ -82,7 +82,15 @@ export function planMove(pointer: Pointer, box: Box, along: readonly ElementId[]
 
   if (box.isStandby)
     return refusal(`This is a standby. To move ${nameOf(design, box.id)}, drag it from where it runs.`);
-  if (isPlaceable && isAmongSiblings(pointer, box)) return planArrangement(pointer, box, along);
+  // What moves along is no target.
+  const isOverSelection = hitBoxes(drawing, point).some(({ id }) => along.includes(id));
+  if (isPlaceable && (isOverSelection || isAmongSiblings(pointer, box))) return planArrangement(pointer, box, along);
+
+  // If a selected box is already at the level of the drop, the selection is being arranged, and no part of it leaves its frame.
+  const [under] = hitBoxes(drawing, point);
+  const frame = boxesAround(parent).find((one) => one.parent === under);
+  const isBesideOther = along.some((id) => findBox(drawing, id)?.parent === under);
+  if (frame && isBesideOther) return planArrangement(pointer, frame, along);
 
   const current = new Set(boxesAround(parent).map(({ id }) => id));
   const chain = [
@@ -101,7 +109,8 @@ export function planMove(pointer: Pointer, box: Box, along: readonly ElementId[]
     const others = chain.filter((id) => !current.has(id));
     // Over one of its peers, a box is being arranged, even if the pointer is on something inside that peer.
     const [otherId] = others.some((id) => design.elements[id]?.type === design.elements[box.id]?.type) ? [] : others;
-    const link = otherId === undefined ? undefined : planLink(design, box.id, otherId);
+    // A link would apply to only one box of a selection.
+    const link = otherId === undefined || along.length > 0 ? undefined : planLink(design, box.id, otherId);
     if (link && (link.verdict.ok ? !link.verdict.isLine : !(link.verdict.isUnrelated || plan.reorder)))
       return withHint(link);
     if (!plan.reorder && chain.some((id) => !current.has(id))) {
@@ -113,7 +122,7 @@ export function planMove(pointer: Pointer, box: Box, along: readonly ElementId[]
   if (plan.reorder) return isPlaceable ? planArrangement(pointer, box, along) : plan;
 
   const { targetId } = plan;
-  const together = moveTogether(design, plan.verdict, along, targetId);
+  const together = moveTogether(design, plan.verdict, [box.id, ...along], targetId);
   const isOutward = targetId === undefined || current.has(targetId);
   if (home && isOvershoot && (isOutward || isRegrouping)) {
     const inside = isPlaceable
@@ -127,12 +136,10 @@ export function planMove(pointer: Pointer, box: Box, along: readonly ElementId[]
       hint: inside.landing ? `${inside.hint} within ${nameOf(design, home.id)}. Drag farther to move it out.` : hint,
     };
   }
-  const deleted = cachedDeletions(design, [box.id, targetId, ...along].join(' '), together);
-  return withLanding(
-    pointer,
-    { targetId, verdict: addDeletionsToLabel(together, deleted) },
-    [box.id, ...along].join(' '),
-  );
+  const key = [box.id, ...along].join(' ');
+  const landed = withLanding(pointer, { targetId, verdict: together }, key);
+  const warning = cachedWarning(design, `${targetId} ${key}`, together);
+  return warning === '' ? landed : { ...landed, hint: `${landed.hint}. ${warning}` };
 }
 
 /**
@@ -204,7 +211,9 @@ function planArrangement(pointer: Pointer, box: Box, along: readonly ElementId[]
   const isGuest = parent?.id !== engine.nesting(design).containerOf(box.id);
   if (parent && isGuest && typeof siblings?.grid === 'string' && distanceFrom(parent, point) > 0)
     return planArrangement(pointer, parent, []);
-  const ids = idsIn(siblings?.grid).filter((id) => id === nodeIdOf(box) || along.includes(id));
+  // A selected box in another frame takes that frame along.
+  const moving = new Set([box, ...along.flatMap((id) => boxesAround(findBox(drawing, id)))].map(nodeIdOf));
+  const ids = idsIn(siblings?.grid).filter((id) => moving.has(id) || along.includes(id));
   const slot = siblings && slotAt(siblings, [point.x, point.y]);
   const moved = slot && moveToSlot(siblings, ids, slot);
   const name = nameOf(design, box.id);
@@ -238,12 +247,13 @@ function nameOf(design: Design, id: ElementId): string {
   return isCallout(id) ? 'the note' : design.elements[id]?.name || 'unnamed';
 }
 
-const knownDeletions = memoize((_design: Design) => new Map<string, readonly ElementBase[]>());
+const knownWarnings = memoize((_design: Design) => new Map<string, string>());
 
-/** The elements that an edit would delete. Cached, because in a large design trying the edit is too slow for every pointer move. */
-function cachedDeletions(design: Design, key: string, verdict: Verdict): readonly ElementBase[] {
-  const known = knownDeletions(design);
-  const deleted = known.get(key) ?? deletedBy(design, verdict);
-  known.set(key, deleted);
-  return deleted;
+/** What an edit would delete or replace. Cached, because in a large design trying the edit is too slow for every pointer move. */
+function cachedWarning(design: Design, key: string, verdict: Verdict): string {
+  if (!verdict.ok) return '';
+  const known = knownWarnings(design);
+  const warning = known.get(key) ?? engine.describeEdit(design, verdict.edit(design, newId), verdict).warning;
+  known.set(key, warning);
+  return warning;
 }

@@ -9,9 +9,8 @@ import { activeEntries } from '../../state/findings/findingRows.ts';
 import { arrangementOf, goToRow, rowsOf, useFindingsView } from '../../state/findings/findingsView.ts';
 import { planFix, planFixes, type FixPlan } from '../../state/findings/planFix.ts';
 import { openDialog } from '../../state/shellState.ts';
-import { commit, currentDesign, notify } from '../../state/store.ts';
+import { commit, commitAndNotify, currentDesign, notify } from '../../state/store.ts';
 import { testIds } from '../../ui/testIds.ts';
-import { toPastTense } from '../../ui/toPastTense.ts';
 
 /** Previews a fix of a finding, or reports why there is none. `at` is the index of the fix in `fixesOf`. */
 export function previewFix(shown: Finding, at = 0): void {
@@ -44,9 +43,7 @@ function offer(plan: FixPlan | undefined): void {
 /** Applies a planned fix as one undo step, and moves to the next finding. */
 export function applyFix({ label, before, after }: FixPlan): void {
   if (currentDesign() !== before) return;
-  runAndFocusNext(() => commit(label, () => after));
-  // If the design is unchanged, it is read-only and the reason has already been shown.
-  if (currentDesign() !== before) notify(toPastTense(label));
+  runAndFocusNext(() => commitAndNotify(label, () => after));
 }
 
 /** Waives a finding and moves to the next. */

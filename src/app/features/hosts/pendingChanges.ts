@@ -1,9 +1,7 @@
 import { allow } from '#core/edits/verdict.ts';
 import type { Design } from '#core/model/design.ts';
-import { formatNames } from '#core/rules/formatNames.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { planEntry, type Entry, type EntryPlan } from '#hosts/planEntry.ts';
-import { Server } from '#kinds/common/index.ts';
 import { newId } from '#platform/newId.ts';
 import { applyVerdict, currentDesign, select, useEditor } from '../../state/store.ts';
 import { createStore } from '../../ui/createStore.ts';
@@ -63,17 +61,9 @@ export function enterChanges(added: Entry[number], skipsUnplaced?: boolean): rea
   const { problems, unplaced, unknown, edit, followed } = planPending(currentDesign(), pending);
   const isValid = problems.length + unplaced.length === 0 && unknown.every(({ choice }) => choice !== undefined);
   const { selection } = useEditor.getState();
-  const isApplied = isValid && applyVerdict(allow('Change hosts and addresses', edit), describeNewServers);
+  const isApplied = isValid && applyVerdict(allow('Change hosts and addresses', edit));
   if (isApplied) select(selection.filter((id) => currentDesign().elements[id]));
   const named = new Map([...pending.choices].filter(([title]) => !/^Column \d+$/.test(title)));
   usePending.setState({ [designId]: isApplied ? { ...NONE, choices: named } : pending });
   return isApplied ? followed.map(({ key }) => key) : [];
-}
-
-function describeNewServers(before: Design, after: Design): string | undefined {
-  const added = engine
-    .analyze(after)
-    .index.all(Server)
-    .filter(({ id }) => !before.elements[id]);
-  return added.length > 0 ? `Added ${formatNames(added)}.` : undefined;
 }

@@ -74,7 +74,10 @@ function NameField({ element }: { readonly element: ElementBase }) {
         accept={(text) => {
           const why = validateName(text, element);
           if (why !== undefined) return fail(why);
-          commit(`Rename ${element.name || element.type}`, engine.rename(element.id, text), `name:${element.id}`);
+          commit(`Rename ${element.name || element.type}`, engine.rename(element.id, text), `name:${element.id}`, {
+            ids: [element.id],
+            field: 'name',
+          });
           return succeed(text);
         }}
       />

@@ -40,7 +40,7 @@ export function MultiSelection({
           </li>
         ))}
       </ul>
-      <div className="flex gap-1.5">
+      <div className="flex flex-wrap gap-1.5">
         <Button look="danger" onClick={deleteSelected}>
           <Trash2 aria-hidden="true" size={14} /> Delete {elements.length}
         </Button>

@@ -1,46 +1,13 @@
 import type { Edit } from '#core/edits/edit.ts';
-import { designBeforeEdit } from '#core/edits/history.ts';
-import { changedElements } from '#core/model/changedElements.ts';
-import type { ElementBase, ElementId } from '#core/model/element.ts';
-import { fieldValue } from '#core/model/fieldValue.ts';
-import { formatNames } from '#core/rules/formatNames.ts';
+import type { ElementId } from '#core/model/element.ts';
 import { engine } from '#engine/editorEngine.ts';
-import { commit, currentDesign, notify, useEditor } from '../../state/store.ts';
-import { toPastTense } from '../../ui/toPastTense.ts';
+import { commit, currentDesign, notify } from '../../state/store.ts';
 
-/** The pause in milliseconds after which typing counts as finished. */
-const TYPING = 800;
-
-let noticeTimer: ReturnType<typeof setTimeout> | undefined;
-
-/** Stores a field value as one undo step. Shows why it was refused or, once typing pauses, what else it changed. */
+/** Stores a field value as one undo step, or shows why it was refused. */
 export function storeField(elementId: ElementId, field: string, value: unknown, coalesceKey: string | undefined): void {
-  const before = designBeforeEdit(useEditor.getState().history, coalesceKey);
   const verdict = engine.fieldVerdict(currentDesign(), elementId, field, value);
-  clearTimeout(noticeTimer);
-  if (!verdict.ok) return notify(verdict.why, 'bad');
-  commit(verdict.label, verdict.edit, coalesceKey);
-  const after = currentDesign();
-  const showNotice = (): void => {
-    const others = changedElements(before.elements, after.elements).added.filter(
-      (element) => element.id !== elementId && isChanged(before.elements[element.id], element),
-    );
-    const effects = [
-      others.length > 0 ? `Also updated: ${formatNames(others)}.` : undefined,
-      engine.describeDeletions(before, after),
-    ].filter(Boolean);
-    if (effects.length > 0 && currentDesign() === after) notify([toPastTense(verdict.label), ...effects].join(' '));
-  };
-  if (coalesceKey === undefined) showNotice();
-  else noticeTimer = setTimeout(showNotice, TYPING);
-}
-
-/** True if an element changed in more than its name. Derived names need no notice, because they are visible. */
-function isChanged(before: ElementBase | undefined, after: ElementBase): boolean {
-  if (before === after) return false;
-  const fields = new Set([...Object.keys(before ?? {}), ...Object.keys(after)]);
-  fields.delete('name');
-  return before === undefined || [...fields].some((field) => fieldValue(before, field) !== fieldValue(after, field));
+  if (verdict.ok) commit(verdict.label, verdict.edit, coalesceKey, verdict.subject);
+  else notify(verdict.why, 'bad');
 }
 
 /** Stores a value in the same field of several elements as one undo step. If any element refuses it, none is changed. */
@@ -59,5 +26,5 @@ export function storeFieldOfAll(
       const verdict = engine.fieldVerdict(current, id, field, value);
       return verdict.ok ? verdict.edit(current, newId) : current;
     }, design);
-  commit(`Set ${label} of ${ids.length} elements`, edit, coalesceKey);
+  commit(`Set ${label} of ${ids.length} elements`, edit, coalesceKey, { ids, field });
 }

@@ -69,6 +69,11 @@ test.each([
   );
   expect(gestures.length).toBeGreaterThan(100);
   expect(inventing.map(({ label }) => label)).toEqual([]);
+  const networkErrors = gestures
+    .filter(({ label }) => /cluster|replicat|gluster|filer|NFS|virtual IP/i.test(label))
+    .flatMap((one) => errorsOf(applied(design, one)).map(({ ruleId }) => `${one.label}: ${ruleId}`))
+    .filter((text) => /\/.*(?:network|ring|address|subnet|reach)[\w-]*$/.test(text));
+  expect(networkErrors).toEqual([]);
 });
 
 test('a cluster around a sketched pair uses its replication network as a ring', () => {

@@ -47,6 +47,7 @@ const { title, isSkipped } = sharedSuite('a design with a recovery site', [RECOV
     await act(inspector.getByRole('button', { name: 'Add callout' }).click());
     await type('Takes over in a minute');
     await act(exportButton(page).click());
+    await expect(page.getByRole('dialog', { name: 'Export' })).toBeVisible();
     await act(workbench.exportAs('SVG'));
     expect(actions).toBeLessThanOrEqual(14);
 

@@ -128,7 +128,7 @@ test('a leftover text selection does not prevent copying the focused box', async
   expect(await selected(), 'an empty place has no text').toBe('');
   await page.keyboard.press('Control+z');
 
-  await workbench.part(testIds.inspector).getByText('Determines the packages').dblclick();
+  await workbench.part(testIds.inspector).getByText('Determines packages').dblclick();
   await expect.poll(selected).not.toBe('');
   await page.keyboard.press('Control+c');
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(await selected());

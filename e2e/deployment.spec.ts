@@ -91,7 +91,7 @@ test('boxes, frames, arrows and tiers work by keyboard, and axe finds nothing', 
   await box('Firewall 2, Box in Firewall tier').focus();
   await press('Enter');
   await workbench.part(testIds.inspector).getByLabel('Stated availability').fill('99.95');
-  await workbench.part(testIds.inspector).getByLabel('Color', { exact: true }).selectOption('Red');
+  await workbench.part(testIds.inspector).getByRole('radio', { name: 'Red' }).check();
   await expect(workbench.figure()).toContainText('99.95 % available');
   await expect(box('Firewall tier, Tier in Frame')).toBeVisible();
   await expect(workbench.figure().locator('[data-kind="arrow"]')).toHaveCount(2);

@@ -55,7 +55,9 @@ test('finding badges are off at first, and the embedded design stays off once it
   expect(await svg()).not.toMatch(finding);
   await dialog.getByLabel('Finding badges').check();
   expect(await svg()).toMatch(finding);
-  await expect(dialog).toContainText('the whole design, including fence (IPMI) addresses, hidden layers and notes');
+  await expect(dialog).toContainText(
+    'the whole design, including fence (IPMI) addresses, notes and all that is hidden',
+  );
 
   await dialog.getByLabel('Finding badges').uncheck();
   const withoutBadges = await svg();

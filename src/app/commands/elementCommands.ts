@@ -48,7 +48,7 @@ const COMMANDS: readonly ElementCommand[] = [
   },
   {
     id: 'hide',
-    label: 'Hide or show in this view',
+    label: 'Hide in this view, or show again',
     words: 'appearance invisible unhide',
     keys: [],
     act: () => toggleHidden(),

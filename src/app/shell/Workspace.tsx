@@ -5,7 +5,7 @@ import { DiagramPane } from '../features/diagram/DiagramPane.tsx';
 import { setDrawer, useShell, type DrawerState } from '../state/shellState.ts';
 import { useContrast, useTheme } from '../state/theme.ts';
 import { testIds } from '../ui/testIds.ts';
-import { isWide } from '../ui/useWide.ts';
+import { isLowWindow, isWide } from '../ui/useWide.ts';
 import { panes } from './commands/paneCommands.ts';
 import { Drawer, EDITING, Inspector, Outline, Palette } from './lazyEditorParts.tsx';
 import { onReset } from '../ui/createStore.ts';
@@ -38,7 +38,7 @@ function measure(): DrawerState {
 function resizeTo(state: DrawerState): void {
   if (state === measure()) return;
   // In a low window, the diagram gets the larger part.
-  const share = openHeight ?? (innerHeight < 700 ? 40 : 50);
+  const share = openHeight ?? (isLowWindow() ? 40 : 50);
   if (state === 'closed') panes.drawer.current?.collapse();
   // The library does not shrink a panel whose only neighbor is collapsed, so the neighbor is resized.
   else panes.diagram.current?.resize(`${state === 'open' ? 100 - share : 0}%`);

@@ -23,7 +23,7 @@ import { useElementUi, type Renaming } from './elementUi.ts';
 import { locateLine } from './selectedLine.ts';
 import { shownDrawing } from './shownDrawing.ts';
 import { shownView } from './shownView.ts';
-import { applyVerdict, commit, currentDesign, notify } from './store.ts';
+import { applyVerdict, commit, currentDesign, notify, useEditor } from './store.ts';
 import { validateName } from './validateName.ts';
 
 /** A text that is edited in place. */
@@ -72,8 +72,10 @@ function nameText(element: ElementBase, isShown: (design: Design, name: string) 
       const [label, edit] = [`Rename ${old || type} to ${name || 'nothing'}`, engine.rename(id, name)];
       if (!isShown(edit(currentDesign(), sequentialIds(currentDesign().elements)), name))
         return void applyVerdict(labelVerdict({ keys: [id], name: old }, name));
+      const { notice } = useEditor.getState();
       commit(label, edit);
-      reportNames(element, name, label);
+      // A notice of the edit's effects comes first.
+      if (useEditor.getState().notice === notice) reportNames(element, name, label);
     },
   };
 }

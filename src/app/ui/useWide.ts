@@ -21,3 +21,8 @@ export function useWide(): boolean {
 export function isWide(): boolean {
   return wide.matches;
 }
+
+/** True for a window that has too little height for both a whole diagram and a panel. */
+export function isLowWindow(): boolean {
+  return isWide() && innerHeight < 700;
+}

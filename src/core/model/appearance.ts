@@ -62,8 +62,6 @@ export interface Appearance {
 /** By element id or, for a line, by the id of its element, `~` and its key. The key of a line can contain further ids. */
 export type Appearances = Readonly<Record<string, Appearance>>;
 
-export const NO_APPEARANCES: Appearances = {};
-
 export function appearanceAt(all: Appearances | undefined, key: string): Appearance | undefined {
   return all && Object.hasOwn(all, key) ? all[key] : undefined;
 }

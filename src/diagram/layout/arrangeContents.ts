@@ -1,4 +1,5 @@
 import { once } from '#core/lazy.ts';
+import { isCallout } from '#core/model/appearance.ts';
 import { completeGrid, filterGrid, gridOfRows, idsIn, joinGrids, mapGrid, type Grid } from '#core/model/grid.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { graphTree, type GraphTree } from './graphTree.ts';
@@ -11,6 +12,8 @@ import { storedRanks } from './storedRanks.ts';
 const USUAL_WIDTH = 850;
 /** Without a page width, peers, the machines along a network and this many other machines stay in one row. */
 const MOST_UNWRAPPED = 6;
+/** This many callouts side by side fit a page. */
+const MOST_CALLOUTS = 3;
 
 /**
  * Decides the rows and columns of every container. What the author has placed keeps its order, and the rest follows Graphviz's ranks. `reserve` is
@@ -28,7 +31,7 @@ export function arrangeContents(graph: LayoutGraph, rankings: Rankings, reserve:
       .reduce((sum, one) => sum + 2 * (tree.nodeOf(one).frame?.padding ?? 0), id === PAGE ? reserve : 0);
     const automatic = content?.grid ?? automaticGrid(graph, id, rankUnits(graph, id, rankings), { measurer, margin });
     const placed = role === 'machine' ? undefined : placedIn(id, automatic);
-    const grid = placed ?? automatic;
+    const grid = id === PAGE ? withCallouts(placed ?? automatic, graph, tree) : (placed ?? automatic);
     contents.set(id, {
       grid,
       movable: filterGrid(grid, (one) => !tree.nodeOf(one).bus?.isLocal),
@@ -38,6 +41,20 @@ export function arrangeContents(graph: LayoutGraph, rankings: Rankings, reserve:
     });
   }
   return contents;
+}
+
+/** Gives the callouts that the author has not placed rows of their own: above the row of their element, or below it if that is the last of several. */
+function withCallouts(grid: Grid, graph: LayoutGraph, tree: GraphTree): Grid {
+  const ties = tree.edgesIn(PAGE).filter(({ children: [id] }) => isCallout(id) && !idsIn(graph.grid).includes(id));
+  if (ties.length === 0) return grid;
+  const rest = filterGrid(grid, (id) => ties.every(({ children }) => children[0] !== id));
+  const rows = typeof rest !== 'string' && rest.direction === 'column' ? rest.items : [rest];
+  const filled = rows.flatMap((row, at) => {
+    const own = idsIn(row).flatMap((id) => ties.flatMap(({ children: [from, to] }) => (to === id ? from : [])));
+    const callouts = gridOfRows([...groupBy(own, (id) => Math.floor(own.indexOf(id) / MOST_CALLOUTS)).values()]);
+    return at > 0 && at === rows.length - 1 ? [row, callouts] : [callouts, row];
+  });
+  return joinGrids('column', filled);
 }
 
 /**

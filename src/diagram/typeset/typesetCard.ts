@@ -114,7 +114,12 @@ function boxWidth(card: Card): number {
 function typesetBox(card: Card, width: number): TextBlock {
   const left = textLeftOf(card);
   const wrapped = (text: string, font: keyof typeof FONTS): Unplaced[] =>
-    wrapText(singleLine(text), width - left - BOX.padding, FONTS[font], BOX.maxLines).map((line) => ({
+    wrapText(
+      singleLine(text),
+      width - left - BOX.padding,
+      FONTS[font],
+      card.title === '' ? Infinity : BOX.maxLines,
+    ).map((line) => ({
       text: line,
       font,
     }));

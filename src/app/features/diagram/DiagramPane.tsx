@@ -40,7 +40,7 @@ import { DiagramTools } from './DiagramTools.tsx';
 import { DiagramView } from './DiagramView.tsx';
 import { DrawingProblem } from './DrawingProblem.tsx';
 import { FullScreenNotices } from './FullScreenNotices.tsx';
-import { Shapes } from './Shapes.tsx';
+import { Shapes } from '../../ui/Shapes.tsx';
 import { useDrawing } from './useDrawing.ts';
 import { useViewport, type ViewportControls } from './useViewport.ts';
 import { useViewRegistration } from './useViewRegistration.ts';

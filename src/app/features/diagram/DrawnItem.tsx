@@ -3,7 +3,7 @@ import type { DrawingItem } from '#diagram/drawing/drawing.ts';
 import { lineOf } from '../../state/selectedLine.ts';
 import { localShapes } from './localShapes.ts';
 import { sameItem } from './sameItem.ts';
-import { Shapes } from './Shapes.tsx';
+import { Shapes } from '../../ui/Shapes.tsx';
 
 interface Props {
   readonly item: DrawingItem;

@@ -3,7 +3,7 @@ import { useCallback, useEffect, useLayoutEffect, useRef, useState, type RefObje
 import type { Drawing } from '#diagram/drawing/drawing.ts';
 import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
 import { useShell } from '../../state/shellState.ts';
-import { isWide } from '../../ui/useWide.ts';
+import { isLowWindow } from '../../ui/useWide.ts';
 import { useEditor } from '../../state/store.ts';
 import { textScale } from '../../ui/textScale.ts';
 import { attachZoom } from './attachZoom.ts';
@@ -11,7 +11,6 @@ import {
   createZoom,
   firstView,
   fitsWhole,
-  LOW_PANE,
   fitView,
   frameAround,
   isNearlyFitted,
@@ -58,7 +57,7 @@ export function useViewport(
   const [wasWhole, setWasWhole] = useState(false);
   const margin = Math.min(room, size.width / 16, size.height / 16);
   const [width, height] = [size.width - 2 * margin, size.height - 2 * margin];
-  const isLow = useShell(({ drawer }) => drawer === 'open') && isWide() && size.height < LOW_PANE;
+  const isLow = useShell(({ drawer }) => drawer === 'open') && isLowWindow();
   const isWhole =
     own === 'whole' ||
     fitsWhole(drawing?.view, { width: width / textScale, height: height / textScale }, wasWhole, isLow);

@@ -68,10 +68,7 @@ const WHOLE = 0.35;
 /** A diagram that was shown whole stays so down to this scale, while it grows or its pane shrinks. */
 const STILL_WHOLE = 0.12;
 
-/** Above an open panel, a pane that is lower than this many pixels shows a readable part instead of a thumbnail. */
-export const LOW_PANE = 290;
-
-/** True if automatic fitting shows the whole diagram, and not a readable part of it. */
+/** True if automatic fitting shows the whole diagram, and not a readable part of it. `isLow` is true above a panel in a low window. */
 export function fitsWhole(
   view: Drawing['view'] | undefined,
   pane: { readonly width: number; readonly height: number },

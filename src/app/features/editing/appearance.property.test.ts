@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { setNote } from '#core/edits/setNote.ts';
@@ -14,7 +13,7 @@ import { drawingOf, TEMPLATES } from '../../../../tests/diagrams/drawingOf.ts';
 import { tiledDrawingOf } from '../../../../tests/diagrams/tiledDrawingOf.ts';
 import { describeShared } from '../../../../tests/support/describeShared.ts';
 import { sampleRuns } from '../../../../tests/support/full.ts';
-import { sharedPath } from '../../../../tests/support/shared.ts';
+import { TRIAL, TRIAL_NAMES, trialDesign } from '../../../../tests/support/trialDesigns.ts';
 import { appearanceTarget, appearanceVerdict } from '../../state/appearance.ts';
 import { lineOf, selectLine } from '../../state/selectedLine.ts';
 import { setShownDrawing } from '../../state/shownDrawing.ts';
@@ -23,8 +22,6 @@ import { planMove } from './planGesture.ts';
 import { planSlide } from './planSlide.ts';
 
 const SEED = Number(process.env['QUORATE_DIAGRAM_SEED'] ?? 105);
-const TRIAL = ['grommunio', 'grommunio-san', 'moodle', 'ovirt', 'recovery', 'sap-nfs'];
-const trialPath = (name) => `cases/trial/${name}.quorate.json`;
 
 const draw = (design, style) => tiledDrawingOf(engine.drawSections(engine.analyze(design)), [], style);
 const itemsOf = (drawing) => drawing.tiles.flatMap((tile) => tile.items());
@@ -36,7 +33,7 @@ function effectsOf(design) {
   const bundle = generator.bundle(analysis, { images: 'later' });
   const files = bundle.value.texts.filter(({ path }) => /^(?:hosts|clusters)\//.test(path));
   expect(files.length).toBeGreaterThan(0);
-  return { findings: analysis.findings.map(({ fixes: _, ...finding }) => JSON.stringify(finding)), files };
+  return { findings: analysis.findings.map((finding) => JSON.stringify(finding)), files };
 }
 
 /** Makes one random change to the appearance or the placement of what is drawn, and checks that the drawing follows. */
@@ -144,10 +141,9 @@ describe.each(['workbench', 'docs'])('in the %s style, appearance and placement 
     expectTidyingToChangeNoHost(design, style, seed + at),
   );
 
-  describeShared('trial designs', TRIAL.map(trialPath), () => {
-    test.each(TRIAL)('%s', (name) => {
-      const design = engine.load(readFileSync(sharedPath(trialPath(name)), 'utf8')).value;
-      return expectTidyingToChangeNoHost(design, style, seed + TRIAL.indexOf(name));
-    });
+  describeShared('trial designs', [TRIAL], () => {
+    test.each(TRIAL_NAMES)('%s', (name) =>
+      expectTidyingToChangeNoHost(trialDesign(name), style, seed + TRIAL_NAMES.indexOf(name)),
+    );
   });
 });

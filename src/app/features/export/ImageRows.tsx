@@ -194,7 +194,7 @@ function Tick({
   readonly onChange: (checked: boolean) => void;
 }) {
   return (
-    <label className="flex items-center gap-2 text-sm max-lg:min-h-11">
+    <label className="flex min-h-6 items-center gap-2 text-sm max-lg:min-h-11">
       <input type="checkbox" checked={checked} onChange={(event) => onChange(event.target.checked)} />
       {label}
     </label>

@@ -19,7 +19,7 @@ import { commit, currentDesign, useEditor } from '../../state/store.ts';
 import { isLabel } from '../../state/validateName.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Menu } from '../../ui/Menu.tsx';
-import { Shapes } from '../diagram/Shapes.tsx';
+import { Shapes } from '../../ui/Shapes.tsx';
 import { FieldRow } from './FieldRow.tsx';
 import { TextBox } from './TextBox.tsx';
 

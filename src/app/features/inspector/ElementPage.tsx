@@ -23,7 +23,7 @@ import { lookOf } from '../../ui/severity.ts';
 import { Menu, MenuItem } from '../../ui/Menu.tsx';
 import { AppearanceFields } from './AppearanceFields.tsx';
 import { ElementForm } from './ElementForm.tsx';
-import { findNextSteps, type NextSteps } from './findNextSteps.ts';
+import { findNextSteps, isAddition, type NextSteps } from './findNextSteps.ts';
 import { LabeledSelect } from './LabeledSelect.tsx';
 import { NoteField } from './NoteField.tsx';
 import { Relations } from './Relations.tsx';
@@ -124,6 +124,8 @@ function surroundingsOf(
   };
 }
 
+const MOST_CHANGES = 3;
+
 function NextStepButtons({
   design,
   elementId,
@@ -131,16 +133,24 @@ function NextStepButtons({
   hasMoreItems,
 }: NextSteps & { readonly design: Design; readonly elementId: ElementId }) {
   const steps = useSafeSteps(design, candidates);
-  const others = useMemo(
+  const actions = useMemo(
     () => engine.actions(design, elementId).filter(({ id }) => candidates.every((step) => step.id !== id)),
     [design, elementId, candidates],
   );
-  if (steps.length + others.length === 0 && !hasMoreItems) return null;
+  // A few changes, such as formatting a volume, are in sight. Further additions are not.
+  const changes = actions.filter((action) => !isAddition(action)).slice(0, MOST_CHANGES);
+  const others = actions.filter((action) => !changes.includes(action));
+  if (steps.length + actions.length === 0 && !hasMoreItems) return null;
   return (
     <section aria-label="Next steps" className="-mt-1.5 flex flex-wrap gap-1">
       {steps.map((step) => (
         <Button key={step.id} size="small" className="py-0.5 text-left" onClick={() => applyNextStep(step)}>
           {step.label}
+        </Button>
+      ))}
+      {changes.map((action) => (
+        <Button key={action.id} size="small" className="py-0.5 text-left" onClick={() => applyAction(action)}>
+          {action.label}
         </Button>
       ))}
       {(hasMoreItems || others.length > 0) && (

@@ -54,7 +54,7 @@ function sectionOf({ section }: PaletteItem): number {
   return PALETTE_SECTIONS.indexOf(section);
 }
 
-function isAddition({ id }: Action): boolean {
+export function isAddition({ id }: Action): boolean {
   return /^(add|replicate|grow)-/.test(id);
 }
 

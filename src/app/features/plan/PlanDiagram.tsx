@@ -7,7 +7,7 @@ import { frameOf } from '#diagram/tiles/frameOf.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { Skeleton } from '../../ui/Skeleton.tsx';
 import { itemsInView, renderedArea } from '../diagram/itemsInView.ts';
-import { Shapes } from '../diagram/Shapes.tsx';
+import { Shapes } from '../../ui/Shapes.tsx';
 import { useViewport } from '../diagram/useViewport.ts';
 import { ZOOM_STEP } from '../diagram/useViewRegistration.ts';
 import { frameAround } from '../diagram/viewport.ts';

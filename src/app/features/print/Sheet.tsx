@@ -13,7 +13,7 @@ import type { LaidOutFigure } from '#figures/layOutFigure.ts';
 import { reviewOf } from '#review/review.ts';
 import { today } from '#platform/today.ts';
 import { DocumentSections } from '../../components/DocumentSections.tsx';
-import { Shapes } from '../diagram/Shapes.tsx';
+import { Shapes } from '../../ui/Shapes.tsx';
 
 /** The sheet depends only on these props, so that it can be rendered outside the app. */
 export interface SheetProps {

@@ -66,7 +66,7 @@ const { title, isSkipped } = sharedSuite('a design with a recovery site', [RECOV
       await placeOf(/^Takes over/),
       await placeOf(/^site-2/),
     ];
-    await dragTo(page, label, { x: label.x, y: site.y });
+    await dragTo(page, label, { x: label.x, y: site.y + 60 });
     await expect(status).toContainText('Moved the label along the line');
     await expect.poll(async () => (await placeOf(/protocol A/)).y).toBeGreaterThan(label.y + 10);
     const frame = await workbench.drawn(/^site-2/).boundingBox();

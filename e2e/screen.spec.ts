@@ -60,7 +60,10 @@ test('the next steps of the inspector build a mounted DRBD pair', async ({ workb
   const steps = page.getByRole('region', { name: 'Next steps' });
   await steps.getByRole('button', { name: 'Add a data disk to bob' }).click();
   await steps.getByRole('button', { name: /^Replicate .* on alice$/ }).click();
-  await steps.getByRole('button', { name: /^Mount r0 on bob/ }).click();
+  await steps
+    .getByRole('button', { name: /^Mount r0 on bob/ })
+    .first()
+    .click();
   await steps.getByRole('button', { name: 'More actions' }).click();
   await page.getByRole('menuitem', { name: 'Add element…' }).click();
   await workbench

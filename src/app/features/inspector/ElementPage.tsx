@@ -137,8 +137,9 @@ function NextStepButtons({
     () => engine.actions(design, elementId).filter(({ id }) => candidates.every((step) => step.id !== id)),
     [design, elementId, candidates],
   );
-  // A few changes, such as formatting a volume, are in sight. Further additions are not.
-  const changes = actions.filter((action) => !isAddition(action)).slice(0, MOST_CHANGES);
+  // A few changes, such as formatting a volume, are in sight. Those of a container move it or take it apart, and are not.
+  const isContainer = engine.nesting(design).node(elementId)?.form === 'container';
+  const changes = actions.filter((action) => !isContainer && !isAddition(action)).slice(0, MOST_CHANGES);
   const others = actions.filter((action) => !changes.includes(action));
   if (steps.length + actions.length === 0 && !hasMoreItems) return null;
   return (

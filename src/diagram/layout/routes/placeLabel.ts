@@ -19,14 +19,16 @@ const [SIDE_GAP, TOP_GAP, SPLIT_GAP] = [7, 3, 6];
 /** The place beside a line where its label touches the least. The author's place is preferred, or else long segments and their middles. */
 export function placeLabel(task: LabelTask, obstacles: Obstacles): { readonly rect: Rect; readonly isClear: boolean } {
   let [best, least] = [{ x: 0, y: 0, ...task.size }, Infinity];
-  for (const [segment, points] of task.at === undefined ? usualStops(task, obstacles) : stopsAround(task, task.at)) {
+  for (const [segment, points, borderCost = 1] of task.at === undefined
+    ? usualStops(task, obstacles)
+    : stopsAround(task, task.at)) {
     for (const point of points) {
       for (const rect of placesAt(point, segment, task)) {
         const padded = grow(rect, 4, 1.5);
         const cost = obstacles.near(padded).reduce((sum, one) => {
           if (!one.segment) return sum + 8;
           const isOwn = one.id === task.id && rect.height > task.size.height;
-          return isOwn || !segmentHits(one.segment, padded) ? sum : sum + (one.kind === 'border' ? 1 : 3);
+          return isOwn || !segmentHits(one.segment, padded) ? sum : sum + (one.kind === 'border' ? borderCost : 3);
         }, 0);
         if (cost === 0) return { rect, isClear: true };
         if (cost < least) [best, least] = [rect, cost];
@@ -36,18 +38,21 @@ export function placeLabel(task: LabelTask, obstacles: Obstacles): { readonly re
   return { rect: best, isClear: false };
 }
 
-type Stops = readonly [segment: Segment, points: readonly Point[]];
+type Stops = readonly [segment: Segment, points: readonly Point[], borderCost?: number];
 
 function* usualStops({ points }: LabelTask, obstacles: Obstacles): Generator<Stops> {
   for (const segment of segmentsOf(points).sort((a, b) => distance(...b) - distance(...a)))
     yield [segment, pointsAlong(segment, obstacles)];
 }
 
-/** Points along the whole line, from the one at a share of its length outward. */
+/** Points along the whole line, from the one at a share of its length outward. A label rather lies on a border than far from that point. */
 function stopsAround({ points }: LabelTask, share: number): Stops[] {
-  return stopsOnLine(points)
-    .sort((a, b) => Math.abs(a.share - share) - Math.abs(b.share - share))
-    .map(({ segment, point }) => [segment, [point]]);
+  const offsetOf = (stop: { readonly share: number }): number => Math.abs(stop.share - share);
+  const stops = stopsOnLine(points).sort((a, b) => offsetOf(a) - offsetOf(b));
+  return [
+    ...stops.filter((stop) => offsetOf(stop) <= 0.1).map(({ segment, point }): Stops => [segment, [point]]),
+    ...stops.map(({ segment, point }): Stops => [segment, [point], 0]),
+  ];
 }
 
 /** The places on a line at which a label can be, in steps of one percent. */

@@ -1,20 +1,15 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { importDot, load } from '../../src/api/index.ts';
+import { importDot } from '../../src/api/index.ts';
 import { renderDesign } from '../../src/api/renderDesign.ts';
 import { isOutlined } from '../../src/app/features/diagram/isOutlined.ts';
 import { putElements } from '../../src/core/edits/edit.ts';
 import { patchView } from '../../src/core/edits/patchView.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { describeShared } from '../support/describeShared.ts';
-import { sharedPath } from '../support/shared.ts';
+import { TRIAL, TRIAL_NAMES, trialDesign } from '../support/trialDesigns.ts';
 import { defectsOf } from './defectsOf.ts';
 import { drawingOf, templateNamed } from './drawingOf.ts';
 import { readPicture } from './svgGeometry.ts';
-
-const TRIAL = ['grommunio', 'grommunio-san', 'moodle', 'ovirt', 'recovery', 'sap-nfs'];
-const pathOf = (name) => `cases/trial/${name}.quorate.json`;
-const trial = (name) => load(readFileSync(sharedPath(pathOf(name)), 'utf8'));
 
 const row = (...items) => ({ direction: 'row', items });
 const column = (...items) => ({ direction: 'column', items });
@@ -34,14 +29,14 @@ async function printedSize(design, style, options = {}) {
   return (0.75 * smallest * width) / units;
 }
 
-describeShared('the trial designs', TRIAL.map(pathOf), () => {
-  describe.each(TRIAL)('%s', (name) => {
+describeShared('the trial designs', [TRIAL], () => {
+  describe.each(TRIAL_NAMES)('%s', (name) => {
     test.each(['workbench', 'docs'])('has at least 7 pt on A4 in the %s style', async (style) => {
-      expect(await printedSize(trial(name), style)).toBeGreaterThanOrEqual(7);
+      expect(await printedSize(trialDesign(name), style)).toBeGreaterThanOrEqual(7);
     });
 
     test('shows its virtual IP addresses and mounts, without a defect', async () => {
-      const design = trial(name);
+      const design = trialDesign(name);
       const { texts } = readPicture(await renderDesign(design, { format: 'svg', style: 'workbench' }));
       const [addresses, mounts] = [elementsOf(design, 'floating-address'), elementsOf(design, 'mount')];
       expect(addresses.length > 0).toBe(name !== 'ovirt');
@@ -57,12 +52,14 @@ describeShared('the trial designs', TRIAL.map(pathOf), () => {
         textsOf(await drawingOf(design))
           .flatMap((text) => text.split(/[ ·]+/))
           .sort((a, b) => a.localeCompare(b));
-      expect(await wordsOf(trial(name))).toEqual(await wordsOf(patchView(trial(name), { pageWidth: undefined })));
+      expect(await wordsOf(trialDesign(name))).toEqual(
+        await wordsOf(patchView(trialDesign(name), { pageWidth: undefined })),
+      );
     });
   });
 
   test.each(['grommunio', 'grommunio-san', 'recovery'])('%s keeps its row, and has a small witness', async (name) => {
-    const drawing = await drawingOf(trial(name));
+    const drawing = await drawingOf(trialDesign(name));
     const rects = ['Users', 'node1', 'node2', 'node3'].map((one) => rectOf(drawing, one));
     rects.slice(1).forEach(({ x }, at) => expect(x).toBeGreaterThan(rects[at].x + rects[at].width));
     const [, first, second, witness] = rects;
@@ -75,11 +72,11 @@ describeShared('the trial designs', TRIAL.map(pathOf), () => {
     ['recovery', 'node1'],
     ['grommunio-san', 'san-a'],
   ])('%s keeps 7 pt when %s fails', async (name, failed) => {
-    expect(await printedSize(trial(name), 'workbench', { fail: [failed] })).toBeGreaterThanOrEqual(7);
+    expect(await printedSize(trialDesign(name), 'workbench', { fail: [failed] })).toBeGreaterThanOrEqual(7);
   });
 
   test('the network of each site is at that site', async () => {
-    const drawing = await drawingOf(trial('recovery'));
+    const drawing = await drawingOf(trialDesign('recovery'));
     const [main, network, remote, router] = ['site-1', 'client', 'site-2', 'client at site-2'].map((name) =>
       rectOf(drawing, name),
     );
@@ -90,7 +87,7 @@ describeShared('the trial designs', TRIAL.map(pathOf), () => {
   });
 
   test('a rack has one frame in the cluster, and one for all its other servers', async () => {
-    expect(textsOf(await drawingOf(trial('moodle'))).filter((text) => text === 'A1')).toHaveLength(2);
+    expect(textsOf(await drawingOf(trialDesign('moodle'))).filter((text) => text === 'A1')).toHaveLength(2);
   });
 });
 

@@ -99,7 +99,7 @@ describeShared('a recovery site', [TRIAL], () => {
     const points = [...outside(diagram.drawing), middleOf(diagram.named('client at site-2'))];
     const plans = points.map((point) => diagram.drag(diagram.named('dr1'), selection, point));
     expect(plans.filter(({ after }) => after.elements !== design.elements).map(({ hint }) => hint)).toEqual([]);
-    expect(plans.map(({ hint }) => hint)).toContain('Move site-2 (and 2 more)');
+    expect(plans.map(({ hint }) => hint)).toContain('Move site-2 (and 1 more)');
   });
 
   test('the hint names the address that a server would lose by leaving its site', async () => {

@@ -75,6 +75,10 @@ const { title, isSkipped } = sharedSuite('a design with a recovery site', [RECOV
     const server = await placeOf(/^dr1$/);
     await dragTo(page, server, { x: server.x + 30, y: server.y });
     await expect(status).toContainText('Nothing moved.');
+
+    await page.keyboard.press('Control+k');
+    await page.keyboard.type('color\n');
+    await expect(inspector.getByLabel('Shown as')).toBeFocused();
   });
 
   test('stays readable in a low window, whose Export dialog shows the main formats', async ({ workbench, page }) => {

@@ -1,10 +1,11 @@
 import { putElements } from '#core/edits/edit.ts';
-import { releaseFromViews, withSuccessor, withViews } from '#core/edits/patchView.ts';
+import { patchViews, releaseFromViews, withSuccessor, withViews } from '#core/edits/patchView.ts';
+import type { Appearances } from '#core/model/appearance.ts';
 import type { Design } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import type { ElementId } from '#core/model/element.ts';
+import { type ElementId, isA } from '#core/model/element.ts';
 import { viewsOf } from '#core/model/views.ts';
-import { Arrow } from '#kinds/common/index.ts';
+import { Arrow, Mount } from '#kinds/common/index.ts';
 
 /** Restores the arrows and views of `before` after a change that replaced elements. What referred to one now refers to its successor. */
 export function keepSketch(before: DesignIndex, design: Design, successors: ReadonlyMap<ElementId, ElementId>): Design {
@@ -20,9 +21,23 @@ export function keepSketch(before: DesignIndex, design: Design, successors: Read
   const heirs = new Map(
     [...successors].flatMap(([id, next]) => (gone.has(id) && !before.get(next) ? [[next, id]] : [])),
   );
-  const restored = withViews(putElements(design, arrows), viewsOf(before.design));
+  const restored = patchViews(withViews(putElements(design, arrows), viewsOf(before.design)), ({ appearance }) => ({
+    appearance: { ...splitAppearance(before, design, appearance), ...appearance },
+  }));
   return releaseFromViews(
     [...heirs].reduce((current, [id, formerId]) => withSuccessor(current, id, formerId), restored),
     gone,
+  );
+}
+
+/** A mount that failed over can become one on each server. Each new mount looks like the former one at its path. */
+function splitAppearance(before: DesignIndex, { elements }: Design, all: Appearances = {}): Appearances {
+  const added = Object.values(elements)
+    .filter((element) => isA(Mount, element))
+    .filter(({ id }) => !before.get(id));
+  return Object.fromEntries(
+    Object.entries(all).flatMap(([key, own]) =>
+      added.flatMap(({ id, path }) => (before.find(Mount, key)?.path === path ? [[id, own]] : [])),
+    ),
   );
 }

@@ -1,4 +1,5 @@
 import { lazyObject, once } from '#core/lazy.ts';
+import { appearanceAt } from '#core/model/appearance.ts';
 import { memberLayoutOf } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { formatName } from '#core/rules/formatNames.ts';
@@ -168,7 +169,8 @@ function drawDocsContent(
   };
 }
 
-function mergeStatus(marks: readonly DiagramMark[], { simulation, index }: DrawContext): Diagram['status'] {
+function mergeStatus(marks: readonly DiagramMark[], { simulation, index, settings }: DrawContext): Diagram['status'] {
+  const nameOf = (id: ElementId): string => appearanceAt(settings.appearance, id)?.label ?? formatName(index, id);
   const status = new Map<ElementId, DiagramStatus>();
   const add = (id: ElementId, more: DiagramStatus): unknown => status.set(id, { ...status.get(id), ...more });
   for (const { part: _part, elementId, ...mark } of marks) add(elementId, mark);
@@ -177,8 +179,8 @@ function mergeStatus(marks: readonly DiagramMark[], { simulation, index }: DrawC
   for (const { elementId, fromId } of simulation.isolations) {
     if (fromId === undefined) add(elementId, { cutOff: 'cut off' });
     else if (index.get(elementId) && index.get(fromId)) {
-      add(elementId, { cutOff: `cut off from ${formatName(index, fromId)}` });
-      add(fromId, { cutOff: `cut off from ${formatName(index, elementId)}` });
+      add(elementId, { cutOff: `cut off from ${nameOf(fromId)}` });
+      add(fromId, { cutOff: `cut off from ${nameOf(elementId)}` });
     }
   }
   return status;

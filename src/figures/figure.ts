@@ -66,7 +66,7 @@ export function figureOf(engine: FigureEngine, design: Design, view: View, optio
   };
   const drawn = draw(analysis, options.hasBadges ?? true);
   const isEmpty = only !== undefined && drawn.cards.cards.length + drawn.boxes.length + drawn.groups.length === 0;
-  const scenario = describeScenario(events, analysis.index);
+  const scenario = describeScenario(events, analysis.index, view.appearance);
   const [lostEvents, lostElements] = [
     options.events ? [] : deletedNames(design, { ...view, selection: [] }),
     options.only ? [] : deletedNames(design, { ...view, scenario: [] }),

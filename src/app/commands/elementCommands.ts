@@ -15,6 +15,7 @@ import { isWide } from '../ui/useWide.ts';
 import { nudgeSelected } from './arrangeBoxes.ts';
 import type { Command } from './command.ts';
 import { deleteByKey } from './deleteSelected.ts';
+import { editAppearance } from './editField.ts';
 import { editElementText } from './editText.ts';
 import { boxElement } from './focusBox.ts';
 import { focusedViewOf } from './focusNewElement.ts';
@@ -45,6 +46,14 @@ const COMMANDS: readonly ElementCommand[] = [
     keys: ['F2', 'Enter'],
     act: (id, place) => (place === 'diagram' ? editElementText(id) : startRenaming(id, place)),
     actOnLine: editLineText,
+  },
+  {
+    id: 'appearance',
+    label: 'Change label, color or icon',
+    words: 'appearance shown as colour',
+    keys: [],
+    act: editAppearance,
+    actOnLine: editAppearance,
   },
   {
     id: 'hide',

@@ -1,7 +1,8 @@
 import { useEffect } from 'react';
 import type { ElementId } from '#core/model/element.ts';
+import { selectedLine } from '../state/selectedLine.ts';
 import { selectedForRemoval } from '../state/selection.ts';
-import { currentDesign } from '../state/store.ts';
+import { currentDesign, notify, useEditor } from '../state/store.ts';
 import { isDialogOpen, isTyping } from '../ui/isTyping.ts';
 import { copySelected, notifyCopied } from './copyElements.ts';
 import { cutSelected } from './deleteSelected.ts';
@@ -12,7 +13,10 @@ import { previousRemainingRow } from './previousRemainingRow.ts';
 export function useCopyKeys(): void {
   useEffect(() => {
     const take = (event: ClipboardEvent): void => {
-      if (isTextMeant(event) || (event.type === 'cut' && selectedForRemoval().length === 0)) return;
+      if (isTextMeant(event)) return;
+      if (selectedLine() && useEditor.getState().selection.length === 0)
+        return notify('A line or callout is copied with its element. Select that element instead.', 'bad');
+      if (event.type === 'cut' && selectedForRemoval().length === 0) return;
       const text = copySelected();
       if (text === undefined) return;
       event.clipboardData?.setData('text/plain', text);

@@ -7,6 +7,7 @@ import { applyAddition } from '../commands/applyAddition.ts';
 import { copyToClipboard, pasteFromClipboard } from '../commands/clipboardCommands.ts';
 import { duplicateSelected } from '../commands/copyElements.ts';
 import { deleteSelected } from '../commands/deleteSelected.ts';
+import { editAppearance } from '../commands/editField.ts';
 import { editSelectedText } from '../commands/editText.ts';
 import { failOrRecover, isolateOrReconnect, canChangeStorage, openStorageChange } from '../commands/elementCommands.ts';
 import { focusNewElement, focusedViewOf } from '../commands/focusNewElement.ts';
@@ -125,6 +126,7 @@ function ElementItems({
         keys="F2"
         onSelect={closed(() => (place === 'diagram' ? editSelectedText() : startRenaming(elementId, place)))}
       />
+      <MenuItem label="Change label, color or icon" onSelect={closed(editAppearance)} />
       <HideItem />
       <MenuItem label="Add callout" onSelect={closed(() => element && addCallout(element))} />
       <MenuItem label="Add element…" keys="Ctrl+arrow" onSelect={closed(() => openTargets(elementId, 'add', place))} />

@@ -5,7 +5,7 @@ import { setNote } from '#core/edits/setNote.ts';
 import { allow, refuse, type Verdict } from '#core/edits/verdict.ts';
 import { calloutIdOf, isCallout } from '#core/model/appearance.ts';
 import type { Design } from '#core/model/design.ts';
-import type { ElementBase } from '#core/model/element.ts';
+import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { metadataOf } from '#core/model/field.ts';
 import { fieldShape } from '#core/model/fieldShape.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
@@ -47,9 +47,16 @@ export function editedText(element: ElementBase, renaming: Renaming | undefined)
   return (
     fieldText(element, renaming.shown ?? element.name, target) ??
     (label === undefined
-      ? nameText(element, (design, name) => titleIn(design, element)?.includes(name) !== false)
+      ? nameText(
+          element,
+          (design, name) => !isIdentifier(element) && titleIn(design, element)?.includes(name) !== false,
+        )
       : labelText(target, label))
   );
+}
+
+function isIdentifier({ type }: ElementBase): boolean {
+  return engine.catalog.get(type)?.isNameIdentifier === true;
 }
 
 function titleIn(design: Design, { id }: ElementBase): string | undefined {
@@ -72,18 +79,31 @@ function nameText(element: ElementBase, isShown: (design: Design, name: string) 
       const [label, edit] = [`Rename ${old || type} to ${name || 'nothing'}`, engine.rename(id, name)];
       if (!isShown(edit(currentDesign(), sequentialIds(currentDesign().elements)), name))
         return void applyVerdict(labelVerdict({ keys: [id], name: old }, name));
-      const { notice } = useEditor.getState();
+      const [before, { notice }] = [currentDesign(), useEditor.getState()];
       commit(label, edit);
       // A notice of the edit's effects comes first.
-      if (useEditor.getState().notice === notice) reportNames(element, name, label);
+      if (useEditor.getState().notice === notice) reportRename(before, id);
     },
   };
 }
 
-/** Says what became of the hostname or of another name in the configuration, and offers to change one that has stayed. */
-function reportNames(before: ElementBase, name: string, step: string): void {
-  const [[suggested], after] = [namesFor(before, name), currentDesign().elements[before.id]];
-  if (!suggested || after?.name !== name) return;
+/** Says what a rename has done to the hostname or to another name in the configuration, and offers to change one that has stayed. */
+export function reportRename(design: Design, id: ElementId): void {
+  const [before, after] = [design.elements[id], currentDesign().elements[id]];
+  if (!before || !after || before.name === after.name) return;
+  const [[suggested], step] = [namesFor(before, after.name), `Rename ${before.name} to ${after.name}`];
+  if (!suggested) {
+    const idsIn = (one: Design): string[] =>
+      engine
+        .analyze(one)
+        .groupOf(id)
+        .view.managed.map((resource) => resource.id);
+    const known = idsIn(design);
+    const changed = isIdentifier(after) || idsIn(currentDesign()).some((one) => !known.includes(one));
+    if (changed)
+      notify(`${toPastTense(step)} Its Pacemaker ID follows the name. To keep the ID, undo this and use Shown as.`);
+    return;
+  }
   const { field, old, wanted } = suggested;
   const schema = engine.catalog.get(before.type)?.fields[field];
   const what = ((schema && metadataOf(schema)?.label) ?? field).replace(/^[A-Z](?=[a-z])/, (first) =>
@@ -143,8 +163,7 @@ function fieldText(element: ElementBase, shown: string, target: AppearanceTarget
     const value = isSize ? printSize(stored) : fieldShape(schema)?.kind === 'text' && stored;
     if (typeof value !== 'string' || !texts.includes(value)) return [];
     return textOf(`${note?.label} of ${element.name}`, value, (typed) => {
-      // Words that are typed over an address describe it.
-      if (isIpAddress(value) && /[g-z\P{ASCII}]|^[a-f ]+$/iu.test(typed)) return labelVerdict(target, typed);
+      if (note?.format && describes(typed, value)) return labelVerdict(target, typed);
       const read = isSize ? parseSize(typed) : succeed(typed);
       if (!read.ok) return refuse(read.error);
       const why = schema.safeParse(read.value).error?.issues[0]?.message;
@@ -153,6 +172,13 @@ function fieldText(element: ElementBase, shown: string, target: AppearanceTarget
         : refuse(`${why}.`);
     });
   })[0];
+}
+
+/** True for words that are typed over an address, a subnet, a hostname or a path, and cannot be meant as a new one. */
+function describes(typed: string, value: string): boolean {
+  if (value.startsWith('/')) return !typed.startsWith('/');
+  const isAddress = isIpAddress(value.split('/')[0] ?? '');
+  return (isAddress ? /[g-z\P{ASCII}]|^[a-f ]+$/iu : /[^\w.:-]/).test(typed);
 }
 
 function textOf(label: string, value: string, verdictOf: (text: string) => Verdict): EditedText {

@@ -85,8 +85,6 @@ export function setEditDescriber(describe: EditorEngine['describeEdit']): void {
 /** The pause in milliseconds after which typing counts as finished. */
 const TYPING = 800;
 
-let typingTimer: ReturnType<typeof setTimeout> | undefined;
-
 /**
  * Applies an edit as one undo step named `label`. Consecutive edits with the same key replace each other. A notice appears only if the edit does
  * more than was asked for, and not before typing pauses.
@@ -94,12 +92,15 @@ let typingTimer: ReturnType<typeof setTimeout> | undefined;
 export function commit(label: string, edit: Edit, coalesceKey?: string, subject?: Subject): void {
   const before = applyEdit(label, edit, coalesceKey);
   if (!before) return;
-  const { history, notice } = get();
-  const show = (): void => {
-    if (currentDesign() === history.present && get().notice === notice) report(before, { label, subject }, 'effects');
-  };
+  const show = (): void => report(before, { label, subject }, 'effects');
   if (coalesceKey === undefined) show();
-  else typingTimer = setTimeout(show, TYPING);
+  else afterPause(show);
+}
+
+/** Shows a notice when typing pauses, unless there is another edit or notice by then. */
+export function afterPause(show: () => void): void {
+  const { history, notice } = get();
+  setTimeout(() => currentDesign() === history.present && get().notice === notice && show(), TYPING);
 }
 
 /** Like `commit`, but always with a notice. */
@@ -114,9 +115,7 @@ function applyEdit(label: string, edit: Edit, coalesceKey?: string): Design | un
   const { history, designId } = get();
   const before = designBeforeEdit(history, coalesceKey);
   advance(label, edit(before, newId), designId, coalesceKey);
-  if (currentDesign() === history.present) return undefined;
-  clearTimeout(typingTimer);
-  return before;
+  return currentDesign() === history.present ? undefined : before;
 }
 
 /** Shows the notice of the last edit: its label, and what else it has added, deleted and replaced. */

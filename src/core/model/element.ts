@@ -56,6 +56,8 @@ export interface ElementType<T extends ElementBase = ElementBase> {
   readonly isDescriptive: boolean;
   /** True if the name is only a label in the diagram, and may be empty. */
   readonly isNameOptional: boolean;
+  /** True if the name is the element's ID in the configuration. */
+  readonly isNameIdentifier: boolean;
   /** The fields that can name the element's parent in the outline. The first one that is set applies. */
   readonly parents: readonly string[];
   /**
@@ -83,6 +85,7 @@ interface ElementWords<Fields> {
   readonly isShared?: boolean;
   readonly isDescriptive?: boolean;
   readonly isNameOptional?: boolean;
+  readonly isNameIdentifier?: boolean;
   /** The schema of `imported.statements`. Without a schema, elements of this type keep no imported statements. */
   readonly statements?: z.ZodType;
   readonly box?: Box | ((fields: Fields) => Box | undefined);
@@ -131,6 +134,7 @@ export function defineElement<const N extends string, S extends Record<string, z
     isShared: words.isShared ?? false,
     isDescriptive: words.isDescriptive ?? false,
     isNameOptional: words.isNameOptional ?? false,
+    isNameIdentifier: words.isNameIdentifier ?? false,
     references: referencePaths(schema),
     boxOf: (element) => (typeof words.box === 'function' ? words.box(element) : words.box),
   };

@@ -94,7 +94,9 @@ function createOutlineTest(
     new Set(shown.flatMap(({ memberIds }) => memberIds)),
   ];
   const whole = new Set(all.flatMap(({ regions }) => regions.map(({ id }) => id)));
+  const unframed = new Set(frames.flatMap(({ isUnwanted, memberIds }) => (isUnwanted ? memberIds : [])));
   return ({ cards: peers, regions }, buses) => {
+    if (peers.some(({ elementId }) => unframed.has(elementId))) return false;
     if (peers.every(({ elementId }) => framed.has(elementId))) return true;
     if (peers.some(({ enclosureIds }) => whole.has(enclosureIds[regions.length] ?? ''))) return false;
     return (

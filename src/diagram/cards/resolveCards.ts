@@ -1,5 +1,6 @@
 import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
+import { HIDDEN_LAYER } from '../model/applyAppearance.ts';
 import {
   isRelation,
   linkIdOf,
@@ -111,6 +112,7 @@ export function resolveCards(sources: CardSources): ResolvedCards {
         ...(tint !== undefined && { tint }),
         ...(isUnavailable === true && { isUnavailable }),
         isHidden: !isShown(frame),
+        ...(frame.layer === HIDDEN_LAYER && { isUnwanted: true }),
         isFailed,
         ...(cutOff !== undefined && { cutOff }),
         isStacked: sources.isStacked(elementId),

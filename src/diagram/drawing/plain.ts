@@ -28,7 +28,7 @@ export interface RenderContext {
 /** The size of Graphviz's arrowheads. */
 const HEAD = { length: 10, halfWidth: 3.5 };
 const CORNER = 12;
-const TAG_SIZE = 9;
+const TAG_SIZE = 11;
 /** The corner radius of what the author draws, which sets it apart from machines. */
 const RADIUS = 6;
 
@@ -38,7 +38,7 @@ export function drawPlainGroup(group: DrawnGroup, place: Rect, context: RenderCo
   const x = place.x + (isCentered ? (place.width - width) / 2 : paddingOf(group));
   const { palette, status, title, isOutlined } = context;
   const isActive = status.role === 'active';
-  const tinted = tint === undefined ? palette.group : docsTint(tint, palette, 'frame');
+  const tinted = tint === undefined || status.failed === true ? palette.group : docsTint(tint, palette, 'frame');
   const own = status.isUnavailable === true ? docsTint(palette.bad.fill, palette, 'frame') : tinted;
   const tone = isOutlined ? { ...own, fill: 'none' } : isActive ? withOutline(palette.active, tint, palette) : own;
   return [
@@ -92,12 +92,12 @@ function drawAuthorsBox(box: DrawnBox, place: Rect, { palette, status }: RenderC
 
 /** A word at the top left of a frame or box. It takes no room in the layout. */
 function drawTag(word: string, { x, y, width }: Rect, { fill, line, ink }: Tone): Shape[] {
-  const text = fitText(cleanText(word), Math.max(width, 96) - 8, TAG_SIZE);
+  const text = fitText(cleanText(word), Math.max(width, 116) - 8, TAG_SIZE);
   const own = measureText(text, TAG_SIZE) + 8;
   // Titles and arrowheads are usually in the middle.
   const center = x + own / 2 - 2;
   return [
-    drawRect({ x: center - own / 2, y: y - 6, width: own, height: 11 }, { rx: 3, fill, stroke: line }),
+    drawRect({ x: center - own / 2, y: y - 8, width: own, height: 13 }, { rx: 3, fill, stroke: line }),
     drawText(text, [center, y + 2.5], TAG_SIZE, ink),
   ];
 }

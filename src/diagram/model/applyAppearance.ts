@@ -93,7 +93,9 @@ export function applyAppearance(
     const own = of(calloutIdOf(element.id));
     if (!own.callout || !element.note?.trim() || endIds.has(element.id) || of(element.id).hidden) return [];
     const { layer } = placed.find(({ elementId }) => elementId === element.id) ?? {};
-    return calloutParts(element, own, layer);
+    // The line ends at the border of a card or frame, so a callout names anything else.
+    const isWhole = placed.some(({ part, elementId }) => part !== 'row' && elementId === element.id);
+    return calloutParts(element, own, { layer, title: isWhole ? '' : (of(element.id).label ?? element.name) });
   });
   const occupiedIds = [
     ...goneIds,
@@ -149,14 +151,27 @@ function withTechnicalName(part: DiagramPart): DiagramPart {
   return part.title.toLowerCase() === name.toLowerCase() ? part : { ...part, subtitles: [name, ...part.subtitles] };
 }
 
-/** A note as a box, with a dotted line to its element. */
-function calloutParts({ id, name, note = '', order }: ElementBase, own: Appearance, shownIn?: string): DiagramPart[] {
+/** A note as a box, with a dashed line to its element. */
+function calloutParts(
+  { id, name, note = '', order }: ElementBase,
+  own: Appearance,
+  { layer: shownIn, title }: { readonly layer: string | undefined; readonly title: string },
+): DiagramPart[] {
   const layer = own.hidden ? HIDDEN_LAYER : shownIn;
   const common = { tint: own.color ?? NOTE_COLOR, ...(layer !== undefined && { layer }) };
-  const texts = { name: `Note on ${name}`, title: '', subtitles: note.split(/\r?\n/).filter((line) => line.trim()) };
+  const texts = { name: `Note on ${name}`, title, subtitles: note.split(/\r?\n/).filter((line) => line.trim()) };
   const ends = { key: `${CALLOUT_KEY}~line`, from: calloutIdOf(id), to: id };
   return [
-    { part: 'card', elementId: ends.from, role: 'box', icon: 'none', ...texts, order, ...common, docs: { label: '' } },
+    {
+      part: 'card',
+      elementId: ends.from,
+      role: 'box',
+      icon: 'none',
+      ...texts,
+      order,
+      ...common,
+      docs: { label: title },
+    },
     { part: 'link', elementId: id, ...ends, meaning: 'plain', line: 'dashed', heads: 'none', label: [], ...common },
   ];
 }

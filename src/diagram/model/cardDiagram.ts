@@ -38,6 +38,8 @@ export interface Card extends Omit<CardPart, 'part' | 'layer' | 'docs' | 'siteId
 
 export interface Frame extends Pick<FramePart, 'elementId' | 'role' | 'name' | 'title' | 'memberIds' | 'tint'> {
   readonly isHidden: boolean;
+  /** The author has hidden this very frame, so no outline takes its place. */
+  readonly isUnwanted?: boolean;
   readonly isFailed: boolean;
   /** True for a tier that lacks members or a dependency. */
   readonly isUnavailable?: boolean;

@@ -1,3 +1,4 @@
+import { isCallout } from '#core/model/appearance.ts';
 import { singleLine } from '#formats/dot/dotText.ts';
 import type { Card, Row } from '../model/cardDiagram.ts';
 import { measureText, wrapText, type Font } from '../model/measureText.ts';
@@ -118,7 +119,7 @@ function typesetBox(card: Card, width: number): TextBlock {
       singleLine(text),
       width - left - BOX.padding,
       FONTS[font],
-      card.title === '' ? Infinity : BOX.maxLines,
+      isCallout(card.elementId) ? Infinity : BOX.maxLines,
     ).map((line) => ({
       text: line,
       font,

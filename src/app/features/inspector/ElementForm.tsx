@@ -1,4 +1,5 @@
 import { memo, type ComponentProps } from 'react';
+import { designBeforeEdit } from '#core/edits/history.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isShown } from '#core/model/isShown.ts';
 import { SourceLineText } from '../../components/SourceLineText.tsx';
@@ -7,7 +8,8 @@ import { metadataOf } from '#core/model/field.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { fail, succeed } from '#core/result.ts';
 import { engine } from '#engine/editorEngine.ts';
-import { commit } from '../../state/store.ts';
+import { reportRename } from '../../state/editedText.ts';
+import { afterPause, commit, useEditor } from '../../state/store.ts';
 import { isLabel, validateName } from '../../state/validateName.ts';
 import { AdvancedFields } from './AdvancedFields.tsx';
 import { isOffered } from './FieldEditor.tsx';
@@ -74,10 +76,13 @@ function NameField({ element }: { readonly element: ElementBase }) {
         accept={(text) => {
           const why = validateName(text, element);
           if (why !== undefined) return fail(why);
-          commit(`Rename ${element.name || element.type}`, engine.rename(element.id, text), `name:${element.id}`, {
+          const key = `name:${element.id}`;
+          const before = designBeforeEdit(useEditor.getState().history, key);
+          commit(`Rename ${element.name || element.type}`, engine.rename(element.id, text), key, {
             ids: [element.id],
             field: 'name',
           });
+          afterPause(() => reportRename(before, element.id));
           return succeed(text);
         }}
       />

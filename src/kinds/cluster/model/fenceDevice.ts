@@ -27,6 +27,7 @@ export const FenceDevice = defineElement(
     summary: 'Powers off a node that the cluster has lost contact with, or revokes its storage access (STONITH).',
     parents: ['clusterId'],
     canFail: true,
+    isNameIdentifier: true,
     box: { form: 'chip' },
   },
   {

@@ -1,5 +1,5 @@
 import { ChevronDown, HeartPulse, Trash2, Zap } from 'lucide-react';
-import { useMemo, type ReactNode } from 'react';
+import { memo, useMemo, type ReactNode } from 'react';
 import type { Action } from '#core/edits/verdict.ts';
 import { memberLayoutOf, type Design, type MemberLayout } from '#core/model/design.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
@@ -64,11 +64,19 @@ function MemberLayoutField({ design, element }: { readonly design: Design; reado
   );
 }
 
+interface Props {
+  readonly element: ElementBase;
+  readonly analysis: Analysis;
+}
+
 /** Everything about one element: its fields, findings, relations, and what can be done with it. */
-export function ElementPage({ element, analysis }: { readonly element: ElementBase; readonly analysis: Analysis }) {
-  const type = engine.catalog.get(element.type);
+export function ElementPage(props: Props) {
   // The sections around the form update only after the diagram has shown a keystroke.
-  const later = useShownState('diagram', 'outline', 'details').analysis;
+  return <Sections {...props} later={useShownState('diagram', 'outline', 'details').analysis} />;
+}
+
+const Sections = memo(function Sections({ element, analysis, later }: Props & { readonly later: Analysis }) {
+  const type = engine.catalog.get(element.type);
   const { id } = element;
   const { above, below } = useMemo(() => surroundingsOf(id, later), [id, later]);
   if (!type) return null;
@@ -95,7 +103,7 @@ export function ElementPage({ element, analysis }: { readonly element: ElementBa
       {below}
     </div>
   );
-}
+});
 
 function surroundingsOf(
   id: ElementId,

@@ -9,10 +9,8 @@ import {
   type KeyboardEvent,
 } from 'react';
 import { flushSync } from 'react-dom';
-import { effectiveValue, exampleFields, valueOriginOf } from '#core/edits/valueOrigins.ts';
 import type { Design } from '#core/model/design.ts';
-import type { ElementBase, ElementId } from '#core/model/element.ts';
-import { printSize } from '#core/model/size.ts';
+import type { ElementId } from '#core/model/element.ts';
 import { FONT_FAMILY, type DrawingItem } from '#diagram/drawing/drawing.ts';
 import { frameOf } from '#diagram/tiles/frameOf.ts';
 import type { TiledDrawing, TileItem } from '#diagram/tiles/tiledDrawing.ts';
@@ -182,7 +180,7 @@ export function DiagramView({
             isSelected={isOutlined(item, selected) || showsLine(item, line)}
             isTabStop={item === tabStop?.item}
             description={descriptions.get(item)}
-            examples={marksExamples ? examplesOf(design.elements[item.elementId]) : undefined}
+            element={marksExamples ? design.elements[item.elementId] : undefined}
           />
         ))}
         <SinglePointMarks drawing={drawing} />
@@ -213,17 +211,6 @@ function describeItems(design: Design, rendered: readonly TileItem[]): ReadonlyM
       return element ? [[item, `${element.name}, ${type}${container ? ` in ${container.name}` : ''}`] as const] : [];
     }),
   );
-}
-
-/** The values of an element that are still as Quorate has made them up, as the diagram prints them. */
-function examplesOf(element: ElementBase | undefined): string | undefined {
-  const type = element?.valueOrigins && engine.catalog.get(element.type);
-  if (!type) return undefined;
-  return exampleFields(type)
-    .filter(([field, note]) => valueOriginOf(element, field, note) === 'example')
-    .map(([field, note]) => effectiveValue(element, field, note))
-    .map((value) => (typeof value === 'number' ? printSize(value) : value))
-    .join('\n');
 }
 
 function stopAt({ tile, item }: TileItem): Stop {

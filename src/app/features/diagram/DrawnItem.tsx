@@ -1,5 +1,9 @@
 import { memo } from 'react';
+import { effectiveValue, exampleFields, valueOriginOf } from '#core/edits/valueOrigins.ts';
+import type { ElementBase } from '#core/model/element.ts';
+import { printSize } from '#core/model/size.ts';
 import type { DrawingItem } from '#diagram/drawing/drawing.ts';
+import { engine } from '#engine/editorEngine.ts';
 import { lineOf } from '../../state/selectedLine.ts';
 import { localShapes } from './localShapes.ts';
 import { sameItem } from './sameItem.ts';
@@ -15,13 +19,14 @@ interface Props {
   readonly isTabStop: boolean;
   /** The name, type and container of the element, for its first item. */
   readonly description: string | undefined;
-  /** The values of the element that Quorate has made up, one on each line. */
-  readonly examples: string | undefined;
+  /** The element whose example values are marked. */
+  readonly element: ElementBase | undefined;
 }
 
 /** One item of the diagram. The pane handles clicks and drags, and finds the element by `data-element`. */
 export const DrawnItem = memo(
-  function DrawnItem({ item, x, y, isSelected, isTabStop, description, examples }: Props) {
+  function DrawnItem({ item, x, y, isSelected, isTabStop, description, element }: Props) {
+    const examples = examplesOf(element);
     const transform = x === 0 && y === 0 ? undefined : `translate(${x} ${y})`;
     if (item.isCaption) {
       return (
@@ -55,7 +60,7 @@ export const DrawnItem = memo(
     before.y === after.y &&
     before.isSelected === after.isSelected &&
     before.isTabStop === after.isTabStop &&
-    before.examples === after.examples &&
+    before.element === after.element &&
     before.description === after.description &&
     before.item.alsoIds?.join() === after.item.alsoIds?.join() &&
     sameItem(before.item, after.item),
@@ -94,4 +99,15 @@ function ItemFrame({ item, isSelected }: { readonly item: DrawingItem; readonly 
       className={`pointer-events-none fill-none ${look}`}
     />
   );
+}
+
+/** The values of an element that are still as Quorate has made them up, as the diagram prints them. */
+function examplesOf(element: ElementBase | undefined): string | undefined {
+  const type = element?.valueOrigins && engine.catalog.get(element.type);
+  if (!type) return undefined;
+  return exampleFields(type)
+    .filter(([field, note]) => valueOriginOf(element, field, note) === 'example')
+    .map(([field, note]) => effectiveValue(element, field, note))
+    .map((value) => (typeof value === 'number' ? printSize(value) : value))
+    .join('\n');
 }

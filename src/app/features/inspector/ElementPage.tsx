@@ -99,7 +99,6 @@ const Sections = memo(function Sections({ element, analysis, later }: Props & { 
         <MemberLayoutField design={analysis.design} element={element} />
         <NoteField element={element} note={element.note} />
       </div>
-      <AppearanceFields element={element} />
       {below}
     </div>
   );
@@ -128,7 +127,12 @@ function surroundingsOf(
         <ElementFindings elementId={id} />
       </>
     ),
-    below: <Relations element={element} index={index} />,
+    below: (
+      <>
+        <AppearanceFields element={element} />
+        <Relations element={element} index={index} />
+      </>
+    ),
   };
 }
 

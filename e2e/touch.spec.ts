@@ -47,6 +47,7 @@ test('one finger selects, moves the view, and drags an element to another place'
 
   await fingers.hold(await restOf(workbench.drawn(/^DRBD kolab, /)));
   await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions for kolab');
+  await expect(page.getByText(/^Tap or drop on the target/), 'a long press starts no link').toHaveCount(0);
 });
 
 test('two fingers zoom the diagram around their position and pan it', async ({ workbench, page }) => {

@@ -27,8 +27,8 @@ export function useLongPress(
       const { target } = event;
       start = { x: event.clientX, y: event.clientY };
       timer = setTimeout(() => {
-        // Lifting the finger would fire a click, which would close the menu.
-        addEventListener('touchend', swallow, { capture: true, once: true, passive: false });
+        // Lifting the finger would fire a click, which would close the menu. The target gets the event even if it has left the page.
+        target.addEventListener('touchend', swallow, { capture: true, once: true, passive: false });
         isHeld = true;
         onHold(target, start);
       }, LONG_PRESS_MS);

@@ -262,11 +262,19 @@ function openDiagramMenu(event: MouseEvent): void {
 }
 
 /** Opens the menu of the element under the pointer, or that of the background. */
-function openMenuAt(target: EventTarget, at: { readonly x: number; readonly y: number }): void {
+function openMenuAt(pressed: EventTarget, at: { readonly x: number; readonly y: number }): void {
+  // For a finger, the link handle is so large that it can cover a short line.
+  const target = isLinkHandle(pressed)
+    ? (document.elementsFromPoint(at.x, at.y).find((one) => !isLinkHandle(one)) ?? pressed)
+    : pressed;
   const [elementId, line] = [elementAt(target), lineAt(target)];
   if (line && !useEditor.getState().selection.includes(elementId ?? '')) selectLine(line);
   if (line) lineElement(line)?.focus({ preventScroll: true });
   openMenu({ elementId, line, ...at }, useEditor.getState().selection);
+}
+
+function isLinkHandle(target: EventTarget): boolean {
+  return target instanceof Element && target.closest('[data-handle]') !== null;
 }
 
 /** Scrolls a newly selected element, or the box that represents it, into view. For a new element, waits until it is drawn. */

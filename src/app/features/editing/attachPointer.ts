@@ -100,6 +100,7 @@ export function attachPointer(surface: PointerSurface): () => void {
       if (event.pointerId !== press?.pointerId) return;
       const { isDrag, gesture } = press;
       press = undefined;
+      if (!isDrag && isMenuOpen()) return;
       if (isDrag) zone.drop(positionOf(event), event.altKey);
       // A click on the handle starts a link that the next click ends.
       else if (gesture.kind === 'link') setGesture(gesture);

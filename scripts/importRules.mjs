@@ -20,7 +20,7 @@ export const LAYERS = {
     ['clipboard', 'templates'],
     'engine',
     ['convert', 'figures', 'hosts', 'improve', 'plan'],
-    'review',
+    'document',
     ['api', 'app'],
     'cli',
   ],

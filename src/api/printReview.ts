@@ -6,7 +6,7 @@ import { engine } from '#engine/engine.ts';
 import { figureOf } from '#figures/figure.ts';
 import { layOutFigure } from '#figures/layOutFigure.ts';
 import { paragraph, printDocumentHtml, type HtmlFigure } from '#formats/document.ts';
-import { reviewOf } from '#review/review.ts';
+import { reviewOf } from '#document/review.ts';
 import { layOutInThread, valueOf } from './renderDesign.ts';
 
 /** A design review as a standalone HTML page. The first view follows the verdict, and the others follow the summary. */

@@ -10,7 +10,7 @@ import { printDocumentText } from '#formats/document.ts';
 import { comparisonSections } from '#formats/resilience/comparisonSections.ts';
 import { improvementBlocks } from '#formats/resilience/improvementBlocks.ts';
 import { improveDesign } from '#improve/improveDesign.ts';
-import { reviewOf } from '#review/review.ts';
+import { reviewOf } from '#document/review.ts';
 import { change } from '../rules/designs.ts';
 import { RECOVERY } from '../sites/designs.ts';
 import { describeShared } from '../support/describeShared.ts';

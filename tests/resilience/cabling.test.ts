@@ -11,7 +11,7 @@ import { printDocumentText } from '../../src/formats/document.ts';
 import { improveDesign } from '../../src/improve/improveDesign.ts';
 import { remediesOf } from '../../src/improve/remediesOf.ts';
 import { FailureDomain, failedWith, Site } from '../../src/kinds/common/index.ts';
-import { reviewOf } from '../../src/review/review.ts';
+import { reviewOf } from '../../src/document/review.ts';
 import { elementsOf } from '../import/findingsOf.ts';
 import { change, extend, type Changes } from '../rules/designs.ts';
 import { designOf } from '../support/designOf.ts';

@@ -6,7 +6,7 @@ import { engine } from '../../src/engine/engine.ts';
 import { listConnections } from '../../src/engine/listConnections.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
 import { improveDesign } from '../../src/improve/improveDesign.ts';
-import { reviewOf } from '../../src/review/review.ts';
+import { reviewOf } from '../../src/document/review.ts';
 import { change } from '../rules/designs.ts';
 import { designOf } from '../support/designOf.ts';
 import { startEditor } from '../support/editor.ts';

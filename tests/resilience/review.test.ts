@@ -3,7 +3,7 @@ import { patchElement } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
-import { reviewOf } from '../../src/review/review.ts';
+import { reviewOf } from '../../src/document/review.ts';
 import { printDocumentText, type Section } from '../../src/formats/document.ts';
 import { cutSetRows } from '../../src/formats/resilience/cutSetRows.ts';
 import { elementsOf } from '../import/findingsOf.ts';

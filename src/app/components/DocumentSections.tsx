@@ -14,6 +14,7 @@ export function DocumentSections({ sections }: { readonly sections: readonly Sec
 
 export function DocumentBlock({ block }: { readonly block: Block }) {
   if (block.type === 'bar') return <Bar parts={block.parts} />;
+  if (block.type === 'figure' || block.type === 'list') return null;
   if (block.type !== 'table') return block.type === 'heading' ? <h3>{block.text}</h3> : <p>{block.text}</p>;
   const [header = [], ...rows] = block.rows;
   return (

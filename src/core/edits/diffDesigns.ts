@@ -1,6 +1,7 @@
 import { ASSUMPTION_KEYS } from '../model/assumptions.ts';
 import { SEPARATION, TARGET_OS, type Design } from '../model/design.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
+import { DOCUMENT_SECTIONS, PAPER_SIZES, sectionsOf } from '../model/documentSettings.ts';
 import type { ElementBase, ElementId } from '../model/element.ts';
 import { metadataOf } from '../model/field.ts';
 import { describeGoal } from '../model/goal.ts';
@@ -123,6 +124,17 @@ function waiverChanges(before: Design, after: Design, id: ElementId): FieldChang
 
 const PROFILES = { production: 'Production', lab: 'Lab' } as const;
 
+const DOCUMENT_FIELDS: Readonly<Record<string, (design: Design) => string | undefined>> = {
+  Customer: ({ document }) => document?.customer,
+  Author: ({ document }) => document?.author,
+  Revision: ({ document }) => document?.revision,
+  'Paper size': ({ document }) => PAPER_SIZES[document?.paper ?? 'a4'].label,
+  'Sections of the document': ({ document }) =>
+    sectionsOf(document)
+      .map((id) => DOCUMENT_SECTIONS[id])
+      .join(', '),
+};
+
 function settingChanges(before: Design, after: Design): FieldChange[] {
   const settings = [
     { label: 'Title', before: before.title, after: after.title },
@@ -131,6 +143,7 @@ function settingChanges(before: Design, after: Design): FieldChange[] {
     { label: 'Profile', before: PROFILES[before.profile], after: PROFILES[after.profile] },
     { label: 'Failure domain level', before: SEPARATION[before.separation], after: SEPARATION[after.separation] },
     { label: 'Goal', before: before.goal && describeGoal(before.goal), after: after.goal && describeGoal(after.goal) },
+    ...Object.entries(DOCUMENT_FIELDS).map(([label, read]) => ({ label, before: read(before), after: read(after) })),
     ...ASSUMPTION_KEYS.map((key) => ({
       label: `Assumption ${key}`,
       before: before.assumptions?.[key]?.toString(),

@@ -1,5 +1,6 @@
 import type { Appearances } from './appearance.ts';
 import type { Assumptions } from './assumptions.ts';
+import type { DocumentSettings } from './documentSettings.ts';
 import type { ElementBase, ElementId } from './element.ts';
 import type { Goal } from './goal.ts';
 import type { Grid } from './grid.ts';
@@ -121,6 +122,7 @@ export interface Design {
   readonly assumptions?: Partial<Assumptions>;
   /** The resilience goal that the design must meet. */
   readonly goal?: Goal;
+  readonly document?: DocumentSettings;
   /** Present if the design was imported from configuration files. */
   readonly imported?: DesignOrigin;
   /** The first view. */

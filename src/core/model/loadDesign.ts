@@ -2,6 +2,7 @@ import { fail, succeed, type Result } from '../result.ts';
 import { z } from '../schema.ts';
 import { ASSUMPTION_KEYS, maximumOf } from './assumptions.ts';
 import { SEPARATION, TARGET_OS, type Design, type Separation, type TargetOs } from './design.ts';
+import { documentSettingsSchema } from './documentSettings.ts';
 import { goalSchema } from './goal.ts';
 import { designOriginSchema } from './imported.ts';
 import { checkIntegrity, type LoadProblem } from './integrity.ts';
@@ -31,6 +32,7 @@ export const designEnvelope = z.strictObject({
     )
     .exactOptional(),
   goal: goalSchema.exactOptional(),
+  document: documentSettingsSchema.exactOptional(),
   imported: designOriginSchema.exactOptional(),
   view: firstViewSchema,
   views: otherViewsSchema.exactOptional(),

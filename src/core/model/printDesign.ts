@@ -18,6 +18,7 @@ export function printDesign(design: Design): string {
     separation,
     ...(design.assumptions && { assumptions: sortKeys(design.assumptions) }),
     ...(design.goal && { goal: sortKeys(design.goal) }),
+    ...(design.document && { document: sortKeys(design.document) }),
     ...(design.imported && { imported: sortKeys(design.imported) }),
     view: sortKeys(view),
     ...(design.views && { views: sortKeys(design.views) }),

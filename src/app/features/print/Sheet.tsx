@@ -10,7 +10,7 @@ import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/engine.ts';
 import type { Figure } from '#figures/figure.ts';
 import type { LaidOutFigure } from '#figures/layOutFigure.ts';
-import { reviewOf } from '#review/review.ts';
+import { reviewOf } from '#document/review.ts';
 import { today } from '#platform/today.ts';
 import { DocumentSections } from '../../components/DocumentSections.tsx';
 import { Shapes } from '../../ui/Shapes.tsx';

@@ -10,6 +10,7 @@ import { plainFindings } from '#formats/findings/printFindings.ts';
 import { planChange } from '#plan/planChange.ts';
 import { bundleDesign } from './bundleDesign.ts';
 import { compareResilience } from './compareResilience.ts';
+import { renderInputs, summarizeInputs } from './describeDiff.ts';
 import { QuorateError } from './errors.ts';
 import { importDotText } from './importDotText.ts';
 import { importConfigFiles, readConfigFiles } from './importFiles.ts';
@@ -24,6 +25,7 @@ import type {
   ConfigFile,
   Design,
   Diff,
+  DiffSummary,
   DotImport,
   FigureFile,
   Finding,
@@ -33,6 +35,7 @@ import type {
   OutdatedFile,
   Plan,
   PlanOptions,
+  RenderDiffOptions,
   RenderOptions,
   RenderViewsOptions,
   Resilience,
@@ -140,6 +143,23 @@ export function importDot(content: string | Uint8Array): Promise<DotImport> {
 export function diff(first: Design | readonly ConfigFile[], second: Design | readonly ConfigFile[]): Diff {
   const sides = [readSide(first), readSide(second)] as const;
   return { differences: [...findDifferences(...sides)], caveats: [...findComparisonCaveats(...sides)] };
+}
+
+/** Summarizes the change from the first input to the second, and the change in downtime, for which it analyzes both designs. */
+export function summarizeDiff(
+  first: Design | readonly ConfigFile[],
+  second: Design | readonly ConfigFile[],
+): DiffSummary {
+  return summarizeInputs(readSide(first), readSide(second));
+}
+
+/** Draws one SVG figure with what is added, removed and changed from the first input to the second. It embeds no design. */
+export async function renderDiff(
+  first: Design | readonly ConfigFile[],
+  second: Design | readonly ConfigFile[],
+  options: RenderDiffOptions = {},
+): Promise<string> {
+  return renderInputs(readSide(first), readSide(second), options);
 }
 
 /** Plans the steps that change a running cluster into the target. `current` is a design or a list of configuration files. */

@@ -88,7 +88,7 @@ export async function renderViews(design: Design, options: UncheckedViewsOptions
 }
 
 /** `metadata` is the design to embed in an SVG or PNG. */
-async function printFigure(
+export async function printFigure(
   figure: Figure,
   format: Format | 'placed.dot',
   options: UncheckedViewsOptions,
@@ -168,7 +168,7 @@ function graphvizOf(options: UncheckedViewsOptions): boolean | undefined {
   return false;
 }
 
-function pageOf({ width }: UncheckedViewsOptions): ViewPatch {
+export function pageOf({ width }: UncheckedViewsOptions): ViewPatch {
   const { least, most } = PAGE_WIDTHS;
   if (width === undefined) return {};
   if (typeof width === 'number' && width >= least && width <= most) return { pageWidth: width };

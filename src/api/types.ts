@@ -261,6 +261,16 @@ export interface Diff {
   readonly caveats: Problem[];
 }
 
+/** The result of `summarizeDiff`: the sentences of `quorate diff --format summary`. Their wording can change. */
+export interface DiffSummary {
+  readonly changes: string[];
+  /** Empty if an input consists of configuration files. */
+  readonly downtime: string[];
+}
+
+/** The default width is 170 mm. */
+export type RenderDiffOptions = Pick<RenderOptions, 'width' | 'onWarning'>;
+
 /** A difference, with the same fields as in `quorate diff --format json`. */
 export interface Difference {
   readonly change: 'added' | 'removed' | 'changed';

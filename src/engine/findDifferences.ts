@@ -32,11 +32,16 @@ export function findDifferences(first: DiffInput, second: DiffInput): readonly D
 
 /** The differences together with the elements that they are about. */
 export function compareInputs(first: DiffInput, second: DiffInput): DesignComparison {
-  const side = ({ design, isConfig }: DiffInput, other: DiffInput): Parameters<typeof compareDesigns>[0] => ({
-    analysis: engine.analyze(design),
-    isConfig: isConfig || (design.imported !== undefined && other.design.imported === undefined),
+  const side = (input: DiffInput, other: DiffInput): Parameters<typeof compareDesigns>[0] => ({
+    analysis: engine.analyze(input.design),
+    isConfig: isComparedAsConfig(input, other),
   });
   return compareDesigns(side(first, second), side(second, first), COMPARISONS);
+}
+
+/** Whether only the facts that an input's configuration files specify are compared with the other input. */
+export function isComparedAsConfig({ design, isConfig }: DiffInput, other: DiffInput): boolean {
+  return isConfig || (design.imported !== undefined && other.design.imported === undefined);
 }
 
 /** The statements in which the inputs may differ although no difference is listed. */

@@ -68,6 +68,8 @@ export interface StorageContext {
 
 /** Defines how the elements of one type provide storage, and what they depend on. */
 export interface StorageLayer<T extends ElementBase = ElementBase> {
+  /** What data on it is stored on, as in "/data moves to a SAN". Omitted for a layer that only passes storage on, such as a filesystem. */
+  readonly technology?: string;
   /** The storage directly below this element, whether it works or not. Elements in a dependency cycle provide no access. */
   restsOn(element: T, index: DesignIndex): readonly ElementId[];
   offer(element: T, serverId: ElementId, context: StorageContext): Offer;

@@ -44,7 +44,8 @@ export function explainDifferences(designs: readonly Side[]): string[] {
     });
 }
 
-function worstServiceOf(report: ResilienceReport): ServiceResilience | undefined {
+/** The main subject with the most downtime, or one whose downtime is unknown. */
+export function worstServiceOf(report: ResilienceReport): ServiceResilience | undefined {
   return mainSubjects(report).toSorted((a, b) => (b.unavailability ?? 1) - (a.unavailability ?? 1))[0];
 }
 

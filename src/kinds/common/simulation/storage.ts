@@ -7,6 +7,7 @@ import { DLM_ID } from '../model/services/managedIds.ts';
 
 /** A disk belongs to one server: that server may read and write it while both work. */
 const diskLayer: StorageLayer<Disk> = {
+  technology: 'a local disk',
   restsOn: () => [],
   offer: (disk, serverId, { index, simulation }) => {
     if (disk.serverId !== serverId) {

@@ -23,6 +23,7 @@ import { isServing } from './remoteStates.ts';
  * roles). A primary that has lost its disk continues over the network.
  */
 const volumeLayer: StorageLayer<Volume> = {
+  technology: 'DRBD',
   restsOn: (volume, index) => backingsOf(volume, index).flatMap(({ storageIds }) => storageIds),
   offer: (volume, serverId, context) =>
     offerThroughGroup(offerDevice(volume, serverId, context), volume, serverId, context),

@@ -25,6 +25,7 @@ const brick: StorageLayer<Brick> = {
 };
 
 const volume: StorageLayer<GlusterVolume> = {
+  technology: 'GlusterFS',
   restsOn: (element, index) => bricksOf(index, element).map((member) => member.id),
   offer: offerVolume,
   size: usableSize,

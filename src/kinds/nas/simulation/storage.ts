@@ -27,6 +27,7 @@ import { servingNodes } from './serving.ts';
 const HEALTHY: ReadonlySet<ElementId> = new Set();
 
 const nfsExport: StorageLayer<Export> = {
+  technology: 'NFS',
   restsOn: (element, index) => {
     const sourceId = mountBelow(element, index)?.sourceId;
     return sourceId === undefined ? [] : [sourceId];

@@ -19,6 +19,7 @@ import { failoverStall, longestWait } from './pathLoss.ts';
 import { memoizeText, memoizeFor } from '#core/lazy.ts';
 
 const lun: StorageLayer<Lun> = {
+  technology: 'a SAN',
   restsOn: () => [],
   offer: offerLun,
   systemPath: (element, serverId, paths) => {

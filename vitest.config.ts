@@ -27,10 +27,10 @@ const DAEMONS = [
   'runbookCluster',
 ].map((name) => `tests/integration/${name}.test.ts`);
 
-/** Files that only the full run has. Other tests of the default run use the same tools. */
+/** Files that only the full run has. Other tests of the default run use the same tools, except LibreOffice. */
 const FULL_ONLY = isFull
   ? []
-  : ['anyVolume', 'glusterClients', 'sharedCheckers'].map((name) => `tests/integration/${name}.test.ts`);
+  : ['anyVolume', 'glusterClients', 'libreOffice', 'sharedCheckers'].map((name) => `tests/integration/${name}.test.ts`);
 
 /**
  * The engine has no state, so the files of one worker share one load of it; loading it for each file would take most of the

@@ -52,6 +52,7 @@ export const RESTRICTIONS = [
       /^(diff|fflate|flatqueue|jsonc-parser|ipaddr\.js|lucide|marked|smol-toml|@rgrove\/parse-xml|@noble\/hashes\/.+)$/.test(
         to,
       ) ||
+      (/^docx(\/layout)?$/.test(to) && from === 'src/formats/printers/printDocx.ts') ||
       (to === 'zod' && from === 'src/core/schema.ts'),
   },
   {

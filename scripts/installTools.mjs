@@ -53,6 +53,9 @@ const COMMANDS = {
   yamllint: 'yamllint',
 };
 
+/** The tools that only the full run needs. */
+const FULL_COMMANDS = { pdfimages: 'poppler-utils', lowriter: 'libreoffice-writer' };
+
 /** The same for packages without a command on PATH. */
 const FILES = {
   '/usr/lib/ocf/resource.d/heartbeat/Filesystem': 'resource-agents',
@@ -66,7 +69,8 @@ export const TOOL_PATH = [process.env['PATH'] ?? '', '/usr/local/sbin', '/usr/sb
 
 function missingPackages() {
   const folders = TOOL_PATH.split(delimiter);
-  const commands = Object.entries(COMMANDS).filter(([command]) => !folders.some((f) => existsSync(join(f, command))));
+  const wanted = { ...COMMANDS, ...(process.env['QUORATE_FULL'] === 'true' && FULL_COMMANDS) };
+  const commands = Object.entries(wanted).filter(([command]) => !folders.some((f) => existsSync(join(f, command))));
   const files = Object.entries(FILES).filter(([file]) => !existsSync(file));
   return [...new Set([...commands, ...files].map(([, name]) => name))];
 }

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { checkPngSize } from '#diagram/image/pngSize.ts';
 import type { SvgImage } from '#diagram/image/printImage.ts';
-import { measureText } from '#diagram/model/measureText.ts';
+import { measureText } from '#formats/measureText.ts';
 import { QuorateError } from './errors.ts';
 import { loadResvg } from './loadResvg.ts';
 import { invalidOption } from './options.ts';

@@ -1,3 +1,5 @@
+import { oneLine } from './plainText.ts';
+
 /** Escapes text for one line of Markdown (CommonMark 2.4). */
 export function escapeMarkdown(text: string): string {
   return text.replace(/[\s\u0000-\u001f\u007f]+/g, ' ').replace(/[\\`*_[\]<>#|~&]/g, '\\$&');
@@ -13,5 +15,18 @@ export function escapeMarkdownLines(text: string, indent = ''): string {
       // At the start of a line these would begin a list, underline a heading or delimit a table.
       .map((line) => line.replace(/^[-+=:]/, '\\$&').replace(/^(\d+)([.)])/, '$1\\$2'))
       .join(`\\\n${indent}`)
+  );
+}
+
+/** A Markdown image reference (CommonMark 6.4). `file` must be a plain file name. */
+export function printMarkdownImage(file: string, title: string): string {
+  const words = oneLine(title).replace(/[\\[\]*_`<>!&#|~]/g, '\\$&');
+  return `![${words}](${file})\n`;
+}
+
+/** Python-Markdown, which MkDocs uses, ignores a backslash before these characters. Its extensions read braces as attributes. */
+export function withEntities(markdown: string): string {
+  return markdown.replace(/\\.|[{}]/g, (found) =>
+    /^(?:\\[<&~|=:]|[{}])$/.test(found) ? `&#${found.charCodeAt(found.length - 1)};` : found,
   );
 }

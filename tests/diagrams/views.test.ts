@@ -162,8 +162,10 @@ describe('export', () => {
 
   test('the review shows every view with its caption, and repeats no id', async () => {
     const page = await printReview(design, analyzeResilience(engine.analyze(design)), '2026-01-01');
-    expect(page.match(/<svg /g)).toHaveLength(3);
-    expect(page).toMatch(/<h2>Failover<\/h2>[^]*Scenario: alice fails[^]*<figcaption>The pair after a failure\.</);
+    const figures = [...page.matchAll(/base64,([^"]*)"[^>]*><\/p><figcaption><p class="caption">([^<]*)/g)];
+    expect(figures).toHaveLength(3);
+    const [, failover] = figures.find(([, , caption]) => caption!.endsWith(': The pair after a failure.'))!;
+    expect(atob(failover!)).toContain('Scenario: alice fails');
     const ids = page.match(/ id="[^"]*"/g)!;
     expect(new Set(ids).size).toBe(ids.length);
   });

@@ -8,24 +8,26 @@ import { patchElement } from '../../src/core/edits/edit.ts';
 import { withViews } from '../../src/core/edits/patchView.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { viewsOf } from '../../src/core/model/views.ts';
+import { figuresOf } from '../../src/formats/printers/parts.ts';
+import { printDocument, type DocumentFile } from '../../src/formats/printers/printDocument.ts';
 import { templateNamed, TEMPLATES } from '../diagrams/drawingOf.ts';
 import { everyNth, sample } from '../support/full.ts';
+import { documentWith, HOSTILE_TEXTS, textsInHtml, textsShown } from '../support/hostileDocument.ts';
 import { ENVIRONMENT, hasTools } from './hasTools.ts';
+import { templateDocument } from './templateDocument.ts';
 
-/** Builds the exported page of each design with Sphinx, with warnings as errors, and returns the HTML of their bodies. */
-async function build(designs: readonly Design[], page = 'rst'): Promise<string[]> {
+/** Builds each set of files in a folder of its own, with warnings as errors, and returns the HTML of the body of its page `name`. */
+function buildPages(sets: readonly (readonly DocumentFile[])[], name: string): string[] {
   const root = mkdtempSync(join(tmpdir(), 'quorate-sphinx-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   writeFileSync(
     join(root, 'conf.py'),
     "extensions = ['sphinx.ext.graphviz']\ngraphviz_output_format = 'svg'\nsmartquotes = False\n",
   );
-  writeFileSync(join(root, 'index.rst'), 'Design\n======\n\n.. toctree::\n   :glob:\n\n   */figures*\n');
-  for (const [at, design] of designs.entries()) {
+  writeFileSync(join(root, 'index.rst'), 'Design\n======\n\n.. toctree::\n   :glob:\n\n   */*\n');
+  for (const [at, files] of sets.entries()) {
     mkdirSync(join(root, `${at}`));
-    for (const { path, content } of await renderViews(design, { format: 'dot', pages: [page] })) {
-      writeFileSync(join(root, `${at}`, path), content);
-    }
+    for (const { path, content } of files) writeFileSync(join(root, `${at}`, path), content);
   }
   const run = spawnSync('sphinx-build', ['-W', '--keep-going', '-n', '-q', '.', '_out'], {
     cwd: root,
@@ -33,13 +35,17 @@ async function build(designs: readonly Design[], page = 'rst'): Promise<string[]
     encoding: 'utf8',
   });
   expect({ status: run.status, warnings: run.stderr }).toEqual({ status: 0, warnings: '' });
-  return designs.map((_design, at) => {
-    const html = readFileSync(
-      join(root, '_out', `${at}`, page === 'rst' ? 'figures.html' : 'figures-svg.html'),
-      'utf8',
-    );
-    return html.slice(html.indexOf('role="main"'), html.indexOf('class="sphinxsidebar"'));
+  return sets.map((_files, at) => {
+    const html = readFileSync(join(root, '_out', `${at}`, `${name}.html`), 'utf8');
+    return html.slice(html.indexOf('>', html.indexOf('role="main"')) + 1, html.indexOf('<div class="sphinxsidebar"'));
   });
+}
+
+/** Builds the exported page of each design. */
+async function build(designs: readonly Design[], page = 'rst'): Promise<string[]> {
+  const sets: (readonly DocumentFile[])[] = [];
+  for (const design of designs) sets.push(await renderViews(design, { format: 'dot', pages: [page] }));
+  return buildPages(sets, page === 'rst' ? 'figures' : 'figures-svg');
 }
 
 const ENTITIES: Record<string, string> = { '&lt;': '<', '&gt;': '>', '&quot;': '"', '&#64;': '@', '&amp;': '&' };
@@ -98,4 +104,17 @@ describe.skipIf(!hasTools('sphinx-build', 'dot'))('Sphinx with its Graphviz exte
     },
     180_000,
   );
+});
+
+test.skipIf(!hasTools('sphinx-build'))('Sphinx builds a design document, and keeps its text as text', async () => {
+  const documents = [
+    ...HOSTILE_TEXTS.map(([text]) => documentWith(text)),
+    await templateDocument('drbd-single-primary'),
+  ];
+  const options = { stem: 'Büro 存储', rasterize: async () => new Uint8Array() };
+  const pages = buildPages(await Promise.all(documents.map((one) => printDocument(one, 'rst', options))), options.stem);
+  for (const [at, [text, shown = text]] of HOSTILE_TEXTS.entries()) {
+    expect(textsInHtml(pages[at]!)).toEqual(textsShown(shown));
+  }
+  expect(pages.at(-1)!.match(/<img /g)).toHaveLength(figuresOf(documents.at(-1)!).length);
 });

@@ -6,7 +6,7 @@ import { waiverKey } from '#core/model/design.ts';
 import { engine } from '#engine/engine.ts';
 import { analyzeResilience } from '#engine/resilience/analyzeResilience.ts';
 import { figureOf } from '#figures/figure.ts';
-import { printDocumentText } from '#formats/document.ts';
+import { printDocumentText } from '#formats/printers/printText.ts';
 import { comparisonSections } from '#formats/resilience/comparisonSections.ts';
 import { improvementBlocks } from '#formats/resilience/improvementBlocks.ts';
 import { improveDesign } from '#improve/improveDesign.ts';

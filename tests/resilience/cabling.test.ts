@@ -7,7 +7,7 @@ import { diffFindings } from '../../src/core/rules/diffFindings.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
 import { addedMaterials, billOfMaterials } from '../../src/engine/resilience/billOfMaterials.ts';
-import { printDocumentText } from '../../src/formats/document.ts';
+import { printDocumentText } from '../../src/formats/printers/printText.ts';
 import { improveDesign } from '../../src/improve/improveDesign.ts';
 import { remediesOf } from '../../src/improve/remediesOf.ts';
 import { FailureDomain, failedWith, Site } from '../../src/kinds/common/index.ts';

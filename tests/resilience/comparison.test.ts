@@ -8,7 +8,7 @@ import type { ComparedReport } from '../../src/core/resilience/report.ts';
 import { mainSubjects } from '../../src/core/resilience/reportRows.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { makeComparable } from '../../src/engine/resilience/makeComparable.ts';
-import { printDocumentText } from '../../src/formats/document.ts';
+import { printDocumentText } from '../../src/formats/printers/printText.ts';
 import { comparisonSections } from '../../src/formats/resilience/comparisonSections.ts';
 import { explainDifferences } from '../../src/formats/resilience/downtimeDifferences.ts';
 import { Cluster, QuorumDevice } from '../../src/kinds/cluster/index.ts';

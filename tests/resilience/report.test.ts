@@ -5,7 +5,8 @@ import { engine } from '../../src/engine/engine.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
 import { storageLoss } from '../../src/engine/resilience/dataLoss.ts';
 import { describePartitionImpact, statusOf } from '../../src/engine/resilience/serviceStatus.ts';
-import { printDocumentHtml, printDocumentText } from '../../src/formats/document.ts';
+import { printHtml } from '../../src/formats/printers/printHtml.ts';
+import { printDocumentText } from '../../src/formats/printers/printText.ts';
 import { resilienceSections } from '../../src/formats/resilience/reportSections.ts';
 import { subjectsOf } from '../../src/kinds/common/index.ts';
 import { change } from '../rules/designs.ts';
@@ -176,7 +177,7 @@ test('assumptions are saved with the design, and an invalid one is refused with 
 
 test('names stay text in the reports', () => {
   const sections = resilienceSections(reportOf(change(PAIR, { 'server-alice': { name: '<script>\u001b[2J' } })()));
-  expect(printDocumentHtml('<script>', sections)).not.toContain('<script');
+  expect(printHtml({ title: '<script>', paper: 'a4', sections })).not.toContain('<script');
   expect(printDocumentText('a\u001b', sections)).not.toContain('\u001b');
 });
 

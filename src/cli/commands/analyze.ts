@@ -3,7 +3,8 @@ import type { Design } from '#core/model/design.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
 import { engine } from '#engine/engine.ts';
 import { analyzeResilience, type Order } from '#engine/resilience/analyzeResilience.ts';
-import { printDocumentHtml, printDocumentText } from '#formats/document.ts';
+import { printHtml } from '#formats/printers/printHtml.ts';
+import { printDocumentText } from '#formats/printers/printText.ts';
 import { comparisonSections, type NamedReport } from '#formats/resilience/comparisonSections.ts';
 import { printOpenPsa } from '#formats/resilience/printOpenPsa.ts';
 import { resilienceSections } from '#formats/resilience/reportSections.ts';
@@ -76,5 +77,6 @@ function printComparison(results: readonly NamedReport[], format: Format): strin
   const sections = comparisonSections(
     results.map(({ name, report }) => ({ name: hasOwnTitles ? report.title : name, report })),
   );
-  return (format === 'html' ? printDocumentHtml : printDocumentText)('Comparison of designs', sections);
+  const title = 'Comparison of designs';
+  return format === 'html' ? printHtml({ title, paper: 'a4', sections }) : printDocumentText(title, sections);
 }

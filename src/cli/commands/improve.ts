@@ -2,7 +2,7 @@ import { oneOf } from '#api/options.ts';
 import { shownTitle } from '#core/model/design.ts';
 import { changeGoal, describeGoal, MAX_GOAL_VALUE, SURVIVABLE, type Goal } from '#core/model/goal.ts';
 import { printDesign } from '#core/model/printDesign.ts';
-import { printDocumentText } from '#formats/document.ts';
+import { printDocumentText } from '#formats/printers/printText.ts';
 import { improvementBlocks } from '#formats/resilience/improvementBlocks.ts';
 import { improveDesign } from '#improve/improveDesign.ts';
 import { encodeLike } from '#platform/decodeFile.ts';

@@ -3,7 +3,7 @@ import type { DotAttributes } from '#formats/dot/dotAst.ts';
 import { dotText, singleLine } from '#formats/dot/dotText.ts';
 import type { Block } from '../cards/arrangement.ts';
 import type { Slot } from '../cards/assignSlots.ts';
-import { measureText } from '../model/measureText.ts';
+import { measureText } from '#formats/measureText.ts';
 import type { Card, Link, LinkEnd } from '../model/cardDiagram.ts';
 
 export const EDGE_FONT_SIZE = 11;

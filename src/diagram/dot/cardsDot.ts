@@ -5,7 +5,7 @@ import { arrangeCards } from '../cards/arrangeCards.ts';
 import type { Arrangement, Block, Edge, EdgeEnd, FrameSpan, Outline } from '../cards/arrangement.ts';
 import { assignSlots, type Slot } from '../cards/assignSlots.ts';
 import { spanTitle } from '../cards/frameSpans.ts';
-import { wrapText } from '../model/measureText.ts';
+import { wrapText } from '#formats/measureText.ts';
 import { isRelation, type Card, type Link, type Row } from '../model/cardDiagram.ts';
 import type { Diagram } from '../model/diagram.ts';
 import { cardTone, frameTone, lineLook, seriesColor, tintedRowTone } from '../model/looks.ts';

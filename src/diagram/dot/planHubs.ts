@@ -1,6 +1,6 @@
 import { groupBy } from '#core/model/groupBy.ts';
 import type { DrawnGroup } from '../model/diagram.ts';
-import { measureText } from '../model/measureText.ts';
+import { measureText } from '#formats/measureText.ts';
 import type { DotNames } from './dotNames.ts';
 import type { PlannedEdge } from './dotPlan.ts';
 import type { Line } from './outline.ts';

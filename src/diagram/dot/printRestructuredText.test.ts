@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { printAsciidoc, printMarkdownImage, printRestructuredText } from './printRestructuredText.ts';
+import { printAsciidoc, printRestructuredText } from './printRestructuredText.ts';
+import { printMarkdownImage } from '#formats/markdown.ts';
 
 test('the graph is indented below the directive, with the title as caption', () => {
   expect(printRestructuredText('digraph x {\n    a -> b;\n}\n', 'Two servers')).toBe(

@@ -1,3 +1,6 @@
+import { oneLine } from '#formats/plainText.ts';
+import { escapeRest } from '#formats/restructuredText.ts';
+
 /** A DOT graph as a reStructuredText block for Sphinx. */
 export function printRestructuredText(dot: string, title: string): string {
   const body = dot
@@ -27,35 +30,6 @@ export function printGraphvizDirective(options: {
 
 const LOOKALIKES: Readonly<Record<string, string>> = { '"': '”', '<': '‹', '>': '›', '&': '& ' };
 
-/** An image with its caption. `file` must be a plain file name. */
-export function printFigureDirective({
-  file,
-  alt,
-  caption,
-}: Readonly<Record<'file' | 'alt' | 'caption', string>>): string {
-  const paragraph = oneLine(caption) === '' ? '' : `\n\n   ${escapeRestLine(caption)}`;
-  return `.. figure:: ${file}\n   :alt: ${oneLine(alt)}${paragraph}`;
-}
-
-export function printRestHeading(text: string, mark: '=' | '-'): string {
-  const title = escapeRestLine(text);
-  // The line must be as wide as the title, in which some characters take two columns.
-  const width = [...title].reduce((sum, one) => sum + (one < '\u1100' ? 1 : 2), 0);
-  return `${title}\n${mark.repeat(Math.max(4, width))}`;
-}
-
-/** Escapes a whole line. An escaped space, which is not shown, keeps it from starting a list, a table or a directive. */
-function escapeRestLine(text: string): string {
-  const line = escapeRest(oneLine(text));
-  return /^[\p{L}\p{N}]+(?: |$)/u.test(line) ? line : `\\ ${line}`;
-}
-
-/** A Markdown image reference (CommonMark 6.4). `file` must be a plain file name. */
-export function printMarkdownImage(file: string, title: string): string {
-  const words = oneLine(title).replace(/[\\[\]*_`<>!&#|~]/g, '\\$&');
-  return `![${words}](${file})\n`;
-}
-
 /**
  * A DOT graph as an AsciiDoc block, which Asciidoctor Diagram renders to `<name>.svg`. `name` must be a plain file name. No DOT
  * line can equal the closing delimiter, because newlines in labels are escaped.
@@ -75,12 +49,4 @@ function escapeAsciidoc(text: string): string {
     .replace(/\\+$/, '')
     .replace(/\\*"/g, '\\"')
     .replace(/\\*\{(?=[\p{L}\p{N}_][\p{L}\p{N}_-]*\}|(?:set|counter2?):)/gu, '\\{');
-}
-
-function escapeRest(text: string): string {
-  return text.replace(/[\\*`|_@]|:(?=\S)/g, '\\$&');
-}
-
-function oneLine(text: string): string {
-  return text.replace(/[\s\p{Cc}]+/gu, ' ').trim();
 }

@@ -4,7 +4,7 @@ import { grow } from '../layout/rects.ts';
 import type { BadgeSeverity } from '../model/badges.ts';
 import type { Card } from '../model/cardDiagram.ts';
 import { cardTone, isDown, seriesColor, tintedRowTone } from '../model/looks.ts';
-import type { Font } from '../model/measureText.ts';
+import type { Font } from '#formats/measureText.ts';
 import type { Palette, Tone } from '../model/theme.ts';
 import { CARD, FONTS, isBox, pillWidth, type TextLine } from '../typeset/typesetCard.ts';
 import type { PlacedRow } from '../typeset/typesetPeers.ts';

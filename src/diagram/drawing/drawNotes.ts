@@ -1,4 +1,4 @@
-import { wrapText } from '../model/measureText.ts';
+import { wrapText } from '#formats/measureText.ts';
 import { FONTS, widthOf } from '../typeset/typesetCard.ts';
 import { drawText } from './drawCard.ts';
 import type { Drawing, DrawingItem } from './drawing.ts';

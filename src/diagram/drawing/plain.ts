@@ -6,7 +6,7 @@ import { centerOf } from '../layout/rects.ts';
 import type { DiagramStatus, DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
 import { docsLineOf, docsTint, FAILURE_TONE, isJunction, showsFailure } from '../model/docsLook.ts';
 import { isSketchArrow } from '../model/isSketchArrow.ts';
-import { fitText, measureText } from '../model/measureText.ts';
+import { fitText, measureText } from '#formats/measureText.ts';
 import type { Palette, Tone } from '../model/theme.ts';
 import { DOCS_ICON_SIZE, typesetDocsBox } from '../typeset/typesetDocsBox.ts';
 import { DOCS_TEXT, typesetDocsText } from '../typeset/typesetDocsText.ts';

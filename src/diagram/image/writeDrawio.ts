@@ -3,7 +3,7 @@ import type { Drawing, DrawingItem, Shape } from '../drawing/drawing.ts';
 import { interpolatePoint, distance, roundCoordinate } from '../layout/geometry.ts';
 import type { Point, Rect } from '../layout/layout.ts';
 import { contains } from '../layout/rects.ts';
-import { measureText } from '../model/measureText.ts';
+import { measureText } from '#formats/measureText.ts';
 import { escapeXml } from './writeSvg.ts';
 
 type Text = Shape & { readonly tag: 'text' };

@@ -4,7 +4,7 @@ import { printDot } from '#formats/dot/printDot.ts';
 import { FONT_FAMILY, type Drawing, type DrawingItem, type Paint, type Shape } from '../drawing/drawing.ts';
 import { distance, roundCoordinate } from '../layout/geometry.ts';
 import type { Point, Rect } from '../layout/layout.ts';
-import { measureText } from '../model/measureText.ts';
+import { measureText } from '#formats/measureText.ts';
 
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 type ShapeOf<Tag> = Shape & { readonly tag: Tag };

@@ -1,7 +1,7 @@
 import { cleanText } from '#formats/dot/dotText.ts';
 import type { Drawing, Shape } from '../drawing/drawing.ts';
 import { roundCoordinate } from '../layout/geometry.ts';
-import { fitText, measureText } from '../model/measureText.ts';
+import { fitText, measureText } from '#formats/measureText.ts';
 import { paletteFor, type DiagramAppearance } from '../model/theme.ts';
 import { drawSample, SAMPLE } from './drawSample.ts';
 import type { LegendEntry } from './legendOf.ts';

@@ -1,6 +1,6 @@
 import { singleLine } from '#formats/dot/dotText.ts';
 import type { Card, Link, Row } from '../model/cardDiagram.ts';
-import { wrapText } from '../model/measureText.ts';
+import { wrapText } from '#formats/measureText.ts';
 import { FONTS, widthOf } from './typesetCard.ts';
 
 const MAX_WIDTH = 260;

@@ -1,7 +1,7 @@
 import { isCallout } from '#core/model/appearance.ts';
 import { singleLine } from '#formats/dot/dotText.ts';
 import type { Card, Row } from '../model/cardDiagram.ts';
-import { measureText, wrapText, type Font } from '../model/measureText.ts';
+import { measureText, wrapText, type Font } from '#formats/measureText.ts';
 import { memoizeText, memoize } from '#core/lazy.ts';
 
 /** The fonts of the workbench style. */

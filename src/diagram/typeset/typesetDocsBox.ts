@@ -1,7 +1,7 @@
 import type { Point } from '../layout/layout.ts';
 import { isJunction } from '../model/docsLook.ts';
 import type { DiagramBox } from '../model/docsParts.ts';
-import { measureText, wrapText } from '../model/measureText.ts';
+import { measureText, wrapText } from '#formats/measureText.ts';
 
 /** An author's box in the docs style. Positions are relative to its top left corner. */
 export interface TypesetBox {

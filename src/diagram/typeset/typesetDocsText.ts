@@ -1,6 +1,6 @@
 import { cleanText } from '#formats/dot/dotText.ts';
 import type { Size } from '../layout/layout.ts';
-import { measureText, wrapText } from '../model/measureText.ts';
+import { measureText, wrapText } from '#formats/measureText.ts';
 
 /** The size and the line height of Graphviz's own text. */
 export const DOCS_TEXT = { size: 14, leading: 17 } as const;

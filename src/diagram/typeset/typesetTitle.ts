@@ -1,7 +1,7 @@
 import { singleLine } from '#formats/dot/dotText.ts';
 import type { Outline } from '../cards/arrangement.ts';
 import { spanTitle } from '../cards/frameSpans.ts';
-import { wrapText } from '../model/measureText.ts';
+import { wrapText } from '#formats/measureText.ts';
 import { FONTS, widthOf } from './typesetCard.ts';
 
 /** The dimensions of a frame, in points. */

@@ -1,6 +1,6 @@
 import type { Drawing, DrawingItem } from '#diagram/drawing/drawing.ts';
 import type { Point } from '#diagram/layout/layout.ts';
-import { measureText } from '#diagram/model/measureText.ts';
+import { measureText } from '#formats/measureText.ts';
 import { pointOnLine } from '#diagram/tiles/frameOf.ts';
 
 /** A rectangle, given by its top left corner and its size in points. */

@@ -1,6 +1,6 @@
 import { distance } from '#diagram/layout/geometry.ts';
 import { stopsOnLine } from '#diagram/layout/routes/placeLabel.ts';
-import { measureText } from '#diagram/model/measureText.ts';
+import { measureText } from '#formats/measureText.ts';
 import { appearanceVerdict, lineTarget } from '../../state/appearance.ts';
 import { GRAPHVIZ_PLACES } from '../../state/diagramStyle.ts';
 import { locateLine } from '../../state/selectedLine.ts';

@@ -1,5 +1,6 @@
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
-import { printAsciidoc, printMarkdownImage, printRestructuredText } from '#diagram/dot/printRestructuredText.ts';
+import { printAsciidoc, printRestructuredText } from '#diagram/dot/printRestructuredText.ts';
+import { printMarkdownImage } from '#formats/markdown.ts';
 import type { DiagramAppearance, DiagramStyle } from '#diagram/model/theme.ts';
 import { downloadFile } from '#platform/files.ts';
 import { Dialog } from '../../components/Dialog.tsx';

@@ -5,7 +5,7 @@ import type { ResilienceReport } from '#core/resilience/report.ts';
 import { engine } from '#engine/editorEngine.ts';
 import type { Order } from '#engine/resilience/analyzeResilience.ts';
 import { makeComparable } from '#engine/resilience/makeComparable.ts';
-import { printDocumentHtml } from '#formats/document.ts';
+import { printHtml } from '#formats/printers/printHtml.ts';
 import { comparisonSections } from '#formats/resilience/comparisonSections.ts';
 import { readDesignInput } from '#import/readInput.ts';
 import { decodeBlob } from '#platform/decodeFile.ts';
@@ -52,7 +52,7 @@ export function CompareDialog({
   const download = (): void =>
     downloadFile(
       `${slugOf(report.title)}-comparison.html`,
-      printDocumentHtml('Comparison of designs', sections ?? []),
+      printHtml({ title: 'Comparison of designs', paper: 'a4', sections: sections ?? [] }),
       'text/html',
     );
   return (

@@ -1,0 +1,17 @@
+import { stripBidiControls } from '#core/model/stripBidiControls.ts';
+
+/** The text on one line, without control characters. Unpaired surrogates and noncharacters, which XML cannot hold, become U+FFFD. */
+export function oneLine(text: string): string {
+  return stripBidiControls(text)
+    .replace(/[\p{Cs}\uFFFE\uFFFF]/gu, '\uFFFD')
+    .replace(/[\s\p{Cc}]+/gu, (space) => (space === '\u00a0' ? space : ' '))
+    .trim();
+}
+
+/** The lines of a text that are not empty, each cleaned by `oneLine`. */
+export function linesOf(text: string): string[] {
+  return text
+    .split(/[\n\r\u0085\u2028\u2029]/)
+    .map(oneLine)
+    .filter((line) => line !== '');
+}

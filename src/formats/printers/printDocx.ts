@@ -1,0 +1,189 @@
+import {
+  Document as WordDocument,
+  Footer,
+  ImageRun,
+  Packer,
+  PageNumber,
+  Paragraph,
+  SimpleField,
+  Tab,
+  Table,
+  TableCell,
+  TableOfContents,
+  TableRow,
+  TextRun,
+  type FileChild,
+} from 'docx';
+import { estimatePageNumbers } from 'docx/layout';
+import { strFromU8, strToU8, unzipSync, zipSync, type Zippable } from 'fflate';
+import { PAPER_SIZES, type PaperSize } from '#core/model/documentSettings.ts';
+import { PAGE_MARGIN, textAreaOf, type Cover, type Document, type Passage } from '../document.ts';
+import { linesOf, oneLine } from '../plainText.ts';
+import { columnWidths } from './columnWidths.ts';
+import { BULLETS, docxStyles, twips } from './docxStyles.ts';
+import { footerTitle, POINTS_PER_MM } from './pageStyle.ts';
+import {
+  captionLabel,
+  CONTENTS,
+  factsOf,
+  isIntroduction,
+  itemsOf,
+  numberedSections,
+  type NumberedBlock,
+} from './parts.ts';
+
+/** A document as a Word file. `pngs` are its figures in order, for the programs that cannot show SVG. */
+export async function printDocx(document: Document, pngs: readonly Uint8Array[]): Promise<Uint8Array> {
+  const { title, cover, paper } = document;
+  const mm = (length: number): number => twips(length * POINTS_PER_MM);
+  const margin = mm(PAGE_MARGIN);
+  const page = {
+    size: { width: mm(PAPER_SIZES[paper].width), height: mm(PAPER_SIZES[paper].height) },
+    margin: { top: margin, right: margin, bottom: margin, left: margin, header: margin / 2, footer: margin / 2 },
+  };
+  const pageNumber = new TextRun({
+    children: [new Tab(), 'Page ', PageNumber.CURRENT, ' of ', PageNumber.TOTAL_PAGES],
+  });
+  const footer = new Paragraph({ style: 'Footer', children: [new TextRun(footerTitle(title)), pageNumber] });
+  const body = numberedSections(document).flatMap(({ title: heading, blocks, startsPage }) => [
+    new Paragraph({ style: 'Heading1', text: oneLine(heading), ...(startsPage === true && { pageBreakBefore: true }) }),
+    ...blocks.flatMap((_, at) => blockAsDocx(blocks, at, paper, pngs)),
+  ]);
+  const author = oneLine(cover?.author ?? '') || 'Quorate';
+  const file = new WordDocument({
+    title: oneLine(title),
+    subject: oneLine(cover?.subtitle ?? ''),
+    creator: author,
+    lastModifiedBy: author,
+    externalStyles: docxStyles(mm(textAreaOf(paper).width), cover !== undefined),
+    numbering: {
+      config: [
+        { reference: BULLETS, levels: [{ level: 0, format: 'bullet', text: '•', style: { style: 'ListBullet' } }] },
+      ],
+    },
+    pageNumbers: estimatePageNumbers,
+    sections: [
+      {
+        properties: { page, titlePage: cover !== undefined },
+        footers: { default: new Footer({ children: [footer] }) },
+        children: [
+          new Paragraph({ style: 'Title', text: oneLine(title) }),
+          ...(cover ? coverAsDocx(cover) : []),
+          ...body,
+        ],
+      },
+    ],
+  });
+  return reproducible(await Packer.pack(file, 'uint8array'), cover?.date);
+}
+
+function coverAsDocx(cover: Cover): FileChild[] {
+  return [
+    new Paragraph({ style: 'Subtitle', text: oneLine(cover.subtitle) }),
+    ...factsOf(cover).map((fact) => new Paragraph({ style: 'CoverText', children: runsOf(fact) })),
+    new Paragraph({ style: 'TOCHeading', text: CONTENTS }),
+    new TableOfContents(CONTENTS, { hyperlink: true, headingStyleRange: '1-1' }),
+  ];
+}
+
+function blockAsDocx(
+  blocks: readonly NumberedBlock[],
+  at: number,
+  paper: PaperSize,
+  pngs: readonly Uint8Array[],
+): FileChild[] {
+  const block = blocks[at];
+  switch (block?.type) {
+    case undefined:
+      return [];
+    case 'heading':
+      return [new Paragraph({ style: 'Heading2', text: oneLine(block.text) })];
+    case 'paragraph':
+      return [
+        new Paragraph({
+          style: 'BodyText',
+          children: runsOf(block),
+          ...(isIntroduction(blocks, at) && { keepNext: true }),
+        }),
+      ];
+    case 'list':
+    case 'bar':
+      return itemsOf(block).map((item) => new Paragraph({ style: 'ListBullet', children: runsOf(item) }));
+    case 'figure': {
+      const { svg, width, height, description, number } = block;
+      const image = new ImageRun({
+        type: 'svg',
+        data: strToU8(svg),
+        fallback: { type: 'png', data: pngs[number - 1] ?? new Uint8Array() },
+        transformation: { width, height },
+        altText: { id: `${number}`, name: `Figure ${number}`, description: oneLine(description) },
+      });
+      return [new Paragraph({ style: 'Picture', children: [image] }), captionAsDocx(block)];
+    }
+    case 'table': {
+      // Word joins two tables that have nothing between them.
+      const gap = blocks[at - 1]?.type === 'table' ? [new Paragraph({ style: 'TableText' })] : [];
+      return [...(block.caption === undefined ? gap : [captionAsDocx(block)]), tableAsDocx(block.rows, paper)];
+    }
+  }
+}
+
+function captionAsDocx(block: NumberedBlock & { readonly caption?: string }): Paragraph {
+  const label = captionLabel(block);
+  return new Paragraph({
+    style: 'Caption',
+    ...(block.type === 'table' && { keepNext: true }),
+    children: [
+      new TextRun(`${label} `),
+      new SimpleField(`SEQ ${label} \\* ARABIC`, `${block.number}`),
+      new TextRun(`: ${oneLine(block.caption ?? '')}`),
+    ],
+  });
+}
+
+function tableAsDocx(rows: readonly (readonly string[])[], paper: PaperSize): Table {
+  const widths = columnWidths(rows, paper).map(twips);
+  const cell = (text: string, style: string): TableCell =>
+    new TableCell({ children: [new Paragraph({ style, children: runsOf({ text }) })] });
+  return new Table({
+    style: 'TableGrid',
+    tableLook: { firstRow: true, noHBand: true, noVBand: true },
+    layout: 'fixed',
+    width: { size: widths.reduce((sum, width) => sum + width, 0), type: 'dxa' },
+    columnWidths: widths,
+    rows: rows.map(
+      (row, at) =>
+        new TableRow({
+          cantSplit: true,
+          ...(at === 0 && { tableHeader: true }),
+          children: row.map((text) => cell(text, at === 0 ? 'TableHeading' : 'TableText')),
+        }),
+    ),
+  });
+}
+
+function runsOf({ lead, text }: Passage): TextRun[] {
+  return [
+    ...(lead ? [new TextRun({ style: 'Strong', text: `${oneLine(lead)} ` })] : []),
+    ...linesOf(text).map((line, at) => new TextRun({ text: line, break: at === 0 ? 0 : 1 })),
+  ];
+}
+
+/** Replaces what the docx package takes from the clock and from its global counter of bookmarks. */
+function reproducible(docx: Uint8Array, date = '1980-01-01'): Uint8Array {
+  let first: number | undefined;
+  const edits: Readonly<Record<string, (xml: string) => string>> = {
+    'docProps/core.xml': (xml) => xml.replace(/(?<=W3CDTF">)[^<]*/g, `${date}T12:00:00Z`),
+    'word/document.xml': (xml) =>
+      xml.replace(
+        /(<w:bookmark(?:Start|End) [^>]*?w:id=")(\d+)/g,
+        (_, start: string, id: string) => start + (Number(id) - (first ??= Number(id))),
+      ),
+  };
+  const files: Zippable = {};
+  for (const [path, bytes] of Object.entries(unzipSync(docx))) {
+    const content = edits[path] ? strToU8(edits[path](strFromU8(bytes))) : bytes;
+    files[path] = [content, { level: path.endsWith('.png') ? 0 : 6, mtime: '1980-01-01T00:00:00' }];
+  }
+  return zipSync(files);
+}

@@ -1,0 +1,133 @@
+import { strToU8 } from 'fflate';
+import type { PaperSize } from '#core/model/documentSettings.ts';
+import { toBase64url } from '../base64url.ts';
+import type { Cover, Document, Passage, StackedBar } from '../document.ts';
+import { linesOf, oneLine } from '../plainText.ts';
+import { quoteXml } from '../xml.ts';
+import { columnWidths } from './columnWidths.ts';
+import { htmlStyles } from './htmlStyles.ts';
+import { COLORS } from './pageStyle.ts';
+import { captionOf, CONTENTS, factsOf, isIntroduction, numberedSections, type NumberedBlock } from './parts.ts';
+
+/** Blocks all scripts and external resources, in case a name in the design contains markup. */
+const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
+
+/** A standalone HTML page. */
+export function printHtml(document: Document): string {
+  const author = oneLine(document.cover?.author ?? '');
+  return `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta http-equiv="Content-Security-Policy" content="${POLICY}">
+<meta name="viewport" content="width=device-width">${author && `\n<meta name="author" content="${quoteXml(author)}">`}
+<title>${quoteLine(document.title)}</title>
+<style>${htmlStyles(document)}</style>
+</head>
+<body>
+<main>
+${htmlParts(document).join('\n')}
+</main>
+</body>
+</html>
+`;
+}
+
+/** The markup of the cover, and then of each section. It has no style attribute, which the policy of the app would block in the preview. */
+export function htmlParts(document: Document): string[] {
+  const { title, cover, paper } = document;
+  const sections = numberedSections(document).map(({ title: heading, blocks, startsPage }, at) =>
+    [
+      '<section>',
+      `<h2 id="section-${at + 1}"${startsPage === true ? ' class="new-page"' : ''}>${quoteLine(heading)}</h2>`,
+      ...blocks.map((block, position) => blockAsHtml(block, paper, isIntroduction(blocks, position))),
+      '</section>',
+    ].join('\n'),
+  );
+  const front = [`<h1>${quoteLine(title)}</h1>`, ...(cover ? coverAsHtml(cover, document) : [])];
+  return [['<header>', ...front, '</header>'].join('\n'), ...sections];
+}
+
+function coverAsHtml(cover: Cover, { sections }: Document): string[] {
+  return [
+    `<p class="subtitle">${quoteLine(cover.subtitle)}</p>`,
+    ...factsOf(cover).map((fact) => `<p class="fact">${passageAsHtml(fact)}</p>`),
+    `<nav aria-label="${CONTENTS}"><p class="contents">${CONTENTS}</p>`,
+    ...sections.map(({ title }, at) => `<p class="entry"><a href="#section-${at + 1}">${quoteLine(title)}</a></p>`),
+    '</nav>',
+  ];
+}
+
+function blockAsHtml(block: NumberedBlock, paper: PaperSize, introduces: boolean): string {
+  switch (block.type) {
+    case 'heading':
+      return `<h3>${quoteLine(block.text)}</h3>`;
+    case 'paragraph':
+      return `<p${introduces ? ' class="introduction"' : ''}>${passageAsHtml(block)}</p>`;
+    case 'list':
+      return `<ul>\n${block.items.map((item) => `<li>${passageAsHtml(item)}</li>\n`).join('')}</ul>`;
+    case 'bar':
+      return barAsHtml(block);
+    case 'figure': {
+      const picture = image(block.svg, block.width, block.height, block.description);
+      return `<figure><p>${picture}</p><figcaption><p class="caption">${quoteLine(captionOf(block))}</p></figcaption></figure>`;
+    }
+    case 'table':
+      return tableAsHtml(block.rows, paper, block.caption === undefined ? undefined : captionOf(block));
+  }
+}
+
+/** LibreOffice Writer takes the borders and widths from the attributes. */
+function tableAsHtml(rows: readonly (readonly string[])[], paper: PaperSize, caption: string | undefined): string {
+  const widths = columnWidths(rows, paper);
+  const total = widths.reduce((sum, width) => sum + width, 0);
+  const [header = [], ...body] = rows;
+  const cell = (text: string): string => `<td>${quoteLines(text)}</td>`;
+  const headers = header.map((text) => `<th scope="col" bgcolor="#${COLORS.header}">${quoteLines(text)}</th>`);
+  return [
+    `<table border="1" bordercolor="#${COLORS.rule}" cellspacing="0" cellpadding="3" width="100%">`,
+    ...(caption === undefined ? [] : [`<caption>${quoteLine(caption)}</caption>`]),
+    widths.map((width) => `<col width="${((100 * width) / total).toFixed(2)}%">`).join(''),
+    `<thead><tr>${headers.join('')}</tr></thead>`,
+    ...body.map((row) => `<tr>${row.map(cell).join('')}</tr>`),
+    '</table>',
+  ].join('\n');
+}
+
+function barAsHtml({ parts }: StackedBar): string {
+  const total = parts.reduce((sum, { value }) => sum + value, 0) || 1;
+  const strip = (width: number, segments: StackedBar['parts'], unit: number): string => {
+    let x = 0;
+    const rects = segments.map(({ value, color }) => {
+      const share = unit === 0 ? width : value * unit;
+      return `<rect x="${(x += share) - share}" width="${share}" height="10" fill="${quoteXml(color)}" stroke="#fff"/>`;
+    });
+    return image(
+      `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} 10">${rects.join('')}</svg>`,
+      width,
+      10,
+      '',
+    );
+  };
+  const keys = parts.map((part) => `<br>${strip(10, [part], 0)} ${quoteLine(part.label)}`);
+  return `<figure><p>${strip(600, parts, 600 / total)}${keys.join('')}</p></figure>`;
+}
+
+/** LibreOffice Writer turns inline SVG into text, but keeps an image with a base64 URL and a size. */
+function image(svg: string, width: number, height: number, description: string): string {
+  const digits = toBase64url(strToU8(svg)).replaceAll('-', '+').replaceAll('_', '/');
+  const source = `data:image/svg+xml;base64,${digits.padEnd(4 * Math.ceil(digits.length / 4), '=')}`;
+  return `<img src="${source}" width="${Math.round(width)}" height="${Math.round(height)}" alt="${quoteLine(description)}">`;
+}
+
+function passageAsHtml({ lead, text }: Passage): string {
+  return `${lead ? `<strong>${quoteLine(lead)}</strong> ` : ''}${quoteLines(text)}`;
+}
+
+function quoteLines(text: string): string {
+  return linesOf(text).map(quoteXml).join('<br>');
+}
+
+function quoteLine(text: string): string {
+  return quoteXml(oneLine(text));
+}

@@ -40,11 +40,8 @@ test('one server is exported with a title by keyboard alone @full', async ({ wor
 
 test('the page is printed, and everything backed up, by keyboard alone @fresh @full', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
-  await page.evaluate(() => {
-    window.print = () => document.documentElement.setAttribute('data-printed', '');
-  });
-  await run(workbench, 'print PDF');
-  await expect(page.locator('html[data-printed]')).toHaveCount(1);
+  await workbench.expectPrint(() => run(workbench, 'print PDF'));
+  await page.keyboard.press('Escape');
   await workbench.waitUntilSaved();
   await page.getByRole('button', { name: 'Designs' }).press('Enter');
   const backUp = workbench.part(testIds.keptDesigns).getByRole('button', { name: 'Back up all designs' });

@@ -27,10 +27,10 @@ test('a large diagram has DOM only for what is in view, and the keyboard and pri
   await page.keyboard.press('ArrowRight');
   await expect(workbench.drawn(/^alice0,/)).toBeFocused();
 
-  await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
-  const printed = workbench.part(testIds.printSheet).locator('svg text', { hasText: /^DRBD kolab\d+$/ });
-  await expect(printed).toHaveCount(100);
-  await page.evaluate(() => dispatchEvent(new Event('afterprint')));
+  await workbench.expectPrint(() => page.keyboard.press('Control+p'));
+  const printed = (await workbench.documentFigures()).join().match(/>DRBD kolab\d+</g);
+  expect(new Set(printed).size).toBe(100);
+  await page.keyboard.press('Escape');
 
   await page.getByRole('button', { name: 'Fit diagram' }).click();
   await expect(primaries).toHaveCount(100);

@@ -21,7 +21,6 @@ const COPIES: Readonly<Record<string, RegExp>> = {
 const FILES: Readonly<Record<string, readonly [name: string, start: string]>> = {
   SVG: ['nas.svg', '<?xml'],
   PNG: ['nas.png', '\x89PNG'],
-  'HTML page': ['nas.html', '<!doctype html>'],
   'draw.io file': ['nas.drawio', '<?xml'],
   'placed DOT': ['nas.placed.dot', 'digraph'],
   DOT: ['nas.dot', 'digraph'],

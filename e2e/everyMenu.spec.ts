@@ -69,6 +69,7 @@ const OPENINGS: Readonly<Record<string, readonly Opening[]>> = {
     ['dialog', 'Commands', keys(bob, 'Control+k', ...'zzz')],
     ['dialog', 'Help and shortcuts', keys(bob, '?')],
     ['dialog', 'Export', button('Export')],
+    ['dialog', 'Design document', command('Design document')],
     ['dialog', 'Hosts and addresses', button('Hosts')],
     ['dialog', 'Download bundle', button('Download bundle…')],
     ['dialog', 'Create a design', command('Create a design with the wizard')],

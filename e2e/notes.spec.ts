@@ -23,9 +23,9 @@ test('notes are edited in the inspector, marked in the diagram and exported as t
   await expect(note).toHaveValue('For <b>ACME</b>');
   await workbench.expectAccessible(testIds.inspector);
 
-  const html = (await workbench.exportAs('HTML page')).bytes.toString();
-  expect(html).toContain('<td>For &lt;b&gt;ACME&lt;/b&gt;</td>');
-  expect(html).toContain('<td>alice (Server)</td><td>A\n12</td>');
+  await workbench.openDocument();
+  await expect(workbench.documentPreview().locator('main')).toContainText('For <b>ACME</b>');
+  await expect(workbench.documentPreview().locator('main')).toContainText(/alice.*A\s12/, { useInnerText: true });
   await page.keyboard.press('Escape');
   await note.fill('');
   await expect(workbench.figure()).not.toContainText('ACME');

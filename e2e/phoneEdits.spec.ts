@@ -2,7 +2,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { restOf } from './gestures.ts';
 import { expectToFit, PHONE, show, startFrom, tapOutline } from './phone.ts';
 import { Fingers } from './touchInput.ts';
-import { expect, exportButton, test, Workbench } from './workbench.ts';
+import { expect, test, Workbench } from './workbench.ts';
 
 test.use(PHONE);
 
@@ -161,9 +161,6 @@ test('the diagram is rearranged and a preset view is chosen by taps @full', asyn
 });
 
 test('a production example is printed and exported as a page by taps @fresh @full', async ({ workbench, page }) => {
-  await page.evaluate(() => {
-    window.print = () => document.documentElement.setAttribute('data-printed', '');
-  });
   await workbench
     .part(testIds.start)
     .getByRole('region', { name: 'Production examples' })
@@ -171,11 +168,8 @@ test('a production example is printed and exported as a page by taps @fresh @ful
     .tap();
   await expect(workbench.part(testIds.diagram)).toBeVisible();
   await page.getByRole('button', { name: 'File', exact: true }).tap();
-  await page.getByRole('menuitem', { name: /^Print/ }).tap();
-  await expect(page.locator('html[data-printed]')).toHaveCount(1);
-  await exportButton(page).tap();
-  const exporting = page.getByRole('dialog', { name: 'Export' });
-  const { bytes } = await workbench.download(() => exporting.getByRole('button', { name: 'Download HTML page' }).tap());
+  await workbench.expectPrint(() => page.getByRole('menuitem', { name: /^Print/ }).tap());
+  const { bytes } = await workbench.download(() => page.getByRole('button', { name: 'Download HTML' }).tap());
   expect(bytes.toString('utf8')).toContain('Kolab on all of them');
 });
 

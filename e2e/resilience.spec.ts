@@ -33,24 +33,16 @@ test('an architect finds the single point of failure, fixes it, compares with Gl
   await expect(row.getByRole('cell').nth(1)).not.toContainText('storage network');
   await page.keyboard.press('Escape');
 
-  const review = (await workbench.exportAs('HTML page')).bytes.toString();
-  const headings = [...review.matchAll(/<h2>([^<]+)/g)].map(([, text]) => text);
-  expect(headings).toEqual([
-    'Verdict',
-    'Availability and recovery',
-    'Largest risks',
-    'Hosts',
-    'Connections',
-    'Bill of materials',
-    'Findings',
-    'Resilience',
-    'Effect of each single failure',
-    'Capacity',
-    'Assumptions',
-    'Appendix: minimal cut sets',
-  ]);
-  expect(review).toContain('<svg');
-  expect(review).toContain('<td>Switch 1</td><td>Switch 2</td>');
+  await (await workbench.openDocument()).getByLabel('Appendix').check();
+  const preview = workbench.documentPreview();
+  await expect(preview.getByRole('heading', { level: 2 }).last()).toHaveText('Appendix: all failures');
+  await expect(
+    preview
+      .locator('section')
+      .last()
+      .getByRole('row', { name: /^Switch 1 Switch 2/ })
+      .first(),
+  ).toBeVisible();
 });
 
 test('a cell plays its scenario step by step, and an assumption changes the estimate', async ({ workbench, page }) => {

@@ -122,15 +122,9 @@ test('a view keeps its selection, reports a deletion, and is edited with undo', 
   await expect(page.getByRole('tab', { name: 'Second node', selected: true })).toBeVisible();
 });
 
-test('the review, the printed sheet and the viewer show the views of an example', async ({
-  workbench,
-  page,
-  context,
-}) => {
+test('the design document and the viewer show the views of an example', async ({ workbench, page, context }) => {
   await workbench.openDesign(JSON.parse(template('groupware')));
-  const review = (await workbench.exportAs('HTML page')).bytes.toString();
-  expect(review.match(/<figcaption>/g)).toHaveLength(4);
-  expect(review).toContain('Scenario: alice fails.');
+  await exportButton(page).click();
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.getByRole('button', { name: 'Copy view-only link' }).click();
   await expect(page.getByRole('dialog').getByRole('status')).toContainText('to the clipboard');
@@ -139,11 +133,10 @@ test('the review, the printed sheet and the viewer show the views of an example'
   await workbench.waitUntilSaved();
   await page.reload();
   await expect(tabsOf(workbench)).toHaveCount(4);
-  await page.evaluate(() => {
-    window.print = () => void dispatchEvent(new Event('beforeprint'));
-  });
-  await page.keyboard.press('Control+p');
-  await expect(workbench.part(testIds.printSheet).locator('figure svg')).toHaveCount(4);
+  await workbench.expectPrint(() => page.keyboard.press('Control+p'));
+  const figures = await workbench.documentFigures();
+  expect(figures).toHaveLength(4);
+  expect(figures.join()).toContain('Scenario: alice fails.');
 
   const viewer = new Workbench(await context.newPage());
   await viewer.page.goto(link);

@@ -1,6 +1,14 @@
 import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
-import { expect, test as base, type BrowserContext, type Download, type Locator, type Page } from '@playwright/test';
+import {
+  expect,
+  test as base,
+  type BrowserContext,
+  type Download,
+  type FrameLocator,
+  type Locator,
+  type Page,
+} from '@playwright/test';
 import { paletteTestId, testIds } from '../src/app/ui/testIds.ts';
 import { restOf } from './gestures.ts';
 import { addJitter, hasJitter } from './jitter.ts';
@@ -234,6 +242,41 @@ export class Workbench {
     return this.download(() => dialog.getByRole('button', { name: `Download ${button}`, exact: true }).click());
   }
 
+  /** Opens the design document from the Export dialog, and waits until it is ready. */
+  async openDocument(): Promise<Locator> {
+    await exportButton(this.page).click();
+    await this.page.getByRole('button', { name: 'Create document…' }).click();
+    const dialog = this.page.getByRole('dialog', { name: 'Design document' });
+    await expect(dialog.getByRole('button', { name: 'Download Word' })).toBeEnabled();
+    await expect(this.documentPreview().getByRole('heading', { level: 1 })).toBeVisible();
+    return dialog;
+  }
+
+  documentPreview(): FrameLocator {
+    return this.page.getByTitle('Preview of the document').contentFrame();
+  }
+
+  /** The SVG of each figure in the preview. */
+  documentFigures(): Promise<string[]> {
+    return this.documentPreview()
+      .locator('figure:has(figcaption) img')
+      .evaluateAll((images) => images.map((image) => atob(image.getAttribute('src')!.split(',')[1]!)));
+  }
+
+  /** Waits until `act` has made the browser print the design document. */
+  async expectPrint(act: () => Promise<void>): Promise<void> {
+    await this.page.evaluate(() => {
+      const stub = ({ target }: Event): void => {
+        if (!(target instanceof HTMLIFrameElement)) return;
+        document.removeEventListener('load', stub, true);
+        target.contentWindow!.print = () => target.setAttribute('data-printed', target.contentDocument!.body.innerText);
+      };
+      document.addEventListener('load', stub, true);
+    });
+    await act();
+    await expect(this.page.getByTitle('Preview of the document')).toHaveAttribute('data-printed', /Contents/);
+  }
+
   async download(act: () => Promise<void>): Promise<{ name: string; bytes: Buffer }> {
     const [download] = await Promise.all([this.page.waitForEvent('download'), act()]);
     return { name: (download as Download).suggestedFilename(), bytes: readFileSync(await download.path()) };
@@ -325,6 +368,9 @@ interface SharedPage {
 
 const sharedPages = new Map<string, SharedPage>();
 
+/** Playwright and axe add listeners to every frame, which the sandbox of the document's preview does not run. */
+const TOOL_BLOCKED = "Blocked script execution in 'about:srcdoc";
+
 /** The errors and warnings of each context since its last test, including breaches of the content security policy. */
 const troubles = new WeakMap<BrowserContext, string[]>();
 
@@ -332,7 +378,7 @@ async function watch(context: BrowserContext): Promise<void> {
   const seen: string[] = [];
   troubles.set(context, seen);
   context.on('console', (message) => {
-    if (message.text() === WORKER_BLOCKED) return;
+    if (message.text() === WORKER_BLOCKED || message.text().startsWith(TOOL_BLOCKED)) return;
     if (message.type() === 'error' || message.type() === 'warning') seen.push(message.text());
   });
   context.on('weberror', (error) => seen.push(error.error().message));

@@ -41,11 +41,7 @@ const NOT_HELD =
   'The failure changes what the boxes stand for or what they hold, so they are not where they are in the healthy figure.';
 
 /** Completes a figure with the layouts of its diagram and of its healthy diagram. */
-export function withLayouts(
-  figure: Figure,
-  layout: DiagramLayout,
-  healthyLayout: DiagramLayout | undefined,
-): LaidOutFigure {
+function withLayouts(figure: Figure, layout: DiagramLayout, healthyLayout: DiagramLayout | undefined): LaidOutFigure {
   if (!figure.healthy || !healthyLayout) return { ...figure, layout };
   const held = holdLayout(
     { diagram: figure.diagram, layout },

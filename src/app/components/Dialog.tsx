@@ -60,12 +60,12 @@ export function Dialog({
       className={`m-auto ${isSteady ? 'mt-[max(7vh,50vh-27rem)]' : ''} max-h-[min(86vh,54rem)] ${wide === 'table' ? 'w-[min(96vw,80rem)]' : wide ? 'w-[min(94vw,56rem)]' : 'w-[min(94vw,34rem)]'} overflow-hidden rounded-xl border border-line bg-raised p-0 text-ink shadow-raised`}
     >
       <div className="flex max-h-[min(86vh,54rem)] flex-col">
-        <header className="flex items-center gap-3 border-b border-line py-2 pr-2 pl-4">
+        <div className="flex items-center gap-3 border-b border-line py-2 pr-2 pl-4">
           <h2 id={titleId} className="flex-1 text-sm font-semibold">
             {title}
           </h2>
           <IconButton icon={X} label="Close" onClick={onClose} />
-        </header>
+        </div>
         <div
           {...(isText ? { role: 'region', 'aria-labelledby': titleId, tabIndex: 0, 'data-autofocus': true } : {})}
           className="min-h-0 flex-1 scroll-pb-16 overflow-y-auto p-4 focus-visible:-outline-offset-2"

@@ -1,9 +1,9 @@
 import type { Block, Section, StackedBar } from '#formats/document.ts';
 
-/** Renders the sections of a report without the app's CSS classes, so that a standalone HTML page can style them. */
+/** Shows the sections of a report in a panel. */
 export function DocumentSections({ sections }: { readonly sections: readonly Section[] }) {
-  return sections.map(({ title, blocks, startsPage }) => (
-    <section key={title} className={startsPage === true ? 'new-page' : undefined}>
+  return sections.map(({ title, blocks }) => (
+    <section key={title}>
       <h2>{title}</h2>
       {blocks.map((block, at) => (
         <DocumentBlock key={at} block={block} />
@@ -41,7 +41,7 @@ export function DocumentBlock({ block }: { readonly block: Block }) {
   );
 }
 
-const EXACT = { printColorAdjust: 'exact', forcedColorAdjust: 'none' } as const;
+const EXACT = { forcedColorAdjust: 'none' } as const;
 
 function Bar({ parts }: Pick<StackedBar, 'parts'>) {
   return (

@@ -37,6 +37,9 @@ const ProblemsDialog = lazyWithPreload(() =>
 const ExportDialog = lazyWithPreload(() =>
   import('../features/export/ExportDialog.tsx').then((module) => module.ExportDialog),
 );
+const DocumentDialog = lazyWithPreload(() =>
+  import('../features/document/DocumentDialog.tsx').then((module) => module.DocumentDialog),
+);
 const VersionsDialog = lazyWithPreload(() =>
   import('../features/saved-designs/VersionsDialog.tsx').then((module) => module.VersionsDialog),
 );
@@ -75,6 +78,8 @@ export function Dialogs() {
       return <CommandList typed={dialog.typed} isEntered={dialog.isEntered} onClose={closeDialog} />;
     case 'export':
       return <ExportDialog at={dialog.at} onClose={closeDialog} />;
+    case 'document':
+      return <DocumentDialog prints={dialog.prints === true} onClose={closeDialog} />;
     case 'view':
       return <ViewDialog isNew={dialog.isNew} onClose={closeDialog} />;
     case 'paste':

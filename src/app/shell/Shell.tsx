@@ -2,9 +2,7 @@ import { useLayoutEffect, useState } from 'react';
 import { DropZone } from '../features/import/DropZone.tsx';
 import { FileInput } from '../features/import/FileInput.tsx';
 import { usePasteKey } from '../features/import/usePasteKey.ts';
-import { LazyPrintSheet } from '../features/print/LazyPrintSheet.tsx';
 import { LazyTour } from '../features/tour/LazyTour.tsx';
-import { elementCount } from '../state/elementCount.ts';
 import { useSaving } from '../state/saving.ts';
 import { useShell } from '../state/shellState.ts';
 import { useEditor } from '../state/store.ts';
@@ -28,7 +26,6 @@ export function Shell() {
   usePasteKey();
   useFocusRetention();
   useTitle();
-  const isBlank = useEditor((state) => elementCount(state.history.present) === 0);
   const dialogOpen = useShell((state) => state.dialog !== undefined);
   return (
     <DropZone>
@@ -41,7 +38,6 @@ export function Shell() {
       <Dialogs />
       {!dialogOpen && <LazyTour />}
       <FileInput />
-      {!isBlank && <LazyPrintSheet />}
     </DropZone>
   );
 }

@@ -2,6 +2,7 @@ import { useEffect } from 'react';
 import { Group, Panel, Separator, useDefaultLayout, type PanelSize } from 'react-resizable-panels';
 import { savedPanes } from '#platform/persistence/savedPanes.ts';
 import { DiagramPane } from '../features/diagram/DiagramPane.tsx';
+import { useBrowserPrint } from '../features/diagram/useBrowserPrint.ts';
 import { setDrawer, useShell, type DrawerState } from '../state/shellState.ts';
 import { useContrast, useTheme } from '../state/theme.ts';
 import { testIds } from '../ui/testIds.ts';
@@ -136,6 +137,7 @@ export function OutlineArea({ className }: { readonly className: string }) {
 
 /** The diagram. Behind a maximized drawer it is hidden from the keyboard and screen readers too. */
 export function DiagramArea() {
+  useBrowserPrint();
   const isHidden = useShell((state) => state.drawer === 'maximized') && isWide();
   return (
     <section

@@ -1,6 +1,7 @@
 import {
   Diff,
   FilePlus2,
+  FileText,
   FolderOpen,
   History,
   Import,
@@ -126,9 +127,15 @@ export function FileMenu(menu: MenuOpener) {
         onSelect={() => run('plan')}
       />
       <MenuItem
+        icon={<FileText size={15} />}
+        label="Design document…"
+        hint="Word, HTML, Markdown or reST"
+        onSelect={() => run('document')}
+      />
+      <MenuItem
         icon={<Printer size={15} />}
         label="Print…"
-        hint="Diagrams and findings"
+        hint="The design document"
         keys="Ctrl+P"
         onSelect={() => run('print')}
       />

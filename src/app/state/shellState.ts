@@ -19,6 +19,7 @@ export type OpenDialog =
   /** `typed` holds the keys pressed while the command list was loading, and `isEntered` whether Enter followed. */
   | { readonly name: 'commands'; readonly typed?: string; readonly isEntered?: boolean }
   | { readonly name: 'export'; readonly at?: 'link' }
+  | { readonly name: 'document'; readonly prints?: boolean }
   | { readonly name: 'view'; readonly isNew: boolean }
   | { readonly name: 'paste' }
   | { readonly name: 'import-config' }

@@ -43,7 +43,6 @@ export const testIds = {
   insert: 'insert',
   keptDesigns: 'kept-designs',
   backupInput: 'backup-input',
-  printSheet: 'print-sheet',
   start: 'start',
   status: 'status',
   tour: 'tour',

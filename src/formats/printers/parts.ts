@@ -11,7 +11,7 @@ export interface NumberedSection extends Section {
 }
 
 /** The sections as they are printed: with numbered blocks, and on a new page after a cover. */
-export function numberedSections({ cover, sections }: Document): NumberedSection[] {
+export function numberedSections(sections: readonly Section[], hasCover = false): NumberedSection[] {
   let [figures, tables] = [0, 0];
   const numberOf = (block: Block): number => {
     if (block.type === 'figure') return ++figures;
@@ -19,7 +19,7 @@ export function numberedSections({ cover, sections }: Document): NumberedSection
   };
   return sections.map(({ title, blocks, startsPage = false }, at) => ({
     title,
-    startsPage: at === 0 ? cover !== undefined : startsPage,
+    startsPage: at === 0 ? hasCover : startsPage,
     blocks: blocks.map((block) => ({ ...block, number: numberOf(block) })),
   }));
 }

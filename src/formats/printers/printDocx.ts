@@ -14,7 +14,6 @@ import {
   TextRun,
   type FileChild,
 } from 'docx';
-import { estimatePageNumbers } from 'docx/layout';
 import { strFromU8, strToU8, unzipSync, zipSync, type Zippable } from 'fflate';
 import { PAPER_SIZES, type PaperSize } from '#core/model/documentSettings.ts';
 import { PAGE_MARGIN, textAreaOf, type Cover, type Document, type Passage } from '../document.ts';
@@ -45,11 +44,19 @@ export async function printDocx(document: Document, pngs: readonly Uint8Array[])
     children: [new Tab(), 'Page ', PageNumber.CURRENT, ' of ', PageNumber.TOTAL_PAGES],
   });
   const footer = new Paragraph({ style: 'Footer', children: [new TextRun(footerTitle(title)), pageNumber] });
-  const body = numberedSections(document).flatMap(({ title: heading, blocks, startsPage }) => [
-    new Paragraph({ style: 'Heading1', text: oneLine(heading), ...(startsPage === true && { pageBreakBefore: true }) }),
-    ...blocks.flatMap((_, at) => blockAsDocx(blocks, at, paper, pngs)),
-  ]);
+  const body = numberedSections(document.sections, cover !== undefined).flatMap(
+    ({ title: heading, blocks, startsPage }) => [
+      new Paragraph({
+        style: 'Heading1',
+        text: oneLine(heading),
+        ...(startsPage === true && { pageBreakBefore: true }),
+      }),
+      ...blocks.flatMap((_, at) => blockAsDocx(blocks, at, paper, pngs)),
+    ],
+  );
   const author = oneLine(cover?.author ?? '') || 'Quorate';
+  // It is as large as the rest of the package, so it has a file of its own.
+  const { estimatePageNumbers } = await import('docx/layout');
   const file = new WordDocument({
     title: oneLine(title),
     subject: oneLine(cover?.subtitle ?? ''),

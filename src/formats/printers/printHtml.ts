@@ -1,7 +1,7 @@
 import { strToU8 } from 'fflate';
 import type { PaperSize } from '#core/model/documentSettings.ts';
 import { toBase64url } from '../base64url.ts';
-import type { Cover, Document, Passage, StackedBar } from '../document.ts';
+import type { Cover, Document, Passage, Section, StackedBar } from '../document.ts';
 import { linesOf, oneLine } from '../plainText.ts';
 import { quoteXml } from '../xml.ts';
 import { columnWidths } from './columnWidths.ts';
@@ -26,26 +26,32 @@ export function printHtml(document: Document): string {
 </head>
 <body>
 <main>
-${htmlParts(document).join('\n')}
+<header>
+${htmlFront(document)}
+</header>
+${htmlSections(document.sections, document.paper, document.cover !== undefined)}
 </main>
 </body>
 </html>
 `;
 }
 
-/** The markup of the cover, and then of each section. It has no style attribute, which the policy of the app would block in the preview. */
-export function htmlParts(document: Document): string[] {
-  const { title, cover, paper } = document;
-  const sections = numberedSections(document).map(({ title: heading, blocks, startsPage }, at) =>
-    [
+/** The markup of the title, or of the cover with the contents. */
+export function htmlFront(document: Document): string {
+  const { title, cover } = document;
+  return [`<h1>${quoteLine(title)}</h1>`, ...(cover ? coverAsHtml(cover, document) : [])].join('\n');
+}
+
+/** The markup of the sections. It has no style attribute, which the policy of the app would block in the preview. */
+export function htmlSections(sections: readonly Section[], paper: PaperSize, hasCover: boolean): string {
+  return numberedSections(sections, hasCover)
+    .flatMap(({ title, blocks, startsPage }, at) => [
       '<section>',
-      `<h2 id="section-${at + 1}"${startsPage === true ? ' class="new-page"' : ''}>${quoteLine(heading)}</h2>`,
+      `<h2 id="section-${at + 1}"${startsPage === true ? ' class="new-page"' : ''}>${quoteLine(title)}</h2>`,
       ...blocks.map((block, position) => blockAsHtml(block, paper, isIntroduction(blocks, position))),
       '</section>',
-    ].join('\n'),
-  );
-  const front = [`<h1>${quoteLine(title)}</h1>`, ...(cover ? coverAsHtml(cover, document) : [])];
-  return [['<header>', ...front, '</header>'].join('\n'), ...sections];
+    ])
+    .join('\n');
 }
 
 function coverAsHtml(cover: Cover, { sections }: Document): string[] {

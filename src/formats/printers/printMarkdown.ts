@@ -12,7 +12,7 @@ export function printMarkdown(document: Document, fileOf: (figure: number) => st
     `**${CONTENTS}**`,
     sections.map((section) => `- [${escapeLine(section.title)}](#${anchorOf(section.title)})`).join('\n'),
   ];
-  const body = numberedSections(document).flatMap((section) => [
+  const body = numberedSections(sections).flatMap((section) => [
     `## ${escapeLine(section.title)}`,
     // Only a comment ends a list that another list follows.
     ...section.blocks.flatMap((block, at) => [

@@ -13,7 +13,7 @@ export function printRest(document: Document, fileOf: (figure: number) => string
     listAsRest(factsOf(cover)),
     `.. contents:: ${CONTENTS}\n   :local:\n   :depth: 1\n   :backlinks: none`,
   ];
-  const body = numberedSections(document).flatMap((section) => [
+  const body = numberedSections(document.sections).flatMap((section) => [
     printRestHeading(section.title, '-'),
     ...section.blocks.map((block) => blockAsRest(block, paper, fileOf)),
   ]);

@@ -19,7 +19,7 @@ const SLOW_LAYOUT = 200;
 
 const MAX_RANKINGS = 2_000;
 
-/** The latest pictures are kept up to this total length of their DOT, because the browser prints without waiting for a worker. */
+/** The latest pictures are kept up to this total length of their DOT. */
 const MAX_DRAWN_LENGTH = 500_000;
 
 export type LayoutPort = WorkerPort<LayoutRequest, LayoutResponse, 'started'>;

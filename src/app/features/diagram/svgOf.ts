@@ -41,7 +41,12 @@ export async function svgOf(
 
 /** Lays out a figure in the worker. */
 export function layOut(figure: Figure, theme?: DrawingTheme, asker?: string): Promise<Result<LaidOutFigure, string>> {
-  const inWorker: LayOut = {
+  return layOutFigure(figure, layOutInWorker(asker), theme);
+}
+
+/** Runs Graphviz in the worker. A newer request from the same `asker` cancels an older one. */
+export function layOutInWorker(asker?: string): LayOut {
+  return {
     arrange: async (diagram, style) => {
       const parts = partsOf(diagram, style);
       const ranked = await layoutService.rank(dotsFor(parts), asker);
@@ -54,5 +59,4 @@ export function layOut(figure: Figure, theme?: DrawingTheme, asker?: string): Pr
       return picture.ok ? picture : fail(picture.error ?? SUPERSEDED);
     },
   };
-  return layOutFigure(figure, inWorker, theme);
 }

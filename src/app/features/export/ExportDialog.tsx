@@ -1,22 +1,20 @@
-import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
+import { useMemo, type ReactNode } from 'react';
 import { printAsciidoc, printRestructuredText } from '#diagram/dot/printRestructuredText.ts';
 import { printMarkdownImage } from '#formats/markdown.ts';
-import type { DiagramAppearance, DiagramStyle } from '#diagram/model/theme.ts';
+import type { DiagramAppearance } from '#diagram/model/theme.ts';
 import { downloadFile } from '#platform/files.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { CopyButton, DownloadButton, Row } from '../../components/ExportRow.tsx';
-import { notify } from '../../state/store.ts';
+import { openDialog } from '../../state/shellState.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
+import { Button } from '../../ui/Button.tsx';
 import { dotSourceOf } from '../diagram/useGraphviz.ts';
-import { layOutAll, sheetFigures } from '../print/sheetFigures.ts';
-import { knownReport, requestReport } from '../resilience/service/requestReport.ts';
 import { DesignRows } from './DesignRows.tsx';
 import { useDiagramOptions } from './diagramOptions.ts';
 import { ScopeChoice, useDiagramScope, type DiagramScope } from './diagramScope.tsx';
 import { dotOf } from './dotOf.ts';
 import { DotPreview } from './DotPreview.tsx';
 import { fileStem } from './fileStem.ts';
-import { useImageContent } from './imageContent.ts';
 import { ImageRows } from './ImageRows.tsx';
 import { ImportedText } from './ImportedText.tsx';
 import { StyleChoice } from './StyleChoice.tsx';
@@ -50,7 +48,9 @@ export function ExportDialog({ at, onClose }: { readonly at: 'link' | undefined;
           <DownloadButton name="DOT" onClick={() => downloadFile(`${name}.dot`, dot, 'text/vnd.graphviz')} />
         </Row>
       </ImageRows>
-      <PageRow scope={scope} choice={choice} />
+      <Row label="Design document" hint="Describes the whole design for a customer: Word, PDF, HTML, Markdown or reST">
+        <Button onClick={() => openDialog({ name: 'document' })}>Create document…</Button>
+      </Row>
       {!choice.graphviz && dot !== '' && <ScopePreview scope={scope} choice={choice} />}
       <Row label="reST block" hint="“.. graphviz::” for Sphinx">
         <CopyButton name="reST block" text={rest} />
@@ -97,50 +97,4 @@ function ScopePreview({
 }) {
   const source = useMemo(() => dotSourceOf(analysis, view, choice, only), [analysis, view, choice, only]);
   return <DotPreview source={source} theme={choice.theme} className="mt-2 h-40 rounded-md border border-line" />;
-}
-
-/** The design review as a standalone page. Closing the dialog cancels its analysis. */
-function PageRow({
-  scope: { analysis, view, only },
-  choice: { style, graphviz },
-}: {
-  readonly scope: DiagramScope;
-  readonly choice: DiagramStyle;
-}) {
-  const [progress, setProgress] = useState<number>();
-  const closing = useRef(new AbortController());
-  useEffect(() => {
-    const controller = (closing.current = new AbortController());
-    return () => controller.abort();
-  }, []);
-  const save = async (): Promise<void> => {
-    const { hasBadges } = useImageContent.getState();
-    const figures = await layOutAll(sheetFigures(analysis, { view, style, graphviz, only, hasBadges }));
-    if (!figures.ok) return notify(figures.error, 'bad');
-    const { pageOf } = await import('../print/pageOf.tsx');
-    const { design } = analysis;
-    const order = knownReport(design)?.order === 3 ? 3 : 2;
-    const onProgress = (done: number): void => setProgress(done);
-    const analyzed =
-      only === undefined
-        ? await requestReport({ design, order }, { onProgress, signal: closing.current.signal })
-        : undefined;
-    setProgress(undefined);
-    if (analyzed?.ok === false) return notify(analyzed.error, 'bad');
-    const page = pageOf({ analysis, figures: figures.value, isPart: only !== undefined, report: analyzed?.value });
-    downloadFile(`${fileStem(analysis.design, only)}.html`, page, 'text/html');
-  };
-  return (
-    <Row
-      label="HTML page"
-      hint={
-        only === undefined
-          ? 'A design review: diagrams, hosts, resilience, and all findings and notes, including those of hidden layers'
-          : 'Diagram only'
-      }
-    >
-      {progress !== undefined && <progress aria-label="Analyzing" value={progress} className="w-20 accent-accent" />}
-      <DownloadButton name="HTML page" onClick={() => void save()} />
-    </Row>
-  );
 }

@@ -4,7 +4,6 @@ import { productionExampleList } from '#templates/production/info.ts';
 import type { Command } from '../../commands/command.ts';
 import { startFromExample, startFromTemplate, startNew } from '../../commands/startFrom.ts';
 import { openFilePicker } from '../../features/import/filePicker.ts';
-import { printWhenReady } from '../../features/print/LazyPrintSheet.tsx';
 import { startTour } from '../../features/tour/tour.ts';
 import { openDialog, showStart } from '../../state/shellState.ts';
 import { currentDesign, redoStep, undoStep } from '../../state/store.ts';
@@ -126,13 +125,21 @@ const FILE: readonly Command[] = [
     run: () => openDialog({ name: 'export', at: 'link' }),
   },
   {
+    id: 'document',
+    group: 'File',
+    label: 'Design document…',
+    words: 'Word HTML Markdown reST review report',
+    keys: [],
+    run: () => openDialog({ name: 'document' }),
+  },
+  {
     id: 'print',
     group: 'File',
     label: 'Print…',
     words: 'PDF paper diagram findings',
     keys: ['Ctrl+P'],
     whileTyping: true,
-    run: () => void printWhenReady(),
+    run: () => openDialog({ name: 'document', prints: true }),
   },
   {
     id: 'designs',

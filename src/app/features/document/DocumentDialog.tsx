@@ -1,0 +1,110 @@
+import { Download, Printer } from 'lucide-react';
+import { useCallback, useEffect, useState } from 'react';
+import { DOCUMENT_FORMATS, type DocumentFormat } from '#formats/printers/printDocument.ts';
+import { Dialog } from '../../components/Dialog.tsx';
+import { useEditor } from '../../state/store.ts';
+import { Button } from '../../ui/Button.tsx';
+import { DialogActions } from '../../ui/DialogActions.tsx';
+import { formatShortcut } from '../../ui/formatShortcut.ts';
+import { ReportProgress } from '../resilience/ReportProgress.tsx';
+import { DocumentFields } from './DocumentFields.tsx';
+import { DocumentPreview } from './DocumentPreview.tsx';
+import { downloadDocument } from './downloadDocument.ts';
+import { useDocument, type LiveDocument } from './useDocument.ts';
+
+const FORMAT_NAMES: Readonly<Record<DocumentFormat, string>> = {
+  docx: 'Word',
+  html: 'HTML',
+  md: 'Markdown',
+  rst: 'reST',
+};
+
+/** The design document with its settings, a preview and its downloads. With `prints`, it is printed as soon as it is ready. */
+export function DocumentDialog({ prints, onClose }: { readonly prints: boolean; readonly onClose: () => void }) {
+  const design = useEditor((state) => state.history.present);
+  const events = useEditor((state) => state.events);
+  const live = useDocument(design, events);
+  const { document, isReady } = live;
+  const [isPrintWanted, setPrintWanted] = useState(prints);
+  const onPrinted = useCallback(() => setPrintWanted(false), []);
+  const [isSaving, setSaving] = useState(false);
+  const onKeyDown = useCallback(
+    (event: KeyboardEvent): void => {
+      if (event.key === 'Escape' && event.view !== window) onClose();
+      if (formatShortcut(event) !== 'Ctrl+P') return;
+      event.preventDefault();
+      setPrintWanted(true);
+    },
+    [onClose],
+  );
+  useEffect(() => {
+    addEventListener('keydown', onKeyDown);
+    return () => removeEventListener('keydown', onKeyDown);
+  }, [onKeyDown]);
+  const save = async (format: DocumentFormat): Promise<void> => {
+    if (!document || isSaving) return;
+    setSaving(true);
+    await downloadDocument(document, format);
+    setSaving(false);
+  };
+  return (
+    <Dialog title="Design document" wide="table" onClose={onClose}>
+      <div className="mb-4 grid gap-4 md:grid-cols-[16rem_minmax(0,1fr)]">
+        <div>
+          <DocumentFields settings={design.document} />
+          {events.length > 0 && (
+            <p className="mt-2 text-sm text-warn">The document shows the current failure scenario.</p>
+          )}
+        </div>
+        <div className="h-[min(86vh-9rem,45rem)] min-h-60 overflow-hidden rounded-md border border-line">
+          {document && (
+            <DocumentPreview
+              document={document}
+              isPrinting={isPrintWanted && isReady}
+              onPrinted={onPrinted}
+              onKeyDown={onKeyDown}
+            />
+          )}
+        </div>
+      </div>
+      <DialogActions>
+        <div className="flex min-w-40 flex-1 items-center text-sm max-sm:basis-full">
+          {isSaving ? <Progress label="Creating the file" /> : <Status live={live} />}
+        </div>
+        <Button disabled={!isReady} onClick={() => setPrintWanted(true)}>
+          <Printer aria-hidden="true" size={14} /> Print or save as PDF…
+        </Button>
+        {DOCUMENT_FORMATS.map((format) => (
+          <Button
+            key={format}
+            look={format === 'docx' ? 'accent' : 'plain'}
+            aria-label={`Download ${FORMAT_NAMES[format]}`}
+            disabled={!isReady}
+            onClick={() => void save(format)}
+          >
+            <Download aria-hidden="true" size={14} /> {FORMAT_NAMES[format]}
+          </Button>
+        ))}
+      </DialogActions>
+    </Dialog>
+  );
+}
+
+function Status({ live: { analysis, isReady, done, error } }: { readonly live: LiveDocument }) {
+  if (analysis.phase !== 'ready') return <ReportProgress live={analysis} />;
+  if (error === undefined) return isReady ? null : <Progress label="Drawing the figures" done={done} />;
+  return (
+    <p role="alert" className="text-bad">
+      {error}
+    </p>
+  );
+}
+
+function Progress({ label, done }: { readonly label: string; readonly done?: number }) {
+  return (
+    <label className="flex min-w-0 flex-1 items-center gap-2 text-muted">
+      {label}
+      <progress value={done} className="min-w-0 flex-1 accent-accent" />
+    </label>
+  );
+}

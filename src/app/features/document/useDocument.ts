@@ -1,0 +1,81 @@
+import { useEffect, useMemo, useState } from 'react';
+import type { Design } from '#core/model/design.ts';
+import { sectionsOf } from '#core/model/documentSettings.ts';
+import { isSameValue } from '#core/model/isSameValue.ts';
+import type { ScenarioEvent } from '#core/model/simulationState.ts';
+import { fail, type Result } from '#core/result.ts';
+import { buildDocument, type DocumentInput } from '#document/buildDocument.ts';
+import { engine } from '#engine/engine.ts';
+import type { LayOut } from '#figures/layOutFigure.ts';
+import type { Document } from '#formats/document.ts';
+import { today } from '#platform/today.ts';
+import { layOutInWorker } from '../diagram/svgOf.ts';
+import { knownReport } from '../resilience/service/requestReport.ts';
+import { useReport, type LiveReport } from '../resilience/useReport.ts';
+
+export interface LiveDocument {
+  readonly analysis: LiveReport;
+  /** The newest document. It belongs to earlier settings unless `isReady`. */
+  readonly document: Document | undefined;
+  readonly isReady: boolean;
+  /** The progress of the figures, from 0 to 1. */
+  readonly done: number;
+  readonly error: string | undefined;
+}
+
+type Input = Omit<DocumentInput, 'onProgress'>;
+
+/** Analyzes a design and builds its document. No setting of the document repeats the analysis, and the cover's facts change only the cover. */
+export function useDocument(design: Design, events: readonly ScenarioEvent[]): LiveDocument {
+  const [analyzed, setAnalyzed] = useState(design);
+  if (!isSameValue({ ...analyzed, document: undefined }, { ...design, document: undefined })) setAnalyzed(design);
+  const analysis = useReport(analyzed, knownReport(analyzed)?.order === 3 ? 3 : 2);
+  const report = analysis.phase === 'ready' ? analysis.report : undefined;
+
+  const { customer, author, revision, paper = 'a4' } = design.document ?? {};
+  const [content, setContent] = useState({ paper, sections: sectionsOf(design.document) });
+  const wanted = { paper, sections: sectionsOf(design.document) };
+  if (!isSameValue(content, wanted)) setContent(wanted);
+  const input = useMemo(
+    () => report && { design: { ...analyzed, document: content }, report, date: today(), events },
+    [analyzed, content, report, events],
+  );
+
+  const [done, setDone] = useState(0);
+  const [built, setBuilt] = useState<{ readonly input: Input; readonly result: Result<Document, string> }>();
+  useEffect(() => {
+    if (!input) return undefined;
+    const controller = new AbortController();
+    const { signal } = controller;
+    const onProgress = (now: number): void => void (signal.aborted || setDone(now));
+    void buildDocument(engine, { ...input, onProgress }, layOutUntil(signal)).then((result) => {
+      if (signal.aborted) return;
+      setBuilt({ input, result });
+      setDone(0);
+    });
+    return () => controller.abort();
+  }, [input]);
+
+  const result = built?.result;
+  const document = useMemo(() => {
+    if (!result?.ok) return undefined;
+    const { cover } = result.value;
+    return { ...result.value, ...(cover && { cover: { ...cover, customer, author, revision } }) };
+  }, [result, customer, author, revision]);
+  const isCurrent = built?.input === input;
+  const error = isCurrent && result?.ok === false ? result.error : undefined;
+  return { analysis, document, isReady: isCurrent && document !== undefined, done, error };
+}
+
+/** Lays out figures until the signal is aborted. It yields before each, so that the page responds even if all layouts are cached. */
+function layOutUntil(signal: AbortSignal): LayOut {
+  const inWorker = layOutInWorker('document');
+  const unlessAborted = async <T>(work: () => Promise<Result<T, string>>): Promise<Result<T, string>> => {
+    await new Promise((resume) => setTimeout(resume));
+    return signal.aborted ? fail('The document was canceled.') : work();
+  };
+  return {
+    arrange: (diagram, style) => unlessAborted(() => inWorker.arrange(diagram, style)),
+    drawDot: (dot) => unlessAborted(() => inWorker.drawDot(dot)),
+  };
+}

@@ -33,7 +33,7 @@ export const LAYERS = {
     ['resilience', 'rules'],
   ],
   'src/kinds': ['contract', 'common', KINDS.filter((id) => id !== 'common')],
-  'src/kinds/*': ['model', 'simulation', 'diagram', 'edits', 'generate', ['import', 'resilience', 'rules']],
+  'src/kinds/*': ['model', 'simulation', 'diagram', 'edits', 'generate', ['explain', 'import', 'resilience', 'rules']],
   'src/app': ['ui', 'state', 'commands', 'components', 'features', 'shell', 'viewer'],
   lab: ['support', 'plan', 'hosts', 'devices', 'stages'],
 };

@@ -52,6 +52,14 @@ const LISTS = [
     from: './contract/kindResilience',
   },
   {
+    file: 'explainers.ts',
+    entry: 'explain/index.ts',
+    member: 'explainer',
+    name: 'explainers',
+    type: 'readonly KindExplainer[]',
+    from: './contract/kindExplainer',
+  },
+  {
     file: 'importers.ts',
     entry: 'import/index.ts',
     member: 'importer',

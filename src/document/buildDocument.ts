@@ -1,14 +1,24 @@
 import { shownTitle, type Design } from '#core/model/design.ts';
+import { describeScenario } from '#core/model/describeScenario.ts';
+import { DOCUMENT_SECTIONS, sectionsOf, type DocumentSection } from '#core/model/documentSettings.ts';
+import { isSameValue } from '#core/model/isSameValue.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
-import { viewName, viewsOf } from '#core/model/views.ts';
+import { eventsIn, viewsOf } from '#core/model/views.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
-import { succeed, type Result } from '#core/result.ts';
-import { printImage } from '#diagram/image/printImage.ts';
+import { fail, succeed, type Result } from '#core/result.ts';
 import type { Engine } from '#engine/addRules.ts';
-import { figureOf } from '#figures/figure.ts';
-import { layOutFigure, type LayOut } from '#figures/layOutFigure.ts';
-import type { Block, Document, Section } from '#formats/document.ts';
-import { reviewOf } from './review.ts';
+import type { LayOut } from '#figures/layOutFigure.ts';
+import { paragraph, textAreaOf, type Block, type Document, type Section } from '#formats/document.ts';
+import { assumptionSection, cutSetSection, matrixSection } from '#formats/resilience/reportSections.ts';
+import { createIllustrator, LayoutFailure, type Illustrator } from './drawFigures.ts';
+import { explainDesign } from './explainDesign.ts';
+import type { Facts } from './facts.ts';
+import { failureBlocks, mainFailure, scenarioBlocks } from './failureBlocks.ts';
+import { createExampleMarker, EXAMPLE_MARK } from './markExamples.ts';
+import { portBlocks } from './portBlocks.ts';
+import { hardwareBlocks, hostBlocks } from './requirementBlocks.ts';
+import { riskBlocks } from './riskBlocks.ts';
+import { MAX_ERRORS, summaryBlocks } from './summaryBlocks.ts';
 
 export interface DocumentInput {
   /** Its `document` field holds the cover's facts, the paper size and the choice of sections. */
@@ -24,27 +34,120 @@ export interface DocumentInput {
   readonly onProgress?: ((done: number) => void) | undefined;
 }
 
-/** Builds the design document. */
+/** What a heading and a caption take from the page of a figure, in millimeters. */
+const AROUND_FIGURE = 24;
+/** For the estimate of a text's height: the characters in a line, and in millimeters the height of a line and the space after a paragraph. */
+const TEXT = { characters: 105, line: 4.7, gap: 2.2 } as const;
+
+const EXAMPLE_NOTE = `${EXAMPLE_MARK} marks an example value. It is made up, and has to be replaced with the real one.`;
+
+/** Builds the design document. It fails only if a figure cannot be laid out. */
 export async function buildDocument(
   engine: Engine,
-  { design, report, date, changes }: DocumentInput,
+  input: DocumentInput,
   layOut: LayOut,
 ): Promise<Result<Document, string>> {
-  const blocks: Block[] = [];
-  for (const view of viewsOf(design)) {
-    const laidOut = await layOutFigure(figureOf(engine, design, { ...view, pageWidth: 170 }), layOut);
-    if (!laidOut.ok) return laidOut;
-    const { layout, diagram, style, graphviz } = laidOut.value;
-    const image = printImage(layout, diagram, { style, graphviz, theme: 'light' }, { hasLegend: true });
-    const caption = view.caption ?? viewName(view);
-    blocks.push({ type: 'figure', ...image, svg: image.text, description: caption, caption });
+  const { design, report, date, onProgress } = input;
+  const { paper = 'a4', customer, author, revision } = design.document ?? {};
+  const facts: Facts = {
+    engine,
+    report,
+    analysis: engine.analyze(design),
+    healthy: engine.simulate(design),
+    examples: createExampleMarker(engine, design),
+  };
+  const { width, height } = textAreaOf(paper);
+  let drawn = 0;
+  const onFigure = (): void => onProgress?.(Math.min(1, (drawn += 1) / (viewsOf(design).length + 2)));
+  const illustrator = createIllustrator(facts, { width, height: height - AROUND_FIGURE }, layOut, onFigure);
+  try {
+    const sections = facts.examples.mark(await sectionsFor(facts, input, illustrator, height - AROUND_FIGURE));
+    return succeed({
+      title: shownTitle(design),
+      paper,
+      cover: { subtitle: 'Design document', customer, author, revision, date },
+      sections: withExampleNote(sections),
+    });
+  } catch (error) {
+    if (error instanceof LayoutFailure) return fail(error.message);
+    throw error;
   }
-  const { verdict, summary, details } = reviewOf(engine, engine.analyze(design), report, date);
-  const { paper = 'a4', sections: _, ...facts } = design.document ?? {};
-  return succeed({
-    title: shownTitle(design),
-    paper,
-    cover: { subtitle: 'Design document', date, ...facts },
-    sections: [...verdict, ...summary, ...(changes ? [changes] : []), { title: 'Views', blocks }, ...details],
+}
+
+async function sectionsFor(
+  facts: Facts,
+  { design, events = [], changes }: DocumentInput,
+  illustrator: Illustrator,
+  height: number,
+): Promise<Section[]> {
+  const chosen = sectionsOf(design.document);
+  const { before, after } = summaryBlocks(facts);
+  const main = chosen.includes('summary')
+    ? await illustrator.main(height - heightOf([...before, ...after, paragraph(EXAMPLE_NOTE)]))
+    : undefined;
+  const views = viewsOf(design).filter((view) => view !== main?.view);
+  const figuresOf = async (isFailure: boolean): Promise<Block[]> => {
+    const blocks: Block[] = [];
+    for (const view of views.filter(({ scenario = [] }) => scenario.length > 0 === isFailure))
+      blocks.push(...(await illustrator.view(view)));
+    return blocks;
+  };
+  const example = async (): Promise<readonly Block[]> => {
+    const saved = views.map(({ scenario }) => eventsIn(design, scenario)).filter(({ length }) => length > 0);
+    const shown = events.length > 0 ? events : (saved[0] ?? mainFailure(facts));
+    if (shown.length === 0) return figuresOf(true);
+    const caption = `The state after this failure: ${describeScenario(shown, facts.analysis.index)}.`;
+    const own = saved.some((one) => isSameValue(one, shown)) ? [] : await illustrator.failure(shown, caption);
+    return [...scenarioBlocks(facts, shown), ...own, ...(await figuresOf(true))];
+  };
+  const writers: Readonly<Record<DocumentSection, () => Promise<readonly Block[]> | readonly Block[]>> = {
+    summary: () => [...before, ...(main ? [main.block] : []), ...after],
+    design: async () => [...explainDesign(facts), ...(await figuresOf(false))],
+    failures: async () => [...failureBlocks(facts), ...(await example())],
+    requirements: () => [...hostBlocks(facts), ...portBlocks(facts), ...hardwareBlocks(facts)],
+    risks: () => riskBlocks(facts, chosen.includes('summary') ? MAX_ERRORS : 0),
+    appendix: () => appendixBlocks(facts.report),
+  };
+  const sections: Section[] = [];
+  for (const id of chosen)
+    sections.push({ title: DOCUMENT_SECTIONS[id], blocks: await writers[id](), startsPage: id === 'appendix' });
+  return sections
+    .toSpliced(Number(chosen.includes('summary')), 0, ...(changes ? [changes] : []))
+    .filter(({ blocks }) => blocks.length > 0);
+}
+
+function appendixBlocks(report: ResilienceReport): readonly Block[] {
+  if (report.services.length === 0) return [];
+  return [
+    { type: 'heading', text: 'Effect of each single failure' },
+    paragraph('“Degraded” means that a service works with less redundancy.'),
+    ...matrixSection(report).blocks,
+    { type: 'heading', text: 'Minimal cut sets' },
+    paragraph('A minimal cut set is a smallest set of failures that together stop a service.'),
+    ...cutSetSection(report).blocks.map((block): Block =>
+      block.type === 'heading' ? { type: 'paragraph', lead: block.text, text: '' } : block,
+    ),
+    { type: 'heading', text: 'Assumed recovery times' },
+    ...assumptionSection(report).blocks.slice(-1),
+  ];
+}
+
+/** An estimate from above, in millimeters. */
+function heightOf(blocks: readonly Block[]): number {
+  return blocks
+    .flatMap((block) => (block.type === 'list' ? block.items : block.type === 'paragraph' ? block : []))
+    .flatMap(({ lead = '', text }) => `${lead} ${text}`.split('\n'))
+    .reduce((sum, { length }) => sum + Math.ceil(length / TEXT.characters) * TEXT.line + TEXT.gap, 0);
+}
+
+/** Explains the mark where it first appears, and again with the values to provide. */
+function withExampleNote(sections: readonly Section[]): Section[] {
+  const hasMark = (block: Block): boolean => JSON.stringify(block).includes(EXAMPLE_MARK);
+  const first = sections.find(({ blocks }) => blocks.some(hasMark));
+  return sections.map((section) => {
+    const at = section.blocks.findIndex(hasMark);
+    const isRequirements = section.title === DOCUMENT_SECTIONS.requirements;
+    if (at === -1 || (section !== first && !isRequirements)) return section;
+    return { ...section, blocks: section.blocks.toSpliced(isRequirements ? 0 : at + 1, 0, paragraph(EXAMPLE_NOTE)) };
   });
 }

@@ -49,7 +49,7 @@ function printSections(
 }
 
 /** Names what a figure shows, without its details. The SVG has a full description. */
-function altTextOf({ view, diagram, scenario, style }: Figure): string {
+export function altTextOf({ view, diagram, scenario, style }: Figure): string {
   const all =
     style === 'workbench'
       ? diagram.cards.cards.map(({ title }) => title)

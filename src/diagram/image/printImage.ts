@@ -1,3 +1,4 @@
+import type { Drawing } from '../drawing/drawing.ts';
 import { makeDrawing, type AnyLayout } from '../drawing/makeDrawing.ts';
 import { addTitleAndLegend } from '../legend/addTitleAndLegend.ts';
 import { legendOf } from '../legend/legendOf.ts';
@@ -35,21 +36,35 @@ export function printPlacedDot(layout: AnyLayout, diagram: Diagram, look: Diagra
   return writePlacedDot(makeDrawing(layout, diagram, look, new Map()));
 }
 
+/** A diagram that was laid out, with the title and the legend of an image. */
+export function imageDrawing(
+  layout: AnyLayout,
+  diagram: Diagram,
+  look: DiagramAppearance,
+  { hasTitle = false, hasLegend = false }: ImageExtras,
+): Drawing {
+  const around = { title: hasTitle ? diagram.title : '', legend: hasLegend ? legendOf(diagram, look.style) : [] };
+  return addTitleAndLegend(makeDrawing(layout, diagram, look), around, look);
+}
+
+/** Infinite if the drawing has no text. */
+export function smallestFontOf({ items, around = [] }: Drawing): number {
+  return [...items.flatMap((item) => item.shapes), ...around].reduce(
+    (least, shape) => (shape.tag === 'text' ? Math.min(least, shape.fontSize) : least),
+    Infinity,
+  );
+}
+
 /** A diagram that was laid out, as an SVG file. */
 export function printImage(
   layout: AnyLayout,
   diagram: Diagram,
   look: DiagramAppearance,
-  { hasTitle = false, hasLegend = false, ...extras }: ImageExtras = {},
+  extras: ImageExtras = {},
 ): SvgImage {
-  const around = { title: hasTitle ? diagram.title : '', legend: hasLegend ? legendOf(diagram, look.style) : [] };
-  const drawing = addTitleAndLegend(makeDrawing(layout, diagram, look), around, look);
+  const drawing = imageDrawing(layout, diagram, look, extras);
   const { width, height } = drawing.view;
-  const shapes = [...drawing.items.flatMap((item) => item.shapes), ...(drawing.around ?? [])];
-  const font = shapes.reduce(
-    (least, shape) => (shape.tag === 'text' ? Math.min(least, shape.fontSize) : least),
-    Infinity,
-  );
+  const font = smallestFontOf(drawing);
   const scale = scaleToPage(drawing.view, diagram.placement.pageWidth, font);
   return {
     text: writeSvg(drawing, { scale, ...extras }),

@@ -5,7 +5,7 @@ import type { DrawingStyle } from './theme.ts';
 export const MARGIN: Readonly<Record<DrawingStyle, number>> = { docs: 8, workbench: 10 };
 
 /** The smallest text that can be read in print, in typographic points. */
-const READABLE_SIZE = 6;
+export const READABLE_SIZE = 6;
 /** A diagram whose text would be smaller than this in print is set tightly. */
 const COMFORTABLE_SIZE = 7;
 

@@ -10,6 +10,9 @@ import { resilienceOfKinds } from '#kinds/resilience.ts';
 import { createDataStatus } from './serviceStatus.ts';
 import type { CompositeSubject } from './subjects.ts';
 
+/** The start of the reason for a loss that is limited only by a backup. */
+export const NO_COPY = 'No complete copy of its data exists';
+
 /** The seconds of writes that storage loses if a server or site never comes back. Remote copies do not count. */
 export function storageLoss(storageId: ElementId, lostId: ElementId, healthy: ViewContext): Estimate {
   const { index, paths } = healthy;
@@ -22,7 +25,7 @@ export function storageLoss(storageId: ElementId, lostId: ElementId, healthy: Vi
   );
   if (statusOf(storageId) === 'data-lost') {
     const lost = formatName(index, lostId);
-    return fail(`No complete copy of its data exists outside ${lost}, so the loss depends on the last backup.`);
+    return fail(`${NO_COPY} outside ${lost}, so the loss depends on the last backup.`);
   }
   const [why] = stackOf([storageId], paths).flatMap((storage) =>
     [...fallen].flatMap((id) =>

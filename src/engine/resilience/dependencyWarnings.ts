@@ -33,7 +33,7 @@ export function dependencyWarnings(index: DesignIndex): string[] {
   return [
     ...(tiers.length > 0
       ? [
-          `Replication and load balancing within ${formatNames(tiers, MAX_LISTED)} are assumed. The bundle does not configure them.`,
+          `Replication and load balancing within ${formatNames(tiers, MAX_LISTED)} are assumed. Quorate does not configure them.`,
         ]
       : []),
     ...describeAssumedFailovers(index),

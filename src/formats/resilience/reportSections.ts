@@ -56,17 +56,21 @@ export function resilienceSections(report: ResilienceReport): Section[] {
         ]),
       ],
     },
-    {
-      title: 'Effect of each single failure',
-      blocks: [...groupBy(rows, ({ group }) => group).values()].map((services) => matrixOf(services, nameOf)),
-    },
+    matrixSection(report),
     ...capacitySections(report),
     assumptionSection(report),
-    cutSetSection(rows, nameOf),
+    cutSetSection(report),
   ];
 }
 
-function cutSetSection(rows: readonly ServiceResilience[], nameOf: NameOf): Section {
+export function matrixSection(report: ResilienceReport): Section {
+  const groups = [...groupBy(reportRows(report), ({ group }) => group).values()];
+  const nameOf = createNameLookup(report);
+  return { title: 'Effect of each single failure', blocks: groups.map((services) => matrixOf(services, nameOf)) };
+}
+
+export function cutSetSection(report: ResilienceReport): Section {
+  const [rows, nameOf] = [reportRows(report), createNameLookup(report)];
   const tables = rows.map(({ name, scenarios }) => ({ name, cutSets: cutSetRows(scenarios, nameOf) }));
   const blocks = [...groupBy(tables, ({ cutSets }) => JSON.stringify(cutSets)).values()].flatMap((alike): Block[] => [
     { type: 'heading', text: alike.map(({ name }) => name).join(', ') },
@@ -217,7 +221,7 @@ export function usedClasses({ components }: ResilienceReport): readonly Componen
   return COMPONENT_CLASSES.filter((name) => components.some((component) => component.class === name));
 }
 
-function assumptionSection(report: ResilienceReport): Section {
+export function assumptionSection(report: ResilienceReport): Section {
   const { assumptions } = report;
   const hardware = usedClasses(report).map((name) => [
     COMPONENTS[name].label,

@@ -1,0 +1,139 @@
+import type { View } from '#core/model/design.ts';
+import type { ScenarioEvent } from '#core/model/simulationState.ts';
+import { settingsOf, viewName, viewsOf } from '#core/model/views.ts';
+import type { Drawing } from '#diagram/drawing/drawing.ts';
+import { imageDrawing } from '#diagram/image/printImage.ts';
+import type { Diagram } from '#diagram/model/diagram.ts';
+import { layersHiddenIn } from '#diagram/model/layerPresets.ts';
+import { patchDiagram } from '#diagram/model/patchDiagram.ts';
+import { figureOf, type Figure } from '#figures/figure.ts';
+import { layOutFigure, type LayOut } from '#figures/layOutFigure.ts';
+import { altTextOf } from '#figures/printPages.ts';
+import type { FigureBlock } from '#formats/document.ts';
+import { Server } from '#kinds/common/index.ts';
+import type { Facts } from './facts.ts';
+import { fitFigure, splitFigure, type Room } from './fitFigure.ts';
+
+/** A figure that Graphviz could not lay out. */
+export class LayoutFailure extends Error {}
+
+/** Draws the figures of a document. Each function can throw a `LayoutFailure`. */
+export interface Illustrator {
+  /** A figure in as many parts as it needs. */
+  draw(figure: Figure, caption: string): Promise<readonly FigureBlock[]>;
+  view(view: View): Promise<readonly FigureBlock[]>;
+  /** The first of the whole views that fits a height in millimeters, or else an overview. */
+  main(height: number): Promise<{ readonly view: View; readonly block: FigureBlock } | undefined>;
+  /** The state after some events, on at most one page if the affected servers fit there. */
+  failure(events: readonly ScenarioEvent[], caption: string): Promise<readonly FigureBlock[]>;
+}
+
+export function createIllustrator(
+  { engine, analysis, examples }: Facts,
+  page: Room,
+  layOut: LayOut,
+  onFigure: () => void,
+): Illustrator {
+  const { design } = analysis;
+  const { width: pageWidth } = page;
+  const figureFor = (view: View): Figure =>
+    figureOf(engine, design, { ...view, pageWidth: Math.floor(pageWidth) }, { hasBadges: false });
+  // The text has the notes, and the caption has the scenario.
+  const forDocument = (diagram: Diagram, { style }: Figure, notes: Diagram['notes']): Diagram =>
+    patchDiagram(diagram, {
+      notes,
+      ...examples.mark(
+        style === 'workbench'
+          ? { cards: diagram.cards }
+          : { groups: diagram.groups, boxes: diagram.boxes, arrows: diagram.arrows },
+      ),
+    });
+  const drawingOf = async (figure: Figure, notes: Diagram['notes'] = []): Promise<Drawing> => {
+    const { style, graphviz } = figure;
+    const healthy = figure.healthy && forDocument(figure.healthy, figure, notes);
+    const laidOut = await layOutFigure(
+      { ...figure, diagram: forDocument(figure.diagram, figure, notes), healthy },
+      layOut,
+    );
+    if (!laidOut.ok) throw new LayoutFailure(`View “${viewName(figure.view)}”: ${laidOut.error}`);
+    onFigure();
+    const drawing = imageDrawing(
+      laidOut.value.layout,
+      laidOut.value.diagram,
+      { style, graphviz, theme: 'light' },
+      { hasLegend: true },
+    );
+    // Graphviz does not wrap its rows to the page.
+    return graphviz && !fitFigure(drawing, page) ? drawingOf({ ...figure, graphviz: false }, notes) : drawing;
+  };
+  const known = new Map<View, Promise<Drawing>>();
+  const drawingOfView = (view: View): Promise<Drawing> =>
+    known.get(view) ?? known.set(view, drawingOf(figureFor(view))).get(view)!;
+  const blocksOf = (drawing: Drawing, figure: Figure, caption: string): FigureBlock[] =>
+    splitFigure(drawing, page).map((picture, at, { length }) => ({
+      type: 'figure',
+      ...picture,
+      description: altTextOf(figure),
+      caption: length === 1 ? caption : `${caption} Part ${at + 1} of ${length}.`,
+    }));
+  const firstThatFits = async (views: readonly View[], room: Room): ReturnType<Illustrator['main']> => {
+    for (const view of views) {
+      const picture = fitFigure(await drawingOfView(view), room);
+      if (!picture) continue;
+      const figure = figureFor(view);
+      return {
+        view,
+        block: { type: 'figure', ...picture, description: altTextOf(figure), caption: captionOf(figure) },
+      };
+    }
+    return undefined;
+  };
+  const wholeViews = viewsOf(design).filter(({ selection, scenario = [] }) => !selection && scenario.length === 0);
+  const { shownLayers: _, ...settings } = settingsOf(design.view);
+  const hiddenLayers = layersHiddenIn(
+    'overview',
+    engine.kinds.flatMap(({ layers }) => layers),
+  );
+  const overview: View = { ...settings, hiddenLayers, caption: 'Overview of the design.' };
+  const groups = analysis.groups.filter(({ index }) => index.all(Server).length > 0);
+  const serversAround = (id: string): readonly string[] =>
+    analysis
+      .groupOf(id)
+      .index.all(Server)
+      .map((server) => server.id);
+  return {
+    draw: async (figure, caption) => blocksOf(await drawingOf(figure, figure.diagram.notes), figure, caption),
+    view: async (view) => blocksOf(await drawingOfView(view), figureFor(view), captionOf(figureFor(view))),
+    main: (height) => {
+      const [first] = groups[0]?.index.all(Server) ?? [];
+      const part = first && {
+        ...overview,
+        selection: serversAround(first.id),
+        caption: `One of the ${groups.length} independent parts of the design.`,
+      };
+      const wholes = groups.length > MAX_WHOLE_GROUPS ? [] : [...wholeViews, overview];
+      return firstThatFits([...wholes, ...(part && groups.length > 1 ? [part] : [])], { ...page, height });
+    },
+    failure: async (scenario, caption) => {
+      const { selection: _s, name: _n, ...first } = wholeViews[0] ?? design.view;
+      const selection = [...new Set(scenario.flatMap(({ elementId }) => serversAround(elementId)))];
+      const part = groups.length > 1 && selection.length > 0 ? { selection } : {};
+      const [full, compact] = [first, overview].map((view) => ({ ...view, ...part, scenario, caption })) as [
+        View,
+        View,
+      ];
+      const fitting = await firstThatFits([full, compact], page);
+      return fitting ? [fitting.block] : blocksOf(await drawingOfView(compact), figureFor(compact), caption);
+    },
+  };
+}
+
+/** More independent groups than these do not fit the summary, so their layout is not tried. */
+const MAX_WHOLE_GROUPS = 12;
+
+function captionOf({ view, scenario, warnings }: Figure): string {
+  const own =
+    view.caption?.trim() ||
+    (scenario === '' ? `${view.name ?? 'The design'}.` : `${view.name ?? 'Scenario'}: ${scenario}.`);
+  return [own, ...warnings.filter((warning) => warning.endsWith('is incomplete.'))].join(' ');
+}

@@ -1,0 +1,181 @@
+import { once } from '#core/lazy.ts';
+import { groupBy } from '#core/model/groupBy.ts';
+import type { ComponentClass } from '#core/model/assumptions.ts';
+import { NO_DATA, type Component, type ServiceResilience, type SingleFailure } from '#core/resilience/report.ts';
+import { isOutage } from '#core/resilience/serviceStatus.ts';
+import { joinFirstNames, joinNames, MAX_LISTED } from '#core/rules/formatNames.ts';
+import { NO_COPY } from '#engine/resilience/dataLoss.ts';
+import { lossWithout, recoverFrom } from '#engine/resilience/recoverFrom.ts';
+import { reportSubjectsOf } from '#engine/resilience/subjects.ts';
+import { formatDuration } from '#formats/resilience/figures.ts';
+import type { Estimate } from '#kinds/contract/kindResilience.ts';
+import type { Facts } from './facts.ts';
+
+/** Failures with the same effect. */
+export interface FailureRow {
+  readonly components: readonly Component[];
+  readonly effect: string;
+  readonly pause: string;
+  readonly dataAtRisk: string;
+}
+
+/** What one failure does to one service. */
+interface Impact extends SingleFailure {
+  readonly service: ServiceResilience;
+}
+
+/** With more rows than these, services are counted instead of named, so that like clusters share their rows. */
+const MAX_NAMED_ROWS = 24;
+
+/** What can be destroyed together with the disks in it. */
+const HOLDS_DISKS: readonly (ComponentClass | null)[] = ['server', 'hypervisor', 'enclosure', 'rack', 'room', 'site'];
+
+/** The services whose fate the document reports. A tier stands for its members. */
+export function reportedServices({ report }: Pick<Facts, 'report'>): readonly ServiceResilience[] {
+  return report.services.filter(
+    ({ role, isStandby, availability }) => role !== 'member' && !isStandby && availability !== null,
+  );
+}
+
+/** True for hardware, locations, boxes and network partitions. The failure of a logical element, such as a LUN, is left to the appendix. */
+export function isReported(
+  { id, class: sort, remark, isStated }: Component,
+  { healthy }: Pick<Facts, 'healthy'>,
+): boolean {
+  return sort !== null || remark !== undefined || isStated === true || (healthy.index.get(id)?.type ?? 'box') === 'box';
+}
+
+/** The single failures in rows, the worst first. */
+export function failureRows(facts: Facts): readonly FailureRow[] {
+  const services = reportedServices(facts);
+  const impacts = groupBy(
+    services.flatMap((service) => service.failures.map((one): Impact => ({ ...one, service }))),
+    ({ elementId }) => elementId,
+  );
+  const failures = facts.report.components.flatMap((component) => {
+    const own = impacts.get(component.id);
+    return own && isReported(component, facts) ? assess(component, own, facts) : [];
+  });
+  const namesakes = groupBy(services, ({ name }) => name);
+  const count = (some: readonly ServiceResilience[]): string => `${some.length} of ${services.length} services`;
+  const name = (some: readonly ServiceResilience[]): string => {
+    if (some.length === services.length && some.length > 1) return 'all services';
+    const names = [...groupBy(some, (one) => one.name)].map(([text, { length }]) => {
+      const all = namesakes.get(text)?.length;
+      return length === all ? text : `${text} (${length} of ${all})`;
+    });
+    return joinFirstNames(names, MAX_LISTED);
+  };
+  const rowsWith = (describe: typeof name): FailureRow[] =>
+    [
+      ...groupBy(
+        failures.toSorted((a, b) => b.rank - a.rank),
+        (one) => [one.effect(describe), one.pause, one.dataAtRisk].join('\n'),
+      ).values(),
+    ].map((alike) => ({
+      ...alike[0],
+      components: alike.map(({ component }) => component),
+      effect: alike[0].effect(describe),
+    }));
+  const named = rowsWith(name);
+  return named.length > MAX_NAMED_ROWS ? rowsWith(count) : named;
+}
+
+interface Assessment extends Pick<FailureRow, 'pause' | 'dataAtRisk'> {
+  readonly component: Component;
+  /** Higher for worse failures. */
+  readonly rank: number;
+  effect(describe: (services: readonly ServiceResilience[]) => string): string;
+}
+
+function assess(component: Component, impacts: readonly Impact[], { healthy, report }: Facts): Assessment {
+  const subjectOf = ({ service: { id } }: Impact) =>
+    reportSubjectsOf(healthy.groupOf(id).paths).filter(({ element }) => element.id === id);
+  const stopped = impacts.filter(({ status }) => isOutage(status));
+  const paused = impacts.filter(({ interruptionSeconds }) => interruptionSeconds);
+  const seconds = Math.max(0, ...paused.map(({ interruptionSeconds }) => interruptionSeconds ?? 0));
+  const comebackOf = once(() => recoverFrom(healthy, component.id, report.assumptions));
+  const comebacks =
+    report.standbys.length === 0
+      ? []
+      : stopped.flatMap((impact) => subjectOf(impact).map((one) => ({ impact, ...comebackOf()(one) })));
+  const switched = comebacks.filter(({ outcome }) => outcome === 'takeover' || outcome === 'rebuild');
+  const targets = joinNames([
+    ...new Set(
+      report.standbys
+        .filter(({ id }) => switched.some(({ standbyIds }) => standbyIds.includes(id)))
+        .map(({ name }) => name),
+    ),
+  ]);
+  const takeoverTime = switched.some(({ rto }) => !rto.ok)
+    ? 'an unknown time'
+    : formatDuration(Math.max(0, ...switched.map(({ rto }) => (rto.ok ? rto.value : 0))));
+  const losses = impacts.flatMap(
+    (impact) =>
+      switched.find((one) => one.impact === impact)?.rpo ??
+      subjectOf(impact).map((one) => lossWithout(healthy, component.id, one)),
+  );
+  const servicesOf = (some: readonly Impact[]): ServiceResilience[] => some.map(({ service }) => service);
+  const pauses = [
+    switched.length > 0 && `${takeoverTime} with a switch to ${targets}`,
+    switched.length < stopped.length && 'until it is repaired',
+    paused.length > 0 &&
+      `${paused.every((one) => formatDuration(one.interruptionSeconds) === formatDuration(seconds)) ? '' : 'up to '}${formatDuration(seconds)}`,
+  ];
+  const isLessRedundant = impacts.some(({ status }) => status === 'degraded');
+  return {
+    component,
+    rank: stopped.length * 1e9 + seconds,
+    effect: (describe) =>
+      [
+        stopped.length > 0 && `Outage of ${describe(servicesOf(stopped))}.`,
+        switched.length > 0 &&
+          (switched.length === stopped.length
+            ? 'An operator can switch to the standby.'
+            : `An operator can switch ${describe(servicesOf(switched.map(({ impact }) => impact)))} to the standby.`),
+        switched.some(({ outcome }) => outcome === 'rebuild') &&
+          'What the standby does not start has to be set up by hand.',
+        paused.length > 0 && `Pause of ${describe(servicesOf(paused))}, with automatic recovery.`,
+        stopped.length + paused.length === 0 &&
+          (isLessRedundant ? 'No interruption, but less redundancy.' : 'No interruption.'),
+      ]
+        .filter(Boolean)
+        .join(' '),
+    pause: pauses.filter(Boolean).join('; ') || 'none',
+    dataAtRisk: describeLoss(component, impacts, losses),
+  };
+}
+
+function describeLoss({ class: sort }: Component, impacts: readonly Impact[], losses: readonly Estimate[]): string {
+  if (impacts.some(({ status }) => status === 'split-brain')) return 'the writes of one side (split brain)';
+  const lag = Math.max(0, ...losses.map((loss) => (loss.ok ? loss.value : 0)));
+  const reasons = [...new Set(losses.flatMap((loss) => (loss.ok || loss.error === NO_DATA ? [] : loss.error)))];
+  const isOnlyCopy = (reason: string): boolean => reason.includes(NO_COPY);
+  const isHit = impacts.some(({ status, interruptionSeconds }) => isOutage(status) || interruptionSeconds);
+  const holdsOnlyCopy = (HOLDS_DISKS.includes(sort) && reasons.some(isOnlyCopy)) || (sort === 'array' && isHit);
+  const [why] = isHit ? reasons.filter((reason) => !isOnlyCopy(reason)) : [];
+  const parts = [
+    impacts.some(({ status }) => status === 'data-lost')
+      ? 'all since the last backup'
+      : holdsOnlyCopy && 'if its disks are destroyed, all since the last backup',
+    lag > 0 && `the last ${formatDuration(lag)}, if an operator switches`,
+    why !== undefined && `unknown. ${why}`,
+  ];
+  return parts.filter(Boolean).join('; ') || 'none';
+}
+
+/** Names components, with those of one sort together: "alice; OS Disk of alice and bob". */
+export function nameComponents(components: readonly Component[], most = MAX_LISTED): string {
+  const parts = components.map(({ name, remark }) => {
+    const [, sort = '', owner = name] = /^(.+? of )(.+)$/.exec(name) ?? [];
+    return { sort, owner: remark === undefined ? owner : `${owner} (${remark})` };
+  });
+  const sorts = [...groupBy(parts, ({ sort }) => sort)].map(
+    ([sort, alike]) =>
+      `${sort}${joinFirstNames(
+        alike.map(({ owner }) => owner),
+        most,
+      ).replace(/ and (?=(?:(?! and ).)*$)/, ' or ')}`,
+  );
+  return [...sorts.slice(0, most), ...(sorts.length > most ? ['and others'] : [])].join('; ');
+}

@@ -1,0 +1,52 @@
+import { isA } from '#core/model/element.ts';
+import { groupBy } from '#core/model/groupBy.ts';
+import { formatName, joinFirstNames } from '#core/rules/formatNames.ts';
+import { listConnections } from '#engine/listConnections.ts';
+import { paragraph, table, type Block } from '#formats/document.ts';
+import { Address, FloatingAddress, Service } from '#kinds/common/index.ts';
+import { generators } from '#kinds/generators.ts';
+import type { Facts } from './facts.ts';
+
+const MAX_HOSTS = 8;
+
+/** The ports that the bundle opens in the servers' firewalls, and those of external storage. */
+export function portBlocks({ engine, analysis: { index, view } }: Facts): readonly Block[] {
+  const list = (names: readonly string[]): string => joinFirstNames([...new Set(names)], MAX_HOSTS);
+  const owners = new Map(index.all(Address).map(({ ip, serverId }) => [ip, formatName(index, serverId)]));
+  const ports = generators
+    .flatMap((kind) => kind.deploy(view).ports ?? [])
+    .map((port) => {
+      const user = index.get(port.elementIds[0]);
+      return { ...port, why: isA(Service, user) && port.why === user.role.toUpperCase() ? user.name : port.why };
+    });
+  const rows = [...groupBy(ports, ({ why }) => why)].map(([why, alike]) => {
+    const hosts = alike.map(({ hostId }) => formatName(index, hostId));
+    const sources = alike.flatMap(({ from }) =>
+      from.length === 0 ? 'any address' : from.map((ip) => owners.get(ip) ?? ip),
+    );
+    const numbers = [...groupBy(alike, ({ protocol }) => protocol)].map(
+      ([protocol, own]) => `${protocol.toUpperCase()} ${[...new Set(own.map((one) => one.ports))].join(', ')}`,
+    );
+    const isInternal = sources.every((name) => hosts.includes(name));
+    return { why, numbers: numbers.join('; '), hosts, from: isInternal ? 'the same hosts' : list(sources) };
+  });
+  const merged = [
+    ...groupBy(rows, ({ why, numbers, from }) => [why.split(' ', 2).join(), numbers, from].join('\n')).values(),
+  ].map((alike) => [
+    list(alike.map(({ why }) => why)),
+    alike[0].numbers,
+    list(alike.flatMap(({ hosts }) => hosts)),
+    alike[0].from,
+  ]);
+  const own = new Set([...owners.keys(), ...index.all(FloatingAddress).map(({ ip }) => ip)]);
+  const external = listConnections(engine.kinds, index)
+    .filter(
+      ({ addresses, ports: numbers }) =>
+        numbers.length > 0 && addresses.length > 0 && !addresses.some((ip) => own.has(ip)),
+    )
+    .map(({ from, to, addresses, ports: numbers }) => [to, numbers.join(', '), list(addresses), list(from)]);
+  const blocks = table(['For', 'Ports', 'On', 'From'], [...merged, ...external], 'Ports to open');
+  return blocks.length === 0
+    ? []
+    : [...blocks, paragraph('Ports for administration, fence devices and SAN arrays are not listed.')];
+}

@@ -1,0 +1,108 @@
+import { appearanceAt } from '#core/model/appearance.ts';
+import type { ElementId } from '#core/model/element.ts';
+import { groupBy } from '#core/model/groupBy.ts';
+import { isIpAddress } from '#core/network/isIpAddress.ts';
+import { formatNames } from '#core/rules/formatNames.ts';
+import { billOfMaterials } from '#engine/resilience/billOfMaterials.ts';
+import { table, type Block } from '#formats/document.ts';
+import { formatCapacity, formatDuration } from '#formats/resilience/figures.ts';
+import { hostTable, type TableCell } from '#hosts/hostTable.ts';
+import { COLUMN_RANK, locationsOf, stackOf } from '#kinds/common/index.ts';
+import type { Facts } from './facts.ts';
+import { EXAMPLE_MARK } from './markExamples.ts';
+
+/** The most columns of addresses that fit on the width of a page. */
+const MAX_NETWORKS = 5;
+/** The most elements named in one line of the hardware table. */
+const MAX_USERS = 12;
+
+/** The hosts with their locations and names, and then their addresses with a column per network. */
+export function hostBlocks(facts: Facts): readonly Block[] {
+  const {
+    engine,
+    analysis: { design, index },
+    examples,
+  } = facts;
+  const cells = hostTable(engine, design).cells.filter(
+    ({ column, value }) => column.rank < COLUMN_RANK.size && value !== '',
+  );
+  const isAddress = ({ network, value }: TableCell): boolean => network !== undefined || isIpAddress(value);
+  const valueOf = ({ elementId, field, value, imported }: TableCell): string =>
+    imported === 'unknown' ? 'unknown' : `${value}${examples.isExample(elementId, field) ? EXAMPLE_MARK : ''}`;
+  const locationOf = (id: ElementId): string =>
+    [index.get(id) ?? []]
+      .flat()
+      .flatMap((one) => locationsOf(one, index).map(({ name }) => name))
+      .join(', ');
+  const byRow = (some: readonly TableCell[]): (readonly [TableCell, ...TableCell[]])[] => [
+    ...groupBy(some, ({ rowIndex }) => rowIndex).values(),
+  ];
+  const hosts = byRow(cells.filter((cell) => !isAddress(cell))).map((own) => {
+    const { key, title } = own[0].row;
+    const label = appearanceAt(design.view.appearance, key)?.label;
+    return [
+      label === undefined ? title : `${title} (${label})`,
+      locationOf(key),
+      own.map((cell) => `${cell.column.title}: ${valueOf(cell)}`).join('; '),
+    ];
+  });
+  const addresses = cells.filter(isAddress);
+  const columns = [...new Map(addresses.map(({ columnIndex, column }) => [columnIndex, column.title]))].sort(
+    ([a], [b]) => a - b,
+  );
+  const addressTables = Array.from({ length: Math.ceil(columns.length / MAX_NETWORKS) }).flatMap((_, page) => {
+    const shown = columns.slice(page * MAX_NETWORKS, (page + 1) * MAX_NETWORKS);
+    const rows = byRow(addresses.filter(({ columnIndex }) => shown.some(([at]) => at === columnIndex))).map((own) => [
+      own[0].row.title,
+      ...shown.map(([at]) =>
+        own
+          .filter(({ columnIndex }) => columnIndex === at)
+          .map(valueOf)
+          .join(),
+      ),
+    ]);
+    return table(['Name', ...shown.map(([, title]) => title)], rows, page === 0 ? 'Addresses' : 'Addresses, continued');
+  });
+  return [...filledTable(['Name', 'Location', 'Names and devices'], hosts, 'Hosts'), ...addressTables];
+}
+
+/** The hardware, and the capacity that results from it. */
+export function hardwareBlocks({ analysis: { index, paths }, report, examples }: Facts): readonly Block[] {
+  const mark = (text: string, ids: readonly ElementId[]): string =>
+    /\d/.test(text) && ids.some((id) => examples.isExample(id, 'size')) ? `${text}${EXAMPLE_MARK}` : text;
+  const materials = billOfMaterials(index).map(({ item, quantity, users }) => [
+    item,
+    String(quantity),
+    formatNames(users, MAX_USERS),
+  ]);
+  const capacities = report.capacity.flatMap(({ id, name, rawBytes, usableBytes, resyncSeconds }) => {
+    const stack = stackOf([id], paths).map((one) => one.id);
+    const sizes = [rawBytes, usableBytes].map((bytes) => mark(formatCapacity(bytes), stack));
+    return usableBytes === null
+      ? []
+      : { id, name, figures: [...sizes, resyncSeconds === null ? '' : formatDuration(resyncSeconds)] };
+  });
+  const rows = [...groupBy(capacities, ({ figures }) => figures.join()).values()].map((alike) => [
+    alike.length === 1
+      ? alike[0].name
+      : `each of ${formatNames(
+          alike.map(({ id }) => index.get(id)),
+          MAX_USERS,
+        )}`,
+    ...alike[0].figures,
+  ]);
+  return [
+    ...table(['Item', 'Quantity', 'For'], materials, 'Hardware and locations'),
+    ...filledTable(['Storage', 'Raw', 'Usable', 'Time to refill a replaced disk'], rows, 'Capacity'),
+  ];
+}
+
+/** A table without its empty columns. */
+function filledTable(header: readonly string[], rows: readonly (readonly string[])[], caption: string): Block[] {
+  const isFilled = (_: string, at: number): boolean => rows.some((row) => row[at] !== '');
+  return table(
+    header.filter(isFilled),
+    rows.map((row) => row.filter(isFilled)),
+    caption,
+  );
+}

@@ -1,0 +1,197 @@
+import type { ComponentClass } from '#core/model/assumptions.ts';
+import { TARGET_OS } from '#core/model/design.ts';
+import { describeGoal } from '#core/model/goal.ts';
+import { groupBy } from '#core/model/groupBy.ts';
+import type { Component } from '#core/resilience/report.ts';
+import { mainSubjects, reportRows } from '#core/resilience/reportRows.ts';
+import { isOutage } from '#core/resilience/serviceStatus.ts';
+import { findShortfalls } from '#core/resilience/shortfalls.ts';
+import { joinFirstNames, joinNames } from '#core/rules/formatNames.ts';
+import { isBlocking } from '#core/rules/runRules.ts';
+import { list, paragraph, type Block, type Passage } from '#formats/document.ts';
+import { describeShortfalls } from '#formats/resilience/describeShortfalls.ts';
+import {
+  formatAvailability,
+  formatDowntime,
+  formatDuration,
+  formatOutageInterval,
+} from '#formats/resilience/figures.ts';
+import { describeTakeover } from '#formats/resilience/reportSections.ts';
+import { Server, Service, Site } from '#kinds/common/index.ts';
+import { explanationsOf } from './explainDesign.ts';
+import type { Facts } from './facts.ts';
+import { isReported, nameComponents } from './failureRows.ts';
+import { errorsOf } from './riskBlocks.ts';
+
+/** The most errors on the summary page. The section on risks has the others. */
+export const MAX_ERRORS = 3;
+const MAX_SHORTFALLS = 2;
+const MAX_NAMED = 6;
+
+/** What a customer calls each class of component. */
+const SORTS: Readonly<Record<ComponentClass, string>> = {
+  server: 'server',
+  osDisk: 'disk',
+  disk: 'disk',
+  raid: 'disk',
+  link: 'network link',
+  network: 'network',
+  switch: 'switch',
+  powerFeed: 'power feed',
+  hypervisor: 'hypervisor',
+  enclosure: 'enclosure',
+  rack: 'rack',
+  room: 'room',
+  site: 'site',
+  siteLink: 'connection between sites',
+  array: 'storage system',
+  controller: 'storage controller',
+  path: 'SAN path',
+  fenceDevice: 'fence device',
+};
+
+/** The text of the summary, before and after the main figure. */
+export function summaryBlocks(facts: Facts): { readonly before: readonly Block[]; readonly after: readonly Block[] } {
+  const errors = errorsOf(facts);
+  const lead = errors.length === 1 ? 'This design has an error.' : `This design has ${errors.length} errors.`;
+  const rest = errors.length > MAX_ERRORS ? ` These are the first ${MAX_ERRORS}:` : '';
+  const note = facts.analysis.design.note?.trim();
+  return {
+    before: [
+      ...(errors.length > 0
+        ? [
+            {
+              type: 'paragraph',
+              lead,
+              text: `It is not ready to be built, and what follows may not hold.${rest}`,
+            } as const,
+          ]
+        : []),
+      ...list(errors.slice(0, MAX_ERRORS)),
+      paragraph(describeDesign(facts)),
+      ...(note ? [paragraph(note)] : []),
+    ],
+    after: [...describeSurvival(facts), ...describeDowntime(facts), ...describeVerdict(facts)].map((one) => ({
+      type: 'paragraph',
+      ...one,
+    })),
+  };
+}
+
+function describeDesign(facts: Facts): string {
+  const { design, index } = facts.analysis;
+  const { length } = index.all(Server);
+  if (length === 0) return 'The design has no servers.';
+  const services = joinFirstNames([...new Set(index.all(Service).map(({ name }) => name))], MAX_NAMED);
+  const system = design.imported?.targetOsUnknown ? '' : ` with ${TARGET_OS[design.targetOs]}`;
+  const servers = `${length === 1 ? 'one server' : `${length} servers`}${system}`;
+  const sites = index.all(Site).flatMap(({ name, scale }) => (scale === 'site' ? name : []));
+  const storage = joinNames([...new Set(explanationsOf(facts).flatMap((one) => one.storage ?? []))]);
+  return [
+    services === '' ? `The design has ${servers}.` : `The design runs ${services} on ${servers}.`,
+    storage !== '' && `The data is on ${storage}.`,
+    sites.length > 0 && `It names the ${sites.length === 1 ? 'site' : 'sites'} ${joinFirstNames(sites, MAX_NAMED)}.`,
+    design.imported && 'It was read from the configuration files of a running system.',
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+function describeSurvival(facts: Facts): readonly Passage[] {
+  const { report } = facts;
+  const services = mainSubjects(report).filter(({ availability }) => availability !== null);
+  if (services.length === 0) return [];
+  const failures = groupBy(
+    services.flatMap((one) => one.failures),
+    ({ elementId }) => elementId,
+  );
+  const components = report.components.filter((one) => failures.has(one.id) && isReported(one, facts));
+  const stops = ({ id }: Component): boolean => failures.get(id)?.some(({ status }) => isOutage(status)) === true;
+  const fatal = components.filter(stops);
+  const survived = components.filter((one) => !stops(one));
+  const sorts = [...groupBy(components, (one) => one.class && SORTS[one.class])].flatMap(([sort, alike]) =>
+    sort === null || alike.some(stops) ? [] : sort,
+  );
+  const seconds = Math.max(
+    0,
+    ...survived.flatMap(({ id }) => failures.get(id)?.map((one) => one.interruptionSeconds ?? 0) ?? []),
+  );
+  const pause = seconds === 0 ? 'without a pause' : `by itself, after a pause of at most ${formatDuration(seconds)}`;
+  const hasClients = report.services.some(({ role }) => role === 'client');
+  const hasSite = components.some((one) => one.class === 'site');
+  return [
+    {
+      lead: 'It survives',
+      text:
+        survived.length === 0
+          ? 'none of the simulated failures.'
+          : `${sorts.length === 0 ? 'the single failures that are not named below' : `the failure of any one ${joinNames(sorts).replace(/ and (?!.* and )/, ' or ')}`}. It recovers ${pause}.${hasClients ? ' A service without a standby still stops with its own server.' : ''}`,
+    },
+    {
+      lead: fatal.length === 0 ? 'No single failure' : 'It does not survive',
+      text: [
+        fatal.length === 0
+          ? `that was simulated stops ${hasClients ? 'the shared storage or a service with a standby' : 'a service'}.`
+          : `these single failures, each of which stops at least one service: ${nameComponents(fatal, MAX_NAMED)}.`,
+        !hasSite &&
+          'The design does not place its servers in sites, so the loss of the whole site is not counted. If they share one, that stops everything and can destroy all copies of the data.',
+      ]
+        .filter(Boolean)
+        .join(' '),
+    },
+  ];
+}
+
+function describeDowntime({ report }: Facts): readonly Passage[] {
+  const main = mainSubjects(report);
+  const [worst] = main.toSorted((a, b) => (b.unavailability ?? 1) - (a.unavailability ?? 1));
+  if (!worst) return [{ text: 'The design has no service, mount or storage to analyze.' }];
+  if (worst.availability === null) {
+    const down = [...new Set(main.filter(({ availability }) => availability === null).map(({ name }) => name))];
+    return [{ lead: 'Not working even without a failure:', text: `${joinFirstNames(down, MAX_NAMED)}.` }];
+  }
+  const downtimeOf = ({ unavailability }: typeof worst): string => formatDowntime(unavailability);
+  const which = main.every((one) => downtimeOf(one) === downtimeOf(worst))
+    ? ''
+    : ` for ${worst.name}, the highest of any service`;
+  const users = main
+    .filter((one) => one.role === 'users' && downtimeOf(one) !== downtimeOf(worst))
+    .slice(0, MAX_SHORTFALLS);
+  const [client] = reportRows(report)
+    .filter(({ role, isStandby }) => role === 'client' && !isStandby)
+    .toSorted((a, b) => (b.unavailability ?? 1) - (a.unavailability ?? 1));
+  const sentences = [
+    `${downtimeOf(worst)} per year${which}. That is ${formatAvailability(worst.availability)} availability, with an outage ${formatOutageInterval(worst.outagesPerYear)} on average.`,
+    ...users.map((one) => `For ${one.name}, it is ${downtimeOf(one)}.`),
+    ...(worst.unavailabilityWithTakeover === null ? [] : [describeTakeover(worst)]),
+    ...(client ? [`Services without a standby are not included; ${client.name} has ${downtimeOf(client)}.`] : []),
+  ];
+  return [{ lead: 'Estimated downtime:', text: sentences.join(' ') }];
+}
+
+function describeVerdict({
+  analysis: {
+    design: { goal },
+    findings,
+  },
+  report,
+}: Facts): readonly Passage[] {
+  if (!goal || mainSubjects(report).length === 0) return [];
+  const missed = describeShortfalls(findShortfalls(goal, report), report).map(({ text }) => text);
+  const isShallow = goal.maxDowntimeMinutes !== undefined && report.services.some(({ order }) => order < 2);
+  const verdict =
+    missed.length > 0
+      ? 'not met'
+      : findings.some(isBlocking)
+        ? 'not met until the errors are fixed'
+        : isShallow
+          ? 'met for single failures; pairs were not searched'
+          : 'met';
+  const more = missed.length > MAX_SHORTFALLS ? [`It is missed in ${missed.length - MAX_SHORTFALLS} more ways.`] : [];
+  return [
+    {
+      lead: `The goal is ${verdict}:`,
+      text: [`${describeGoal(goal)}.`, ...missed.slice(0, MAX_SHORTFALLS), ...more].join(' '),
+    },
+  ];
+}

@@ -26,6 +26,7 @@ import type {
   Design,
   Diff,
   DiffSummary,
+  DocumentOptions,
   DotImport,
   FigureFile,
   Finding,
@@ -42,6 +43,7 @@ import type {
   SimulateOptions,
   Simulation,
 } from './types.ts';
+import { writeDocument as writeDocumentFiles } from './writeDocument.ts';
 
 export { QuorateError, type ErrorCode } from './errors.ts';
 export type * from './types.ts';
@@ -90,6 +92,11 @@ export async function checkViews(
   if (!Array.isArray(files)) throw invalidOption('files', 'expected an array of files with a path and content.');
   const contents = new Map(files.map(({ path, content }: FigureFile) => [path, content]));
   return findOutdated(await renderViews(design, options), (path) => contents.get(path));
+}
+
+/** Writes the design document. The main file comes first; Markdown and reST have their figures as further files. */
+export async function writeDocument(design: Design, options: DocumentOptions = {}): Promise<FigureFile[]> {
+  return writeDocumentFiles(toEngineDesign(design), { ...options, since: options.since && readSide(options.since) });
 }
 
 /** Generates the configuration bundle. Errors in the design block it. */

@@ -268,6 +268,25 @@ export interface DiffSummary {
   readonly downtime: string[];
 }
 
+/** The options of `writeDocument`. Customer, author, revision, paper and sections replace the settings in the design. */
+export interface DocumentOptions extends Pick<RenderOptions, 'fonts' | 'onWarning'> {
+  /** Default: `docx`. */
+  readonly format?: 'docx' | 'html' | 'md' | 'rst' | undefined;
+  /** The name of the main file, without its extension. Default: `design`. */
+  readonly name?: string | undefined;
+  readonly customer?: string | undefined;
+  readonly author?: string | undefined;
+  readonly revision?: string | undefined;
+  /** As YYYY-MM-DD. Default: today. */
+  readonly date?: string | undefined;
+  readonly paper?: 'a4' | 'letter' | undefined;
+  readonly sections?:
+    | readonly ('summary' | 'design' | 'failures' | 'requirements' | 'risks' | 'appendix')[]
+    | undefined;
+  /** An earlier design, or the configuration files of the running system. The document then shows what has changed. */
+  readonly since?: Design | readonly ConfigFile[] | undefined;
+}
+
 /** The default width is 170 mm. */
 export type RenderDiffOptions = Pick<RenderOptions, 'width' | 'onWarning'>;
 

@@ -13,6 +13,7 @@ const COMMANDS = new Map<string, () => Promise<Command>>([
   ['render', async () => (await import('./commands/render.ts')).render],
   ['simulate', async () => (await import('./commands/simulate.ts')).simulate],
   ['analyze', async () => (await import('./commands/analyze.ts')).analyze],
+  ['document', async () => (await import('./commands/document.ts')).document],
   ['improve', async () => (await import('./commands/improve.ts')).improve],
   ['check', async () => (await import('./commands/check.ts')).check],
   ['rules', async () => (await import('./commands/rules.ts')).rules],

@@ -7,8 +7,10 @@ import { eventsIn, viewsOf } from '#core/model/views.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
 import type { Engine } from '#engine/addRules.ts';
+import type { DiffInput } from '#engine/findDifferences.ts';
+import { describeChanges } from '#figures/describeChanges.ts';
 import type { LayOut } from '#figures/layOutFigure.ts';
-import { paragraph, textAreaOf, type Block, type Document, type Section } from '#formats/document.ts';
+import { list, paragraph, textAreaOf, type Block, type Document, type Section } from '#formats/document.ts';
 import { assumptionSection, cutSetSection, matrixSection } from '#formats/resilience/reportSections.ts';
 import { createIllustrator, LayoutFailure, type Illustrator } from './drawFigures.ts';
 import { explainDesign } from './explainDesign.ts';
@@ -28,8 +30,8 @@ export interface DocumentInput {
   readonly date: string;
   /** A failure to illustrate in place of the main one. */
   readonly events?: readonly ScenarioEvent[] | undefined;
-  /** What has changed since an earlier design. It follows the summary. */
-  readonly changes?: Section | undefined;
+  /** An earlier design, and the sentences on the change in downtime. What has changed follows the summary. */
+  readonly changes?: { readonly earlier: DiffInput; readonly downtime: readonly string[] } | undefined;
   /** Called after each figure, with a fraction from 0 to 1. */
   readonly onProgress?: ((done: number) => void) | undefined;
 }
@@ -112,8 +114,32 @@ async function sectionsFor(
   for (const id of chosen)
     sections.push({ title: DOCUMENT_SECTIONS[id], blocks: await writers[id](), startsPage: id === 'appendix' });
   return sections
-    .toSpliced(Number(chosen.includes('summary')), 0, ...(changes ? [changes] : []))
+    .toSpliced(
+      Number(chosen.includes('summary')),
+      0,
+      ...(changes ? [await changeSection(facts, changes, illustrator)] : []),
+    )
     .filter(({ blocks }) => blocks.length > 0);
+}
+
+async function changeSection(
+  { engine, analysis: { design } }: Facts,
+  { earlier, downtime }: NonNullable<DocumentInput['changes']>,
+  illustrator: Illustrator,
+): Promise<Section> {
+  const { sentences, figure } = describeChanges(engine, earlier, design);
+  const since = earlier.isConfig
+    ? 'the configuration of the running system'
+    : `the earlier design “${shownTitle(earlier.design)}”`;
+  return {
+    title: 'What has changed',
+    blocks: [
+      paragraph(`Compared with ${since}:`),
+      ...list(sentences.map((text) => ({ text }))),
+      ...(downtime.length > 0 ? [paragraph(downtime.join(' '))] : []),
+      ...(await illustrator.draw(figure, 'What is added, removed and changed.')),
+    ],
+  };
 }
 
 function appendixBlocks(report: ResilienceReport): readonly Block[] {

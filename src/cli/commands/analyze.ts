@@ -1,5 +1,6 @@
 import { compareResilience } from '#api/compareResilience.ts';
 import type { Design } from '#core/model/design.ts';
+import { SECTION_IDS } from '#core/model/documentSettings.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
 import { engine } from '#engine/engine.ts';
 import { analyzeResilience, type Order } from '#engine/resilience/analyzeResilience.ts';
@@ -9,7 +10,6 @@ import { comparisonSections, type NamedReport } from '#formats/resilience/compar
 import { printOpenPsa } from '#formats/resilience/printOpenPsa.ts';
 import { resilienceSections } from '#formats/resilience/reportSections.ts';
 import { siteSections } from '#formats/resilience/siteSections.ts';
-import { today } from '#platform/today.ts';
 import { choiceOption, readArguments, textOption, UsageError } from '../arguments.ts';
 import { EXIT, printError, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
@@ -60,7 +60,10 @@ export const analyze: Command = {
 
 async function printOne(design: Design, report: ResilienceReport, format: Format): Promise<string> {
   if (format === 'json') return `${JSON.stringify(report, null, 2)}\n`;
-  if (format === 'html') return (await import('#api/printReview.ts')).printReview(design, report, today());
+  if (format === 'html') {
+    const { writeDocument } = await import('#api/writeDocument.ts');
+    return String((await writeDocument(design, { format, report, sections: SECTION_IDS }))[0].content);
+  }
   return format === 'open-psa'
     ? printOpenPsa(report)
     : printDocumentText(report.title, [...resilienceSections(report), ...siteSections(report)]);

@@ -16,6 +16,7 @@ import {
 } from '../arguments.ts';
 import { EXIT, Failure, printError, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
+import { readFont } from '../io/readFont.ts';
 import { isStandardOutput, refuseToReplaceInput, writeOutput } from '../io/output.ts';
 import { codeOf, reasonOf } from '../io/systemError.ts';
 import { progress } from '../progress.ts';
@@ -172,14 +173,4 @@ function formatOf(read: Arguments, output = ''): Format {
     throw new UsageError('--width applies to DOT only with --placed.');
   if (format !== 'png' && forPng !== undefined) throw new UsageError(`--${forPng} applies only to PNG.`);
   return format;
-}
-
-async function readFont(path: string | undefined): Promise<Uint8Array[]> {
-  if (path === undefined) return [];
-  const font = await readFile(path).catch((error: unknown) => {
-    throw new Failure(`${path}: ${reasonOf(error)}`);
-  });
-  const isFont = ['\0\x01\0\0', 'true', 'OTTO', 'ttcf', 'wOF2'].includes(font.toString('latin1', 0, 4));
-  if (!isFont) throw new Failure(`${path}: this is not a TrueType, OpenType or WOFF2 font.`);
-  return [font];
 }

@@ -1,0 +1,62 @@
+import { basename, dirname, extname, join } from 'node:path';
+import { writeDocument } from '#api/writeDocument.ts';
+import { sectionsOf } from '#core/model/documentSettings.ts';
+import { DOCUMENT_FORMATS } from '#formats/printers/printDocument.ts';
+import { listOption, readArguments, singleArgument, textOption, UsageError } from '../arguments.ts';
+import { EXIT, printError, type Command } from '../command.ts';
+import { readDesignOrConfig } from '../io/givenFiles.ts';
+import { readDesignFile } from '../io/input.ts';
+import { readFont } from '../io/readFont.ts';
+import { refuseToReplaceInput, writeOutput } from '../io/output.ts';
+import { progress } from '../progress.ts';
+
+export const document: Command = {
+  usage:
+    'document FILE -o NAME.docx|.html|.md|.rst [--customer TEXT] [--author TEXT] [--revision TEXT] [--date YYYY-MM-DD] [--paper a4|letter] [--sections LIST] [--appendix] [--since FILE] [--font FILE]',
+  summary:
+    'Write the design document for a customer. The figures of Markdown and reST are written beside it. The options replace the settings in the design. --sections chooses from summary, design, failures, requirements, risks and appendix. --since adds what has changed since an earlier design.',
+  run: async (args) => {
+    const text = { type: 'string' } as const;
+    const read = readArguments(args, {
+      customer: text,
+      author: text,
+      revision: text,
+      date: text,
+      paper: text,
+      sections: text,
+      appendix: { type: 'boolean' },
+      since: text,
+      font: text,
+      output: { type: 'string', short: 'o' },
+    });
+    const path = singleArgument(read, 'FILE');
+    const [output = '', since, font] = ['output', 'since', 'font'].map((option) => textOption(read, option));
+    const format = DOCUMENT_FORMATS.find((one) => `.${one}` === extname(output).toLowerCase());
+    if (!format) {
+      const pdf = /\.pdf$/i.test(output) ? ' For a PDF, print the HTML file or export the Word file.' : '';
+      throw new UsageError(`Expected -o with a name that ends in .docx, .html, .md or .rst.${pdf}`);
+    }
+    const { design } = await readDesignFile(path);
+    const sections = listOption(read, 'sections');
+    const files = await writeDocument(design, {
+      ...Object.fromEntries(
+        ['customer', 'author', 'revision', 'date', 'paper'].map((option) => [option, textOption(read, option)]),
+      ),
+      format,
+      name: basename(output, extname(output)),
+      sections:
+        read.options['appendix'] === true
+          ? [...new Set([...(sections ?? sectionsOf(design.document)), 'appendix'])]
+          : sections,
+      since: since === undefined ? undefined : await readDesignOrConfig(since),
+      fonts: await readFont(font),
+      onWarning: (message) => printError(`warning: ${message}`),
+      onProgress: (task, done) => progress.show(task, done),
+    });
+    const targets = files.map((file, at) => ({ ...file, path: at === 0 ? output : join(dirname(output), file.path) }));
+    for (const target of targets)
+      refuseToReplaceInput([path, since ?? [], font ?? []].flat(), target.path, 'a document');
+    for (const target of targets) await writeOutput(target.path, target.content);
+    return EXIT.fine;
+  },
+};

@@ -1,6 +1,8 @@
 import { shownTitle, type Design } from '#core/model/design.ts';
 import { describeScenario } from '#core/model/describeScenario.ts';
 import { DOCUMENT_SECTIONS, sectionsOf, type DocumentSection } from '#core/model/documentSettings.ts';
+import { isA } from '#core/model/element.ts';
+import { groupBy } from '#core/model/groupBy.ts';
 import { isSameValue } from '#core/model/isSameValue.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
 import { eventsIn, viewsOf } from '#core/model/views.ts';
@@ -12,6 +14,7 @@ import { describeChanges } from '#figures/describeChanges.ts';
 import type { LayOut } from '#figures/layOutFigure.ts';
 import { list, paragraph, textAreaOf, type Block, type Document, type Section } from '#formats/document.ts';
 import { assumptionSection, cutSetSection, matrixSection } from '#formats/resilience/reportSections.ts';
+import { Disk } from '#kinds/common/index.ts';
 import { createIllustrator, LayoutFailure, type Illustrator } from './drawFigures.ts';
 import { explainDesign } from './explainDesign.ts';
 import type { Facts } from './facts.ts';
@@ -53,7 +56,7 @@ export async function buildDocument(
   const { paper = 'a4', customer, author, revision } = design.document ?? {};
   const facts: Facts = {
     engine,
-    report,
+    report: withDistinctNames(report, design),
     analysis: engine.analyze(design),
     healthy: engine.simulate(design),
     examples: createExampleMarker(engine, design),
@@ -104,7 +107,7 @@ async function sectionsFor(
   };
   const writers: Readonly<Record<DocumentSection, () => Promise<readonly Block[]> | readonly Block[]>> = {
     summary: () => [...before, ...(main ? [main.block] : []), ...after],
-    design: async () => [...explainDesign(facts), ...(await figuresOf(false))],
+    design: async () => [...(await figuresOf(false)), ...explainDesign(facts)],
     failures: async () => [...failureBlocks(facts), ...(await example())],
     requirements: () => [...hostBlocks(facts), ...portBlocks(facts), ...hardwareBlocks(facts)],
     risks: () => riskBlocks(facts, chosen.includes('summary') ? MAX_ERRORS : 0),
@@ -120,6 +123,17 @@ async function sectionsFor(
       ...(changes ? [await changeSection(facts, changes, illustrator)] : []),
     )
     .filter(({ blocks }) => blocks.length > 0);
+}
+
+/** Adds the device to the names of a server's disks, if they share a name. */
+function withDistinctNames(report: ResilienceReport, { elements }: Design): ResilienceReport {
+  const namesakes = groupBy(report.components, ({ name }) => name);
+  const components = report.components.map((component) => {
+    const disk = elements[component.id];
+    if (!isA(Disk, disk) || namesakes.get(component.name)?.length === 1) return component;
+    return { ...component, name: `${disk.name} ${disk.device}${component.name.slice(disk.name.length)}` };
+  });
+  return { ...report, components };
 }
 
 async function changeSection(

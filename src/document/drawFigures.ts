@@ -1,4 +1,6 @@
-import type { View } from '#core/model/design.ts';
+import { putElements } from '#core/edits/edit.ts';
+import { appearanceAt, calloutIdOf } from '#core/model/appearance.ts';
+import type { Design, View } from '#core/model/design.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
 import { settingsOf, viewName, viewsOf } from '#core/model/views.ts';
 import type { Drawing } from '#diagram/drawing/drawing.ts';
@@ -37,8 +39,13 @@ export function createIllustrator(
   const { design } = analysis;
   const { width: pageWidth } = page;
   const figureFor = (view: View): Figure =>
-    figureOf(engine, design, { ...view, pageWidth: Math.floor(pageWidth) }, { hasBadges: false });
-  // The text has the notes, and the caption has the scenario.
+    figureOf(
+      engine,
+      withoutFootnotes(design, view),
+      { ...view, pageWidth: Math.floor(pageWidth) },
+      { hasBadges: false },
+    );
+  // The caption has the scenario.
   const forDocument = (diagram: Diagram, { style }: Figure, notes: Diagram['notes']): Diagram =>
     patchDiagram(diagram, {
       notes,
@@ -131,9 +138,22 @@ export function createIllustrator(
 /** More independent groups than these do not fit the summary, so their layout is not tried. */
 const MAX_WHOLE_GROUPS = 12;
 
-function captionOf({ view, scenario, warnings }: Figure): string {
+/** The text of the document has the notes. Only callouts stay in a figure. */
+function withoutFootnotes(design: Design, { appearance }: View): Design {
+  const annotated = Object.values(design.elements).filter(
+    ({ id, note }) => note !== undefined && !appearanceAt(appearance, calloutIdOf(id))?.callout,
+  );
+  return annotated.length === 0
+    ? design
+    : putElements(
+        design,
+        annotated.map(({ note: _, ...element }) => element),
+      );
+}
+
+function captionOf({ view, scenario, warnings, diagram }: Figure): string {
   const own =
     view.caption?.trim() ||
-    (scenario === '' ? `${view.name ?? 'The design'}.` : `${view.name ?? 'Scenario'}: ${scenario}.`);
+    (scenario === '' ? `${view.name ?? diagram.title}.` : `${view.name ?? 'Scenario'}: ${scenario}.`);
   return [own, ...warnings.filter((warning) => warning.endsWith('is incomplete.'))].join(' ');
 }

@@ -1,3 +1,4 @@
+import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { describeScenario } from '#core/model/describeScenario.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
@@ -5,7 +6,7 @@ import type { CutSet } from '#core/resilience/cutSets.ts';
 import { PHASE_LABELS, type ServiceResilience } from '#core/resilience/report.ts';
 import { reportRows } from '#core/resilience/reportRows.ts';
 import type { ServiceStatus } from '#core/resilience/serviceStatus.ts';
-import { joinFirstNames, MAX_LISTED } from '#core/rules/formatNames.ts';
+import { formatName, joinFirstNames, MAX_LISTED } from '#core/rules/formatNames.ts';
 import { paragraph, table, type Block } from '#formats/document.ts';
 import {
   createNameLookup,
@@ -14,15 +15,18 @@ import {
   formatDuration,
   formatOutageInterval,
 } from '#formats/resilience/figures.ts';
+import { activeHosts, Mount, Service } from '#kinds/common/index.ts';
+import type { ViewContext } from '#kinds/contract/kind.ts';
+import { agree } from '#kinds/contract/kindExplainer.ts';
 import type { Facts } from './facts.ts';
 import { failureRows, nameComponents, reportedServices } from './failureRows.ts';
 
 const TERMS =
-  'Each failure was simulated by itself. The pause, or recovery time (RTO), is how long users wait. The data at risk, or recovery point (RPO), is how much confirmed work can be lost. “Isolation” means that something keeps running but is cut off from the network.';
+  'Each failure was simulated by itself. A pause ends by itself, and an outage needs an operator. The recovery time (RTO) is how long users wait. The data at risk, or recovery point (RPO), is how much confirmed work can be lost. “Isolation” means that something keeps running but is cut off from the network.';
 
 const PAIRS: Readonly<Partial<Record<ServiceStatus, string>>> = {
   unavailable: 'The most likely pairs that cause an outage',
-  'data-lost': 'Pairs that destroy data',
+  'data-lost': 'Pairs that can lose data',
   'split-brain': 'Pairs that cause a split brain',
 };
 const MAX_PAIRS = 3;
@@ -40,7 +44,11 @@ export function failureBlocks(facts: Facts): readonly Block[] {
     return [paragraph('No service, mount or storage works without a failure, so none was simulated.')];
   return [
     paragraph(TERMS),
-    ...table(['Failure of', 'Effect', 'Pause (RTO)', 'Data at risk (RPO)'], rows, 'Single failures, the worst first'),
+    ...table(
+      ['Failure of', 'Effect', 'Duration (RTO)', 'Data at risk (RPO)'],
+      rows,
+      'Single failures, the worst first',
+    ),
     ...pairBlocks(facts),
     ...estimateBlocks(facts),
   ];
@@ -64,7 +72,13 @@ function pairBlocks(facts: Facts): readonly Block[] {
   );
   const sentences = Object.entries(PAIRS).flatMap(([status, what]) => {
     const own = byStatus.get(status as ServiceStatus) ?? [];
-    const texts = [...new Set(own.map(({ elementIds }) => elementIds.map(nameOf).sort().join(' with ')))];
+    const texts = [
+      ...new Set(
+        own.map(({ elementIds, dependsOnOrder }) =>
+          dependsOnOrder ? elementIds.map(nameOf).join(', then ') : elementIds.map(nameOf).sort().join(' with '),
+        ),
+      ),
+    ];
     const more = texts.length > MAX_PAIRS ? [`and ${texts.length - MAX_PAIRS} more`] : [];
     return texts.length === 0 ? [] : `${what}: ${[...texts.slice(0, MAX_PAIRS), ...more].join('; ')}.`;
   });
@@ -97,31 +111,55 @@ export function mainFailure(facts: Facts): readonly ScenarioEvent[] {
   return main ? [{ type: 'fail', elementId: main.activeServerId }] : [];
 }
 
-/** What the simulation reports for a scenario, and for the loss of a server what the pause consists of. */
-export function scenarioBlocks({ engine, healthy, report }: Facts, events: readonly ScenarioEvent[]): readonly Block[] {
-  const { simulation, index } = engine.simulate(healthy.design, events);
+/** What the simulation reports for a scenario. For a single failure, also what the pause consists of and what follows the repair. */
+export function scenarioBlocks(facts: Facts, events: readonly ScenarioEvent[]): readonly Block[] {
+  const { simulation, index } = facts.engine.simulate(facts.healthy.design, events);
   const steps = [...new Set(simulation.steps.map(({ text }) => text))];
-  const [first, second] = events;
-  const [timed] = report.services
-    .filter(
-      ({ activeServerId, rtoPhases }) =>
-        !second && first?.type === 'fail' && activeServerId === first.elementId && rtoPhases.length > 0,
-    )
-    .toSorted((a, b) => (b.rtoSeconds ?? 0) - (a.rtoSeconds ?? 0));
-  const phases = timed?.rtoPhases.map(
-    ({ phase, seconds }) =>
-      `${PHASE_LABELS[phase].replace(/^[A-Z][a-z]/, (start) => start.toLowerCase())} ${formatDuration(seconds)}`,
-  );
   const more = steps.length > MAX_STEPS ? [`${steps.length - MAX_STEPS} more steps follow.`] : [];
+  const [first, second] = events;
+  const after =
+    first?.type === 'fail' && !second
+      ? [...describePause(facts, first.elementId), ...describeReturn(facts, first)]
+      : [];
   return [
     { type: 'heading', text: `Example: ${describeScenario(events, index)}` },
     paragraph([...steps.slice(0, MAX_STEPS), ...more].join(' ') || 'This has no further effects.'),
-    ...(timed && phases
-      ? [
-          paragraph(
-            `The pause of ${formatDuration(timed.rtoSeconds)} for ${timed.name} consists of: ${phases.join(', ')}.`,
-          ),
-        ]
-      : []),
+    ...(after.length > 0 ? [paragraph(after.join(' '))] : []),
   ];
+}
+
+function describePause(facts: Facts, failedId: ElementId): readonly string[] {
+  const [longest] = reportedServices(facts)
+    .flatMap((one) => [
+      ...(one.activeServerId === failedId ? [{ ...one, phases: one.rtoPhases, seconds: one.rtoSeconds }] : []),
+      ...(one.worstRtoCauseId === failedId
+        ? [{ ...one, phases: one.worstRtoPhases, seconds: one.worstRtoSeconds }]
+        : []),
+    ])
+    .toSorted((a, b) => (b.seconds ?? 0) - (a.seconds ?? 0));
+  if (!longest?.seconds) return [];
+  const phases = longest.phases.map(
+    ({ phase, seconds }) =>
+      `${PHASE_LABELS[phase].replace(/^[A-Z][a-z]/, (start) => start.toLowerCase())} ${formatDuration(seconds)}`,
+  );
+  return [`The pause of ${formatDuration(longest.seconds)} consists of: ${phases.join(', ')}.`];
+}
+
+/** Whether what has failed over moves back. */
+function describeReturn({ engine, healthy }: Facts, failure: ScenarioEvent): readonly string[] {
+  const { elementId } = failure;
+  const viewAfter = (...events: readonly ScenarioEvent[]): ViewContext => engine.simulate(healthy.design, events).view;
+  const states = [healthy.view, viewAfter(failure), viewAfter(failure, { type: 'recover', elementId })];
+  const moved = [...healthy.index.all(Service), ...healthy.index.all(Mount)].flatMap((element) => {
+    const [before, during, after] = states.map((view) => activeHosts(element, view));
+    const hasMoved = before?.length === 1 && during?.length === 1 && before[0] !== during[0];
+    return hasMoved && after?.length === 1
+      ? { name: element.name, hostId: after[0] ?? '', stays: after[0] === during[0] }
+      : [];
+  });
+  return [...groupBy(moved, ({ hostId, stays }) => `${hostId} ${stays}`).values()].map((alike) => {
+    const names = [...new Set(alike.map(({ name }) => name))];
+    const verb = alike[0].stays ? agree(names, 'stays on', 'stay on') : agree(names, 'moves to', 'move to');
+    return `When ${formatName(healthy.index, elementId)} is back, ${joinFirstNames(names)} ${verb} ${formatName(healthy.index, alike[0].hostId)}.`;
+  });
 }

@@ -60,6 +60,9 @@ export function failureRows(facts: Facts): readonly FailureRow[] {
   const count = (some: readonly ServiceResilience[]): string => `${some.length} of ${services.length} services`;
   const name = (some: readonly ServiceResilience[]): string => {
     if (some.length === services.length && some.length > 1) return 'all services';
+    const spared = services.filter((one) => !some.includes(one));
+    if (some.length > 2 && spared.length === 1 && namesakes.get(spared[0]?.name ?? '')?.length === 1)
+      return `all services but ${spared[0]?.name}`;
     const names = [...groupBy(some, (one) => one.name)].map(([text, { length }]) => {
       const all = namesakes.get(text)?.length;
       return length === all ? text : `${text} (${length} of ${all})`;
@@ -108,20 +111,14 @@ function assess(component: Component, impacts: readonly Impact[], { healthy, rep
     ),
   ]);
   const takeoverTime = switched.some(({ rto }) => !rto.ok)
-    ? 'an unknown time'
+    ? 'time not known'
     : formatDuration(Math.max(0, ...switched.map(({ rto }) => (rto.ok ? rto.value : 0))));
-  const losses = impacts.flatMap(
-    (impact) =>
-      switched.find((one) => one.impact === impact)?.rpo ??
-      subjectOf(impact).map((one) => lossWithout(healthy, component.id, one)),
-  );
+  const losses = impacts.flatMap((impact) => subjectOf(impact).map((one) => lossWithout(healthy, component.id, one)));
   const servicesOf = (some: readonly Impact[]): ServiceResilience[] => some.map(({ service }) => service);
-  const pauses = [
-    switched.length > 0 && `${takeoverTime} with a switch to ${targets}`,
-    switched.length < stopped.length && 'until it is repaired',
-    paused.length > 0 &&
-      `${paused.every((one) => formatDuration(one.interruptionSeconds) === formatDuration(seconds)) ? '' : 'up to '}${formatDuration(seconds)}`,
-  ];
+  const repairTime = component.class ? ` (about ${report.assumptions[`${component.class}MttrHours`]} h)` : '';
+  const outage = `until it is repaired${repairTime}${switched.length > 0 ? ` or an operator has switched (${takeoverTime})` : ''}`;
+  const isUniform = paused.every((one) => formatDuration(one.interruptionSeconds) === formatDuration(seconds));
+  const pause = `${isUniform ? '' : 'up to '}${formatDuration(seconds)}`;
   const isLessRedundant = impacts.some(({ status }) => status === 'degraded');
   return {
     component,
@@ -131,48 +128,66 @@ function assess(component: Component, impacts: readonly Impact[], { healthy, rep
         stopped.length > 0 && `Outage of ${describe(servicesOf(stopped))}.`,
         switched.length > 0 &&
           (switched.length === stopped.length
-            ? 'An operator can switch to the standby.'
-            : `An operator can switch ${describe(servicesOf(switched.map(({ impact }) => impact)))} to the standby.`),
+            ? `An operator can switch to ${targets}.`
+            : `An operator can switch ${describe(servicesOf(switched.map(({ impact }) => impact)))} to ${targets}.`),
         switched.some(({ outcome }) => outcome === 'rebuild') &&
           'What the standby does not start has to be set up by hand.',
-        paused.length > 0 && `Pause of ${describe(servicesOf(paused))}, with automatic recovery.`,
+        paused.length > 0 && `Pause of ${describe(servicesOf(paused))}.`,
         stopped.length + paused.length === 0 &&
           (isLessRedundant ? 'No interruption, but less redundancy.' : 'No interruption.'),
       ]
         .filter(Boolean)
         .join(' '),
-    pause: pauses.filter(Boolean).join('; ') || 'none',
-    dataAtRisk: describeLoss(component, impacts, losses),
+    pause:
+      stopped.length === 0
+        ? paused.length === 0
+          ? 'none'
+          : pause
+        : paused.length === 0
+          ? outage
+          : `outage ${outage}; pause ${pause}`,
+    dataAtRisk:
+      switched.length > 0 && switched.length === stopped.length
+        ? describeLag(switched.map(({ rpo }) => rpo))
+        : [
+            describeLoss(component, impacts, losses),
+            ...(switched.length > 0 ? [describeLag(switched.map(({ rpo }) => rpo))] : []),
+          ].join('; '),
   };
+}
+
+function reasonsOf(losses: readonly Estimate[]): readonly string[] {
+  return losses.flatMap((loss) => (loss.ok || loss.error === NO_DATA ? [] : loss.error));
+}
+
+/** The data that a takeover loses. */
+function describeLag(losses: readonly Estimate[]): string {
+  const [why] = reasonsOf(losses);
+  const lag = Math.max(0, ...losses.map((loss) => (loss.ok ? loss.value : 0)));
+  return `if an operator switches, ${why === undefined ? (lag === 0 ? 'none' : `the last ${formatDuration(lag)}`) : `unknown. ${why}`}`;
 }
 
 function describeLoss({ class: sort }: Component, impacts: readonly Impact[], losses: readonly Estimate[]): string {
   if (impacts.some(({ status }) => status === 'split-brain')) return 'the writes of one side (split brain)';
-  const lag = Math.max(0, ...losses.map((loss) => (loss.ok ? loss.value : 0)));
-  const reasons = [...new Set(losses.flatMap((loss) => (loss.ok || loss.error === NO_DATA ? [] : loss.error)))];
+  if (impacts.some(({ status }) => status === 'data-lost')) return 'all since the last backup';
+  const reasons = reasonsOf(losses);
   const isOnlyCopy = (reason: string): boolean => reason.includes(NO_COPY);
   const isHit = impacts.some(({ status, interruptionSeconds }) => isOutage(status) || interruptionSeconds);
-  const holdsOnlyCopy = (HOLDS_DISKS.includes(sort) && reasons.some(isOnlyCopy)) || (sort === 'array' && isHit);
-  const [why] = isHit ? reasons.filter((reason) => !isOnlyCopy(reason)) : [];
-  const parts = [
-    impacts.some(({ status }) => status === 'data-lost')
-      ? 'all since the last backup'
-      : holdsOnlyCopy && 'if its disks are destroyed, all since the last backup',
-    lag > 0 && `the last ${formatDuration(lag)}, if an operator switches`,
-    why !== undefined && `unknown. ${why}`,
-  ];
-  return parts.filter(Boolean).join('; ') || 'none';
+  if ((HOLDS_DISKS.includes(sort) && reasons.some(isOnlyCopy)) || (sort === 'array' && isHit))
+    return 'all since the last backup, if its disks are destroyed';
+  const why = isHit ? reasons.find((reason) => !isOnlyCopy(reason)) : undefined;
+  return why === undefined ? 'none' : `unknown. ${why}`;
 }
 
 /** Names components, with those of one sort together: "alice; OS Disk of alice and bob". */
 export function nameComponents(components: readonly Component[], most = MAX_LISTED): string {
-  const parts = components.map(({ name, remark }) => {
+  const parts = components.map(({ name, remark, class: componentClass }) => {
     const [, sort = '', owner = name] = /^(.+? of )(.+)$/.exec(name) ?? [];
-    return { sort, owner: remark === undefined ? owner : `${owner} (${remark})` };
+    return { sort, key: sort || componentClass, owner: remark === undefined ? owner : `${owner} (${remark})` };
   });
-  const sorts = [...groupBy(parts, ({ sort }) => sort)].map(
-    ([sort, alike]) =>
-      `${sort}${joinFirstNames(
+  const sorts = [...groupBy(parts, ({ key }) => key).values()].map(
+    (alike) =>
+      `${alike[0].sort}${joinFirstNames(
         alike.map(({ owner }) => owner),
         most,
       ).replace(/ and (?=(?:(?! and ).)*$)/, ' or ')}`,

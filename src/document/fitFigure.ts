@@ -15,14 +15,17 @@ type Span = readonly [start: number, end: number];
 
 /** The size of a figure's smallest text if there is room, in points. Larger figures would only add pages. */
 const USUAL_SIZE = 7;
+/** A figure is made smaller, as far as it stays readable, to leave half of its page to the text. In millimeters. */
+const MOST_SHARED_HEIGHT = 105;
 /** Rounding must not take the text below the readable size. */
 const LEAST_SIZE = READABLE_SIZE + 0.02;
 
 /** The drawing at a size that fits the room. Undefined if its text would not be readable. */
 export function fitFigure(drawing: Drawing, room: Room): Picture | undefined {
   const { width, height } = drawing.view;
+  const halfPage = (MOST_SHARED_HEIGHT * PIXELS_PER_MM) / height;
   const scale = Math.min(
-    scaleFor(drawing, USUAL_SIZE),
+    Math.max(scaleFor(drawing, LEAST_SIZE), Math.min(scaleFor(drawing, USUAL_SIZE), halfPage)),
     (room.width * PIXELS_PER_MM) / width,
     (room.height * PIXELS_PER_MM) / height,
   );

@@ -29,7 +29,8 @@ export function createExampleMarker(engine: EditorEngine, design: Design): Examp
     const type = index.catalog.get(element.type);
     for (const [field, note] of type ? exampleFields(type) : []) {
       const key = `${element.id} ${field}`;
-      if (valueOriginOf(element, field, note) === 'unknown') madeUp.add(key);
+      // The bundle does not use every example, such as the size of an OS disk.
+      if (['unknown', 'example'].includes(valueOriginOf(element, field, note) ?? '')) madeUp.add(key);
       const value = effectiveValue(element, field, note) ?? '';
       const texts = typeof value === 'number' ? [formatBytes(value)] : value.split(', ');
       // A plain word or number would also match ordinary text.

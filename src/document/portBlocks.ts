@@ -11,7 +11,7 @@ const MAX_HOSTS = 8;
 
 /** The ports that the bundle opens in the servers' firewalls, and those of external storage. */
 export function portBlocks({ engine, analysis: { index, view } }: Facts): readonly Block[] {
-  const list = (names: readonly string[]): string => joinFirstNames([...new Set(names)], MAX_HOSTS);
+  const list = (names: readonly string[]): string => joinFirstNames([...new Set(names)].sort(), MAX_HOSTS);
   const owners = new Map(index.all(Address).map(({ ip, serverId }) => [ip, formatName(index, serverId)]));
   const ports = generators
     .flatMap((kind) => kind.deploy(view).ports ?? [])
@@ -28,15 +28,17 @@ export function portBlocks({ engine, analysis: { index, view } }: Facts): readon
       ([protocol, own]) => `${protocol.toUpperCase()} ${[...new Set(own.map((one) => one.ports))].join(', ')}`,
     );
     const isInternal = sources.every((name) => hosts.includes(name));
-    return { why, numbers: numbers.join('; '), hosts, from: isInternal ? 'the same hosts' : list(sources) };
+    return { why, numbers: numbers.join(' and '), hosts, from: isInternal ? 'the same hosts' : list(sources) };
   });
-  const merged = [
-    ...groupBy(rows, ({ why, numbers, from }) => [why.split(' ', 2).join(), numbers, from].join('\n')).values(),
-  ].map((alike) => [
-    list(alike.map(({ why }) => why)),
-    alike[0].numbers,
-    list(alike.flatMap(({ hosts }) => hosts)),
-    alike[0].from,
+  const alike = [...groupBy(rows, ({ numbers, from }) => `${numbers} ${from}`).values()].map((same) => ({
+    on: list(same.flatMap(({ hosts }) => hosts)),
+    from: same[0].from,
+    text: `${same[0].numbers} (${list(same.map(({ why }) => why))})`,
+  }));
+  const merged = [...groupBy(alike, ({ on, from }) => `${on} ${from}`).values()].map((same) => [
+    same[0].on,
+    same[0].from,
+    same.map(({ text }) => text).join('; '),
   ]);
   const own = new Set([...owners.keys(), ...index.all(FloatingAddress).map(({ ip }) => ip)]);
   const external = listConnections(engine.kinds, index)
@@ -44,8 +46,8 @@ export function portBlocks({ engine, analysis: { index, view } }: Facts): readon
       ({ addresses, ports: numbers }) =>
         numbers.length > 0 && addresses.length > 0 && !addresses.some((ip) => own.has(ip)),
     )
-    .map(({ from, to, addresses, ports: numbers }) => [to, numbers.join(', '), list(addresses), list(from)]);
-  const blocks = table(['For', 'Ports', 'On', 'From'], [...merged, ...external], 'Ports to open');
+    .map(({ from, to, addresses, ports: numbers }) => [list(addresses), list(from), `${numbers.join(', ')} (${to})`]);
+  const blocks = table(['On', 'From', 'Ports'], [...merged, ...external], 'Ports to open');
   return blocks.length === 0
     ? []
     : [...blocks, paragraph('Ports for administration, fence devices and SAN arrays are not listed.')];

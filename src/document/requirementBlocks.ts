@@ -24,7 +24,7 @@ export function hostBlocks(facts: Facts): readonly Block[] {
     examples,
   } = facts;
   const cells = hostTable(engine, design).cells.filter(
-    ({ column, value }) => column.rank < COLUMN_RANK.size && value !== '',
+    ({ column, value }) => column.rank < COLUMN_RANK.informational && value !== '',
   );
   const isAddress = ({ network, value }: TableCell): boolean => network !== undefined || isIpAddress(value);
   const valueOf = ({ elementId, field, value, imported }: TableCell): string =>
@@ -40,10 +40,14 @@ export function hostBlocks(facts: Facts): readonly Block[] {
   const hosts = byRow(cells.filter((cell) => !isAddress(cell))).map((own) => {
     const { key, title } = own[0].row;
     const label = appearanceAt(design.view.appearance, key)?.label;
+    const [names = [], others = []] = [true, false].map((is) =>
+      own.filter(({ column }) => (column.rank === COLUMN_RANK.hostName) === is),
+    );
     return [
       label === undefined ? title : `${title} (${label})`,
+      names.map(valueOf).join(', '),
       locationOf(key),
-      own.map((cell) => `${cell.column.title}: ${valueOf(cell)}`).join('; '),
+      others.map((cell) => `${cell.column.title}: ${valueOf(cell)}`).join('; '),
     ];
   });
   const addresses = cells.filter(isAddress);
@@ -63,7 +67,10 @@ export function hostBlocks(facts: Facts): readonly Block[] {
     ]);
     return table(['Name', ...shown.map(([, title]) => title)], rows, page === 0 ? 'Addresses' : 'Addresses, continued');
   });
-  return [...filledTable(['Name', 'Location', 'Names and devices'], hosts, 'Hosts'), ...addressTables];
+  return [
+    ...filledTable(['Name', 'Hostname', 'Location', 'Devices and identifiers'], hosts, 'Hosts'),
+    ...addressTables,
+  ];
 }
 
 /** The hardware, and the capacity that results from it. */

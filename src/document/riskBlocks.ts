@@ -7,7 +7,7 @@ import { mainSubjects } from '#core/resilience/reportRows.ts';
 import { largestRisks } from '#core/resilience/risks.ts';
 import { goalNotMet } from '#core/rules/goalNotMet.ts';
 import type { Finding } from '#core/rules/rule.ts';
-import { joinNames } from '#core/rules/formatNames.ts';
+import { formatQualifiedName, joinFirstNames, joinNames, MAX_LISTED } from '#core/rules/formatNames.ts';
 import { list, table, type Block, type Passage } from '#formats/document.ts';
 import { formatDowntime, formatNumber } from '#formats/resilience/figures.ts';
 import { usedClasses } from '#formats/resilience/reportSections.ts';
@@ -15,7 +15,7 @@ import type { Facts } from './facts.ts';
 
 const MAX_RISKS = 3;
 /** The most findings of one rule that are quoted. */
-const MAX_MESSAGES = 3;
+const MAX_MESSAGES = 2;
 
 /** The summary already has the goal and the single points of failure. */
 const SUMMARIZED = [goalNotMet.id, 'common/redundancy-not-specified'];
@@ -33,8 +33,8 @@ export function adviceFrom(remedy: string): string {
 }
 
 /** The open errors, one item for each rule. */
-export function errorsOf({ analysis }: Facts): readonly Passage[] {
-  return passagesOf(openFindings(analysis.findings, 'error'));
+export function errorsOf(facts: Facts): readonly Passage[] {
+  return passagesOf(facts, openFindings(facts.analysis.findings, 'error'));
 }
 
 function openFindings(findings: readonly Finding[], severity: Finding['severity']): readonly Finding[] {
@@ -44,13 +44,18 @@ function openFindings(findings: readonly Finding[], severity: Finding['severity'
 }
 
 /** Findings of the same rule share an item. */
-function passagesOf(findings: readonly Finding[]): readonly Passage[] {
+function passagesOf({ analysis: { index } }: Facts, findings: readonly Finding[]): readonly Passage[] {
   return [...groupBy(findings, ({ ruleId, waived }) => `${ruleId} ${waived}`).values()].map((alike) => {
     const [{ title, remedy, waived }] = alike;
-    const messages = [...new Set(alike.map(({ message }) => message))];
+    const distinct = [...new Map(alike.map((one) => [one.message, one])).values()];
+    const quoted = distinct.length > MAX_MESSAGES ? distinct.slice(0, 1) : distinct;
     // Like messages end with the same consequence.
-    const sentences = messages.slice(0, MAX_MESSAGES).flatMap((message) => message.split(/(?<=\.) (?=[A-Z])/));
-    const more = messages.length > MAX_MESSAGES ? `There are ${messages.length - MAX_MESSAGES} more cases.` : '';
+    const sentences = quoted.flatMap(({ message }) => message.split(/(?<=\.) (?=[A-Z])/));
+    const others = distinct
+      .slice(quoted.length)
+      .flatMap(({ elementId }) => index.get(elementId) ?? [])
+      .map((one) => formatQualifiedName(one, index));
+    const more = others.length > 0 && `This also concerns ${joinFirstNames([...new Set(others)], MAX_LISTED)}.`;
     const parts = [
       ...sentences.filter((one, at) => sentences.lastIndexOf(one) === at),
       more,
@@ -74,12 +79,20 @@ export function riskBlocks(facts: Facts, errorsShown: number): readonly Block[] 
   return [
     ...under(errorsShown > 0 ? 'Further errors' : 'Errors', list(errorsOf(facts).slice(errorsShown))),
     ...under('Risks', [
-      ...list(passagesOf(openFindings(findings, 'warning'))),
+      ...list(passagesOf(facts, openFindings(findings, 'warning'))),
       ...table(['Cause', 'Downtime per year', 'What reduces it'], risks, 'The largest causes of downtime'),
     ]),
-    ...under('Smaller points', list(passagesOf(openFindings(findings, 'info')))),
-    ...under('Values that are still missing', list(passagesOf(findings.filter(isToDo)))),
-    ...under('Accepted risks', list(passagesOf(findings.filter(({ waived }) => waived !== undefined)))),
+    ...under('Smaller points', list(passagesOf(facts, openFindings(findings, 'info')))),
+    ...under('Values that are still missing', list(passagesOf(facts, findings.filter(isToDo)))),
+    ...under(
+      'Accepted risks',
+      list(
+        passagesOf(
+          facts,
+          findings.filter(({ waived }) => waived !== undefined),
+        ),
+      ),
+    ),
     ...under('Assumptions', report.services.length === 0 ? [] : assumptionBlocks(facts)),
   ];
 }

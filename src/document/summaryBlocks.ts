@@ -3,7 +3,7 @@ import { TARGET_OS } from '#core/model/design.ts';
 import { describeGoal } from '#core/model/goal.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { Component } from '#core/resilience/report.ts';
-import { mainSubjects, reportRows } from '#core/resilience/reportRows.ts';
+import { mainSubjects } from '#core/resilience/reportRows.ts';
 import { isOutage } from '#core/resilience/serviceStatus.ts';
 import { findShortfalls } from '#core/resilience/shortfalls.ts';
 import { joinFirstNames, joinNames } from '#core/rules/formatNames.ts';
@@ -17,7 +17,7 @@ import {
   formatOutageInterval,
 } from '#formats/resilience/figures.ts';
 import { describeTakeover } from '#formats/resilience/reportSections.ts';
-import { Server, Service, Site } from '#kinds/common/index.ts';
+import { locationsOf, Server, Service } from '#kinds/common/index.ts';
 import { explanationsOf } from './explainDesign.ts';
 import type { Facts } from './facts.ts';
 import { isReported, nameComponents } from './failureRows.ts';
@@ -85,12 +85,21 @@ function describeDesign(facts: Facts): string {
   const services = joinFirstNames([...new Set(index.all(Service).map(({ name }) => name))], MAX_NAMED);
   const system = design.imported?.targetOsUnknown ? '' : ` with ${TARGET_OS[design.targetOs]}`;
   const servers = `${length === 1 ? 'one server' : `${length} servers`}${system}`;
-  const sites = index.all(Site).flatMap(({ name, scale }) => (scale === 'site' ? name : []));
-  const storage = joinNames([...new Set(explanationsOf(facts).flatMap((one) => one.storage ?? []))]);
+  const sites = [
+    ...new Set(
+      index
+        .all(Server)
+        .flatMap((server) => locationsOf(server, index).flatMap(({ name, scale }) => (scale === 'site' ? name : []))),
+    ),
+  ];
+  const storage = joinNames([
+    ...new Set(explanationsOf(facts).flatMap(({ storage: one }) => (one ? `on ${one}` : []))),
+  ]);
   return [
     services === '' ? `The design has ${servers}.` : `The design runs ${services} on ${servers}.`,
-    storage !== '' && `The data is on ${storage}.`,
-    sites.length > 0 && `It names the ${sites.length === 1 ? 'site' : 'sites'} ${joinFirstNames(sites, MAX_NAMED)}.`,
+    storage !== '' && `The data is ${storage}.`,
+    sites.length > 0 &&
+      `It has servers at the ${sites.length === 1 ? 'site' : 'sites'} ${joinFirstNames(sites, MAX_NAMED)}.`,
     design.imported && 'It was read from the configuration files of a running system.',
   ]
     .filter(Boolean)
@@ -118,6 +127,9 @@ function describeSurvival(facts: Facts): readonly Passage[] {
   );
   const pause = seconds === 0 ? 'without a pause' : `by itself, after a pause of at most ${formatDuration(seconds)}`;
   const hasClients = report.services.some(({ role }) => role === 'client');
+  const switchable = fatal.filter(({ id }) =>
+    failures.get(id)?.some(({ takeoverSeconds }) => takeoverSeconds !== undefined),
+  );
   const hasSite = components.some((one) => one.class === 'site');
   return [
     {
@@ -125,7 +137,7 @@ function describeSurvival(facts: Facts): readonly Passage[] {
       text:
         survived.length === 0
           ? 'none of the simulated failures.'
-          : `${sorts.length === 0 ? 'the single failures that are not named below' : `the failure of any one ${joinNames(sorts).replace(/ and (?!.* and )/, ' or ')}`}. It recovers ${pause}.${hasClients ? ' A service without a standby still stops with its own server.' : ''}`,
+          : `${sorts.length === 0 ? 'the single failures that are not named below' : `the failure of any one ${joinNames(sorts).replace(/ and (?!.* and )/, ' or ')}`}. It recovers ${pause}.${hasClients ? ' What runs on a single server still stops with that server.' : ''}`,
     },
     {
       lead: fatal.length === 0 ? 'No single failure' : 'It does not survive',
@@ -133,6 +145,8 @@ function describeSurvival(facts: Facts): readonly Passage[] {
         fatal.length === 0
           ? `that was simulated stops ${hasClients ? 'the shared storage or a service with a standby' : 'a service'}.`
           : `these single failures, each of which stops at least one service: ${nameComponents(fatal, MAX_NAMED)}.`,
+        switchable.length > 0 &&
+          `After the failure of ${nameComponents(switchable, MAX_NAMED).replaceAll('; ', ' or ')}, an operator can switch to a standby.`,
         !hasSite &&
           'The design does not place its servers in sites, so the loss of the whole site is not counted. If they share one, that stops everything and can destroy all copies of the data.',
       ]
@@ -157,14 +171,16 @@ function describeDowntime({ report }: Facts): readonly Passage[] {
   const users = main
     .filter((one) => one.role === 'users' && downtimeOf(one) !== downtimeOf(worst))
     .slice(0, MAX_SHORTFALLS);
-  const [client] = reportRows(report)
+  const [client] = report.services
     .filter(({ role, isStandby }) => role === 'client' && !isStandby)
     .toSorted((a, b) => (b.unavailability ?? 1) - (a.unavailability ?? 1));
   const sentences = [
     `${downtimeOf(worst)} per year${which}. That is ${formatAvailability(worst.availability)} availability, with an outage ${formatOutageInterval(worst.outagesPerYear)} on average.`,
     ...users.map((one) => `For ${one.name}, it is ${downtimeOf(one)}.`),
     ...(worst.unavailabilityWithTakeover === null ? [] : [describeTakeover(worst)]),
-    ...(client ? [`Services without a standby are not included; ${client.name} has ${downtimeOf(client)}.`] : []),
+    ...(client
+      ? [`That leaves out what runs on a single server, such as ${client.name} with ${downtimeOf(client)}.`]
+      : []),
   ];
   return [{ lead: 'Estimated downtime:', text: sentences.join(' ') }];
 }

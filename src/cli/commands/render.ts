@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { extname, join } from 'node:path';
 import { oneOf } from '#api/options.ts';
 import { renderDesign, renderViews, type UncheckedViewsOptions } from '#api/renderDesign.ts';

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { Failure } from '../command.ts';
-import { codeOf, reasonOf } from './systemError.ts';
+import { reasonOf } from './systemError.ts';
 
 export async function readFont(path: string | undefined): Promise<Uint8Array[]> {
   if (path === undefined) return [];

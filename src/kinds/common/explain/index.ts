@@ -1,11 +1,17 @@
-import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
+import { isA, type ElementBase } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { joinNames } from '#core/rules/formatNames.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { agree, isKnown, type Explanation, type KindExplainer, type Names } from '#kinds/contract/kindExplainer.ts';
-import { Box, Disk, Filesystem, Mount, Service, Standby, Tier } from '../model/elements/index.ts';
+import { Arrow, Box, Disk, Filesystem, Mount, Service, Standby, Tier } from '../model/elements/index.ts';
 import { isClusterFilesystem } from '../model/elements/filesystem.ts';
-import { neededMembers, statedDependenciesOf, tiersOf, type Dependent } from '../model/services/dependencies.ts';
+import {
+  neededMembers,
+  statedDependenciesOf,
+  tiersOf,
+  withRequired,
+  type Dependent,
+} from '../model/services/dependencies.ts';
 import { floatingAddressesOf } from '../model/services/floatingAddresses.ts';
 import { groupOf } from '../model/services/serviceGroups.ts';
 import { candidateServersOf, mountsOfService } from '../model/storage/dataMount.ts';
@@ -25,14 +31,11 @@ export const explainer: KindExplainer = (view, names) => {
   const loose = index.all(Service).filter((service) => tiersOf(service, index).length === 0);
   const together = groupBy(loose, (service) => groupOf(service.id, index)?.id ?? candidateServersOf(service).join());
   const mounts = groupBy(index.all(Mount), ({ sourceId, path }) => `${sourceId} ${path}`);
-  const dependencies = (one: Dependent): readonly ElementId[] => statedDependenciesOf(one, index).map(({ id }) => id);
+  const usersFirst = [...index.all(Box), ...index.all(Tier)].sort(
+    (a, b) => withRequired(b, index).size - withRequired(a, index).size,
+  );
   return [
-    ...index.all(Box).map((box): Explanation => ({
-      topic: 'services',
-      element: box,
-      sentences: [dependencies(box).length > 0 && `Depends on ${names(dependencies(box))}.`],
-    })),
-    ...index.all(Tier).map((tier) => explainTier(tier, view, names)),
+    ...usersFirst.map((one) => (isA(Box, one) ? explainBox(one, view, names) : explainTier(one, view, names))),
     ...[...together.values()].map((services) => explainServices(services, view, names)),
     ...[...mounts.values()].map((alike) => explainMounts(alike, view, names)),
     ...index.all(Standby).map((link): Explanation => ({
@@ -43,6 +46,22 @@ export const explainer: KindExplainer = (view, names) => {
     })),
   ];
 };
+
+function explainBox(box: Box, view: ViewContext, names: Names): Explanation {
+  const arrows = view.index
+    .by(Arrow, 'toId', box.id)
+    .map(({ fromId, name }) => `${names(fromId)}${name && ` (${name})`}`);
+  return {
+    topic: 'services',
+    element: box,
+    sentences: [
+      ...explainNeeds([box], view, names, 'It'),
+      box.availabilityPercent !== undefined && `Its availability is stated as ${box.availabilityPercent}%.`,
+      arrows.length > 0 &&
+        `The design draws ${agree(arrows, 'a connection', 'connections')} to it from ${joinNames(arrows)}, which the simulation does not cover.`,
+    ],
+  };
+}
 
 function explainTier(tier: Tier, view: ViewContext, names: Names): Explanation {
   const { index } = view;
@@ -137,7 +156,9 @@ function explainMounts(mounts: readonly [Mount, ...Mount[]], view: ViewContext, 
     others: [...others, ...(filesystem ? [filesystem] : [])],
     ...(isA(Disk, storage) && { storage: 'local disks' }),
     sentences: [
-      storage ? `This directory is on ${describeStorage(storage, view, names)}.` : 'This directory has no storage.',
+      storage
+        ? `This directory${first.name === first.path ? '' : `, ${first.path},`} is on ${describeStorage(storage, view, names)}.`
+        : 'This directory has no storage.',
       type !== undefined &&
         (isShared
           ? `Its cluster filesystem (${type.toUpperCase()}) lets several servers write at the same time.`
@@ -153,6 +174,7 @@ function explainMounts(mounts: readonly [Mount, ...Mount[]], view: ViewContext, 
 function describeStorage(storage: ElementBase, { index }: ViewContext, names: Names): string {
   const parent = index.parentOf(storage);
   const label = (index.catalog.get(storage.type)?.label ?? '').replace(/^[A-Z][a-z]+\b/, (word) => word.toLowerCase());
-  const isNamedAfter = parent !== undefined && storage.name.startsWith(`${parent.name}/`);
-  return `the ${label} ${names(storage.id)}${parent && !isNamedAfter ? ` of ${names(parent.id)}` : ''}`;
+  const isNamedAfter =
+    parent !== undefined && (storage.name.startsWith(`${parent.name}/`) || label.includes(parent.name));
+  return `the ${label} “${names(storage.id)}”${parent && !isNamedAfter ? ` of ${names(parent.id)}` : ''}`;
 }

@@ -1,3 +1,4 @@
+import { joinNames } from '#core/rules/formatNames.ts';
 import { agree, isKnown, type Explanation, type KindExplainer, type Names } from '#kinds/contract/kindExplainer.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { diskfulReplicas } from '../model/diskfulReplicas.ts';
@@ -24,7 +25,9 @@ function explainData(resource: Resource, view: ViewContext, names: Names): Expla
   const serverIds = replicas.map(({ serverId }) => serverId);
   const networkIds = isKnown(resource, 'networkIds') ? usedNetworkIds(resource) : [];
   const over =
-    networkIds.length === 0 ? '' : ` over the ${agree(networkIds, 'network', 'networks')} ${names(networkIds)}`;
+    networkIds.length === 0
+      ? ''
+      : ` over the ${agree(networkIds, 'network', 'networks')} ${joinNames(networkIds.map((id) => `“${names(id)}”`))}`;
   const primaries = replicas.every((one) => isKnown(one, 'role')) ? primariesOf(resource, view.simulation) : [];
   const usually = primaries.length === 0 ? '' : `, normally ${names(primaries)}`;
   const isMirrored = serverIds.length > 1;

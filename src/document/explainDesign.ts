@@ -51,13 +51,25 @@ export function explainDesign(facts: Facts): readonly Block[] {
       ],
       MAX_LISTED,
     );
+  // A cluster and its storage often share a name.
+  const typeOf = ({ topic, element: { type, name } }: Explanation): string => {
+    const label = index.catalog.get(type)?.label ?? '';
+    const isClear =
+      topic === 'services' ||
+      type === 'mount' ||
+      label
+        .toLowerCase()
+        .split(' ')
+        .some((word) => name.toLowerCase().split(' ').includes(word));
+    return isClear ? '' : `${label} `;
+  };
   const passageOf = (one: Explanation): Passage => {
     const own = (notes.get(one) ?? []).map(({ elementId, subject, text }) =>
       elementId === one.element.id && leadOf(one) === one.element.name
         ? `Note: ${text}`
         : `Note on ${subject}: ${text}`,
     );
-    return { lead: `${leadOf(one)}:`, text: [textOf(one), ...own].join('\n') };
+    return { lead: `${typeOf(one)}${leadOf(one)}:`, text: [textOf(one), ...own].join('\n') };
   };
   const blocks = Object.entries(TOPICS).flatMap(([topic, text]): Block[] => {
     const own = all.filter((one) => one.topic === topic);

@@ -137,7 +137,7 @@ function describePause(facts: Facts, failedId: ElementId): readonly string[] {
         : []),
     ])
     .toSorted((a, b) => (b.seconds ?? 0) - (a.seconds ?? 0));
-  if (!longest?.seconds) return [];
+  if (!longest?.seconds || longest.phases.length < 2) return [];
   const phases = longest.phases.map(
     ({ phase, seconds }) =>
       `${PHASE_LABELS[phase].replace(/^[A-Z][a-z]/, (start) => start.toLowerCase())} ${formatDuration(seconds)}`,
@@ -160,6 +160,6 @@ function describeReturn({ engine, healthy }: Facts, failure: ScenarioEvent): rea
   return [...groupBy(moved, ({ hostId, stays }) => `${hostId} ${stays}`).values()].map((alike) => {
     const names = [...new Set(alike.map(({ name }) => name))];
     const verb = alike[0].stays ? agree(names, 'stays on', 'stay on') : agree(names, 'moves to', 'move to');
-    return `When ${formatName(healthy.index, elementId)} is back, ${joinFirstNames(names)} ${verb} ${formatName(healthy.index, alike[0].hostId)}.`;
+    return `When ${formatName(healthy.index, elementId)} is back, ${joinFirstNames(names, MAX_LISTED)} ${verb} ${formatName(healthy.index, alike[0].hostId)}.`;
   });
 }

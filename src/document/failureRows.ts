@@ -3,7 +3,7 @@ import { groupBy } from '#core/model/groupBy.ts';
 import type { ComponentClass } from '#core/model/assumptions.ts';
 import { NO_DATA, type Component, type ServiceResilience, type SingleFailure } from '#core/resilience/report.ts';
 import { isOutage } from '#core/resilience/serviceStatus.ts';
-import { joinFirstNames, joinNames, MAX_LISTED } from '#core/rules/formatNames.ts';
+import { formatName, joinFirstNames, joinNames, MAX_LISTED } from '#core/rules/formatNames.ts';
 import { NO_COPY } from '#engine/resilience/dataLoss.ts';
 import { lossWithout, recoverFrom } from '#engine/resilience/recoverFrom.ts';
 import { reportSubjectsOf } from '#engine/resilience/subjects.ts';
@@ -23,6 +23,8 @@ export interface FailureRow {
 interface Impact extends SingleFailure {
   readonly service: ServiceResilience;
 }
+
+const ALL = 'all services';
 
 /** With more rows than these, services are counted instead of named, so that like clusters share their rows. */
 const MAX_NAMED_ROWS = 24;
@@ -47,7 +49,10 @@ export function isReported(
 
 /** The single failures in rows, the worst first. */
 export function failureRows(facts: Facts): readonly FailureRow[] {
-  const services = reportedServices(facts);
+  // Clients on different servers share a name, and so a row.
+  const services = reportedServices(facts).map((one) =>
+    one.role === 'client' ? { ...one, name: formatName(facts.healthy.index, one.id) } : one,
+  );
   const impacts = groupBy(
     services.flatMap((service) => service.failures.map((one): Impact => ({ ...one, service }))),
     ({ elementId }) => elementId,
@@ -59,7 +64,7 @@ export function failureRows(facts: Facts): readonly FailureRow[] {
   const namesakes = groupBy(services, ({ name }) => name);
   const count = (some: readonly ServiceResilience[]): string => `${some.length} of ${services.length} services`;
   const name = (some: readonly ServiceResilience[]): string => {
-    if (some.length === services.length && some.length > 1) return 'all services';
+    if (some.length === services.length && some.length > 1) return ALL;
     const spared = services.filter((one) => !some.includes(one));
     if (some.length > 2 && spared.length === 1 && namesakes.get(spared[0]?.name ?? '')?.length === 1)
       return `all services but ${spared[0]?.name}`;
@@ -132,7 +137,8 @@ function assess(component: Component, impacts: readonly Impact[], { healthy, rep
             : `An operator can switch ${describe(servicesOf(switched.map(({ impact }) => impact)))} to ${targets}.`),
         switched.some(({ outcome }) => outcome === 'rebuild') &&
           'What the standby does not start has to be set up by hand.',
-        paused.length > 0 && `Pause of ${describe(servicesOf(paused))}.`,
+        paused.length > 0 &&
+          `Pause of ${stopped.length > 0 && describe(servicesOf([...stopped, ...paused])) === ALL ? 'the other services' : describe(servicesOf(paused))}.`,
         stopped.length + paused.length === 0 &&
           (isLessRedundant ? 'No interruption, but less redundancy.' : 'No interruption.'),
       ]
@@ -179,6 +185,12 @@ function describeLoss({ class: sort }: Component, impacts: readonly Impact[], lo
   return why === undefined ? 'none' : `unknown. ${why}`;
 }
 
+/** Joins the first names, and counts the rest: "a, b or c". */
+export function joinAlternatives(names: readonly string[], most = Infinity): string {
+  const all = names.length > most ? [...names.slice(0, most), `one of ${names.length - most} more`] : names;
+  return [all.slice(0, -1).join(', '), all.at(-1)].filter(Boolean).join(' or ');
+}
+
 /** Names components, with those of one sort together: "alice; OS Disk of alice and bob". */
 export function nameComponents(components: readonly Component[], most = MAX_LISTED): string {
   const parts = components.map(({ name, remark, class: componentClass }) => {
@@ -187,10 +199,10 @@ export function nameComponents(components: readonly Component[], most = MAX_LIST
   });
   const sorts = [...groupBy(parts, ({ key }) => key).values()].map(
     (alike) =>
-      `${alike[0].sort}${joinFirstNames(
+      `${alike[0].sort}${joinAlternatives(
         alike.map(({ owner }) => owner),
         most,
-      ).replace(/ and (?=(?:(?! and ).)*$)/, ' or ')}`,
+      )}`,
   );
   return [...sorts.slice(0, most), ...(sorts.length > most ? ['and others'] : [])].join('; ');
 }

@@ -2,11 +2,13 @@ import type { ComponentClass } from '#core/model/assumptions.ts';
 import { TARGET_OS } from '#core/model/design.ts';
 import { describeGoal } from '#core/model/goal.ts';
 import { groupBy } from '#core/model/groupBy.ts';
-import type { Component } from '#core/resilience/report.ts';
+import { eventOfComponent } from '#core/simulation/isolations.ts';
+import { ancestorsOf } from '#core/model/ancestorsOf.ts';
+import type { Component, ServiceResilience, SingleFailure } from '#core/resilience/report.ts';
 import { mainSubjects } from '#core/resilience/reportRows.ts';
 import { isOutage } from '#core/resilience/serviceStatus.ts';
 import { findShortfalls } from '#core/resilience/shortfalls.ts';
-import { joinFirstNames, joinNames } from '#core/rules/formatNames.ts';
+import { formatName, joinFirstNames, joinNames } from '#core/rules/formatNames.ts';
 import { isBlocking } from '#core/rules/runRules.ts';
 import { list, paragraph, type Block, type Passage } from '#formats/document.ts';
 import { describeShortfalls } from '#formats/resilience/describeShortfalls.ts';
@@ -20,7 +22,7 @@ import { describeTakeover } from '#formats/resilience/reportSections.ts';
 import { locationsOf, Server, Service } from '#kinds/common/index.ts';
 import { explanationsOf } from './explainDesign.ts';
 import type { Facts } from './facts.ts';
-import { isReported, nameComponents } from './failureRows.ts';
+import { isReported, joinAlternatives, nameComponents, reportedServices } from './failureRows.ts';
 import { errorsOf } from './riskBlocks.ts';
 
 /** The most errors on the summary page. The section on risks has the others. */
@@ -53,8 +55,8 @@ const SORTS: Readonly<Record<ComponentClass, string>> = {
 /** The text of the summary, before and after the main figure. */
 export function summaryBlocks(facts: Facts): { readonly before: readonly Block[]; readonly after: readonly Block[] } {
   const errors = errorsOf(facts);
-  const lead = errors.length === 1 ? 'This design has an error.' : `This design has ${errors.length} errors.`;
-  const rest = errors.length > MAX_ERRORS ? ` These are the first ${MAX_ERRORS}:` : '';
+  const lead = `This design has ${errors.length === 1 ? 'an error' : 'errors'}.`;
+  const rest = errors.length > MAX_ERRORS ? ` These are the first ${MAX_ERRORS} of ${errors.length} problems:` : '';
   const note = facts.analysis.design.note?.trim();
   return {
     before: [
@@ -71,7 +73,12 @@ export function summaryBlocks(facts: Facts): { readonly before: readonly Block[]
       paragraph(describeDesign(facts)),
       ...(note ? [paragraph(note)] : []),
     ],
-    after: [...describeSurvival(facts), ...describeDowntime(facts), ...describeVerdict(facts)].map((one) => ({
+    after: [
+      ...describeStopped(facts),
+      ...describeSurvival(facts),
+      ...describeDowntime(facts),
+      ...describeVerdict(facts),
+    ].map((one) => ({
       type: 'paragraph',
       ...one,
     })),
@@ -83,7 +90,7 @@ function describeDesign(facts: Facts): string {
   const { length } = index.all(Server);
   if (length === 0) return 'The design has no servers.';
   const services = joinFirstNames([...new Set(index.all(Service).map(({ name }) => name))], MAX_NAMED);
-  const system = design.imported?.targetOsUnknown ? '' : ` with ${TARGET_OS[design.targetOs]}`;
+  const system = design.imported?.targetOsUnknown ? '' : ` (${TARGET_OS[design.targetOs]})`;
   const servers = `${length === 1 ? 'one server' : `${length} servers`}${system}`;
   const sites = [
     ...new Set(
@@ -106,12 +113,28 @@ function describeDesign(facts: Facts): string {
     .join(' ');
 }
 
+function describeStopped({ report }: Facts): readonly Passage[] {
+  const names = report.services.flatMap(({ name, availability, isStandby }) =>
+    availability === null && !isStandby ? name : [],
+  );
+  if (names.length === 0) return [];
+  const rest = reportedServices({ report }).length > 0 ? ' What follows covers only the rest.' : '';
+  return [
+    { lead: 'Not working even without a failure:', text: `${joinFirstNames([...new Set(names)], MAX_NAMED)}.${rest}` },
+  ];
+}
+
 function describeSurvival(facts: Facts): readonly Passage[] {
-  const { report } = facts;
-  const services = mainSubjects(report).filter(({ availability }) => availability !== null);
+  const { report, healthy } = facts;
+  const services = reportedServices(facts);
   if (services.length === 0) return [];
+  // One sentence covers the clients that stop with their own servers.
+  const isOwn = ({ role, activeServerId }: ServiceResilience, { elementId, status }: SingleFailure): boolean =>
+    role === 'client' &&
+    isOutage(status) &&
+    ancestorsOf(healthy.index, eventOfComponent(elementId).elementId).some(({ id }) => id === activeServerId);
   const failures = groupBy(
-    services.flatMap((one) => one.failures),
+    services.flatMap((service) => service.failures.filter((one) => !isOwn(service, one))),
     ({ elementId }) => elementId,
   );
   const components = report.components.filter((one) => failures.has(one.id) && isReported(one, facts));
@@ -126,7 +149,17 @@ function describeSurvival(facts: Facts): readonly Passage[] {
     ...survived.flatMap(({ id }) => failures.get(id)?.map((one) => one.interruptionSeconds ?? 0) ?? []),
   );
   const pause = seconds === 0 ? 'without a pause' : `by itself, after a pause of at most ${formatDuration(seconds)}`;
-  const hasClients = report.services.some(({ role }) => role === 'client');
+  const clients = [
+    ...new Set(services.flatMap(({ id, role }) => (role === 'client' ? formatName(healthy.index, id) : []))),
+  ];
+  const survives =
+    sorts.length === 0
+      ? 'the single failures that are not named below'
+      : `the failure of any one ${joinAlternatives(sorts)}`;
+  const exception =
+    clients.length === 0
+      ? ''
+      : ` The exception is what has no standby, and stops if its own server or a part of it fails: ${joinFirstNames(clients, MAX_NAMED)}.`;
   const switchable = fatal.filter(({ id }) =>
     failures.get(id)?.some(({ takeoverSeconds }) => takeoverSeconds !== undefined),
   );
@@ -135,15 +168,13 @@ function describeSurvival(facts: Facts): readonly Passage[] {
     {
       lead: 'It survives',
       text:
-        survived.length === 0
-          ? 'none of the simulated failures.'
-          : `${sorts.length === 0 ? 'the single failures that are not named below' : `the failure of any one ${joinNames(sorts).replace(/ and (?!.* and )/, ' or ')}`}. It recovers ${pause}.${hasClients ? ' What runs on a single server still stops with that server.' : ''}`,
+        survived.length === 0 ? 'none of the simulated failures.' : `${survives}. It recovers ${pause}.${exception}`,
     },
     {
       lead: fatal.length === 0 ? 'No single failure' : 'It does not survive',
       text: [
         fatal.length === 0
-          ? `that was simulated stops ${hasClients ? 'the shared storage or a service with a standby' : 'a service'}.`
+          ? `that was simulated stops ${clients.length > 0 ? 'anything else' : 'a service'}.`
           : `these single failures, each of which stops at least one service: ${nameComponents(fatal, MAX_NAMED)}.`,
         switchable.length > 0 &&
           `After the failure of ${nameComponents(switchable, MAX_NAMED).replaceAll('; ', ' or ')}, an operator can switch to a standby.`,
@@ -157,13 +188,10 @@ function describeSurvival(facts: Facts): readonly Passage[] {
 }
 
 function describeDowntime({ report }: Facts): readonly Passage[] {
-  const main = mainSubjects(report);
+  if (report.services.length === 0) return [{ text: 'The design has no service, mount or storage to analyze.' }];
+  const main = mainSubjects(report).filter(({ availability }) => availability !== null);
   const [worst] = main.toSorted((a, b) => (b.unavailability ?? 1) - (a.unavailability ?? 1));
-  if (!worst) return [{ text: 'The design has no service, mount or storage to analyze.' }];
-  if (worst.availability === null) {
-    const down = [...new Set(main.filter(({ availability }) => availability === null).map(({ name }) => name))];
-    return [{ lead: 'Not working even without a failure:', text: `${joinFirstNames(down, MAX_NAMED)}.` }];
-  }
+  if (!worst) return [];
   const downtimeOf = ({ unavailability }: typeof worst): string => formatDowntime(unavailability);
   const which = main.every((one) => downtimeOf(one) === downtimeOf(worst))
     ? ''
@@ -172,15 +200,13 @@ function describeDowntime({ report }: Facts): readonly Passage[] {
     .filter((one) => one.role === 'users' && downtimeOf(one) !== downtimeOf(worst))
     .slice(0, MAX_SHORTFALLS);
   const [client] = report.services
-    .filter(({ role, isStandby }) => role === 'client' && !isStandby)
+    .filter(({ role, isStandby, availability }) => role === 'client' && !isStandby && availability !== null)
     .toSorted((a, b) => (b.unavailability ?? 1) - (a.unavailability ?? 1));
   const sentences = [
     `${downtimeOf(worst)} per year${which}. That is ${formatAvailability(worst.availability)} availability, with an outage ${formatOutageInterval(worst.outagesPerYear)} on average.`,
     ...users.map((one) => `For ${one.name}, it is ${downtimeOf(one)}.`),
     ...(worst.unavailabilityWithTakeover === null ? [] : [describeTakeover(worst)]),
-    ...(client
-      ? [`That leaves out what runs on a single server, such as ${client.name} with ${downtimeOf(client)}.`]
-      : []),
+    ...(client ? [`That leaves out what has no standby, such as ${client.name} with ${downtimeOf(client)}.`] : []),
   ];
   return [{ lead: 'Estimated downtime:', text: sentences.join(' ') }];
 }

@@ -29,14 +29,25 @@ const BACKUPS = {
 export const explainer: KindExplainer = (view, names) => {
   const { index } = view;
   const loose = index.all(Service).filter((service) => tiersOf(service, index).length === 0);
-  const together = groupBy(loose, (service) => groupOf(service.id, index)?.id ?? candidateServersOf(service).join());
+  const byPlace = groupBy(loose, (service) => groupOf(service.id, index)?.id ?? candidateServersOf(service).join());
+  // Servers that each run the same services by themselves share a paragraph.
+  const together = groupBy([...byPlace], ([place, services]) =>
+    place === services[0].serverId ? JSON.stringify(services.map(({ name }) => name)) : place,
+  );
   const mounts = groupBy(index.all(Mount), ({ sourceId, path }) => `${sourceId} ${path}`);
   const usersFirst = [...index.all(Box), ...index.all(Tier)].sort(
     (a, b) => withRequired(b, index).size - withRequired(a, index).size,
   );
   return [
     ...usersFirst.map((one) => (isA(Box, one) ? explainBox(one, view, names) : explainTier(one, view, names))),
-    ...[...together.values()].map((services) => explainServices(services, view, names)),
+    ...[...together.values()].map(([[, services], ...more]) =>
+      explainServices(
+        services,
+        more.flatMap(([, alike]) => alike),
+        view,
+        names,
+      ),
+    ),
     ...[...mounts.values()].map((alike) => explainMounts(alike, view, names)),
     ...index.all(Standby).map((link): Explanation => ({
       topic: 'services',
@@ -81,16 +92,23 @@ function explainTier(tier: Tier, view: ViewContext, names: Names): Explanation {
   };
 }
 
-function explainServices(services: readonly [Service, ...Service[]], view: ViewContext, names: Names): Explanation {
+/** `twins` are the same services on other servers. */
+function explainServices(
+  services: readonly [Service, ...Service[]],
+  twins: readonly Service[],
+  view: ViewContext,
+  names: Names,
+): Explanation {
   const [first, ...others] = services;
   const they = agree(services, 'It', 'They');
   return {
     topic: 'services',
     element: first,
-    others,
+    others: [...others, ...twins],
     sentences: [
       ...explainPlace(first, view, names, agree(services, 'It runs', 'They run')),
-      ...explainNeeds(services, view, names, they),
+      twins.length > 0 && `The same runs separately on ${names(twins.map(({ serverId }) => serverId))}.`,
+      ...explainNeeds([...services, ...twins], view, names, they),
     ],
   };
 }

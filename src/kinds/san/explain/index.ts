@@ -23,10 +23,10 @@ export const explainer: KindExplainer = ({ index }, names) =>
       sentences: [
         serverIds.length === 0
           ? 'No server uses this SAN array.'
-          : `This SAN array provides the ${agree(luns, 'disk (LUN)', 'disks (LUNs)')} ${names(luns.map(({ id }) => id))} to ${names(serverIds)}${over}.`,
+          : `This SAN array provides the ${agree(luns, 'disk', 'disks')} ${names(luns.map(({ id }) => id))} to ${names(serverIds)}${over}.`,
         isShown &&
           serverIds.length > 0 &&
-          `It has ${controllers.length} ${agree(controllers, 'controller', 'controllers')}, and each server has ${fewest === most ? most : `${fewest} to ${most}`} ${most === 1 ? 'path' : 'paths'} to it.`,
+          `Each server has ${fewest === most ? most : `${fewest} to ${most}`} ${most === 1 ? 'path' : 'paths'} to it.`,
         isShown &&
           (array.replication === undefined || array.replication === 'none'
             ? 'The design specifies no replication of the array.'

@@ -1,5 +1,4 @@
 import { shownTitle, type Design } from '#core/model/design.ts';
-import { describeScenario } from '#core/model/describeScenario.ts';
 import { DOCUMENT_SECTIONS, sectionsOf, type DocumentSection } from '#core/model/documentSettings.ts';
 import { isA } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
@@ -101,8 +100,9 @@ async function sectionsFor(
     const saved = views.map(({ scenario }) => eventsIn(design, scenario)).filter(({ length }) => length > 0);
     const shown = events.length > 0 ? events : (saved[0] ?? mainFailure(facts));
     if (shown.length === 0) return figuresOf(true);
-    const caption = `The state after this failure: ${describeScenario(shown, facts.analysis.index)}.`;
-    const own = saved.some((one) => isSameValue(one, shown)) ? [] : await illustrator.failure(shown, caption);
+    const own = saved.some((one) => isSameValue(one, shown))
+      ? []
+      : await illustrator.failure(shown, 'The state after this failure.');
     return [...scenarioBlocks(facts, shown), ...own, ...(await figuresOf(true))];
   };
   const writers: Readonly<Record<DocumentSection, () => Promise<readonly Block[]> | readonly Block[]>> = {

@@ -45,23 +45,19 @@ export function createIllustrator(
       { ...view, pageWidth: Math.floor(pageWidth) },
       { hasBadges: false },
     );
-  // The caption has the scenario.
-  const forDocument = (diagram: Diagram, { style }: Figure, notes: Diagram['notes']): Diagram =>
-    patchDiagram(diagram, {
-      notes,
-      ...examples.mark(
+  const withMarks = (diagram: Diagram, { style }: Figure): Diagram =>
+    patchDiagram(
+      diagram,
+      examples.mark(
         style === 'workbench'
           ? { cards: diagram.cards }
           : { groups: diagram.groups, boxes: diagram.boxes, arrows: diagram.arrows },
       ),
-    });
-  const drawingOf = async (figure: Figure, notes: Diagram['notes'] = []): Promise<Drawing> => {
-    const { style, graphviz } = figure;
-    const healthy = figure.healthy && forDocument(figure.healthy, figure, notes);
-    const laidOut = await layOutFigure(
-      { ...figure, diagram: forDocument(figure.diagram, figure, notes), healthy },
-      layOut,
     );
+  const drawingOf = async (figure: Figure): Promise<Drawing> => {
+    const { style, graphviz } = figure;
+    const healthy = figure.healthy && withMarks(figure.healthy, figure);
+    const laidOut = await layOutFigure({ ...figure, diagram: withMarks(figure.diagram, figure), healthy }, layOut);
     if (!laidOut.ok) throw new LayoutFailure(`View “${viewName(figure.view)}”: ${laidOut.error}`);
     onFigure();
     const drawing = imageDrawing(
@@ -71,7 +67,7 @@ export function createIllustrator(
       { hasLegend: true },
     );
     // Graphviz does not wrap its rows to the page.
-    return graphviz && !fitFigure(drawing, page) ? drawingOf({ ...figure, graphviz: false }, notes) : drawing;
+    return graphviz && !fitFigure(drawing, page) ? drawingOf({ ...figure, graphviz: false }) : drawing;
   };
   const known = new Map<View, Promise<Drawing>>();
   const drawingOfView = (view: View): Promise<Drawing> =>
@@ -109,7 +105,7 @@ export function createIllustrator(
       .index.all(Server)
       .map((server) => server.id);
   return {
-    draw: async (figure, caption) => blocksOf(await drawingOf(figure, figure.diagram.notes), figure, caption),
+    draw: async (figure, caption) => blocksOf(await drawingOf(figure), figure, caption),
     view: async (view) => blocksOf(await drawingOfView(view), figureFor(view), captionOf(figureFor(view))),
     main: (height) => {
       const [first] = groups[0]?.index.all(Server) ?? [];
@@ -143,17 +139,15 @@ function withoutFootnotes(design: Design, { appearance }: View): Design {
   const annotated = Object.values(design.elements).filter(
     ({ id, note }) => note !== undefined && !appearanceAt(appearance, calloutIdOf(id))?.callout,
   );
-  return annotated.length === 0
+  const { note, ...rest } = design;
+  return annotated.length === 0 && note === undefined
     ? design
     : putElements(
-        design,
+        rest,
         annotated.map(({ note: _, ...element }) => element),
       );
 }
 
-function captionOf({ view, scenario, warnings, diagram }: Figure): string {
-  const own =
-    view.caption?.trim() ||
-    (scenario === '' ? `${view.name ?? diagram.title}.` : `${view.name ?? 'Scenario'}: ${scenario}.`);
-  return [own, ...warnings.filter((warning) => warning.endsWith('is incomplete.'))].join(' ');
+function captionOf({ view: { caption, name }, diagram }: Figure): string {
+  return caption?.trim() || `${name ?? diagram.title}.`;
 }

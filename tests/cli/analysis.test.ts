@@ -17,7 +17,7 @@ test('quorate analyze prints one design in each format, and compares several', a
     out: expect.stringContaining('Fix first'),
   });
   expect((await quorate('analyze a.json --order 1 --format html')).out).toMatch(
-    /<img src="data:image\/svg[^]*>Hosts<\/h2>[^]*>Findings<\/h2>[^]*>Assumptions<\/h2>/,
+    /<img src="data:image\/svg[^]*>What to provide<\/h2>[^]*>Risks and assumptions<\/h2>[^]*>Minimal cut sets<\/h3>/,
   );
   expect((await quorate('analyze a.json b.json --order 1')).out).toMatch(
     /^IMAP: downtime per year +[\d.]+ min +[\d.]+ min$/m,

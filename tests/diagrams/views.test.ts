@@ -1,7 +1,6 @@
 import { marked } from 'marked';
 import { describe, expect, test } from 'vitest';
-import { checkViews, load, render, renderViews } from '../../src/api/index.ts';
-import { printReview } from '../../src/api/printReview.ts';
+import { checkViews, load, render, renderViews, writeDocument } from '../../src/api/index.ts';
 import { restoreCut } from '../../src/clipboard/restoreCut.ts';
 import { diffDesigns } from '../../src/core/edits/diffDesigns.ts';
 import { patchElement } from '../../src/core/edits/edit.ts';
@@ -10,7 +9,6 @@ import type { Design, View } from '../../src/core/model/design.ts';
 import { printDesign } from '../../src/core/model/printDesign.ts';
 import { deletedNames, viewAt, viewsOf } from '../../src/core/model/views.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
 import { templateNamed } from './drawingOf.ts';
 
 const base = templateNamed('drbd-single-primary');
@@ -160,8 +158,8 @@ describe('export', () => {
     expect(image).toMatchObject({ tokens: [{ type: 'image', text: expect.stringContaining('alice and bob') }] });
   });
 
-  test('the review shows every view with its caption, and repeats no id', async () => {
-    const page = await printReview(design, analyzeResilience(engine.analyze(design)), '2026-01-01');
+  test('the document shows every view with its caption, and repeats no id', async () => {
+    const page = String((await writeDocument(load(printDesign(design)), { format: 'html' }))[0]!.content);
     const figures = [...page.matchAll(/base64,([^"]*)"[^>]*><\/p><figcaption><p class="caption">([^<]*)/g)];
     expect(figures).toHaveLength(3);
     const [, failover] = figures.find(([, , caption]) => caption!.endsWith(': The pair after a failure.'))!;

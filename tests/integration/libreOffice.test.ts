@@ -9,7 +9,7 @@ import type { Document } from '../../src/formats/document.ts';
 import { figuresOf } from '../../src/formats/printers/parts.ts';
 import { printDocument, type DocumentFormat } from '../../src/formats/printers/printDocument.ts';
 import { ENVIRONMENT, hasTools } from './hasTools.ts';
-import { templateDocument } from './templateDocument.ts';
+import { documentOf } from '../support/documentOf.ts';
 
 const run = (command: string, ...args: string[]) =>
   execFileSync(command, args, { env: ENVIRONMENT, encoding: 'utf8', stdio: 'pipe', timeout: 300_000 });
@@ -20,7 +20,7 @@ async function convert(document: Document, format: DocumentFormat, target: strin
   onTestFinished(() => rmSync(root, { recursive: true }));
   const [{ path, content }] = await printDocument(document, format, {
     stem: 'design',
-    rasterize: ({ svg, width, height }, scale) => rasterize({ text: svg, width, height, textSize: 0 }, { scale }),
+    rasterize: ({ svg, width, height }, scale) => rasterize({ text: svg, width, height }, { scale }),
   });
   writeFileSync(join(root, path), content);
   const profile = `-env:UserInstallation=${pathToFileURL(join(root, 'profile')).href}`;
@@ -32,7 +32,7 @@ describe.skipIf(!hasTools('lowriter', 'pdfimages', 'pdftotext'))('LibreOffice Wr
   test.each(['drbd-single-primary', 'web-application'])(
     'turns the Word file of %s into a PDF with all figures, and the contents name the right pages',
     async (name) => {
-      const document = await templateDocument(name);
+      const document = await documentOf(name);
       const pdf = await convert(document, 'docx', 'pdf');
       // A figure that was scaled would have another resolution.
       expect(run('pdfimages', '-list', pdf).match(/^[ \d]+ image .* 19[12] +19[12] /gm)).toHaveLength(
@@ -50,7 +50,7 @@ describe.skipIf(!hasTools('lowriter', 'pdfimages', 'pdftotext'))('LibreOffice Wr
   );
 
   test('keeps the figures and the table borders of the HTML page', async () => {
-    const document = await templateDocument('drbd-two-sites');
+    const document = await documentOf('drbd-two-sites');
     const xml = readFileSync(await convert(document, 'html', 'fodt'), 'utf8');
     expect(xml.match(/<draw:frame /g)!.length).toBeGreaterThanOrEqual(figuresOf(document).length);
     const cells = xml.match(/<style:table-cell-properties [^>]*>/g)!;

@@ -14,7 +14,7 @@ import { templateNamed, TEMPLATES } from '../diagrams/drawingOf.ts';
 import { everyNth, sample } from '../support/full.ts';
 import { documentWith, HOSTILE_TEXTS, textsInHtml, textsShown } from '../support/hostileDocument.ts';
 import { ENVIRONMENT, hasTools } from './hasTools.ts';
-import { templateDocument } from './templateDocument.ts';
+import { documentOf } from '../support/documentOf.ts';
 
 /** Builds each set of files in a folder of its own, with warnings as errors, and returns the HTML of the body of its page `name`. */
 function buildPages(sets: readonly (readonly DocumentFile[])[], name: string): string[] {
@@ -107,10 +107,7 @@ describe.skipIf(!hasTools('sphinx-build', 'dot'))('Sphinx with its Graphviz exte
 });
 
 test.skipIf(!hasTools('sphinx-build'))('Sphinx builds a design document, and keeps its text as text', async () => {
-  const documents = [
-    ...HOSTILE_TEXTS.map(([text]) => documentWith(text)),
-    await templateDocument('drbd-single-primary'),
-  ];
+  const documents = [...HOSTILE_TEXTS.map(([text]) => documentWith(text)), await documentOf('drbd-single-primary')];
   const options = { stem: 'Büro 存储', rasterize: async () => new Uint8Array() };
   const pages = buildPages(await Promise.all(documents.map((one) => printDocument(one, 'rst', options))), options.stem);
   for (const [at, [text, shown = text]] of HOSTILE_TEXTS.entries()) {

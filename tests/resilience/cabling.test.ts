@@ -7,11 +7,10 @@ import { diffFindings } from '../../src/core/rules/diffFindings.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
 import { addedMaterials, billOfMaterials } from '../../src/engine/resilience/billOfMaterials.ts';
-import { printDocumentText } from '../../src/formats/printers/printText.ts';
 import { improveDesign } from '../../src/improve/improveDesign.ts';
 import { remediesOf } from '../../src/improve/remediesOf.ts';
 import { FailureDomain, failedWith, Site } from '../../src/kinds/common/index.ts';
-import { reviewOf } from '../../src/document/review.ts';
+import { documentOf, textOf } from '../support/documentOf.ts';
 import { elementsOf } from '../import/findingsOf.ts';
 import { change, extend, type Changes } from '../rules/designs.ts';
 import { designOf } from '../support/designOf.ts';
@@ -141,7 +140,6 @@ describe('the Kolab example, improved to 30 minutes a year', () => {
   if (!result.ok) throw new Error(result.error);
   const { design, isMet } = result.value;
   const report = reportOf(design);
-  const review = reviewOf(engine, engine.analyze(design), report, '2026-01-02');
 
   test('has a bond for each link to a redundant pair of switches, and the ports for it', () => {
     const switched = elementsOf(design, 'network').filter(({ domainIds }) => domainIds?.length === 2);
@@ -157,25 +155,18 @@ describe('the Kolab example, improved to 30 minutes a year', () => {
     expect(classes.filter((one) => one === 'link' || one === 'switch')).toEqual([]);
   });
 
-  test('has a verdict that states what it leaves out', () => {
-    const verdict = printDocumentText('', review.verdict);
-    expect(verdict).toContain('The goal is met:');
-    expect(verdict).toMatch(/leaves out planned maintenance.*whole bond or switched network and the loss of the site/);
-    expect(verdict).toMatch(/does not cover single clients.*Archive of alice.*99\.9\d*% and \d+ min per year/);
-  });
-
-  test('has a review with the remark on redundant switches, and a column per network', () => {
-    expect(printDocumentText('', review.details)).toContain(
-      'client network (only a fault of the whole network; its switches are redundant)',
+  test('has a document that states what the verdict leaves out, with the remark on redundant switches', async () => {
+    const document = await documentOf(design, { report });
+    const summary = textOf(document, 'Summary');
+    expect(summary).toContain('The goal is met:');
+    expect(summary).toMatch(
+      /loss of the whole site is not counted[^]*leaves out what has no standby.*Archive of \w+ with \d+ min/,
     );
-    const [, addresses] = review.details[0]!.blocks.flatMap((block) => (block.type === 'table' ? [block.rows] : []));
-    const [header, alice] = addresses!;
-    expect(Object.fromEntries(header!.map((title, at) => [title, alice![at]]))).toMatchObject({
-      Element: 'alice',
-      'client network': '192.0.2.31',
-      'replication network': '10.1.1.31',
-      'storage network': '10.9.1.31',
-    });
+    expect(summary).toContain('client network (only a fault of the whole network; its switches are redundant)');
+    expect(textOf(document)).toMatch(/leave out planned maintenance.*whole bond or switched network/);
+    expect(textOf(document)).toMatch(
+      /Name \| client network \| replication network \| .*storage network.*\nalice \| 192.0.2.31† \| 10.1.1.31† \| .*10.9.1.31†/,
+    );
   });
 });
 

@@ -6,7 +6,8 @@ import { engine } from '../../src/engine/engine.ts';
 import { listConnections } from '../../src/engine/listConnections.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
 import { improveDesign } from '../../src/improve/improveDesign.ts';
-import { reviewOf } from '../../src/document/review.ts';
+import { connectionRows } from '../../src/formats/connectionTable.ts';
+import { documentOf, rowsOf } from '../support/documentOf.ts';
 import { change } from '../rules/designs.ts';
 import { designOf } from '../support/designOf.ts';
 import { startEditor } from '../support/editor.ts';
@@ -40,7 +41,7 @@ describe('the web application', () => {
     expect(users.staticUnavailability - rowOf(without, 'box-users').staticUnavailability).toBeCloseTo(0.00005, 7);
     expect(without.warnings.join()).toContain('Failures of Firewall are not counted');
     expect(report.warnings).toEqual([
-      'Replication and load balancing within Load balancers and Web tier are assumed. The bundle does not configure them.',
+      'Replication and load balancing within Load balancers and Web tier are assumed. Quorate does not configure them.',
     ]);
   });
 
@@ -56,9 +57,15 @@ describe('the web application', () => {
     expect(marked.sort()).toEqual(['box-firewall', 'box-users', 'tier-lb', 'tier-web']);
   });
 
-  test('lists its connections in the review', () => {
-    const { details } = reviewOf(engine, engine.analyze(design), report, '2026-01-01');
-    expect(details.find(({ title }) => title === 'Connections').blocks[0].rows).toEqual(
+  test('lists its connections, and in the document the ports to open', async () => {
+    expect(rowsOf(await documentOf(design, { report }), 'Ports')).toEqual(
+      expect.arrayContaining([
+        ['db1 and db2', '192.0.2.0/24†, web1, web2 and web3', 'TCP 5432 (PostgreSQL)'],
+        ['db1 and db2', 'the same hosts', expect.stringMatching(/UDP 5405 \(Corosync.*TCP 7788 \(DRBD/)],
+        ['10.9.1.41†', 'web1, web2 and web3', '2049 (/export/files on NAS)'],
+      ]),
+    );
+    expect(connectionRows(listConnections(engine.kinds, engine.analyze(design).index))).toEqual(
       expect.arrayContaining([
         ['Load balancers', 'Web tier', '192.0.2.51, 192.0.2.52, 192.0.2.53', '80, 443'],
         ['Web tier', 'PostgreSQL', '192.0.2.10', '5432'],

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { tabTo } from './gestures.ts';
 import { expect, test } from './workbench.ts';
@@ -80,4 +81,24 @@ test('thirty versions of a design are kept, each design has its own, and none tw
   await workbench.waitUntilSaved();
   await open();
   await expect(versions).toHaveCount(1);
+});
+
+test('the changes since a saved version are summarized and drawn @fresh', async ({ workbench, page }) => {
+  await page.clock.install();
+  await workbench.startFrom('NAS');
+  await workbench.waitUntilSaved();
+  await page.clock.fastForward(61_000);
+  await workbench.clickCard(/^Kolab Server 1/);
+  await page.keyboard.press('Delete');
+  await page.keyboard.press('Control+k');
+  await page.keyboard.type('compare');
+  await page.getByRole('option', { name: /^Find differences/ }).click();
+  const choice = page.getByLabel('Saved version or design');
+  await expect(choice.getByRole('option')).toHaveCount(3);
+  await choice.selectOption({ index: 2 });
+  await expect(page.getByRole('region', { name: 'Summary' })).toContainText(/Kolab Server 1 is removed\..*downtime/);
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Download figure' }).click();
+  expect(readFileSync(await (await download).path(), 'utf8')).toContain('Kolab Server 1 (removed)');
+  await workbench.expectAccessible();
 });

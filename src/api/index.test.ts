@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { designOf } from '#tests/support/designOf.ts';
 import { printDesign } from '#core/model/printDesign.ts';
-import { bundle, check, load, plan, QuorateError, render, simulate } from './index.ts';
+import { bundle, check, load, plan, QuorateError, render, renderDiff, simulate, summarizeDiff } from './index.ts';
 
 const TEXT = printDesign(designOf('drbd-single-primary'));
 const BROKEN = printDesign(designOf('drbd-dual-primary')).replace('"gfs2"', '"ext4"');
@@ -42,6 +42,16 @@ test('simulate reports what failed and what happened', () => {
   expect(events.map(({ message }) => message)).toContain('bob is promoted for kolab.');
   expect(report).toContain('bob is promoted for kolab.');
   expect(() => simulate(load(TEXT), { fail: ['zoe'] })).toThrow(expect.objectContaining({ code: 'invalid-option' }));
+});
+
+test('a change is summarized and drawn', async () => {
+  const [first, second] = [load(TEXT), load(TEXT.replace('"protocol": "C"', '"protocol": "A"'))];
+  expect(summarizeDiff(first, second)).toMatchObject({
+    changes: ['DRBD resource kolab: “Protocol” changes from C to A.'],
+    downtime: expect.arrayContaining([expect.stringContaining('per year')]),
+  });
+  expect(await renderDiff(first, second)).toContain('DRBD kolab (changed)');
+  await expect(renderDiff(first, second, { width: 1 })).rejects.toMatchObject({ code: 'invalid-option' });
 });
 
 test('a server can be named by its hostname', () => {

@@ -8,6 +8,25 @@ const FILES = {
   'corosync.conf': FORMAT_SAMPLES.corosync.replace('two_node: 1', 'two_node: 1\n  expected_votes: 3'),
 };
 
+test('quorate diff summarizes a change and draws it, without a design', async ({ folder, quorate }) => {
+  await quorate('new drbd-single-primary -o a.json');
+  await quorate('new drbd-tie-breaker -o b.json');
+  const summary = await quorate('diff a.json b.json --format summary');
+  expect([summary.status, summary.out]).toEqual([
+    1,
+    expect.stringMatching(/^Server .* is added\.$[^]*downtime.* per year\.$/m),
+  ]);
+  expect(await quorate('diff a.json b.json -o changes.svg')).toMatchObject({ status: 1, out: '' });
+  expect(folder.read('changes.svg')).toMatch(/<svg[^]*\(added\)/);
+  expect((await quorate('check changes.svg')).status).toBe(2);
+  expect(await quorate('diff a.json a.json --format svg')).toMatchObject({
+    status: 0,
+    out: expect.stringContaining('No differences.'),
+  });
+  for (const options of ['--format svg -o a.json', '--width 170', '--format svg --width wide'])
+    expect(await quorate(`diff a.json b.json ${options}`)).toMatchObject({ status: 2, out: '' });
+});
+
 test('quorate diff lists the drift of a cluster', async ({ folder, quorate }) => {
   folder.writeAll('before', FILES);
   folder.writeAll('after', { ...FILES, 'r0.res': FILES['r0.res'].replaceAll('7789', '7790') });

@@ -5,6 +5,7 @@ import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { settingsOf } from '#core/model/views.ts';
 import { joinFirstNames } from '#core/rules/formatNames.ts';
+import { filterCards } from '#diagram/cards/filterCards.ts';
 import { elementsIn } from '#diagram/model/cardDiagram.ts';
 import { partsRepresenting } from '#diagram/model/partsRepresenting.ts';
 import { patchDiagram } from '#diagram/model/patchDiagram.ts';
@@ -18,6 +19,8 @@ export type ChangeEngine = FigureEngine & Pick<EditorEngine, 'reveal'>;
 
 /** Longer values are left to the list of differences. */
 const MAX_VALUES_LENGTH = 24;
+/** A larger figure shows only the independent groups that have a change. */
+const MOST_CARDS = 20;
 
 /** One figure of both designs in the workbench style, with the changes marked. Each change is on a part, or else in a note. */
 export function changeFigure(engine: ChangeEngine, compared: ComparedDesigns, pageWidth: number): Figure {
@@ -86,21 +89,39 @@ export function changeFigure(engine: ChangeEngine, compared: ComparedDesigns, pa
     placed.flatMap(({ parts }) => parts),
     ({ id }) => id,
   );
-  const marked = showMarks(overlay, new Map([...reasons].map(([id, all]) => [id, all.map(({ reason }) => reason)])));
+  const { footnotes, ...marked } = showMarks(
+    overlay,
+    new Map([...reasons].map(([id, all]) => [id, all.map(({ reason }) => reason)])),
+  );
   const undrawn = placed.flatMap(({ change, parts }) => (parts.length === 0 ? reasonOf(change) : []));
+  const whole = { ...figure.diagram.cards, ...marked };
+  const affected = [base, other].flatMap((side) => inGroupsOf(changedIn(side), side).map((id) => idIn(side, id)));
+  const cards =
+    whole.cards.length > MOST_CARDS && reasons.size > 0
+      ? filterCards(whole, new Set([...affected, ...reasons.keys()]))
+      : whole;
   const notes = [
     changes.length === 0 ? 'No differences.' : LEGEND,
+    ...footnotes,
+    ...(cards.cards.length < whole.cards.length ? ['Parts of the design without a change are left out.'] : []),
     ...(undrawn.length > 0 ? [`Not drawn: ${joinFirstNames([...new Set(undrawn)])}.`] : []),
   ];
   return {
     ...figure,
     diagram: patchDiagram(figure.diagram, {
       title: `${shownTitle(base.analysis.design)}: changes`,
-      cards: { ...figure.diagram.cards, ...marked },
+      cards,
       notes: notes.map((text) => ({ text })),
     }),
     warnings: [],
   };
+}
+
+/** The elements of the independent groups that some elements are in, without what groups share. */
+function inGroupsOf(ids: readonly ElementId[], { analysis }: ChangeSide): ElementId[] {
+  return [...new Set(ids.map((id) => analysis.groupOf(id)))].flatMap(({ index }) =>
+    index.elements.flatMap(({ id, type }) => (index.catalog.get(type)?.isShared ? [] : id)),
+  );
 }
 
 /** The author's labels and icons, and what is hidden and has not changed. Counterparts look as in the base. Notes are left out. */
@@ -134,10 +155,12 @@ function appearanceFor(
 
 /** A change in a few words, for the part that is drawn for an element. */
 function reasonOf(
-  { change, type, typeLabel, element, fieldLabel = '', first = '', second = '' }: Change,
+  { change, typeLabel, element, fieldLabel = '', first = '', second = '' }: Change,
   drawnId?: ElementId,
 ): string {
-  if (change !== 'changed') return element ? `${typeLabel} ${change}` : `${type} ${typeLabel} ${change}`;
+  if (change !== 'changed') return element ? `${typeLabel} ${change}` : `configuration mistake ${typeLabel} ${change}`;
   const subject = !element || element.id === drawnId ? fieldLabel : `${fieldLabel} of ${element.name}`;
-  return (first + second).length > MAX_VALUES_LENGTH ? subject : `${subject} from ${first} to ${second}`;
+  return (first + second).length > MAX_VALUES_LENGTH && element
+    ? `${subject} changed`
+    : `${subject} from ${first} to ${second}`;
 }

@@ -108,7 +108,9 @@ export function overlayCards(base: ResolvedCards, given: ResolvedCards, rules: O
   };
   const links = overlay<Link>(
     [base.links, other.links],
-    ({ id }) => id,
+    // The id of a replication line is that of its target, which changes with the direction.
+    ({ id, meaning, from, to }) =>
+      meaning === 'replication' && from.rowId && to.rowId ? `line~${meaning}~${from.rowId}~${to.rowId}` : id,
     (link, own) => own ?? { ...link, from: endOf(link.from), to: endOf(link.to) },
   ).filter(({ from, to }) => [from, to].every(({ cardId }) => byId.has(cardId) || framed.has(cardId)));
   return { cards, frames, links };

@@ -22,7 +22,15 @@ const MOST_REASONS = 2;
 export function showMarks(
   { cards, frames, links }: Overlay,
   reasons: ReadonlyMap<ElementId, readonly string[]>,
-): ResolvedCards {
+): ResolvedCards & { readonly footnotes: readonly string[] } {
+  // The text of a frame, a line or a network does not wrap to the page, so it refers to a footnote.
+  const numbers = new Map<string, number>();
+  const withFootnote = (text: string, change: Mark['change'], why: readonly string[]): string => {
+    const [note] = why;
+    if (note === undefined) return withWord(text, change);
+    numbers.set(note, numbers.get(note) ?? numbers.size + 1);
+    return `${withWord(text, change)} [${numbers.get(note)}]`;
+  };
   const explain = (
     { change, was = [] }: Mark,
     ids: readonly ElementId[],
@@ -50,8 +58,9 @@ export function showMarks(
     const tint = change && LOOKS[change].tint;
     return {
       ...card,
-      title: withWord(card.title, change),
-      subtitles: [...card.subtitles, ...why],
+      ...(card.role === 'network'
+        ? { title: withFootnote(card.title, change, why) }
+        : { title: withWord(card.title, change), subtitles: [...card.subtitles, ...why] }),
       state: undefined,
       color: card.role === 'network' ? (tint ?? NEUTRAL) : undefined,
       tint,
@@ -60,8 +69,7 @@ export function showMarks(
   };
   const showFrame = (frame: Frame & Mark): Frame => {
     const { change, why } = explain(frame, [frame.elementId]);
-    const title = withWord(frame.title, change && [change, ...why].join(': '));
-    return { ...frame, title, tint: change && LOOKS[change].tint };
+    return { ...frame, title: withFootnote(frame.title, change, why), tint: change && LOOKS[change].tint };
   };
   const boxes = [...cards, ...cards.flatMap(({ rows }) => rows), ...frames];
   const boxIds = new Set(boxes.flatMap((box) => [box.elementId, ...('alsoIds' in box ? box.alsoIds : [])]));
@@ -78,7 +86,7 @@ export function showMarks(
     const [first = '', ...rest] = link.label;
     return {
       ...link,
-      label: change && !isImplied ? [withWord(first, change), ...rest, ...why] : link.label,
+      label: change && !isImplied ? [withFootnote(first, change, why), ...rest] : link.label,
       detourLabel: link.detourLabel && withWord(link.detourLabel, change),
       color: undefined,
       tint: change ? LOOKS[change].tint : NEUTRAL,
@@ -90,6 +98,7 @@ export function showMarks(
     cards: cards.map(showCard).sort((a, b) => compareSortKeys(a.sortKey, b.sortKey)),
     frames: frames.map(showFrame),
     links: links.map(showLink),
+    footnotes: [...numbers].map(([note, number]) => `[${number}] ${note}`),
   };
 }
 

@@ -8,7 +8,7 @@ import type { Change, ComparedDesigns } from './comparedDesigns.ts';
 import { findMoves, type Statement } from './findMoves.ts';
 
 const MOST_STATEMENTS = 6;
-/** Minor additions and removals get a sentence only in a summary that would have fewer. */
+/** Minor additions, removals and new names get a sentence only in a summary that would have fewer. */
 const LEAST_STATEMENTS = 3;
 /** A longer pair of values does not read as a sentence. */
 const MAX_VALUES_LENGTH = 60;
@@ -27,8 +27,15 @@ export function summarizeChanges(compared: ComparedDesigns, layers: StorageLayer
       open.filter((change) => (rankOf(change) === Infinity) === isMinor),
       open,
     );
-  const main = [...moves, ...elements(false), ...describeSettings(open)].slice(0, MOST_STATEMENTS);
-  const statements = [...main, ...elements(true)].slice(0, Math.max(main.length, LEAST_STATEMENTS));
+  const main = [...moves, ...elements(false), ...describeSettings(open.filter(({ field }) => field !== 'name'))].slice(
+    0,
+    MOST_STATEMENTS,
+  );
+  const statements = [
+    ...main,
+    ...elements(true),
+    ...describeSettings(open.filter(({ field }) => field === 'name')),
+  ].slice(0, Math.max(main.length, LEAST_STATEMENTS));
   const { length } = changes.filter((change) => !statements.some(({ covers }) => covers(change)));
   const other = statements.length === 0 ? '' : 'other ';
   const rest = length === 1 ? `There is 1 ${other}difference.` : `There are ${length} ${other}differences.`;
@@ -77,37 +84,32 @@ function describeSettings(changes: readonly Change[]): Statement[] {
   );
   return [...alike.values()].map((own) => {
     const [{ element, fieldLabel, first = '', second = '' }] = own;
-    const values = (first + second).length > MAX_VALUES_LENGTH ? '' : ` from “${first}” to “${second}”`;
+    const values = (first + second).length > MAX_VALUES_LENGTH ? '' : ` from ${first} to ${second}`;
     return {
-      text: `${element ? `${subjectOf(own)}: ` : ''}${fieldLabel} changes${values}.`,
+      text: `${element ? `${subjectOf(own)}: ` : ''}“${fieldLabel}” changes${values}.`,
       covers: (one) => own.includes(one),
     };
   });
 }
 
-/** The type and the names: "Servers alice and bob". A part of a server is named with it. */
+/** The name of an element, with its parent if it is a part of a server or the name is not unique. */
+function nameOf({ element, name, side }: Change): string {
+  if (!element) return name;
+  const { index } = side.analysis;
+  const [shown, parent] = [displayName(element, index), index.parentOf(element)];
+  const isOnServer = isA(Server, parent);
+  const isAmbiguous = index.elements.some((one) => one !== element && one.type === element.type && one.name === shown);
+  const needsParent = isAmbiguous || (isOnServer && !('standbyIds' in element));
+  return parent && needsParent && !shown.includes(parent.name)
+    ? `${shown} ${isOnServer ? 'on' : 'of'} ${parent.name}`
+    : shown;
+}
+
+/** The type and the names: "Servers alice and bob". */
 function subjectOf(own: readonly [Change, ...Change[]]): string {
-  const names = own.map(
-    ({
-      element,
-      name,
-      side: {
-        analysis: { index },
-      },
-    }) => {
-      if (!element) return name;
-      const [shown, parent] = [displayName(element, index), index.parentOf(element)];
-      return parent?.type === Server.type &&
-        !shown.includes(parent.name) &&
-        index.all(Server).length > 1 &&
-        !('standbyIds' in element)
-        ? `${shown} on ${parent.name}`
-        : shown;
-    },
-  );
   const { typeLabel } = own[0];
   const label = own.length === 1 ? typeLabel : typeLabel.split(' or ').map(plural).join(' or ');
-  const list = joinFirstNames(names);
+  const list = joinFirstNames(own.map(nameOf));
   return own.length === 1 && list.toLowerCase().startsWith(typeLabel.toLowerCase()) ? list : `${label} ${list}`;
 }
 

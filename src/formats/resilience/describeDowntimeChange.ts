@@ -3,54 +3,40 @@ import { mainSubjects } from '#core/resilience/reportRows.ts';
 import { worstServiceOf } from './downtimeDifferences.ts';
 import { formatDowntime } from './figures.ts';
 
+type Services = readonly ServiceResilience[];
+
+const BEFORE = 'Before the change';
+const AFTER = 'After the change';
+
 /** The change in downtime as sentences, from the reports of a like-for-like comparison of the earlier and the later design. */
 export function describeDowntimeChange(before: ComparedReport, after: ComparedReport): string[] {
-  const sides = [
-    { name: 'Before the change', report: before, worst: worstServiceOf(before) },
-    { name: 'After the change', report: after, worst: worstServiceOf(after) },
-  ] as const;
-  const [{ worst: old }, { worst: now }] = sides;
-  if (!old || !now || old.unavailability === null || now.unavailability === null) {
-    return ['The downtime cannot be compared.', ...sides.flatMap(({ name, worst }) => whyUnknown(name, worst))];
-  }
-  const isOnly = old.name === now.name && sides.every(({ report }) => mainSubjects(report).length === 1);
-  const names = old.name === now.name ? now.name : `${old.name} before, ${now.name} after`;
-  const subject = isOnly ? names : `the service with the most downtime (${names})`;
-  const [oldTakeover = 0, takeover = 0] = sides.map(({ report }) =>
-    Math.max(...mainSubjects(report).map((one) => one.unavailabilityWithTakeover ?? one.unavailability ?? 0)),
-  );
-  const [plain, withTakeover] = [
-    describeTrend(old.unavailability, now.unavailability),
-    describeTrend(oldTakeover, takeover),
-  ];
-  const terms = [
-    ...(after.hadOtherAssumptions
-      ? ['Both figures use the failure rates and other assumptions of the earlier design.']
-      : []),
-    ...sides.flatMap(({ name, report: { implied } }) => {
-      const text = implied.map(({ message }) => message).join(' ');
-      if (text === '' || (isSame(before, after) && name !== sides[0].name)) return [];
-      return isSame(before, after) ? text : `${name}: ${text}`;
-    }),
-  ];
+  const [old, now] = [worstServiceOf(before), worstServiceOf(after)];
+  if (!old || !now || old.unavailability === null || now.unavailability === null)
+    return ['The downtime cannot be compared.', ...whyUnknown(BEFORE, old), ...whyUnknown(AFTER, now)];
+  const [oldMain, main] = [mainSubjects(before), mainSubjects(after)];
+  // A service that loses its standby is no longer a main subject, so the worst of each design could suggest an improvement.
+  const byName = [...new Set([old.name, now.name])].flatMap((name) => {
+    const [first = [], second = []] = [before, after].map(({ services }) =>
+      services.filter((one) => one.name === name),
+    );
+    return first.length > 0 && second.length > 0
+      ? describeServices(`The estimated downtime of ${name}`, first, second)
+      : [];
+  });
+  const names = old.name === now.name ? now.name : `${old.name} before and of ${now.name} after`;
+  const subject =
+    old.name === now.name && oldMain.length + main.length === 2
+      ? `The estimated downtime of ${names}`
+      : `The longest estimated downtime, that of ${names},`;
   return [
-    `The estimated downtime of ${subject} ${plain}.`,
-    ...(withTakeover === plain ? [] : [`If an operator switches to the standby, it ${withTakeover}.`]),
-    ...(terms.length === 0
-      ? []
-      : [
-          `The designs are compared like for like, so a figure can differ from the analysis of one design alone. ${terms.join(' ')}`,
-        ]),
-    ...sides.flatMap(({ name, report }) =>
-      report.unknownClasses.length === 0
+    ...(old.name !== now.name && byName.length > 0 ? byName : describeServices(subject, oldMain, main)),
+    ...describeTerms(before, after),
+    ...[before, after].flatMap(({ unknownClasses }, at) =>
+      unknownClasses.length === 0
         ? []
-        : `${name}, the figure leaves out hardware that the imported files do not describe.`,
+        : `${at === 0 ? BEFORE : AFTER}, the figure leaves out hardware that the imported files do not describe.`,
     ),
   ];
-}
-
-function isSame(...reports: readonly ComparedReport[]): boolean {
-  return new Set(reports.map(({ implied }) => implied.map(({ message }) => message).join())).size === 1;
 }
 
 function whyUnknown(when: string, worst: ServiceResilience | undefined): string[] {
@@ -60,9 +46,37 @@ function whyUnknown(when: string, worst: ServiceResilience | undefined): string[
     : [];
 }
 
-function describeTrend(before: number, after: number): string {
-  const [from, to] = [formatDowntime(before), formatDowntime(after)];
-  return from === to
-    ? `stays at ${to} per year`
-    : `${after < before ? 'falls' : 'rises'} from ${from} to ${to} per year`;
+/** Compares the largest downtime among some services, and also that with a takeover if it differs. */
+function describeServices(subject: string, before: Services, after: Services): string[] {
+  const trend = (valueOf: (service: ServiceResilience) => number | null): string => {
+    const [old = null, now = null] = [before, after].map((services) => {
+      const values = services.map(valueOf);
+      return values.includes(null) ? null : Math.max(...values.map(Number));
+    });
+    const [from, to] = [formatDowntime(old), formatDowntime(now)];
+    if (old === null || now === null) return `is ${from} per year before the change, and ${to} after it`;
+    return from === to
+      ? `stays at about ${to} per year`
+      : `${now < old ? 'falls' : 'rises'} from ${from} to ${to} per year`;
+  };
+  const [plain, withTakeover] = [
+    trend((one) => one.unavailability),
+    trend((one) => one.unavailabilityWithTakeover ?? one.unavailability),
+  ];
+  return [
+    `${subject} ${plain}.`,
+    ...(withTakeover === plain ? [] : [`If an operator switches to the standby, it ${withTakeover}.`]),
+  ];
+}
+
+/** Why the figures may differ from those of each design's own analysis. */
+function describeTerms(before: ComparedReport, after: ComparedReport): string[] {
+  const [old, now] = [before, after].map(({ implied }) => implied.map(({ message }) => message).join(' '));
+  const terms = [
+    after.hadOtherAssumptions && 'Both figures use the failure rates and other assumptions of the earlier design.',
+    ...(old === now ? [now] : [old && `${BEFORE}: ${old}`, now && `${AFTER}: ${now}`]),
+  ].filter(Boolean);
+  const reason =
+    'The designs are compared like for like, so a figure can differ from the analysis of one design alone.';
+  return terms.length === 0 ? [] : [[reason, ...terms].join(' ')];
 }

@@ -1,36 +1,44 @@
-import { useState } from 'react';
-import { nameOfChosen } from '../../commands/readGivenFiles.ts';
+import { useMemo, useState } from 'react';
+import type { Design } from '#core/model/design.ts';
+import { engine } from '#engine/engine.ts';
+import { describeChanges } from '#figures/describeChanges.ts';
 import { Dialog } from '../../components/Dialog.tsx';
+import { useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
+import { ChangeFigure } from './ChangeFigure.tsx';
+import { ChangeSummary } from './ChangeSummary.tsx';
+import { DesignPicker, type PickedDesign } from './DesignPicker.tsx';
 import { DifferenceList } from './DifferenceList.tsx';
-import { FileChoosers } from './FileChoosers.tsx';
-import { ProblemList } from './ProblemList.tsx';
-import { readDiffInput, type ReadInput } from './readDiffInput.ts';
 
-/** Compares the open design with another design or with configuration files. */
+/** Compares the open design with a saved version, another design or configuration files. */
 export function DiffDialog({ onClose }: { readonly onClose: () => void }) {
-  const [other, setOther] = useState<{ readonly name: string; readonly read: ReadInput }>();
+  const design = useEditor((state) => state.history.present);
+  const [other, setOther] = useState<PickedDesign>();
   return (
-    <Dialog title="Find differences" wide onClose={onClose}>
+    <Dialog title="Find differences" wide isSteady onClose={onClose}>
       <div className="flex flex-col gap-3">
         <p className="text-sm">
-          Choose another design, or the configuration files of the running system. Of configuration, only the facts that
-          it holds are compared.
+          Choose an earlier version, another design, or the configuration files of the running system. Of configuration,
+          only the facts that it holds are compared.
         </p>
-        <FileChoosers
-          onChoose={(files) => void readDiffInput(files).then((read) => setOther({ name: nameOfChosen(files), read }))}
-        />
-        {other &&
-          (other.read.ok ? (
-            <DifferenceList other={other.read.value} name={other.name} />
-          ) : (
-            <ProblemList problems={other.read.error} />
-          ))}
+        <DesignPicker onPick={setOther} />
+        {other && <Changes other={other} design={design} />}
         <DialogActions>
           <Button onClick={onClose}>Close</Button>
         </DialogActions>
       </div>
     </Dialog>
+  );
+}
+
+function Changes({ other, design }: { readonly other: PickedDesign; readonly design: Design }) {
+  const { sentences, figure } = useMemo(() => describeChanges(engine, other, design), [other, design]);
+  return (
+    <>
+      <ChangeSummary sentences={sentences} earlier={other} design={design} />
+      <ChangeFigure figure={figure} design={design} />
+      <DifferenceList other={other} name={other.name} />
+    </>
   );
 }

@@ -24,3 +24,9 @@ export async function readDiffInput(chosen: readonly File[]): Promise<ReadInput>
   const imported = importGivenFiles(files.value);
   return imported.ok ? succeed({ ...imported.value, isConfig: true }) : imported;
 }
+
+/** Reads the text of a saved version. */
+export function readVersion(text: string): ReadInput {
+  const loaded = engine.load(text);
+  return loaded.ok ? succeed({ design: loaded.value, isConfig: false }) : loaded;
+}

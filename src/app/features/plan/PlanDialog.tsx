@@ -1,8 +1,7 @@
 import { Download } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import type { PlanRefusal } from '#bundle/plan/plan.ts';
-import { succeed } from '#core/result.ts';
-import { engine } from '#engine/editorEngine.ts';
+
 import { downloadFile } from '#platform/files.ts';
 import { IMPORTED_LABEL } from '#platform/persistence/versions.ts';
 import { nameOfChosen } from '../../commands/readGivenFiles.ts';
@@ -12,7 +11,7 @@ import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { FileChoosers } from '../import/FileChoosers.tsx';
 import { ProblemList } from '../import/ProblemList.tsx';
-import { readDiffInput, type ReadInput } from '../import/readDiffInput.ts';
+import { readDiffInput, readVersion, type ReadInput } from '../import/readDiffInput.ts';
 import { useVersions } from '../saved-designs/useVersions.ts';
 import { CurrentSelect, type CurrentChoice } from './CurrentSelect.tsx';
 import { summarizeSteps } from './impacts.ts';
@@ -107,11 +106,6 @@ function Caveats({ caveats }: { readonly caveats: readonly string[] }) {
       <ProblemList label="Caveats" problems={caveats.map((message) => ({ message, place: '' }))} mild />
     </div>
   );
-}
-
-function readVersion(text: string): ReadInput {
-  const loaded = engine.load(text);
-  return loaded.ok ? succeed({ design: loaded.value, isConfig: false }) : loaded;
 }
 
 function download({ name, bytes }: NonNullable<PackedPlan['archive']>, hasSteps: boolean): void {

@@ -82,7 +82,14 @@ const FILE: readonly Command[] = [
     keys: [],
     run: () => openDialog({ name: 'import-config' }),
   },
-  { id: 'diff', group: 'File', label: 'Find differences…', keys: [], run: () => openDialog({ name: 'diff' }) },
+  {
+    id: 'diff',
+    group: 'File',
+    label: 'Find differences…',
+    words: 'compare',
+    keys: [],
+    run: () => openDialog({ name: 'diff' }),
+  },
   { id: 'plan', group: 'File', label: 'Plan change…', keys: [], run: () => openDialog({ name: 'plan' }) },
   {
     id: 'paste',

@@ -11,7 +11,7 @@ import { partsRepresenting } from '#diagram/model/partsRepresenting.ts';
 import { patchDiagram } from '#diagram/model/patchDiagram.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
 import { figureOf, type Figure, type FigureEngine } from '../figure.ts';
-import type { Change, ChangeSide, ComparedDesigns } from './comparedDesigns.ts';
+import { CONFIG_LIMIT, type Change, type ChangeSide, type ComparedDesigns } from './comparedDesigns.ts';
 import { overlayCards } from './overlayCards.ts';
 import { LEGEND, showMarks } from './showMarks.ts';
 
@@ -103,6 +103,7 @@ export function changeFigure(engine: ChangeEngine, compared: ComparedDesigns, pa
   const notes = [
     changes.length === 0 ? 'No differences.' : LEGEND,
     ...footnotes,
+    ...(isPartial ? [CONFIG_LIMIT] : []),
     ...(cards.cards.length < whole.cards.length ? ['Parts of the design without a change are left out.'] : []),
     ...(undrawn.length > 0 ? [`Not drawn: ${joinFirstNames([...new Set(undrawn)])}.`] : []),
   ];

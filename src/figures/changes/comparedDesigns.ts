@@ -24,6 +24,8 @@ export interface ComparedDesigns {
   readonly changes: readonly Change[];
 }
 
+export const CONFIG_LIMIT = 'Only what the configuration files specify is compared.';
+
 /** Compares two inputs as `quorate diff` does. */
 export function comparedDesigns(
   engine: Pick<EditorEngine, 'analyze'>,

@@ -4,7 +4,7 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { displayName, joinFirstNames } from '#core/rules/formatNames.ts';
 import type { StorageLayers } from '#core/storage/offer.ts';
 import { Network, Server, Service, Site } from '#kinds/common/index.ts';
-import type { Change, ComparedDesigns } from './comparedDesigns.ts';
+import { CONFIG_LIMIT, type Change, type ComparedDesigns } from './comparedDesigns.ts';
 import { findMoves, type Statement } from './findMoves.ts';
 
 const MOST_STATEMENTS = 6;
@@ -18,7 +18,7 @@ const LEADING_TYPES = [Server, Site, Service, Network].map(({ type }) => type);
 /** The change in a few sentences: where data moves, what is added and removed, changed settings, and a count of the rest. */
 export function summarizeChanges(compared: ComparedDesigns, layers: StorageLayers): string[] {
   const { before, after, changes } = compared;
-  const limit = before.isConfig || after.isConfig ? ['Only what the configuration files specify is compared.'] : [];
+  const limit = before.isConfig || after.isConfig ? [CONFIG_LIMIT] : [];
   if (changes.length === 0) return ['There are no differences.', ...limit];
   const moves = findMoves(compared, layers);
   const open = changes.filter((change) => !moves.some(({ covers }) => covers(change)));

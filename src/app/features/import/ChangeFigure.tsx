@@ -46,7 +46,7 @@ export function ChangeFigure({ figure, design }: { readonly figure: Figure; read
           onClick={() => downloadFile(`${slugOf(design.title)}-changes.svg`, image.text, 'image/svg+xml')}
         />
       </Row>
-      <div className="mx-auto box-content rounded-md border border-line bg-white p-2" style={{ maxWidth: image.width }}>
+      <div className="mx-auto rounded-md border border-line bg-white p-2" style={{ maxWidth: image.width }}>
         <SvgPreview svg={image.text} alt="Diagram with the changes marked" />
       </div>
     </div>

@@ -61,7 +61,7 @@ async function expectMarked(earlier, later) {
     expect(drawn.length === 0 || isMarked, JSON.stringify(difference)).toBe(true);
   }
   const { cards, notes } = describeChanges(engine, earlier, later).figure.diagram;
-  const ids = [...cards.cards.flatMap((card) => [card.elementId, ...card.rows.map(({ id }) => id)])];
+  const ids = cards.cards.flatMap((card) => [card.elementId, ...card.rows.map(({ id }) => id)]);
   expect(ids.filter((id, at) => ids.indexOf(id) !== at)).toEqual([]);
   const isShown = parts.some(({ word }) => word) || notes.some(({ text }) => text.startsWith('Not drawn'));
   expect(isShown, JSON.stringify(differences)).toBe(differences.length > 0);

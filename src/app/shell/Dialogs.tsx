@@ -17,7 +17,7 @@ const ConfigPreviewDialog = lazyWithPreload(() =>
   import('../features/import/ConfigPreviewDialog.tsx').then((module) => module.ConfigPreviewDialog),
 );
 const DiffDialog = lazyWithPreload(() =>
-  import('../features/import/DiffDialog.tsx').then((module) => module.DiffDialog),
+  import('../features/differences/DiffDialog.tsx').then((module) => module.DiffDialog),
 );
 const WizardDialog = lazyWithPreload(() =>
   import('../features/wizards/WizardDialog.tsx').then((module) => module.WizardDialog),

@@ -6,7 +6,7 @@ import { describeDowntimeChange } from '#formats/resilience/describeDowntimeChan
 import { CopyButton } from '../../components/ExportRow.tsx';
 import { ReportProgress } from '../resilience/ReportProgress.tsx';
 import { useReport } from '../resilience/useReport.ts';
-import type { PickedDesign } from './DesignPicker.tsx';
+import type { PickedDesign } from '../import/DesignPicker.tsx';
 
 /** The summary of a change, and the change in downtime once the worker has analyzed both designs. */
 export function ChangeSummary({

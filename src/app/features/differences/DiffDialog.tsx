@@ -8,8 +8,8 @@ import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { ChangeFigure } from './ChangeFigure.tsx';
 import { ChangeSummary } from './ChangeSummary.tsx';
-import { DesignPicker, type PickedDesign } from './DesignPicker.tsx';
-import { DifferenceList } from './DifferenceList.tsx';
+import { DesignPicker, type PickedDesign } from '../import/DesignPicker.tsx';
+import { DifferenceList } from '../import/DifferenceList.tsx';
 
 /** Compares the open design with a saved version, another design or configuration files. */
 export function DiffDialog({ onClose }: { readonly onClose: () => void }) {

@@ -2,7 +2,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { example, manyPairs } from './examples.ts';
 import { expect, test, Workbench } from './workbench.ts';
 
-test('a large diagram has DOM only for what is in view, and the keyboard and printing reach all of it', async ({
+test('a large diagram has DOM only for what is in view, and the keyboard reaches all of it', async ({
   workbench,
   page,
 }) => {
@@ -27,13 +27,21 @@ test('a large diagram has DOM only for what is in view, and the keyboard and pri
   await page.keyboard.press('ArrowRight');
   await expect(workbench.drawn(/^alice0,/)).toBeFocused();
 
-  await workbench.expectPrint(() => page.keyboard.press('Control+p'));
-  const printed = (await workbench.documentFigures()).join().match(/>DRBD kolab\d+</g);
-  expect(new Set(printed).size).toBe(100);
-  await page.keyboard.press('Escape');
-
   await page.getByRole('button', { name: 'Fit diagram' }).click();
   await expect(primaries).toHaveCount(100);
+});
+
+test('printing shows its progress, and reaches what is out of view', async ({ workbench, page }) => {
+  await workbench.openDesign(manyPairs(20));
+  await workbench.figure().hover();
+  await page.mouse.wheel(0, 20_000);
+  await expect(workbench.drawn(/^DRBD kolab0, protocol/)).not.toBeInViewport();
+  await workbench.expectPrint(async () => {
+    await page.keyboard.press('Control+p');
+    await page.getByRole('progressbar').waitFor();
+  });
+  const printed = (await workbench.documentFigures()).join().match(/>DRBD kolab\d+</g);
+  expect(new Set(printed).size).toBe(20);
 });
 
 test('a template and the last open design are drawn without Graphviz @fresh', async ({ context }) => {

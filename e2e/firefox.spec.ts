@@ -53,7 +53,9 @@ async function click(page: Page, selector: string, name: string): Promise<void> 
 }
 
 // Playwright drives only its own patched Firefox, so Puppeteer drives the system's.
-test('Firefox opens a template, draws it, shows its findings and downloads the bundle', async ({ baseURL }) => {
+test('Firefox opens a template, draws it, shows its findings and downloads the bundle and the document', async ({
+  baseURL,
+}) => {
   const executablePath = findFirefox();
   test.skip(executablePath === undefined, 'Firefox is not installed; set FIREFOX_PATH');
   test.slow();
@@ -97,6 +99,18 @@ test('Firefox opens a template, draws it, shows its findings and downloads the b
       Buffer.from(files.find(([name]) => name.endsWith(`/${path}`))?.[1] ?? []).toString('latin1');
     expect(read('hosts/alice/etc/drbd.d/kolab.res')).toContain('resource kolab {');
     expect(read('diagram/design.png')).toMatch(/^\x89PNG/);
+
+    await click(page, 'header button', 'File');
+    await click(page, '[role="menuitem"]', 'Design document');
+    await click(page, 'dialog button:enabled', 'Download Word');
+    const titleSize = (): Promise<string | undefined> =>
+      page.evaluate(() => {
+        const title = document.querySelector('iframe')?.contentDocument?.querySelector('h1');
+        return title ? getComputedStyle(title).fontSize : undefined;
+      });
+    // 26 pt: the styles of the preview pass the content security policy.
+    await expect.poll(titleSize).toMatch(/^34\.\d+px$/);
+    await expect.poll(() => readdirSync(downloads)).toContain('drbd-single-primary.docx');
     expect(errors).toEqual([]);
   } finally {
     // Firefox does not always answer a request to close, and Puppeteer then waits three minutes. Aborting ends the process.

@@ -121,6 +121,13 @@ test('Word has filled contents, caption fields and repeating headers, and takes 
     expect(styles).toContain(`w:styleId="${id}"`);
 });
 
+test('Word splits only a row that may be taller than a page', async () => {
+  const blocks = table(['Hosts'], [['alice'], ['alice and bob '.repeat(1000)], ['alice\n'.repeat(100)]]);
+  const { 'word/document.xml': xml = '' } = await partsOf({ ...PLAIN, sections: [{ title: 'Hosts', blocks }] });
+  const rows = xml.split('<w:tr>').slice(1);
+  expect(rows.map((row) => row.includes('<w:cantSplit/>'))).toEqual([true, true, false, false]);
+});
+
 test('Word has the same bytes at any time', async () => {
   const first = await print(PLAIN, 'docx');
   vi.useFakeTimers({ toFake: ['Date'], now: 2e12 });

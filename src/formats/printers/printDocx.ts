@@ -17,10 +17,11 @@ import {
 import { strFromU8, strToU8, unzipSync, zipSync, type Zippable } from 'fflate';
 import { PAPER_SIZES, type PaperSize } from '#core/model/documentSettings.ts';
 import { PAGE_MARGIN, textAreaOf, type Cover, type Document, type Passage } from '../document.ts';
+import { measureText } from '../measureText.ts';
 import { linesOf, oneLine } from '../plainText.ts';
 import { columnWidths } from './columnWidths.ts';
 import { BULLETS, docxStyles, twips } from './docxStyles.ts';
-import { footerTitle, POINTS_PER_MM } from './pageStyle.ts';
+import { footerTitle, POINTS_PER_MM, TEXT_STYLES } from './pageStyle.ts';
 import {
   captionLabel,
   CONTENTS,
@@ -30,6 +31,9 @@ import {
   numberedSections,
   type NumberedBlock,
 } from './parts.ts';
+
+/** About half a page. A row that must not be split is cut off if it is taller than a page. */
+const MAX_UNSPLIT_LINES = 30;
 
 /** A document as a Word file. `pngs` are its figures in order, for the programs that cannot show SVG. */
 export async function printDocx(document: Document, pngs: readonly Uint8Array[]): Promise<Uint8Array> {
@@ -161,12 +165,20 @@ function tableAsDocx(rows: readonly (readonly string[])[], paper: PaperSize): Ta
     rows: rows.map(
       (row, at) =>
         new TableRow({
-          cantSplit: true,
+          cantSplit: row.every((text, column) => countLines(text, widths[column] ?? 1) <= MAX_UNSPLIT_LINES),
           ...(at === 0 && { tableHeader: true }),
           children: row.map((text) => cell(text, at === 0 ? 'TableHeading' : 'TableText')),
         }),
     ),
   });
+}
+
+/** Roughly how many lines a text takes in a column whose width is in twips. */
+function countLines(text: string, width: number): number {
+  return linesOf(text).reduce(
+    (lines, line) => lines + Math.ceil(twips(measureText(line, TEXT_STYLES.cell.size)) / width),
+    0,
+  );
 }
 
 function runsOf({ lead, text }: Passage): TextRun[] {

@@ -4,7 +4,8 @@ import { useEffect } from 'react';
 export function useBrowserPrint(): void {
   useEffect(() => {
     const page = document.createElement('div');
-    page.className = 'fixed inset-0 hidden flex-col gap-2 bg-white text-black [print-color-adjust:exact] print:flex';
+    page.className = 'fixed inset-0 hidden flex-col gap-2 bg-white print:flex';
+    Object.assign(page.style, { color: 'black', printColorAdjust: 'exact' });
     const begin = (): void => {
       const diagram = document.querySelector('[data-pane="diagram"] svg[role="group"]');
       const copy = diagram?.cloneNode(true);

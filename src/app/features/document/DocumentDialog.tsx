@@ -49,14 +49,17 @@ export function DocumentDialog({ prints, onClose }: { readonly prints: boolean; 
   };
   return (
     <Dialog title="Design document" wide="table" onClose={onClose}>
-      <div className="mb-4 grid gap-4 md:grid-cols-[16rem_minmax(0,1fr)]">
-        <div>
+      <div className="mb-4 flex flex-wrap gap-4">
+        <div style={{ flex: '1 1 17rem' }}>
           <DocumentFields settings={design.document} />
           {events.length > 0 && (
             <p className="mt-2 text-sm text-warn">The document shows the current failure scenario.</p>
           )}
         </div>
-        <div className="h-[min(86vh-9rem,45rem)] min-h-60 overflow-hidden rounded-md border border-line">
+        <div
+          style={{ flex: '100 1 26rem', height: 'clamp(15rem, 86vh - 9rem, 45rem)' }}
+          className="min-w-0 overflow-hidden rounded-md border border-line"
+        >
           {document && (
             <DocumentPreview
               document={document}
@@ -68,7 +71,7 @@ export function DocumentDialog({ prints, onClose }: { readonly prints: boolean; 
         </div>
       </div>
       <DialogActions>
-        <div className="flex min-w-40 flex-1 items-center text-sm max-sm:basis-full">
+        <div className="flex min-w-36 flex-1 items-center text-sm max-sm:basis-full">
           {isSaving ? <Progress label="Creating the file" /> : <Status live={live} />}
         </div>
         <Button disabled={!isReady} onClick={() => setPrintWanted(true)}>

@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import type { Browser } from '@playwright/test';
 import { benchCommands } from './commands.ts';
 import { benchConfigImport } from './configImport.ts';
+import { benchDocument } from './document.ts';
 import { benchEdits } from './edits.ts';
 import { benchGestures } from './gestures.ts';
 import { benchGraphviz } from './graphviz.ts';
@@ -33,6 +34,7 @@ export const PARTS: Readonly<Record<string, Part>> = {
   gestures: reportGestures,
   commands: () => Promise.resolve(reportCommands()),
   resilience: () => Promise.resolve(benchResilience(PROGRAM)),
+  document: () => Promise.resolve(benchDocument(PROGRAM)),
   heap: benchHeap,
   import: () => Promise.resolve(benchConfigImport(PROGRAM)),
 };

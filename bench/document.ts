@@ -19,12 +19,16 @@ const COMMANDS: readonly (readonly string[])[] = [
 export function benchDocument(program: string): Report {
   const folder = mkdtempSync(join(tmpdir(), 'quorate-bench-'));
   try {
-    const results = Object.entries({ pairs: designOfPairs(100), dependencies: designOfDependencies(100) }).map(([name, design]) => {
-      writeFileSync(join(folder, 'design.json'), printDesign(design));
-      // The commands take turns, so that a change in the machine's speed affects all of them.
-      const runs = Array.from({ length: RUNS }, () => COMMANDS.map((args) => measure([program, ...args, 'design.json'], folder, 'ignore')));
-      return { name, times: COMMANDS.map((_, at) => summarize(runs.flatMap((run) => run[at] ?? [])).milliseconds) };
-    });
+    const results = Object.entries({ pairs: designOfPairs(100), dependencies: designOfDependencies(100) }).map(
+      ([name, design]) => {
+        writeFileSync(join(folder, 'design.json'), printDesign(design));
+        // The commands take turns, so that a change in the machine's speed affects all of them.
+        const runs = Array.from({ length: RUNS }, () =>
+          COMMANDS.map((args) => measure([program, ...args, 'design.json'], folder, 'ignore')),
+        );
+        return { name, times: COMMANDS.map((_, at) => summarize(runs.flatMap((run) => run[at] ?? [])).milliseconds) };
+      },
+    );
     return {
       title: 'Design document',
       targets: results.map(({ name, times: [analyze = 0, render = 0, ...documents] }) => ({
@@ -35,7 +39,12 @@ export function benchDocument(program: string): Report {
         limit: 2,
         unit: '×',
       })),
-      blocks: [table([['design', 'analyze', 'render', ...DOCUMENT_FORMATS], ...results.map(({ name, times }) => [name, ...times.map((time) => round(time))])])],
+      blocks: [
+        table([
+          ['design', 'analyze', 'render', ...DOCUMENT_FORMATS],
+          ...results.map(({ name, times }) => [name, ...times.map((time) => round(time))]),
+        ]),
+      ],
     };
   } finally {
     rmSync(folder, { recursive: true });

@@ -56,7 +56,11 @@ test('an author fills in the cover, chooses sections and downloads each format',
   await expect(preview.getByRole('link')).toHaveText(titles);
   await preview.getByRole('link').last().click();
   await expect(preview.getByRole('heading', { level: 2 }).last()).toBeInViewport();
+  await dialog.getByLabel('What has changed since').check();
+  await dialog.locator('input[type=file]').first().setInputFiles('tests/fixtures/annotated.quorate.json');
+  await expect(preview.getByText(/^The estimated downtime/)).toBeVisible();
   await workbench.expectAccessible();
+  await dialog.getByLabel('What has changed since').uncheck();
 
   const save = (format: string) =>
     workbench.download(() => dialog.getByRole('button', { name: `Download ${format}` }).click());

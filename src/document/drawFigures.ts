@@ -1,5 +1,8 @@
 import { putElements } from '#core/edits/edit.ts';
 import { appearanceAt, calloutIdOf } from '#core/model/appearance.ts';
+import { ancestorsOf } from '#core/model/ancestorsOf.ts';
+import type { ElementId } from '#core/model/element.ts';
+import { managerOn } from '#core/resources/managerOn.ts';
 import type { Design, View } from '#core/model/design.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
 import { settingsOf, viewName, viewsOf } from '#core/model/views.ts';
@@ -12,7 +15,7 @@ import { figureOf, type Figure } from '#figures/figure.ts';
 import { layOutFigure, type LayOut } from '#figures/layOutFigure.ts';
 import { altTextOf } from '#figures/printPages.ts';
 import type { FigureBlock } from '#formats/document.ts';
-import { Server } from '#kinds/common/index.ts';
+import { failedWith, Server } from '#kinds/common/index.ts';
 import type { Facts } from './facts.ts';
 import { fitFigure, splitFigure, type Room } from './fitFigure.ts';
 
@@ -21,12 +24,12 @@ export class LayoutFailure extends Error {}
 
 /** Draws the figures of a document. Each function can throw a `LayoutFailure`. */
 export interface Illustrator {
-  /** A figure in as many parts as it needs. */
+  /** A figure that has its own legend, in as many parts as it needs. */
   draw(figure: Figure, caption: string): Promise<readonly FigureBlock[]>;
   view(view: View): Promise<readonly FigureBlock[]>;
-  /** The first of the whole views that fits a height in millimeters, or else an overview. */
+  /** The first of the whole views that fits a height in millimeters, or else an overview of the design or of a part. */
   main(height: number): Promise<{ readonly view: View; readonly block: FigureBlock } | undefined>;
-  /** The state after some events, on at most one page if the affected servers fit there. */
+  /** The state after some events, on one page: of the whole design, or else of the servers around them. Empty if neither fits. */
   failure(events: readonly ScenarioEvent[], caption: string): Promise<readonly FigureBlock[]>;
 }
 
@@ -54,7 +57,7 @@ export function createIllustrator(
           : { groups: diagram.groups, boxes: diagram.boxes, arrows: diagram.arrows },
       ),
     );
-  const drawingOf = async (figure: Figure): Promise<Drawing> => {
+  const drawingOf = async (figure: Figure, hasLegend = true): Promise<Drawing> => {
     const { style, graphviz } = figure;
     const healthy = figure.healthy && withMarks(figure.healthy, figure);
     const laidOut = await layOutFigure({ ...figure, diagram: withMarks(figure.diagram, figure), healthy }, layOut);
@@ -64,14 +67,17 @@ export function createIllustrator(
       laidOut.value.layout,
       laidOut.value.diagram,
       { style, graphviz, theme: 'light' },
-      { hasLegend: true },
+      { hasLegend },
     );
     // Graphviz does not wrap its rows to the page.
     return graphviz && !fitFigure(drawing, page) ? drawingOf({ ...figure, graphviz: false }) : drawing;
   };
   const known = new Map<View, Promise<Drawing>>();
-  const drawingOfView = (view: View): Promise<Drawing> =>
-    known.get(view) ?? known.set(view, drawingOf(figureFor(view))).get(view)!;
+  const drawingOfView = (view: View): Promise<Drawing> => {
+    const drawing = known.get(view) ?? drawingOf(figureFor(view));
+    known.set(view, drawing);
+    return drawing;
+  };
   const blocksOf = (drawing: Drawing, figure: Figure, caption: string): FigureBlock[] =>
     splitFigure(drawing, page).map((picture, at, { length }) => ({
       type: 'figure',
@@ -98,41 +104,55 @@ export function createIllustrator(
     engine.kinds.flatMap(({ layers }) => layers),
   );
   const overview: View = { ...settings, hiddenLayers, caption: 'Overview of the design.' };
-  const groups = analysis.groups.filter(({ index }) => index.all(Server).length > 0);
-  const serversAround = (id: string): readonly string[] =>
-    analysis
-      .groupOf(id)
-      .index.all(Server)
-      .map((server) => server.id);
+  const servers = analysis.index.all(Server);
+  const wholes = servers.length > MAX_WHOLE_SERVERS ? [] : [...wholeViews, overview];
+  /** The servers around some elements: those of their independent groups, and then fewer. */
+  const partsAround = (ids: readonly ElementId[]): readonly ElementId[][] => {
+    const hit = servers.filter(({ id }) =>
+      ids.some(
+        (one) => ancestorsOf(analysis.index, one).some((up) => up.id === id) || failedWith(one, analysis.index).has(id),
+      ),
+    );
+    const parts = [
+      hit.flatMap(({ id }) =>
+        analysis
+          .groupOf(id)
+          .index.all(Server)
+          .map((server) => server.id),
+      ),
+      hit.flatMap(({ id }) => managerOn(id, analysis.managers)?.serverIds ?? id),
+      hit.map(({ id }) => id),
+    ].map((part) => [...new Set(part)]);
+    return parts.filter(
+      ({ length }, at) => length > 0 && length < (parts[at - 1] ?? servers).length && length <= MAX_WHOLE_SERVERS,
+    );
+  };
   return {
-    draw: async (figure, caption) => blocksOf(await drawingOf(figure), figure, caption),
+    draw: async (figure, caption) => blocksOf(await drawingOf(figure, false), figure, caption),
     view: async (view) => blocksOf(await drawingOfView(view), figureFor(view), captionOf(figureFor(view))),
     main: (height) => {
-      const [first] = groups[0]?.index.all(Server) ?? [];
-      const part = first && {
+      const parts = partsAround(servers.slice(0, 1).map(({ id }) => id)).filter(({ length }) => length > 1);
+      const views = parts.map((selection) => ({
         ...overview,
-        selection: serversAround(first.id),
-        caption: `One of the ${groups.length} independent parts of the design.`,
-      };
-      const wholes = groups.length > MAX_WHOLE_GROUPS ? [] : [...wholeViews, overview];
-      return firstThatFits([...wholes, ...(part && groups.length > 1 ? [part] : [])], { ...page, height });
+        selection,
+        caption: `A part of the design: ${selection.length} of its ${servers.length} servers.`,
+      }));
+      return firstThatFits([...wholes, ...views], { ...page, height });
     },
     failure: async (scenario, caption) => {
       const { selection: _s, name: _n, ...first } = wholeViews[0] ?? design.view;
-      const selection = [...new Set(scenario.flatMap(({ elementId }) => serversAround(elementId)))];
-      const part = groups.length > 1 && selection.length > 0 ? { selection } : {};
-      const [full, compact] = [first, overview].map((view) => ({ ...view, ...part, scenario, caption })) as [
-        View,
-        View,
-      ];
-      const fitting = await firstThatFits([full, compact], page);
-      return fitting ? [fitting.block] : blocksOf(await drawingOfView(compact), figureFor(compact), caption);
+      const parts = partsAround(scenario.map(({ elementId }) => elementId)).map((selection) => ({ selection }));
+      const views = [...(wholes.length > 0 ? [{}] : []), ...parts].flatMap((part) =>
+        [first, overview].map((view) => ({ ...view, ...part, scenario, caption })),
+      );
+      const fitting = await firstThatFits(views, page);
+      return fitting ? [fitting.block] : [];
     },
   };
 }
 
-/** More independent groups than these do not fit the summary, so their layout is not tried. */
-const MAX_WHOLE_GROUPS = 12;
+/** More servers than these do not fit one page, so that layout is not tried. */
+const MAX_WHOLE_SERVERS = 24;
 
 /** The text of the document has the notes. Only callouts stay in a figure. */
 function withoutFootnotes(design: Design, { appearance }: View): Design {
@@ -144,7 +164,7 @@ function withoutFootnotes(design: Design, { appearance }: View): Design {
     ? design
     : putElements(
         rest,
-        annotated.map(({ note: _, ...element }) => element),
+        annotated.map((element) => ({ ...element, note: '' })),
       );
 }
 

@@ -3,7 +3,7 @@ import { groupBy } from '#core/model/groupBy.ts';
 import type { ComponentClass } from '#core/model/assumptions.ts';
 import { NO_DATA, type Component, type ServiceResilience, type SingleFailure } from '#core/resilience/report.ts';
 import { isOutage } from '#core/resilience/serviceStatus.ts';
-import { formatName, joinFirstNames, joinNames, MAX_LISTED } from '#core/rules/formatNames.ts';
+import { formatName, joinFirstNames, joinNames, MAX_LISTED, MAX_NAMES } from '#core/rules/formatNames.ts';
 import { NO_COPY } from '#engine/resilience/dataLoss.ts';
 import { lossWithout, recoverFrom } from '#engine/resilience/recoverFrom.ts';
 import { reportSubjectsOf } from '#engine/resilience/subjects.ts';
@@ -25,6 +25,9 @@ interface Impact extends SingleFailure {
 }
 
 const ALL = 'all services';
+
+/** Of more components than these, fewer are named. */
+const MANY = 40;
 
 /** With more rows than these, services are counted instead of named, so that like clusters share their rows. */
 const MAX_NAMED_ROWS = 24;
@@ -62,7 +65,8 @@ export function failureRows(facts: Facts): readonly FailureRow[] {
     return own && isReported(component, facts) ? assess(component, own, facts) : [];
   });
   const namesakes = groupBy(services, ({ name }) => name);
-  const count = (some: readonly ServiceResilience[]): string => `${some.length} of ${services.length} services`;
+  const count = (some: readonly ServiceResilience[]): string =>
+    some.length === services.length ? ALL : `${some.length} of ${services.length} services`;
   const name = (some: readonly ServiceResilience[]): string => {
     if (some.length === services.length && some.length > 1) return ALL;
     const spared = services.filter((one) => !some.includes(one));
@@ -118,7 +122,9 @@ function assess(component: Component, impacts: readonly Impact[], { healthy, rep
   const takeoverTime = switched.some(({ rto }) => !rto.ok)
     ? 'time not known'
     : formatDuration(Math.max(0, ...switched.map(({ rto }) => (rto.ok ? rto.value : 0))));
-  const losses = impacts.flatMap((impact) => subjectOf(impact).map((one) => lossWithout(healthy, component.id, one)));
+  const losses = [...stopped, ...paused].flatMap((impact) =>
+    subjectOf(impact).map((one) => lossWithout(healthy, component.id, one)),
+  );
   const servicesOf = (some: readonly Impact[]): ServiceResilience[] => some.map(({ service }) => service);
   const repairTime = component.class ? ` (about ${report.assumptions[`${component.class}MttrHours`]} h)` : '';
   const outage = `until it is repaired${repairTime}${switched.length > 0 ? ` or an operator has switched (${takeoverTime})` : ''}`;
@@ -178,10 +184,9 @@ function describeLoss({ class: sort }: Component, impacts: readonly Impact[], lo
   if (impacts.some(({ status }) => status === 'data-lost')) return 'all since the last backup';
   const reasons = reasonsOf(losses);
   const isOnlyCopy = (reason: string): boolean => reason.includes(NO_COPY);
-  const isHit = impacts.some(({ status, interruptionSeconds }) => isOutage(status) || interruptionSeconds);
-  if ((HOLDS_DISKS.includes(sort) && reasons.some(isOnlyCopy)) || (sort === 'array' && isHit))
+  if ((HOLDS_DISKS.includes(sort) && reasons.some(isOnlyCopy)) || (sort === 'array' && losses.length > 0))
     return 'all since the last backup, if its disks are destroyed';
-  const why = isHit ? reasons.find((reason) => !isOnlyCopy(reason)) : undefined;
+  const why = reasons.find((reason) => !isOnlyCopy(reason));
   return why === undefined ? 'none' : `unknown. ${why}`;
 }
 
@@ -192,8 +197,13 @@ export function joinAlternatives(names: readonly string[], most = Infinity): str
 }
 
 /** Names components, with those of one sort together: "alice; OS Disk of alice and bob". */
-export function nameComponents(components: readonly Component[], most = MAX_LISTED): string {
+export function nameComponents(
+  components: readonly Component[],
+  most = components.length > MANY ? MAX_NAMES : MAX_LISTED,
+): string {
   const parts = components.map(({ name, remark, class: componentClass }) => {
+    if (componentClass === 'fenceDevice')
+      return { sort: 'fence device ', key: componentClass, owner: name.replace(/ of .*/, '') };
     const [, sort = '', owner = name] = /^(.+? of )(.+)$/.exec(name) ?? [];
     return { sort, key: sort || componentClass, owner: remark === undefined ? owner : `${owner} (${remark})` };
   });
@@ -204,5 +214,5 @@ export function nameComponents(components: readonly Component[], most = MAX_LIST
         most,
       )}`,
   );
-  return [...sorts.slice(0, most), ...(sorts.length > most ? ['and others'] : [])].join('; ');
+  return [...sorts.slice(0, MAX_LISTED), ...(sorts.length > MAX_LISTED ? ['and others'] : [])].join('; ');
 }

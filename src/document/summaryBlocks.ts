@@ -57,6 +57,13 @@ export function summaryBlocks(facts: Facts): { readonly before: readonly Block[]
   const errors = errorsOf(facts);
   const lead = `This design has ${errors.length === 1 ? 'an error' : 'errors'}.`;
   const rest = errors.length > MAX_ERRORS ? ` These are the first ${MAX_ERRORS} of ${errors.length} problems:` : '';
+  const accepted = [
+    ...new Set(
+      facts.analysis.findings.flatMap(({ severity, waived, title }) =>
+        severity === 'error' && waived !== undefined ? `“${title}”` : [],
+      ),
+    ),
+  ];
   const note = facts.analysis.design.note?.trim();
   return {
     before: [
@@ -70,6 +77,15 @@ export function summaryBlocks(facts: Facts): { readonly before: readonly Block[]
           ]
         : []),
       ...list(errors.slice(0, MAX_ERRORS)),
+      ...(accepted.length > 0
+        ? [
+            {
+              type: 'paragraph',
+              lead: 'Accepted errors:',
+              text: `${joinFirstNames(accepted)}. What follows may not hold because of them.`,
+            } as const,
+          ]
+        : []),
       paragraph(describeDesign(facts)),
       ...(note ? [paragraph(note)] : []),
     ],

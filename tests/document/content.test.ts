@@ -41,6 +41,13 @@ describe('the summary', () => {
     expect(textOf(broken)).toContain('Fencing is off');
   });
 
+  test('names an accepted error before the figures', async () => {
+    const design = change(PAIR, { 'drbd-kolab': { resourceName: 'all' } })();
+    const { ruleId, elementId } = engine.analyze(design).findings[0]!;
+    const waivers = { [waiverKey(ruleId, elementId)]: { ruleId, elementId, reason: 'A test.' } };
+    expect(await summaryOf({ ...design, waivers })).toMatch(/^Accepted errors: “.*may not hold/);
+  });
+
   test('names a failure that stops only clients, and the benefit of a recovery site', async () => {
     expect(await summaryOf('ha-nfs')).toMatch(/The exception .*: Web\.\nIt does not survive .*client network/);
     expect(await summaryOf('drbd-recovery-site')).toMatch(

@@ -10,10 +10,10 @@ import { printDocumentText } from '#formats/printers/printText.ts';
 import { comparisonSections } from '#formats/resilience/comparisonSections.ts';
 import { improvementBlocks } from '#formats/resilience/improvementBlocks.ts';
 import { improveDesign } from '#improve/improveDesign.ts';
-import { reviewOf } from '#document/review.ts';
 import { change } from '../rules/designs.ts';
 import { RECOVERY } from '../sites/designs.ts';
 import { describeShared } from '../support/describeShared.ts';
+import { documentOf, textOf as textIn } from '../support/documentOf.ts';
 import { sharedPath } from '../support/shared.ts';
 
 const FILESYSTEM = 'filesystem-drbd-data-volume-0';
@@ -33,12 +33,12 @@ describe('XFS on dual-primary', () => {
       expect(service).toMatchObject({ status: 'data-lost', availability: null, rtoSeconds: null, rpoSeconds: null });
   });
 
-  test('is named before the figures of a comparison, a review and an improvement', () => {
+  test('is named before the figures of a comparison, a review and an improvement', async () => {
     const compared = compareResilience([design, design], 1).map((one) => ({ name: 'x', report: one }));
     const improvement = improveDesign(design, { maxRpoSeconds: 0 }).value;
     for (const [text, figure] of [
       [textOf(comparisonSections(compared)), 'Worst service'],
-      [textOf(reviewOf(engine, engine.analyze(design), report, '').verdict), 'No goal is set'],
+      [textIn(await documentOf(design, { report }), 'Summary').replace(/\s+/g, ' '), 'Not working'],
       [textOf([{ title: '', blocks: improvementBlocks(improvement) }]), 'The goal is'],
     ])
       expect(text).toMatch(new RegExp(`not a cluster filesystem.*${figure}`));
@@ -106,11 +106,11 @@ describeShared('the cases of agreement', ['cases/agreement', 'cases/trial'], () 
     expect(Object.values(row.reasons).join(' ')).toMatch(why);
   });
 
-  test('a recovery site adds no downtime, and the verdict gives its gain', () => {
+  test('a recovery site adds no downtime, and the verdict gives its gain', async () => {
     const [plain, own] = compareResilience([load('trial/grommunio'), load('trial/recovery')], 1);
     expect(minutes(own.services[0].unavailability)).toBe(minutes(plain.services[0].unavailability));
-    const { verdict, summary } = reviewOf(engine, engine.analyze(load('trial/recovery')), own, '');
-    expect(textOf(verdict)).toMatch(/switches to the standby.* 59 min per year instead of 200 min/);
-    expect(textOf(summary)).not.toContain('Spread the nodes');
+    const document = await documentOf(load('trial/recovery'), { report: own });
+    expect(textIn(document, 'Summary')).toMatch(/switches to the standby.* 59 min per year instead of 200 min/);
+    expect(textIn(document)).not.toContain('Spread the nodes');
   });
 });

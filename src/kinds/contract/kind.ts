@@ -148,7 +148,7 @@ export interface Kind {
   withoutReplacedValues?(index: DesignIndex, managed: readonly ManagedResource[]): readonly ElementBase[];
   /** The simulated role, such as "Primary", of an element that has no shape of its own in the diagram. */
   roleOf?(element: ElementBase, context: ViewContext): string | undefined;
-  /** The network connections for the table in the review and in the bundle's README. */
+  /** The network connections for the bundle's README. The design document takes those to external storage. */
   connections?(index: DesignIndex): readonly Connection[];
   standbys?(index: DesignIndex): readonly StandbyPair[];
   managed?(index: DesignIndex, paths: PathContext): readonly ManagedResource[];

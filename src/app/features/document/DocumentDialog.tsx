@@ -6,6 +6,7 @@ import { useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { formatShortcut } from '../../ui/formatShortcut.ts';
+import { DesignPicker, type PickedDesign } from '../import/DesignPicker.tsx';
 import { ReportProgress } from '../resilience/ReportProgress.tsx';
 import { DocumentFields } from './DocumentFields.tsx';
 import { DocumentPreview } from './DocumentPreview.tsx';
@@ -23,7 +24,9 @@ const FORMAT_NAMES: Readonly<Record<DocumentFormat, string>> = {
 export function DocumentDialog({ prints, onClose }: { readonly prints: boolean; readonly onClose: () => void }) {
   const design = useEditor((state) => state.history.present);
   const events = useEditor((state) => state.events);
-  const live = useDocument(design, events);
+  const [showsChanges, setShowsChanges] = useState(false);
+  const [earlier, setEarlier] = useState<PickedDesign>();
+  const live = useDocument(design, events, earlier);
   const { document, isReady } = live;
   const [isPrintWanted, setPrintWanted] = useState(prints);
   const onPrinted = useCallback(() => setPrintWanted(false), []);
@@ -52,6 +55,18 @@ export function DocumentDialog({ prints, onClose }: { readonly prints: boolean; 
       <div className="mb-4 flex flex-wrap gap-4">
         <div style={{ flex: '1 1 17rem' }}>
           <DocumentFields settings={design.document} />
+          <label className="flex min-h-7 items-center gap-2 text-sm max-lg:min-h-9">
+            <input
+              type="checkbox"
+              checked={showsChanges}
+              onChange={(event) => {
+                setShowsChanges(event.target.checked);
+                setEarlier(undefined);
+              }}
+            />
+            What has changed since…
+          </label>
+          {showsChanges && <DesignPicker onPick={setEarlier} />}
           {events.length > 0 && (
             <p className="mt-2 text-sm text-warn">The document shows the current failure scenario.</p>
           )}

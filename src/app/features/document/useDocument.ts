@@ -6,10 +6,12 @@ import type { ScenarioEvent } from '#core/model/simulationState.ts';
 import { fail, type Result } from '#core/result.ts';
 import { buildDocument, type DocumentInput } from '#document/buildDocument.ts';
 import { engine } from '#engine/engine.ts';
+import type { DiffInput } from '#engine/findDifferences.ts';
 import type { LayOut } from '#figures/layOutFigure.ts';
 import type { Document } from '#formats/document.ts';
 import { today } from '#platform/today.ts';
 import { layOutInWorker } from '../diagram/svgOf.ts';
+import { useDowntimeChange } from '../differences/useDowntimeChange.ts';
 import { knownReport } from '../resilience/service/requestReport.ts';
 import { useReport, type LiveReport } from '../resilience/useReport.ts';
 
@@ -26,10 +28,16 @@ export interface LiveDocument {
 type Input = Omit<DocumentInput, 'onProgress'>;
 
 /** Analyzes a design and builds its document. No setting of the document repeats the analysis, and the cover's facts change only the cover. */
-export function useDocument(design: Design, events: readonly ScenarioEvent[]): LiveDocument {
+export function useDocument(
+  design: Design,
+  events: readonly ScenarioEvent[],
+  earlier: DiffInput | undefined,
+): LiveDocument {
   const [analyzed, setAnalyzed] = useState(design);
   if (!isSameValue({ ...analyzed, document: undefined }, { ...design, document: undefined })) setAnalyzed(design);
-  const analysis = useReport(analyzed, knownReport(analyzed)?.order === 3 ? 3 : 2);
+  const own = useReport(analyzed, knownReport(analyzed)?.order === 3 ? 3 : 2);
+  const { sentences: downtime, pending } = useDowntimeChange(earlier, analyzed);
+  const analysis = own.phase === 'ready' && pending ? pending : own;
   const report = analysis.phase === 'ready' ? analysis.report : undefined;
 
   const { customer, author, revision, paper = 'a4' } = design.document ?? {};
@@ -37,8 +45,15 @@ export function useDocument(design: Design, events: readonly ScenarioEvent[]): L
   const wanted = { paper, sections: sectionsOf(design.document) };
   if (!isSameValue(content, wanted)) setContent(wanted);
   const input = useMemo(
-    () => report && { design: { ...analyzed, document: content }, report, date: today(), events },
-    [analyzed, content, report, events],
+    () =>
+      report && {
+        design: { ...analyzed, document: content },
+        report,
+        date: today(),
+        events,
+        changes: earlier && { earlier, downtime },
+      },
+    [analyzed, content, report, events, earlier, downtime],
   );
 
   const [done, setDone] = useState(0);

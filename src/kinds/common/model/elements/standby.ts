@@ -4,7 +4,7 @@ import { defineElement } from '#core/model/element.ts';
 import { drawnRef } from '#core/model/reference.ts';
 import type { ElementOf } from '#core/model/element.ts';
 
-/** What the review needs for the RPO and RTO of a standby. */
+/** What the analysis needs for the RPO and RTO of a standby. */
 export const takeoverFields = {
   lagSeconds: field(z.int().min(0).max(10_000_000).optional(), {
     label: 'Replication lag',

@@ -95,7 +95,7 @@ export const RESTRICTIONS = [
   {
     reason: 'the app generates bundles in a worker',
     from: /^src\/(app\/|\w+\.tsx$)(?!.*Worker\.ts$)/,
-    to: /^src\/(engine\/generator|kinds\/generators|plan\/planChange)\.ts$/,
+    to: /^src\/(engine\/(generator|listPorts)|kinds\/generators|plan\/planChange)\.ts$/,
   },
   {
     reason: 'source code does not import test code',

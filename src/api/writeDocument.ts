@@ -5,6 +5,7 @@ import type { ResilienceReport } from '#core/resilience/report.ts';
 import { buildDocument } from '#document/buildDocument.ts';
 import { engine } from '#engine/engine.ts';
 import type { DiffInput } from '#engine/findDifferences.ts';
+import { listPorts } from '#engine/listPorts.ts';
 import { analyzeResilience } from '#engine/resilience/analyzeResilience.ts';
 import { DOCUMENT_FORMATS, printDocument, type DocumentFile } from '#formats/printers/printDocument.ts';
 import { today } from '#platform/today.ts';
@@ -47,7 +48,14 @@ export async function writeDocument(
   };
   const document = await buildDocument(
     engine,
-    { design, report, date, changes, onProgress: (done) => onProgress?.('Drawing the figures', done) },
+    {
+      design,
+      report,
+      ports: listPorts(engine.analyze(design).view),
+      date,
+      changes,
+      onProgress: (done) => onProgress?.('Drawing the figures', done),
+    },
     layOutInThread(),
   );
   const warnings = new Set<string>();

@@ -1,3 +1,4 @@
+import type { OpenPorts } from '#bundle/runbook/deployment.ts';
 import { shownTitle, type Design } from '#core/model/design.ts';
 import { DOCUMENT_SECTIONS, sectionsOf, type DocumentSection } from '#core/model/documentSettings.ts';
 import { isA } from '#core/model/element.ts';
@@ -28,6 +29,7 @@ export interface DocumentInput {
   /** Its `document` field holds the cover's facts, the paper size and the choice of sections. */
   readonly design: Design;
   readonly report: ResilienceReport;
+  readonly ports: OpenPorts;
   /** As YYYY-MM-DD. */
   readonly date: string;
   /** A failure to illustrate in place of the main one. */
@@ -80,7 +82,7 @@ export async function buildDocument(
 
 async function sectionsFor(
   facts: Facts,
-  { design, events = [], changes }: DocumentInput,
+  { design, ports, events = [], changes }: DocumentInput,
   illustrator: Illustrator,
   height: number,
 ): Promise<Section[]> {
@@ -109,7 +111,7 @@ async function sectionsFor(
     summary: () => [...before, ...(main ? [main.block] : []), ...after],
     design: async () => [...(await figuresOf(false)), ...explainDesign(facts)],
     failures: async () => [...failureBlocks(facts), ...(await example())],
-    requirements: () => [...hostBlocks(facts), ...portBlocks(facts), ...hardwareBlocks(facts)],
+    requirements: () => [...hostBlocks(facts), ...portBlocks(facts, ports), ...hardwareBlocks(facts)],
     risks: () => riskBlocks(facts, chosen.includes('summary') ? MAX_ERRORS : 0),
     appendix: () => appendixBlocks(facts.report),
   };

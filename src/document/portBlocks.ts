@@ -1,31 +1,24 @@
-import { ConfigProblem } from '#bundle/files/configProblem.ts';
-import type { OpenPort } from '#bundle/runbook/deployment.ts';
+import type { OpenPorts } from '#bundle/runbook/deployment.ts';
 import { isA } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { formatName, joinFirstNames } from '#core/rules/formatNames.ts';
 import { listConnections } from '#engine/listConnections.ts';
 import { paragraph, table, type Block } from '#formats/document.ts';
 import { Address, FloatingAddress, Service } from '#kinds/common/index.ts';
-import type { ViewContext } from '#kinds/contract/kind.ts';
-import type { KindGenerator } from '#kinds/contract/kindGenerator.ts';
-import { generators } from '#kinds/generators.ts';
 import type { Facts } from './facts.ts';
 
 const MAX_HOSTS = 8;
 const byNumber = new Intl.Collator('en', { numeric: true });
 
 /** The ports that the bundle opens in the servers' firewalls, and those of external storage. */
-export function portBlocks({ engine, analysis: { index, view } }: Facts): readonly Block[] {
+export function portBlocks({ engine, analysis: { index } }: Facts, open: OpenPorts): readonly Block[] {
   const list = (names: readonly string[]): string =>
     joinFirstNames([...new Set(names)].sort(byNumber.compare), MAX_HOSTS);
   const owners = new Map(index.all(Address).map(({ ip, serverId }) => [ip, formatName(index, serverId)]));
-  const parts = generators.map((kind) => portsOf(kind, view));
-  const ports = parts
-    .flatMap((part) => part ?? [])
-    .map((port) => {
-      const user = index.get(port.elementIds[0]);
-      return { ...port, why: isA(Service, user) && port.why === user.role.toUpperCase() ? user.name : port.why };
-    });
+  const ports = open.ports.map((port) => {
+    const user = index.get(port.elementIds[0]);
+    return { ...port, why: isA(Service, user) && port.why === user.role.toUpperCase() ? user.name : port.why };
+  });
   const rows = [...groupBy(ports, ({ why }) => why)].map(([why, alike]) => {
     const hosts = alike.map(({ hostId }) => formatName(index, hostId));
     const sources = alike.flatMap(({ from }) =>
@@ -55,20 +48,8 @@ export function portBlocks({ engine, analysis: { index, view } }: Facts): readon
     )
     .map(({ from, to, addresses, ports: numbers }) => [list(addresses), list(from), `${numbers.join(', ')} (${to})`]);
   const blocks = table(['On', 'From', 'Ports'], [...merged, ...external], 'Ports to open');
-  const gap = parts.includes(undefined)
-    ? ' Others may be missing, because the design has invalid or unknown values.'
-    : '';
+  const gap = !open.isComplete ? ' Others may be missing, because the design has invalid or unknown values.' : '';
   return blocks.length === 0 && gap === ''
     ? []
     : [...blocks, paragraph(`Ports for administration, fence devices and SAN arrays are not listed.${gap}`)];
-}
-
-/** Undefined if a value of the design keeps the kind from being deployed. */
-function portsOf(kind: KindGenerator, view: ViewContext): readonly OpenPort[] | undefined {
-  try {
-    return kind.deploy(view).ports ?? [];
-  } catch (error) {
-    if (error instanceof ConfigProblem) return undefined;
-    throw error;
-  }
 }

@@ -2,6 +2,7 @@ import { layOutInThread, valueOf } from '../../src/api/renderDesign.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { buildDocument, type DocumentInput } from '../../src/document/buildDocument.ts';
 import { engine } from '../../src/engine/engine.ts';
+import { listPorts } from '../../src/engine/listPorts.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
 import type { Document } from '../../src/formats/document.ts';
 import { designOf } from './designOf.ts';
@@ -10,7 +11,13 @@ import { designOf } from './designOf.ts';
 export async function documentOf(source: Design | string, input: Partial<DocumentInput> = {}): Promise<Document> {
   const design = typeof source === 'string' ? designOf(source) : source;
   const report = input.report ?? analyzeResilience(engine.simulate(design));
-  return valueOf(await buildDocument(engine, { design, date: '2026-01-31', ...input, report }, layOutInThread()));
+  return valueOf(
+    await buildDocument(
+      engine,
+      { design, ports: listPorts(engine.analyze(design).view), date: '2026-01-31', ...input, report },
+      layOutInThread(),
+    ),
+  );
 }
 
 /** All text outside the figures, a line for each paragraph, item and row. `title` limits it to one section. */

@@ -34,6 +34,12 @@ export interface OpenPort {
   readonly elementIds: readonly ElementId[];
 }
 
+export interface OpenPorts {
+  readonly ports: readonly OpenPort[];
+  /** False if an invalid or unknown value keeps a kind from being deployed. */
+  readonly isComplete: boolean;
+}
+
 /**
  * A value that must not appear in the bundle. Files contain `CHANGE_ME_<name>` instead. Hosts store it in
  * `/etc/quorate/secrets/<name>`.

@@ -90,7 +90,7 @@ const TONES: readonly (readonly [RowState['tone'], LegendEntry])[] = [
 const RELATIONS: readonly LegendEntry[] = [
   { sample: 'dependency', words: 'depends on' },
   { sample: 'member', words: 'member of a tier' },
-  { sample: 'plain', words: 'arrow (not a dependency)' },
+  { sample: 'plain', words: 'other connection' },
 ];
 
 const BROKEN: LegendEntry = { sample: 'broken', words: 'broken dependency' };

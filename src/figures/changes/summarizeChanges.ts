@@ -1,4 +1,5 @@
 import { ancestorsOf } from '#core/model/ancestorsOf.ts';
+import { SEPARATION } from '#core/model/design.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { displayName, joinFirstNames } from '#core/rules/formatNames.ts';
@@ -107,7 +108,8 @@ function nameOf({ element, name, side }: Change): string {
 
 /** The type and the names: "Servers alice and bob". */
 function subjectOf(own: readonly [Change, ...Change[]]): string {
-  const { typeLabel } = own[0];
+  const scales = new Set(own.map(({ element }) => (isA(Site, element) ? SEPARATION[element.scale] : undefined)));
+  const typeLabel = (scales.size === 1 && [...scales][0]) || own[0].typeLabel;
   const label = own.length === 1 ? typeLabel : typeLabel.split(' or ').map(plural).join(' or ');
   const list = joinFirstNames(own.map(nameOf));
   return own.length === 1 && list.toLowerCase().startsWith(typeLabel.toLowerCase()) ? list : `${label} ${list}`;

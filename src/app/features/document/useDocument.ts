@@ -14,6 +14,7 @@ import { layOutInWorker } from '../diagram/svgOf.ts';
 import { useDowntimeChange } from '../differences/useDowntimeChange.ts';
 import { knownReport } from '../resilience/service/requestReport.ts';
 import { useReport, type LiveReport } from '../resilience/useReport.ts';
+import { usePorts } from './usePorts.ts';
 
 export interface LiveDocument {
   readonly analysis: LiveReport;
@@ -40,20 +41,24 @@ export function useDocument(
   const analysis = own.phase === 'ready' && pending ? pending : own;
   const report = analysis.phase === 'ready' ? analysis.report : undefined;
 
+  const ports = usePorts(analyzed);
+
   const { customer, author, revision, paper = 'a4' } = design.document ?? {};
   const [content, setContent] = useState({ paper, sections: sectionsOf(design.document) });
   const wanted = { paper, sections: sectionsOf(design.document) };
   if (!isSameValue(content, wanted)) setContent(wanted);
   const input = useMemo(
     () =>
-      report && {
+      report &&
+      ports?.ok && {
+        ports: ports.value,
         design: { ...analyzed, document: content },
         report,
         date: today(),
         events,
         changes: earlier && { earlier, downtime },
       },
-    [analyzed, content, report, events, earlier, downtime],
+    [analyzed, content, report, ports, events, earlier, downtime],
   );
 
   const [done, setDone] = useState(0);
@@ -78,7 +83,7 @@ export function useDocument(
     return { ...result.value, ...(cover && { cover: { ...cover, customer, author, revision } }) };
   }, [result, customer, author, revision]);
   const isCurrent = built?.input === input;
-  const error = isCurrent && result?.ok === false ? result.error : undefined;
+  const error = ports?.ok === false ? ports.error : isCurrent && result?.ok === false ? result.error : undefined;
   return { analysis, document, isReady: isCurrent && document !== undefined, done, error };
 }
 

@@ -1,3 +1,4 @@
+import type { OpenPorts } from '#bundle/runbook/deployment.ts';
 import type { BundleImages } from '#bundle/assembleBundle.ts';
 import type { BundleProgress, BundleRefusal } from '#bundle/printBundle.ts';
 import type { Design } from '#core/model/design.ts';
@@ -11,6 +12,8 @@ export interface BundleRequest {
   readonly design: Design;
   /** The image options for a ZIP archive. Undefined requests the text files. */
   readonly zip?: BundleImages;
+  /** Requests only the ports that the bundle opens, for the design document. */
+  readonly onlyPorts?: true;
 }
 
 /** A finished zip, and how many files it holds. */
@@ -20,6 +23,7 @@ export interface BundleZip {
 }
 
 export type BundleResponse =
+  | { readonly ask: 'ports'; readonly ports: OpenPorts }
   | { readonly ask: 'read'; readonly bundle: Result<PackedBundle, BundleRefusal> }
   | { readonly ask: 'zip'; readonly zip: Result<BundleZip, BundleRefusal> };
 

@@ -6,6 +6,7 @@ import { fail, succeed, type Result } from '#core/result.ts';
 import { isBlocking } from '#core/rules/runRules.ts';
 import { engine } from '#engine/engine.ts';
 import { generator } from '#engine/generator.ts';
+import { listPorts } from '#engine/listPorts.ts';
 import { serveRequests } from '#platform/workers/serveRequests.ts';
 import type { BundleRequest, BundleResponse, BundleZip } from './bundleMessages.ts';
 import { packBundle } from './packBundle.ts';
@@ -15,6 +16,7 @@ let known: { readonly key: number; readonly design: Design } | undefined;
 
 serveRequests<BundleRequest, BundleResponse, BundleProgress>((question, reply) => {
   const { key, zip } = question;
+  if (question.onlyPorts) return reply.answer({ ask: 'ports', ports: listPorts(engine.analyze(question.design).view) });
   if (known?.key !== key) known = { key, design: question.design };
   const bundle = print(known.design, question, reply.progress);
   if (zip) {

@@ -168,6 +168,8 @@ function withoutFootnotes(design: Design, { appearance }: View): Design {
       );
 }
 
-function captionOf({ view: { caption, name }, diagram }: Figure): string {
-  return caption?.trim() || `${name ?? diagram.title}.`;
+function captionOf({ view: { caption, name }, scenario }: Figure): string {
+  return (
+    caption?.trim() || `${name ?? (scenario === '' ? 'The design in normal operation' : 'The design after a failure')}.`
+  );
 }

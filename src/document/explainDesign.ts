@@ -4,6 +4,7 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { listNotes } from '#core/model/listNotes.ts';
 import { displayName, formatName, joinFirstNames, MAX_LISTED } from '#core/rules/formatNames.ts';
 import { list, paragraph, type Block, type Passage } from '#formats/document.ts';
+import { Mount } from '#kinds/common/index.ts';
 import type { Explanation, Names } from '#kinds/contract/kindExplainer.ts';
 import { explainers } from '#kinds/explainers.ts';
 import type { Facts } from './facts.ts';
@@ -27,7 +28,11 @@ export function explanationsOf({ healthy }: Facts, names: Names = namesIn(health
 }
 
 function namesIn(index: Facts['healthy']['index']): Names {
-  return (...ids) => joinFirstNames([...new Set(ids.flat().map((id) => formatName(index, id)))], MAX_LISTED);
+  return (...ids) =>
+    joinFirstNames(
+      [...new Set(ids.flat().map((id) => index.find(Mount, id)?.path ?? formatName(index, id)))],
+      MAX_LISTED,
+    );
 }
 
 /** The paragraphs on how a design works, each with the notes of its elements, and then the other notes. */

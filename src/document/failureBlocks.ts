@@ -30,7 +30,7 @@ const PAIRS: Readonly<Partial<Record<ServiceStatus, string>>> = {
   'split-brain': 'Pairs that cause a split brain',
 };
 const MAX_PAIRS = 3;
-const MAX_STEPS = 14;
+const MAX_STEPS = 18;
 
 /** The effect of each single failure and of the most likely pairs, and the estimates that follow from them. */
 export function failureBlocks(facts: Facts): readonly Block[] {
@@ -115,7 +115,10 @@ export function mainFailure(facts: Facts): readonly ScenarioEvent[] {
 export function scenarioBlocks(facts: Facts, events: readonly ScenarioEvent[]): readonly Block[] {
   const { simulation, index } = facts.engine.simulate(facts.healthy.design, events);
   const steps = [...new Set(simulation.steps.map(({ text }) => text))];
-  const more = steps.length > MAX_STEPS ? [`${steps.length - MAX_STEPS} more steps follow.`] : [];
+  const shown =
+    steps.length > MAX_STEPS + 1
+      ? [...steps.slice(0, MAX_STEPS), `${steps.length - MAX_STEPS} more steps follow.`]
+      : steps;
   const [first, second] = events;
   const after =
     first?.type === 'fail' && !second
@@ -123,7 +126,7 @@ export function scenarioBlocks(facts: Facts, events: readonly ScenarioEvent[]): 
       : [];
   return [
     { type: 'heading', text: `Example: ${describeScenario(events, index)}` },
-    paragraph([...steps.slice(0, MAX_STEPS), ...more].join(' ') || 'This has no further effects.'),
+    paragraph(shown.join(' ') || 'This has no further effects.'),
     ...(after.length > 0 ? [paragraph(after.join(' '))] : []),
   ];
 }

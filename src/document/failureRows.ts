@@ -126,7 +126,7 @@ function assess(component: Component, impacts: readonly Impact[], { healthy, rep
     subjectOf(impact).map((one) => lossWithout(healthy, component.id, one)),
   );
   const servicesOf = (some: readonly Impact[]): ServiceResilience[] => some.map(({ service }) => service);
-  const repairTime = component.class ? ` (about ${report.assumptions[`${component.class}MttrHours`]} h)` : '';
+  const repairTime = component.class ? ` (about ${report.assumptions[`${component.class}MttrHours`]}\u00a0h)` : '';
   const outage = `until it is repaired${repairTime}${switched.length > 0 ? ` or an operator has switched (${takeoverTime})` : ''}`;
   const isUniform = paused.every((one) => formatDuration(one.interruptionSeconds) === formatDuration(seconds));
   const pause = `${isUniform ? '' : 'up to '}${formatDuration(seconds)}`;

@@ -1,6 +1,7 @@
 import { effectiveValue, exampleFields, valueOriginOf } from '#core/edits/valueOrigins.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
+import { printSize } from '#core/model/size.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
 import { listExamples } from '#engine/listExamples.ts';
@@ -32,7 +33,7 @@ export function createExampleMarker(engine: EditorEngine, design: Design): Examp
       // The bundle does not use every example, such as the size of an OS disk.
       if (['unknown', 'example'].includes(valueOriginOf(element, field, note) ?? '')) madeUp.add(key);
       const value = effectiveValue(element, field, note) ?? '';
-      const texts = typeof value === 'number' ? [formatBytes(value)] : value.split(', ');
+      const texts = typeof value === 'number' ? [formatBytes(value), printSize(value)] : value.split(', ');
       // A plain word or number would also match ordinary text.
       for (const text of texts.filter((one) => /[./: ]/.test(one))) (madeUp.has(key) ? examples : real).add(text);
     }

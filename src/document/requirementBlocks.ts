@@ -84,7 +84,7 @@ export function hardwareBlocks({ analysis: { index, paths }, report, examples }:
   ]);
   const capacities = report.capacity.flatMap(({ id, name, rawBytes, usableBytes, resyncSeconds }) => {
     const stack = stackOf([id], paths).map((one) => one.id);
-    const sizes = [rawBytes, usableBytes].map((bytes) => mark(formatCapacity(bytes), stack));
+    const sizes = [rawBytes, usableBytes].map((bytes) => (bytes === null ? '' : mark(formatCapacity(bytes), stack)));
     return usableBytes === null
       ? []
       : { id, name, figures: [...sizes, resyncSeconds === null ? '' : formatDuration(resyncSeconds)] };

@@ -17,12 +17,11 @@ const MAX_RISKS = 3;
 /** The most findings of one rule that are quoted. */
 const MAX_MESSAGES = 2;
 
-/** The summary already has the goal and the single points of failure. */
-const SUMMARIZED = [goalNotMet.id, 'common/redundancy-not-specified'];
+/** The summary already has the goal and the single points of failure, and an unused waiver concerns only the author. */
+const OMITTED_RULES = [goalNotMet.id, 'common/redundancy-not-specified', 'common/waiver-unused'];
 
 /** What addresses the user of the editor: the label of a control, or a step in Quorate. */
-const FOR_THE_EDITOR =
-  /[“"][A-Z]|\b(?:waiver?|import(?:ed)?|palette|findings?|fields?|quorate improve)\b|^Enter\b|from the design/i;
+const FOR_THE_EDITOR = /[“"][A-Z]|\b(?:waiver?|import(?:ed)?|palette|findings?|fields?|quorate improve)\b|^Enter\b/i;
 
 /** A remedy for the reader of a document, up to the first sentence or alternative that addresses the user of the editor. */
 export function adviceFrom(remedy: string): string {
@@ -39,7 +38,8 @@ export function errorsOf(facts: Facts): readonly Passage[] {
 
 function openFindings(findings: readonly Finding[], severity: Finding['severity']): readonly Finding[] {
   return findings.filter(
-    (one) => one.severity === severity && one.waived === undefined && !isToDo(one) && !SUMMARIZED.includes(one.ruleId),
+    (one) =>
+      one.severity === severity && one.waived === undefined && !isToDo(one) && !OMITTED_RULES.includes(one.ruleId),
   );
 }
 

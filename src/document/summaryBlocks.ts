@@ -2,13 +2,14 @@ import type { ComponentClass } from '#core/model/assumptions.ts';
 import { TARGET_OS } from '#core/model/design.ts';
 import { describeGoal } from '#core/model/goal.ts';
 import { groupBy } from '#core/model/groupBy.ts';
+import { incompleteElements } from '#core/model/unknownFields.ts';
 import { eventOfComponent } from '#core/simulation/isolations.ts';
 import { ancestorsOf } from '#core/model/ancestorsOf.ts';
 import type { Component, ServiceResilience, SingleFailure } from '#core/resilience/report.ts';
 import { mainSubjects } from '#core/resilience/reportRows.ts';
 import { isOutage } from '#core/resilience/serviceStatus.ts';
 import { findShortfalls } from '#core/resilience/shortfalls.ts';
-import { formatName, joinFirstNames, joinNames } from '#core/rules/formatNames.ts';
+import { formatName, formatNames, joinFirstNames, joinNames } from '#core/rules/formatNames.ts';
 import { isBlocking } from '#core/rules/runRules.ts';
 import { list, paragraph, type Block, type Passage } from '#formats/document.ts';
 import { describeShortfalls } from '#formats/resilience/describeShortfalls.ts';
@@ -115,6 +116,7 @@ function describeDesign(facts: Facts): string {
         .flatMap((server) => locationsOf(server, index).flatMap(({ name, scale }) => (scale === 'site' ? name : []))),
     ),
   ];
+  const incomplete = incompleteElements(index);
   const storage = joinNames([
     ...new Set(explanationsOf(facts).flatMap(({ storage: one }) => (one ? `on ${one}` : []))),
   ]);
@@ -124,6 +126,8 @@ function describeDesign(facts: Facts): string {
     sites.length > 0 &&
       `It has servers at the ${sites.length === 1 ? 'site' : 'sites'} ${joinFirstNames(sites, MAX_NAMED)}.`,
     design.imported && 'It was read from the configuration files of a running system.',
+    incomplete.length > 0 &&
+      `These do not show everything, so the figures have placeholders for ${formatNames(incomplete)}.`,
   ]
     .filter(Boolean)
     .join(' ');

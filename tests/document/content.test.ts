@@ -59,7 +59,12 @@ describe('the summary', () => {
 describe('the failures', () => {
   test('share a row if their effects are the same', async () => {
     expect(rowsOf(await documentOf(PAIR), FAILURES).slice(0, 3)).toEqual([
-      ['client network; client link of alice', 'Outage of all services.', 'until it is repaired (about 4 h)', 'none'],
+      [
+        'client network; client link of alice',
+        'Outage of all services.',
+        'until it is repaired (about 4\u00a0h)',
+        'none',
+      ],
       ['Data Disk of alice', 'Pause of all services.', '101 s', 'none'],
       ['alice; OS Disk of alice; isolation of alice', 'Pause of all services.', '83 s', 'none'],
     ]);

@@ -1,8 +1,9 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
+import { printSize } from '#core/model/size.ts';
 import { COMPONENTS } from '#core/resilience/assumptions.ts';
-import { Address, Disk, FailureDomain, formatBytes, physicalLinkOf, switchesOf } from '#kinds/common/index.ts';
+import { Address, Disk, FailureDomain, physicalLinkOf, switchesOf } from '#kinds/common/index.ts';
 import { classOf, isPlaceholderHardware } from './components.ts';
 
 /** One line of a bill of materials. */
@@ -46,7 +47,7 @@ function materialOf(element: ElementBase, index: DesignIndex): readonly Material
   if (isA(Disk, element)) {
     const { purpose, raid = 'none', raidDisks = RAID_DISKS[raid], size } = element;
     // For a striped RAID set, the size of the individual disks is unknown.
-    const each = size !== undefined && (raid === 'none' || raid === 'raid-1') ? `, ${formatBytes(size)}` : '';
+    const each = size !== undefined && (raid === 'none' || raid === 'raid-1') ? `, ${printSize(size)}` : '';
     return [
       { item: `${purpose === 'os' ? 'OS' : 'Data'} disk${each}`, quantity: raid === 'none' ? 1 : raidDisks, users },
     ];

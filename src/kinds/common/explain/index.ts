@@ -194,5 +194,5 @@ function describeStorage(storage: ElementBase, { index }: ViewContext, names: Na
   const label = (index.catalog.get(storage.type)?.label ?? '').replace(/^[A-Z][a-z]+\b/, (word) => word.toLowerCase());
   const isNamedAfter =
     parent !== undefined && (storage.name.startsWith(`${parent.name}/`) || label.includes(parent.name));
-  return `the ${label} “${names(storage.id)}”${parent && !isNamedAfter ? ` of ${names(parent.id)}` : ''}`;
+  return `${storage.name.startsWith(label) ? '' : `the ${label} `}“${names(storage.id)}”${parent && !isNamedAfter ? ` of ${names(parent.id)}` : ''}`;
 }

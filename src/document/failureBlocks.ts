@@ -6,7 +6,7 @@ import type { CutSet } from '#core/resilience/cutSets.ts';
 import { PHASE_LABELS, type ServiceResilience } from '#core/resilience/report.ts';
 import { reportRows } from '#core/resilience/reportRows.ts';
 import type { ServiceStatus } from '#core/resilience/serviceStatus.ts';
-import { formatName, joinFirstNames, MAX_LISTED } from '#core/rules/formatNames.ts';
+import { formatName, formatNames, joinFirstNames, MAX_LISTED } from '#core/rules/formatNames.ts';
 import { paragraph, table, type Block } from '#formats/document.ts';
 import {
   createNameLookup,
@@ -15,7 +15,7 @@ import {
   formatDuration,
   formatOutageInterval,
 } from '#formats/resilience/figures.ts';
-import { activeHosts, Mount, Service } from '#kinds/common/index.ts';
+import { activeHosts, Mount, Server, Service } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { agree } from '#kinds/contract/kindExplainer.ts';
 import type { Facts } from './facts.ts';
@@ -49,9 +49,25 @@ export function failureBlocks(facts: Facts): readonly Block[] {
       rows,
       'Single failures, the worst first',
     ),
+    ...idleBlocks(facts),
     ...pairBlocks(facts),
     ...estimateBlocks(facts),
   ];
+}
+
+/** Names the servers that the table omits. */
+function idleBlocks(facts: Facts): readonly Block[] {
+  const simulated = new Set(
+    reportedServices(facts).flatMap(({ failures }) => failures.map(({ elementId }) => elementId)),
+  );
+  const idle = facts.healthy.index.all(Server).filter(({ id }) => !simulated.has(id));
+  return idle.length === 0
+    ? []
+    : [
+        paragraph(
+          `No working service of the design depends on ${formatNames(idle, MAX_LISTED)}, so the table omits ${agree(idle, 'it', 'them')}.`,
+        ),
+      ];
 }
 
 function pairBlocks(facts: Facts): readonly Block[] {
@@ -104,8 +120,14 @@ function estimateBlocks({ report }: Facts): readonly Block[] {
     : table(['Service', 'Availability', 'Downtime per year', 'An outage'], rows, 'Estimates for each service');
 }
 
-/** The loss of the server with the longest automatic recovery, or else of the first server that runs a service. */
+/** The loss of a site that a standby takes over, or else of the server with the longest automatic recovery. */
 export function mainFailure(facts: Facts): readonly ScenarioEvent[] {
+  const loss = facts.report.siteLosses.find(({ outcome }) => outcome === 'takeover');
+  if (loss)
+    return [
+      { type: 'fail', elementId: loss.siteId },
+      ...loss.standbyIds.map((elementId) => ({ type: 'take-over' as const, elementId })),
+    ];
   const services = reportedServices(facts).filter(({ id, activeServerId }) => activeServerId !== id);
   const [main] = services.toSorted((a, b) => (b.rtoSeconds ?? -1) - (a.rtoSeconds ?? -1));
   return main ? [{ type: 'fail', elementId: main.activeServerId }] : [];
@@ -120,12 +142,14 @@ export function scenarioBlocks(facts: Facts, events: readonly ScenarioEvent[]): 
       ? [...steps.slice(0, MAX_STEPS), `${steps.length - MAX_STEPS} more steps follow.`]
       : steps;
   const [first, second] = events;
+  // The usual description adds a server's rack, which would read as if that failed.
+  const server = first?.type === 'fail' && !second ? index.find(Server, first.elementId) : undefined;
   const after =
     first?.type === 'fail' && !second
       ? [...describePause(facts, first.elementId), ...describeReturn(facts, first)]
       : [];
   return [
-    { type: 'heading', text: `Example: ${describeScenario(events, index)}` },
+    { type: 'heading', text: `Example: ${server ? `${server.name} fails` : describeScenario(events, index)}` },
     paragraph(shown.join(' ') || 'This has no further effects.'),
     ...(after.length > 0 ? [paragraph(after.join(' '))] : []),
   ];

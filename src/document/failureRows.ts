@@ -1,14 +1,14 @@
 import { once } from '#core/lazy.ts';
 import { groupBy } from '#core/model/groupBy.ts';
-import type { ComponentClass } from '#core/model/assumptions.ts';
-import { NO_DATA, type Component, type ServiceResilience, type SingleFailure } from '#core/resilience/report.ts';
+import type { Component, ServiceResilience, SingleFailure } from '#core/resilience/report.ts';
 import { isOutage } from '#core/resilience/serviceStatus.ts';
 import { formatName, joinFirstNames, joinNames, MAX_LISTED, MAX_NAMES } from '#core/rules/formatNames.ts';
-import { NO_COPY } from '#engine/resilience/dataLoss.ts';
-import { lossWithout, recoverFrom } from '#engine/resilience/recoverFrom.ts';
+import { eventOfComponent } from '#core/simulation/isolations.ts';
+import { recoverFrom } from '#engine/resilience/recoverFrom.ts';
 import { reportSubjectsOf } from '#engine/resilience/subjects.ts';
+import { standbyStates } from '#engine/standbyStates.ts';
 import { formatDuration } from '#formats/resilience/figures.ts';
-import type { Estimate } from '#kinds/contract/kindResilience.ts';
+import { describeLag, describeLoss } from './dataAtRisk.ts';
 import type { Facts } from './facts.ts';
 
 /** Failures with the same effect. */
@@ -31,9 +31,6 @@ const MANY = 40;
 
 /** With more rows than these, services are counted instead of named, so that like clusters share their rows. */
 const MAX_NAMED_ROWS = 24;
-
-/** What can be destroyed together with the disks in it. */
-const HOLDS_DISKS: readonly (ComponentClass | null)[] = ['server', 'hypervisor', 'enclosure', 'rack', 'room', 'site'];
 
 /** The services whose fate the document reports. A tier stands for its members. */
 export function reportedServices({ report }: Pick<Facts, 'report'>): readonly ServiceResilience[] {
@@ -74,7 +71,7 @@ export function failureRows(facts: Facts): readonly FailureRow[] {
       return `all services but ${spared[0]?.name}`;
     const names = [...groupBy(some, (one) => one.name)].map(([text, { length }]) => {
       const all = namesakes.get(text)?.length;
-      return length === all ? text : `${text} (${length} of ${all})`;
+      return length === all ? text : `${text} (${length} of ${all} instances)`;
     });
     return joinFirstNames(names, MAX_LISTED);
   };
@@ -100,7 +97,7 @@ interface Assessment extends Pick<FailureRow, 'pause' | 'dataAtRisk'> {
   effect(describe: (services: readonly ServiceResilience[]) => string): string;
 }
 
-function assess(component: Component, impacts: readonly Impact[], { healthy, report }: Facts): Assessment {
+function assess(component: Component, impacts: readonly Impact[], { engine, healthy, report }: Facts): Assessment {
   const subjectOf = ({ service: { id } }: Impact) =>
     reportSubjectsOf(healthy.groupOf(id).paths).filter(({ element }) => element.id === id);
   const stopped = impacts.filter(({ status }) => isOutage(status));
@@ -111,7 +108,10 @@ function assess(component: Component, impacts: readonly Impact[], { healthy, rep
     report.standbys.length === 0
       ? []
       : stopped.flatMap((impact) => subjectOf(impact).map((one) => ({ impact, ...comebackOf()(one) })));
-  const switched = comebacks.filter(({ outcome }) => outcome === 'takeover' || outcome === 'rebuild');
+  // Only for a lost site is it worth setting up by hand what the standby lacks. A lost network leaves the standby out of reach too.
+  const switched = comebacks.filter(
+    ({ outcome }) => outcome === 'takeover' || (outcome === 'rebuild' && component.class === 'site'),
+  );
   const targets = joinNames([
     ...new Set(
       report.standbys
@@ -122,15 +122,17 @@ function assess(component: Component, impacts: readonly Impact[], { healthy, rep
   const takeoverTime = switched.some(({ rto }) => !rto.ok)
     ? 'time not known'
     : formatDuration(Math.max(0, ...switched.map(({ rto }) => (rto.ok ? rto.value : 0))));
-  const losses = [...stopped, ...paused].flatMap((impact) =>
-    subjectOf(impact).map((one) => lossWithout(healthy, component.id, one)),
-  );
+  const hit = [...stopped, ...paused].flatMap(subjectOf);
   const servicesOf = (some: readonly Impact[]): ServiceResilience[] => some.map(({ service }) => service);
   const repairTime = component.class ? ` (about ${report.assumptions[`${component.class}MttrHours`]}\u00a0h)` : '';
   const outage = `until it is repaired${repairTime}${switched.length > 0 ? ` or an operator has switched (${takeoverTime})` : ''}`;
   const isUniform = paused.every((one) => formatDuration(one.interruptionSeconds) === formatDuration(seconds));
   const pause = `${isUniform ? '' : 'up to '}${formatDuration(seconds)}`;
-  const isLessRedundant = impacts.some(({ status }) => status === 'degraded');
+  const losesStandby =
+    hit.length === 0 &&
+    report.standbys.length > 0 &&
+    standbyStates(engine.kinds, healthy.replay([eventOfComponent(component.id)])).some(({ phase }) => phase === 'lost');
+  const isLessRedundant = losesStandby || impacts.some(({ status }) => status === 'degraded');
   return {
     component,
     rank: stopped.length * 1e9 + seconds,
@@ -162,32 +164,15 @@ function assess(component: Component, impacts: readonly Impact[], { healthy, rep
       switched.length > 0 && switched.length === stopped.length
         ? describeLag(switched.map(({ rpo }) => rpo))
         : [
-            describeLoss(component, impacts, losses),
+            describeLoss(
+              component,
+              hit,
+              impacts.map(({ status }) => status),
+              healthy,
+            ),
             ...(switched.length > 0 ? [describeLag(switched.map(({ rpo }) => rpo))] : []),
           ].join('; '),
   };
-}
-
-function reasonsOf(losses: readonly Estimate[]): readonly string[] {
-  return losses.flatMap((loss) => (loss.ok || loss.error === NO_DATA ? [] : loss.error));
-}
-
-/** The data that a takeover loses. */
-function describeLag(losses: readonly Estimate[]): string {
-  const [why] = reasonsOf(losses);
-  const lag = Math.max(0, ...losses.map((loss) => (loss.ok ? loss.value : 0)));
-  return `if an operator switches, ${why === undefined ? (lag === 0 ? 'none' : `the last ${formatDuration(lag)}`) : `unknown. ${why}`}`;
-}
-
-function describeLoss({ class: sort }: Component, impacts: readonly Impact[], losses: readonly Estimate[]): string {
-  if (impacts.some(({ status }) => status === 'split-brain')) return 'the writes of one side (split brain)';
-  if (impacts.some(({ status }) => status === 'data-lost')) return 'all since the last backup';
-  const reasons = reasonsOf(losses);
-  const isOnlyCopy = (reason: string): boolean => reason.includes(NO_COPY);
-  if ((HOLDS_DISKS.includes(sort) && reasons.some(isOnlyCopy)) || (sort === 'array' && losses.length > 0))
-    return 'all since the last backup, if its disks are destroyed';
-  const why = reasons.find((reason) => !isOnlyCopy(reason));
-  return why === undefined ? 'none' : `unknown. ${why}`;
 }
 
 /** Joins the first names, and counts the rest: "a, b or c". */

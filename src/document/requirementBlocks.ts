@@ -4,10 +4,10 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import { billOfMaterials } from '#engine/resilience/billOfMaterials.ts';
-import { table, type Block } from '#formats/document.ts';
+import { paragraph, table, type Block } from '#formats/document.ts';
 import { formatCapacity, formatDuration } from '#formats/resilience/figures.ts';
 import { hostTable, type TableCell } from '#hosts/hostTable.ts';
-import { COLUMN_RANK, locationsOf, stackOf } from '#kinds/common/index.ts';
+import { Box, COLUMN_RANK, locationsOf, stackOf } from '#kinds/common/index.ts';
 import type { Facts } from './facts.ts';
 import { EXAMPLE_MARK } from './markExamples.ts';
 
@@ -82,6 +82,9 @@ export function hardwareBlocks({ analysis: { index, paths }, report, examples }:
     String(quantity),
     formatNames(users, MAX_USERS),
   ]);
+  const boxes = index.all(Box).filter(({ icon }) => icon !== 'users');
+  const sketched =
+    boxes.length === 0 ? [] : [['Other, not specified further', String(boxes.length), formatNames(boxes, MAX_USERS)]];
   const capacities = report.capacity.flatMap(({ id, name, rawBytes, usableBytes, resyncSeconds }) => {
     const stack = stackOf([id], paths).map((one) => one.id);
     const sizes = [rawBytes, usableBytes].map((bytes) => (bytes === null ? '' : mark(formatCapacity(bytes), stack)));
@@ -99,7 +102,8 @@ export function hardwareBlocks({ analysis: { index, paths }, report, examples }:
     ...alike[0].figures,
   ]);
   return [
-    ...table(['Item', 'Quantity', 'For'], materials, 'Hardware and locations'),
+    ...table(['Item', 'Quantity', 'For'], [...materials, ...sketched], 'Hardware and locations'),
+    ...(materials.length > 0 ? [paragraph('Storage adapters, cables and watchdogs are not listed.')] : []),
     ...filledTable(['Storage', 'Raw', 'Usable', 'Time to refill a replaced disk'], rows, 'Capacity'),
   ];
 }

@@ -21,7 +21,8 @@ const MAX_MESSAGES = 2;
 const OMITTED_RULES = [goalNotMet.id, 'common/redundancy-not-specified', 'common/waiver-unused'];
 
 /** What addresses the user of the editor: the label of a control, or a step in Quorate. */
-const FOR_THE_EDITOR = /[“"][A-Z]|\b(?:waiver?|import(?:ed)?|palette|findings?|fields?|quorate improve)\b|^Enter\b/i;
+const FOR_THE_EDITOR =
+  /[“"][A-Z]|\b(?:waiver?|import(?:ed)?|palette|findings?|fields?|quorate improve)\b|^(?:Enter|Assign each)\b/i;
 
 /** A remedy for the reader of a document, up to the first sentence or alternative that addresses the user of the editor. */
 export function adviceFrom(remedy: string): string {
@@ -48,7 +49,7 @@ function passagesOf({ analysis: { index } }: Facts, findings: readonly Finding[]
   return [...groupBy(findings, ({ ruleId, waived }) => `${ruleId} ${waived}`).values()].map((alike) => {
     const [{ title, remedy, waived }] = alike;
     const distinct = [...new Map(alike.map((one) => [one.message, one])).values()];
-    const quoted = distinct.length > MAX_MESSAGES ? distinct.slice(0, 1) : distinct;
+    const quoted = distinct.length > (isToDo(alike[0]) ? MAX_LISTED : MAX_MESSAGES) ? distinct.slice(0, 1) : distinct;
     // Like messages end with the same consequence.
     const sentences = quoted.flatMap(({ message }) => message.split(/(?<=\.) (?=[A-Z])/));
     const others = distinct
@@ -111,7 +112,9 @@ function assumptionBlocks({ report }: Facts): readonly Block[] {
   const texts = [
     `The figures are estimates by the design tool Quorate, not measurements. They leave out ${joinNames(omitted)}.`,
     `Components fail independently. ${assumptions.coveragePercent}% of failovers succeed, and an operator recovers from the others in ${assumptions.manualRecoveryHours} h. A busy server can take longer to start its services than stated.`,
-    ...(standbys.length > 0 ? ['The takeover time and the lag of a standby are those that the design states.'] : []),
+    ...(standbys.length > 0
+      ? ['The takeover time and the lag of a standby are taken from the design, not from the simulation.']
+      : []),
     ...standbys.flatMap(({ remark }) => remark ?? []),
     ...warnings.filter((warning) => !ofDefects.includes(warning)),
   ];

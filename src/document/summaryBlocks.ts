@@ -34,9 +34,9 @@ const MAX_NAMED = 6;
 /** What a customer calls each class of component. */
 const SORTS: Readonly<Record<ComponentClass, string>> = {
   server: 'server',
-  osDisk: 'disk',
-  disk: 'disk',
-  raid: 'disk',
+  osDisk: 'server disk',
+  disk: 'server disk',
+  raid: 'server disk',
   link: 'network link',
   network: 'network',
   switch: 'switch',
@@ -48,7 +48,7 @@ const SORTS: Readonly<Record<ComponentClass, string>> = {
   site: 'site',
   siteLink: 'connection between sites',
   array: 'storage system',
-  controller: 'storage controller',
+  controller: 'controller port',
   path: 'SAN path',
   fenceDevice: 'fence device',
 };
@@ -125,7 +125,7 @@ function describeDesign(facts: Facts): string {
     storage !== '' && `The data is ${storage}.`,
     sites.length > 0 &&
       `It has servers at the ${sites.length === 1 ? 'site' : 'sites'} ${joinFirstNames(sites, MAX_NAMED)}.`,
-    design.imported && 'It was read from the configuration files of a running system.',
+    design.imported && 'The design was read from the configuration files of a running system.',
     incomplete.length > 0 &&
       `These do not show everything, so the figures have placeholders for ${formatNames(incomplete)}.`,
   ]
@@ -168,18 +168,23 @@ function describeSurvival(facts: Facts): readonly Passage[] {
     0,
     ...survived.flatMap(({ id }) => failures.get(id)?.map((one) => one.interruptionSeconds ?? 0) ?? []),
   );
-  const pause = seconds === 0 ? 'without a pause' : `by itself, after a pause of at most ${formatDuration(seconds)}`;
+  const pause =
+    seconds === 0
+      ? 'None of them causes a pause.'
+      : `It recovers by itself, and the longest pause is ${formatDuration(seconds)}.`;
   const clients = [
     ...new Set(services.flatMap(({ id, role }) => (role === 'client' ? formatName(healthy.index, id) : []))),
   ];
+  const other = 'hardware failures that are not named below';
   const survives =
     sorts.length === 0
-      ? 'the single failures that are not named below'
-      : `the failure of any one ${joinAlternatives(sorts)}`;
+      ? `the single ${other}`
+      : `the failure of any one ${joinAlternatives(sorts)}${fatal.length > 0 ? `, and the other single ${other}` : ''}`;
   const exception =
     clients.length === 0
       ? ''
-      : ` The exception is what has no standby, and stops if its own server or a part of it fails: ${joinFirstNames(clients, MAX_NAMED)}.`;
+      : ` A client of the storage (${joinFirstNames(clients, MAX_NAMED)}) still stops if its own server or a part of it fails.`;
+  const splitting = fatal.filter(({ id }) => failures.get(id)?.some(({ status }) => status === 'split-brain'));
   const switchable = fatal.filter(({ id }) =>
     failures.get(id)?.some(({ takeoverSeconds }) => takeoverSeconds !== undefined),
   );
@@ -187,8 +192,7 @@ function describeSurvival(facts: Facts): readonly Passage[] {
   return [
     {
       lead: 'It survives',
-      text:
-        survived.length === 0 ? 'none of the simulated failures.' : `${survives}. It recovers ${pause}.${exception}`,
+      text: survived.length === 0 ? 'none of the simulated failures.' : `${survives}. ${pause}${exception}`,
     },
     {
       lead: fatal.length === 0 ? 'No single failure' : 'It does not survive',
@@ -196,10 +200,12 @@ function describeSurvival(facts: Facts): readonly Passage[] {
         fatal.length === 0
           ? `that was simulated stops ${clients.length > 0 ? 'anything else' : 'a service'}.`
           : `these single failures, each of which stops at least one service: ${nameComponents(fatal, MAX_NAMED)}.`,
+        splitting.length > 0 &&
+          `With these, two servers write different data (split brain): ${nameComponents(splitting, MAX_NAMED)}.`,
         switchable.length > 0 &&
           `After the failure of ${nameComponents(switchable, MAX_NAMED).replaceAll('; ', ' or ')}, an operator can switch to a standby.`,
         !hasSite &&
-          'The design does not place its servers in sites, so the loss of the whole site is not counted. If they share one, that stops everything and can destroy all copies of the data.',
+          'The design does not place its servers in sites, so the loss of the whole site is not counted. If all are at one site, its loss stops everything and can destroy all copies of the data.',
       ]
         .filter(Boolean)
         .join(' '),
@@ -226,7 +232,9 @@ function describeDowntime({ report }: Facts): readonly Passage[] {
     `${downtimeOf(worst)} per year${which}. That is ${formatAvailability(worst.availability)} availability, with an outage ${formatOutageInterval(worst.outagesPerYear)} on average.`,
     ...users.map((one) => `For ${one.name}, it is ${downtimeOf(one)}.`),
     ...(worst.unavailabilityWithTakeover === null ? [] : [describeTakeover(worst)]),
-    ...(client ? [`That leaves out what has no standby, such as ${client.name} with ${downtimeOf(client)}.`] : []),
+    ...(client
+      ? [`That leaves out the clients of the storage, such as ${client.name} with ${downtimeOf(client)}.`]
+      : []),
   ];
   return [{ lead: 'Estimated downtime:', text: sentences.join(' ') }];
 }

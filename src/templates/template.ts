@@ -14,6 +14,7 @@ export interface TemplateInfo {
 /** A further view, with the values in which it differs from the first. */
 export interface TemplateView extends Partial<View> {
   readonly name: string;
+  /** It says what is shown, and no outcome, so that it stays true when the design is edited. */
   readonly caption: string;
   readonly preset?: LayerPreset;
 }

@@ -20,7 +20,7 @@ describe('the summary', () => {
     const document = await documentOf({ ...designOf('drbd-two-sites'), goal: { maxDowntimeMinutes: 30 } });
     const summary = textOf(document, 'Summary');
     expect(summary).toMatch(/^The design runs LDAP, Database, IMAP and SMTP on 3 servers.*North, South and East/);
-    expect(summary).toMatch(/It survives the failure of any one server, disk, site.*at most 148 s/);
+    expect(summary).toMatch(/It survives the failure of any one server, server disk, site.*longest pause is 148 s/);
     expect(summary).toMatch(/It does not survive .*: client network; client link of alice\./);
     expect(summary).toMatch(/72 min per year.*99\.98\d%[^]*The goal is not met: at most 30 min/);
     expect(document.sections[0]!.blocks.filter(({ type }) => type === 'figure')).toHaveLength(1);
@@ -49,7 +49,9 @@ describe('the summary', () => {
   });
 
   test('names a failure that stops only clients, and the benefit of a recovery site', async () => {
-    expect(await summaryOf('ha-nfs')).toMatch(/The exception .*: Web\.\nIt does not survive .*client network/);
+    expect(await summaryOf('ha-nfs')).toMatch(
+      /A client of the storage \(Web\) .*\nIt does not survive .*client network/,
+    );
     expect(await summaryOf('drbd-recovery-site')).toMatch(
       /Production, an operator can switch[^]*59 min per year instead/,
     );
@@ -73,9 +75,24 @@ describe('the failures', () => {
   test.each([
     ['asynchronous replication', change(PAIR, { 'drbd-kolab': { protocol: 'A' } }), /^alice;/, /protocol A/],
     ['a standby', () => designOf('drbd-recovery-site'), /^Production/, /^if an operator switches, the last 5 s$/],
+    [
+      'a service on its OS disk',
+      change(PAIR, { 'service-ldap': { dataPath: '/var/lib/x', standbyIds: [] } }),
+      /^OS Disk of alice/,
+      /^all since the last backup$/,
+    ],
     ['a single array', () => designOf('san'), /^SAN Array/, /last backup, if its disks are destroyed/],
   ])('put data at risk with %s', async (_, design, failure, risk) => {
     expect(rowsOf(await documentOf(design()), FAILURES).find(([name]) => failure.test(name!))![3]).toMatch(risk);
+  });
+
+  test('offer no switch to a standby that clients cannot reach, and count the standby as redundancy', async () => {
+    const design = designOf('drbd-recovery-site');
+    const document = await documentOf({ ...design, views: [] });
+    const effectOf = (name: RegExp) => rowsOf(document, FAILURES).find(([failure]) => name.test(failure!))![1];
+    expect(effectOf(/^client network/)).toBe('Outage of PostgreSQL.');
+    expect(effectOf(/; Recovery;/)).toBe('No interruption, but less redundancy.');
+    expect(textOf(document)).toMatch(/Example: Production.*\n.*An operator promotes charlie/);
   });
 
   test('have an example, which a given scenario replaces', async () => {
@@ -84,6 +101,12 @@ describe('the failures', () => {
     expect(textOf(document)).toMatch(/Example: bob fails\n.*alice fences bob/);
     expect(figuresOf(document).at(-1)!.svg).toContain('Scenario: bob fails');
   });
+});
+
+test('services that run together keep their own dependencies', async () => {
+  expect(textOf(await documentOf('drbd-dual-primary'))).toContain(
+    'IMAP and SMTP depend on LDAP. Web depends on LDAP and Database.',
+  );
 });
 
 test('the tables have the hosts with their sites, and the hardware', async () => {

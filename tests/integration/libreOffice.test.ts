@@ -29,9 +29,13 @@ async function convert(document: Document, format: DocumentFormat, target: strin
 }
 
 describe.skipIf(!hasTools('lowriter', 'pdfimages', 'pdftotext'))('LibreOffice Writer', () => {
-  test.each(['drbd-single-primary', 'web-application'])(
+  test.each([
+    ['drbd-single-primary', 5],
+    ['postgresql-drbd', 5],
+    ['web-application', 8],
+  ])(
     'turns the Word file of %s into a PDF with all figures, and the contents name the right pages',
-    async (name) => {
+    async (name, mostPages) => {
       const document = await documentOf(name);
       const pdf = await convert(document, 'docx', 'pdf');
       // A figure that was scaled would have another resolution.
@@ -39,6 +43,7 @@ describe.skipIf(!hasTools('lowriter', 'pdfimages', 'pdftotext'))('LibreOffice Wr
         figuresOf(document).length,
       );
       const pages = run('pdftotext', '-layout', pdf, '-').split('\f');
+      expect(pages.length - 1).toBeLessThanOrEqual(mostPages);
       const entries = [...pages[0]!.matchAll(/^ *(.+?)\.{4,} ?(\d+)$/gm)];
       expect(entries.map(([, title]) => title)).toEqual(document.sections.map(({ title }) => title));
       for (const [, title, number] of entries) {

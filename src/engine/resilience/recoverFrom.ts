@@ -44,14 +44,9 @@ export function recoverFrom(
     const [before, after] = [healthy.groupOf(subject.element.id), failed.groupOf(subject.element.id)];
     if (isOutage(statusOf(subject, after))) return manualComeback(subject, incident());
     const { seconds, isFailover } = createRecoveryTimer(before, after, assumptions)(subject);
-    const rpo = lossWithout(healthy, componentId, subject);
+    const rpo = lossOf(subject, { lostId: event.elementId, healthy, taken: failed, standbys: [] });
     return { outcome: isFailover ? 'failover' : 'continues', standbyIds: [], rto: succeed(seconds), rpo };
   };
-}
-
-/** The seconds of writes that a subject loses if a component never comes back, and no standby takes over. */
-export function lossWithout(healthy: Analysis, componentId: string, subject: ReportSubject): Estimate {
-  return lossOf(subject, { lostId: eventOfComponent(componentId).elementId, healthy, taken: healthy, standbys: [] });
 }
 
 /** A standby that depends on another one can take over only after it. */

@@ -76,7 +76,8 @@ function describeTerms(before: ComparedReport, after: ComparedReport): string[] 
     after.hadOtherAssumptions && 'Both figures use the failure rates and other assumptions of the earlier design.',
     ...(old === now ? [now] : [old && `${BEFORE}: ${old}`, now && `${AFTER}: ${now}`]),
   ].filter(Boolean);
-  const reason =
-    'The designs are compared like for like, so a figure can differ from the analysis of one design alone.';
+  const implies =
+    old || now ? ' A location or power feed that a design does not specify is implied, and its loss is counted.' : '';
+  const reason = `The designs are compared like for like, so a figure can differ from the estimate for one design alone.${implies}`;
   return terms.length === 0 ? [] : [[reason, ...terms].join(' ')];
 }

@@ -124,7 +124,7 @@ export function summaryBlocks(report: ResilienceReport, rows = reportRows(report
 
 /** What a standby gains, for a service that has a downtime with a takeover. */
 export function describeTakeover({ unavailability, unavailabilityWithTakeover }: ServiceResilience): string {
-  return `If an operator switches to the standby in every long outage, the downtime is ${formatDowntime(unavailabilityWithTakeover)} per year instead of ${formatDowntime(unavailability)}.`;
+  return `If an operator switches to the standby wherever that ends an outage, the downtime is ${formatDowntime(unavailabilityWithTakeover)} per year instead of ${formatDowntime(unavailability)}.`;
 }
 
 /** How the downtime is made up, and how much the search may have missed. */

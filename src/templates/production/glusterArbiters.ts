@@ -20,7 +20,7 @@ export const glusterArbiters: Template = {
     direction: 'TB',
     titles: 'names',
   },
-  views: [NETWORKS, failureOf('server-gluster1', 'A node fails. Each replica set keeps two of its three bricks.')],
+  views: [NETWORKS, failureOf('server-gluster1', 'The volume after the loss of a node.')],
   build: (builder) => {
     const client = builder.network('client', '192.0.2.0/24', 'client');
     const storage = builder.network('storage', '10.10.1.0/24', 'storage');

@@ -18,11 +18,7 @@ export const groupware: Template = {
     direction: 'TB',
     titles: 'names',
   },
-  views: [
-    SERVICES,
-    NETWORKS,
-    failureOf('server-alice', 'One server of the pair fails, and the other takes over its volume.'),
-  ],
+  views: [SERVICES, NETWORKS, failureOf('server-alice', 'The state after the loss of one server of the pair.')],
   build: (builder) => {
     const { client, replication, ring, alice, bob } = addServerPair(builder);
     const storage = builder.network('storage', '10.9.1.0/24', 'storage');

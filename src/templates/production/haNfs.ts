@@ -14,7 +14,7 @@ export const haNfs: Template = {
     direction: 'TB',
     titles: 'names',
   },
-  views: [NETWORKS, failureOf('server-alice', 'The active server fails, and the clients continue with the other one.')],
+  views: [NETWORKS, failureOf('server-alice', 'The NFS pair and its clients after the loss of a server.')],
   build: (builder) => {
     const client = builder.network('client', '192.0.2.0/24', 'client');
     const storage = builder.network('storage', '10.20.1.0/24', 'storage');

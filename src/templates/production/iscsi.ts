@@ -8,7 +8,7 @@ import { failureOf, NETWORKS } from './views.ts';
 export const iscsi: Template = {
   ...exampleInfo.iscsi,
   view: { caption: 'The target and its replicated volume.', hiddenLayers: HIDDEN_LAYERS, titles: 'names' },
-  views: [NETWORKS, failureOf('server-alice', 'The active server fails, and the target starts on the other one.')],
+  views: [NETWORKS, failureOf('server-alice', 'The target after the loss of a server.')],
   build: (builder) => {
     const { client, replication, ring, alice, bob } = addServerPair(builder);
     const clusterId = builder.cluster({

@@ -22,7 +22,7 @@ export const kolabTiers: Template = {
       preset: 'everything',
       selection: ['cluster-mail'],
     },
-    failureOf('server-mail1', 'The active mail server fails, and the other tiers continue with the second one.'),
+    failureOf('server-mail1', 'The tiers after the loss of a mail server.'),
   ],
   build: (builder) => {
     const client = builder.network('client', '192.0.2.0/24', 'client');

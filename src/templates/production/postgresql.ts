@@ -7,7 +7,7 @@ import { failureOf, NETWORKS } from './views.ts';
 export const postgresql: Template = {
   ...exampleInfo.postgresql,
   view: { caption: 'The database and its replicated volume.', hiddenLayers: HIDDEN_LAYERS, titles: 'names' },
-  views: [NETWORKS, failureOf('server-alice', 'The active server fails, and the database starts on the other one.')],
+  views: [NETWORKS, failureOf('server-alice', 'The database after the loss of a server.')],
   build: (builder) => {
     const { client, replication, ring, alice, bob } = addServerPair(builder);
     const clusterId = builder.cluster({

@@ -10,14 +10,11 @@ import { failureOf, NETWORKS } from './views.ts';
 export const quorumThreeNodes: Template = {
   ...exampleInfo.quorumThreeNodes,
   view: {
-    caption: 'Two replicas and a diskless third node, each in its own rack.',
+    caption: 'The replicas, the tiebreaker and their racks.',
     hiddenLayers: HIDDEN_LAYERS,
     titles: 'names',
   },
-  views: [
-    NETWORKS,
-    failureOf('rack-1', 'The rack of the active server fails. The other two nodes keep quorum.', 'Rack failure'),
-  ],
+  views: [NETWORKS, failureOf('rack-1', 'The cluster after the loss of a rack.', 'Rack failure')],
   build: (builder) => {
     const { client, replication, ring, alice, bob } = addServerPair(builder);
     const charlie = builder.server('charlie', {

@@ -9,7 +9,7 @@ import { Subnet, Site } from '#kinds/common/index.ts';
 export const recoverySite: Template = {
   ...exampleInfo.recoverySite,
   view: {
-    caption: 'The pair replicates synchronously, and sends an asynchronous copy to the recovery site.',
+    caption: 'The pair and its copy at the recovery site.',
     hiddenLayers: HIDDEN_LAYERS,
     titles: 'names',
     pageWidth: 170,
@@ -18,7 +18,7 @@ export const recoverySite: Template = {
     NETWORKS,
     {
       name: 'Site failure',
-      caption: 'The production site is lost, and an operator has started the database at the recovery site.',
+      caption: 'The state after the loss of the production site and an operator’s takeover.',
       scenario: [
         { type: 'fail', elementId: 'site-production' },
         { type: 'take-over', elementId: 'remote-copy' },

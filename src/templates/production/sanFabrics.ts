@@ -18,10 +18,7 @@ export const sanFabrics: Template = {
     direction: 'TB',
     titles: 'names',
   },
-  views: [
-    SERVICES,
-    failureOf('san-switch-a', 'One fabric fails. Every server keeps its paths through the other.', 'Switch failure'),
-  ],
+  views: [SERVICES, failureOf('san-switch-a', 'The paths after the loss of one fabric.', 'Switch failure')],
   build: (builder) => {
     const client = builder.network('client', '192.0.2.0/24', 'client');
     const ring = builder.network('ring', '10.2.1.0/24', 'cluster');

@@ -21,7 +21,7 @@ export const sanGuests: Template = {
     direction: 'TB',
     titles: 'names',
   },
-  views: [NETWORKS, failureOf('server-kvm1', 'A host fails, and its guests restart on the others.')],
+  views: [NETWORKS, failureOf('server-kvm1', 'The guests after the loss of a host.')],
   build: (builder) => {
     const client = builder.network('client', '192.0.2.0/24', 'client');
     const ring = builder.network('ring', '10.2.1.0/24', 'cluster');

@@ -11,20 +11,16 @@ import { failureOf, NETWORKS } from './views.ts';
 export const twoSites: Template = {
   ...exampleInfo.twoSites,
   view: {
-    caption: 'One replica at each site, and the quorum device at a third.',
+    caption: 'The replicas, the quorum device and their sites.',
     hiddenLayers: HIDDEN_LAYERS,
     titles: 'names',
   },
   views: [
     NETWORKS,
-    failureOf(
-      'site-north',
-      'The active site fails. The other site continues with the vote of the quorum device.',
-      'Site failure',
-    ),
+    failureOf('site-north', 'The cluster after the loss of a site.', 'Site failure'),
     {
       name: 'Network partition',
-      caption: 'The two sites lose contact with each other. The quorum device decides which one continues.',
+      caption: 'The cluster after two sites have lost contact with each other.',
       scenario: [{ type: 'isolate', elementId: 'site-north', fromId: 'site-south' }],
     },
   ],

@@ -1,4 +1,4 @@
-import { Arrow, Box, Site } from '#kinds/common/index.ts';
+import { Arrow, Box, Mount, Site } from '#kinds/common/index.ts';
 import { Export, Filer } from '#kinds/nas/index.ts';
 import { TIB } from '../builder.ts';
 import type { Template } from '../template.ts';
@@ -24,7 +24,7 @@ export const webApplication: Template = {
       preset: 'everything',
       selection: ['cluster-db'],
     },
-    failureOf('server-db1', 'The active database server fails, and the web servers continue with the second one.'),
+    failureOf('server-db1', 'The tiers after the loss of a database server.'),
   ],
   build: (builder) => {
     const client = builder.network('client', '192.0.2.0/24', 'client');
@@ -74,6 +74,7 @@ export const webApplication: Template = {
     const siteId = builder.add(Site, 'site-backup', 'Backup site', { scale: 'site' });
     const toId = builder.add(Box, 'box-backup', 'Backup server', { icon: 'backup', siteId });
     const look = { toId, direction: 'forward', line: 'dashed' } as const;
+    builder.patch(Object.fromEntries(builder.index.all(Mount).map(({ id }) => [id, { backup: 'other-site' }])));
     builder.add(Arrow, 'arrow-dump', 'nightly dump', { fromId: clusterId, ...look });
     builder.add(Arrow, 'arrow-snapshots', 'snapshots', { fromId: filerId, ...look });
   },

@@ -1,4 +1,4 @@
-import { isA, type ElementBase } from '#core/model/element.ts';
+import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { joinNames } from '#core/rules/formatNames.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
@@ -6,8 +6,8 @@ import { agree, isKnown, type Explanation, type KindExplainer, type Names } from
 import { Arrow, Box, Disk, Filesystem, Mount, Service, Standby, Tier } from '../model/elements/index.ts';
 import { isClusterFilesystem } from '../model/elements/filesystem.ts';
 import {
+  dependenciesOf,
   neededMembers,
-  statedDependenciesOf,
   tiersOf,
   withRequired,
   type Dependent,
@@ -66,7 +66,7 @@ function explainBox(box: Box, view: ViewContext, names: Names): Explanation {
     topic: 'services',
     element: box,
     sentences: [
-      ...explainNeeds([box], view, names, 'It'),
+      ...explainNeeds([box], view, names, box.icon === 'users' ? 'They' : 'It'),
       box.availabilityPercent !== undefined && `Its availability is stated as ${box.availabilityPercent}%.`,
       arrows.length > 0 &&
         `The design draws ${agree(arrows, 'a connection', 'connections')} to it from ${joinNames(arrows)}, which the simulation does not cover.`,
@@ -87,7 +87,7 @@ function explainTier(tier: Tier, view: ViewContext, names: Names): Explanation {
     sentences: [
       members.length > 0 &&
         `It runs on ${names(places)}, and works while ${needed} of these ${members.length} ${needed === 1 ? 'does' : 'do'}.`,
-      ...explainNeeds([tier, ...services], view, names, 'It'),
+      ...explainNeeds(services.length > 0 ? services : [tier], view, names, 'It'),
     ],
   };
 }
@@ -136,22 +136,36 @@ function explainPlace(
   ];
 }
 
+/** The data and the dependencies of a paragraph's subjects. What only some of them have is said with their names. */
 function explainNeeds(
   users: readonly Dependent[],
   { index }: ViewContext,
   names: Names,
   subject: string,
 ): Explanation['sentences'] {
-  const data = users.flatMap((user) =>
-    isA(Service, user)
-      ? [...mountsOfService(user, user.serverId, index).map(({ id }) => id), ...rawStorageOf(user)]
-      : [],
-  );
-  const needs = users.flatMap((user) => statedDependenciesOf(user, index)).filter((one) => !users.includes(one));
-  const ending = subject === 'It' ? 's' : '';
+  const say = (verb: string, rest: string, idsOf: (user: Dependent) => readonly ElementId[]): readonly string[] => {
+    const alike = groupBy(users, (user) =>
+      idsOf(user)
+        .map((id) => index.find(Mount, id)?.path ?? id)
+        .join(),
+    );
+    return [...alike.values()].flatMap((own) => {
+      const who = alike.size === 1 ? subject : names(own.map(({ id }) => id));
+      const isPlural = alike.size === 1 ? subject === 'They' : new Set(own.map(({ name }) => name)).size > 1;
+      return idsOf(own[0]).length === 0 ? [] : `${who} ${verb}${isPlural ? '' : 's'} ${rest} ${names(idsOf(own[0]))}.`;
+    });
+  };
   return [
-    data.length > 0 && `${subject} keep${ending} data on ${names(data)}.`,
-    needs.length > 0 && `${subject} depend${ending} on ${names(needs.map(({ id }) => id))}.`,
+    ...say('keep', 'data on', (user) =>
+      isA(Service, user)
+        ? [...mountsOfService(user, user.serverId, index).map(({ id }) => id), ...rawStorageOf(user)]
+        : [],
+    ),
+    ...say('depend', 'on', (user) =>
+      dependenciesOf(user, index)
+        .filter((one) => !users.includes(one))
+        .map(({ id }) => id),
+    ),
   ];
 }
 

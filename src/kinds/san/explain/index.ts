@@ -1,4 +1,4 @@
-import { agree, isKnown, type Explanation, type KindExplainer } from '#kinds/contract/kindExplainer.ts';
+import { isKnown, type Explanation, type KindExplainer } from '#kinds/contract/kindExplainer.ts';
 import { Server } from '#kinds/common/index.ts';
 import { isAssumed } from '#core/model/unknownFields.ts';
 import { designedPaths } from '../model/designedPaths.ts';
@@ -23,7 +23,7 @@ export const explainer: KindExplainer = ({ index }, names) =>
       sentences: [
         serverIds.length === 0
           ? 'No server uses this SAN array.'
-          : `This SAN array provides the ${agree(luns, 'disk', 'disks')} ${names(luns.map(({ id }) => id))} to ${names(serverIds)}${over}.`,
+          : `This SAN array provides ${names(luns.map(({ id }) => id))} to ${names(serverIds)}${over}.`,
         isShown &&
           serverIds.length > 0 &&
           `Each server has ${fewest === most ? most : `${fewest} to ${most}`} ${most === 1 ? 'path' : 'paths'} to it.`,

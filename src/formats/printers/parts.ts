@@ -52,6 +52,7 @@ export function itemsOf(block: Extract<Block, { readonly type: 'list' | 'bar' }>
 /** True for a short paragraph that introduces a list, a table or a bar. It stays on their page. */
 export function isIntroduction(blocks: readonly Block[], at: number): boolean {
   const [block, next] = [blocks[at], blocks[at + 1]];
-  const isFollowed = next?.type === 'list' || next?.type === 'bar' || (next?.type === 'table' && !next.caption);
-  return block?.type === 'paragraph' && block.text.length < 300 && isFollowed;
+  const isFollowed =
+    next?.type === 'list' || next?.type === 'bar' || (next?.type === 'table' && (!next.caption || at === 0));
+  return block?.type === 'paragraph' && block.text.length < 400 && isFollowed;
 }

@@ -142,7 +142,7 @@ test('the design document and the viewer show the views of an example', async ({
   await viewer.page.goto(link);
   await tab(viewer, 'Server failure').click();
   await expect(viewer.drawn(/^alice, (failed|fenced)/)).toBeVisible();
-  await expect(viewer.page.getByText('One server of the pair fails')).toBeVisible();
+  await expect(viewer.page.getByText('the loss of one server of the pair')).toBeVisible();
   await expect(viewer.page.getByRole('button', { name: /view…$/ })).toHaveCount(0);
 });
 

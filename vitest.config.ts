@@ -61,6 +61,7 @@ export default defineConfig({
           include: UNIT,
           exclude: [ISOLATED],
           ...common,
+          setupFiles: [...common.setupFiles, 'tests/support/freshStores.ts'],
         },
       },
       {

@@ -54,7 +54,7 @@ const COMMANDS = {
 };
 
 /** The tools that only the full run needs. */
-const FULL_COMMANDS = { pdfimages: 'poppler-utils', lowriter: 'libreoffice-writer' };
+const FULL_COMMANDS = { pdfimages: 'poppler-utils', lowriter: 'libreoffice-writer', localc: 'libreoffice-calc' };
 
 /** The same for packages without a command on PATH. */
 const FILES = {

@@ -1,9 +1,9 @@
 /**
- * Reads text as spreadsheets copy or save it, separated by tabs, semicolons or commas. Blank lines at the end are dropped, and so is the apostrophe that marks a
+ * Reads text as spreadsheets copy or save it, separated by tabs, semicolons or commas, and tables in Markdown or with aligned columns. Blank lines at the end are dropped, and so is the apostrophe that marks a
  * cell as text (see `sheetRow`).
  */
 export function parseSheet(text: string): string[][] {
-  const source = text.replace(/^\uFEFF?(?:sep=.\r?\n)?/, '');
+  const source = withTabs(text.replace(/^\uFEFF?(?:sep=.\r?\n)?/, ''));
   const mark = separatorOf(source);
   // A cell in quotes may contain separators, line breaks and doubled quotes.
   const pattern = new RegExp(`(?: *"((?:[^"]|"")*)"|([^${mark}\\r\\n]*))(${mark}|\\r\\n?|\\n|$)`, 'y');
@@ -18,6 +18,25 @@ export function parseSheet(text: string): string[][] {
     if (separator === '') break;
   }
   return rows.slice(0, rows.findLastIndex((cells) => cells.some((cell) => cell.trim() !== '')) + 1);
+}
+
+/** Puts tabs between the cells of a table that has bars or spaces between them. Any other text is returned as it is. */
+function withTabs(text: string): string {
+  const lines = text.split(/\r\n?|\n/).map((line) => line.trim());
+  const isRule = (line: string): boolean => /^[-+|:= ]*$/.test(line);
+  const filled = lines.filter((line) => !isRule(line));
+  const splitAt = (mark: RegExp): string =>
+    lines.map((line) => (isRule(line) ? '' : line.replace(/^\||\|$/g, '').replace(mark, '\t'))).join('\n');
+  if (text.includes('\t')) return text;
+  // Markdown can put a value in bold or in a code span.
+  if (filled.filter((line) => /^[^,;]*\|/.test(line)).length > filled.length / 2)
+    return splitAt(/\|/g).replace(/`|\*\*/g, '');
+  const hasAddresses = filled.length > 1 && filled.slice(1).every((line) => /(?:^| )\d+\.\d+\.\d+\.\d/.test(line));
+  const mark = [/ {2,}/g, / +/g].find((one) => {
+    const counts = new Set(filled.map((line) => line.split(one).length));
+    return hasAddresses && !/^ /m.test(text) && !/[,;]/.test(filled[0] ?? '') && counts.size === 1 && !counts.has(1);
+  });
+  return mark ? splitAt(mark) : text;
 }
 
 /** The separator that most lines have. The comma in a line that is one number, such as "1,5 TB", is none. */

@@ -1,5 +1,5 @@
 import { isUnclaimed } from '#core/claims/allocate.ts';
-import { inSequence, type Edit, type NewId } from '#core/edits/edit.ts';
+import { inSequence, type Edit } from '#core/edits/edit.ts';
 import { buildEdit } from '#core/edits/editBuilder.ts';
 import { containerMembers } from '#core/model/containerMembers.ts';
 import type { Design } from '#core/model/design.ts';
@@ -9,6 +9,7 @@ import { MAX_NOTE_LENGTH } from '#core/model/nameLength.ts';
 import { isHostName } from '#core/network/isHostName.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
 import {
+  Address,
   HOST_NAMES,
   HOST_NAME_COLUMN,
   Server,
@@ -18,55 +19,75 @@ import {
 } from '#kinds/common/index.ts';
 import type { HostTable } from './hostTable.ts';
 import type { RowTarget } from './matchRows.ts';
-import { NOTE, type Sheet } from './readSheet.ts';
+import { NOTE, SUBNETS, textFor, type PlacedRow, type SheetColumn, type SheetValue } from './sheet.ts';
 
-/** A design that has a cell for each value of a sheet, as far as one can be added, with the keys of the sheet's rows and columns in its table. */
+/** Like `NewId`. The `scope` is the place in the sheet, so that ids can stay the same when other rows are left out. */
+export type ScopedId = (type: string, scope?: string) => string;
+
+/** A design that has a cell for each value of a sheet, as far as one can be added. The rows have the keys of its table. */
 export interface Grown {
   readonly design: Design;
+  readonly rows: readonly PlacedRow[];
   readonly rowKeys: readonly (string | undefined)[];
-  readonly columnKeys: readonly (string | undefined)[];
 }
 
 interface Matched {
   readonly table: HostTable;
-  readonly sheet: Sheet;
-  readonly rows: readonly RowTarget[];
+  readonly rows: readonly PlacedRow[];
+  readonly targets: readonly RowTarget[];
+  readonly columns: readonly SheetColumn[] | undefined;
 }
 
 /** Adds the servers, disks, networks and addresses of a sheet. A new server joins the cluster, pool or tier whose hostnames it continues. */
-export function addMissing(engine: EditorEngine, design: Design, { table, sheet, rows }: Matched, newId: NewId): Grown {
+export function addMissing(engine: EditorEngine, design: Design, matched: Matched, newId: ScopedId): Grown {
+  const { table, rows, targets, columns } = matched;
   const { index } = engine.analyze(design);
-  const names = sheet.rows.map(({ values }) => values[sheet.targets.indexOf(HOST_NAME_COLUMN.key)] ?? '');
-  const rowKeys = rows.map((row) => (typeof row === 'number' ? table.rows[row]?.key : undefined));
-  const columnKeys = [...sheet.targets];
-  const columns = new Map(addableColumns(index).map((column) => [column.key, column]));
+  const names = rows.map((row) => textFor(row, HOST_NAME_COLUMN.key));
+  const rowKeys = targets.map((row) => (typeof row === 'number' ? table.rows[row]?.key : undefined));
+  const filled = new Set(table.cells.map(({ row, column }) => `${row.key} ${column.key}`));
+  const listed = new Set(rows.flatMap(({ values }) => values.map(({ target }) => target)));
+  const networkIds = new Map<string, string>();
+  const keyOf = ({ target, subnet }: SheetValue): string | undefined => networkIds.get(`${target} ${subnet}`) ?? target;
+  let scope = '';
   const tree = engine.nesting(design);
   const series = groupBy(index.all(Server), ({ id, hostName }) =>
     hostNamePattern(names[rowKeys.indexOf(id)] || hostName),
   );
   const add = buildEdit(engine.catalog, (builder) => {
-    for (const [at, hostName] of names.entries()) {
-      if (rows[at] !== 'new server') continue;
+    for (const [nth, hostName] of names.entries()) {
+      if (targets[nth] !== 'new server') continue;
+      scope = `${rows[nth]?.line}`;
       // Any other name is entered afterward, which reports it in its cell.
       const isValid = isHostName(hostName) && isUnclaimed(builder.index, { namespace: HOST_NAMES }, hostName);
-      rowKeys[at] = addServer(builder, isValid ? { hostName } : {}).id;
+      const { id } = addServer(builder, isValid ? { hostName } : {});
+      rowKeys[nth] = id;
+      // The sheet says which servers are in its networks.
+      const madeUp = builder.index
+        .by(Address, 'serverId', id)
+        .filter(({ networkId }) => listed.has(networkId) || columns?.some(({ target }) => target === SUBNETS));
+      if (madeUp.length > 0) builder.remove(madeUp.map((one) => one.id));
     }
-    for (const [nth, { values }] of sheet.rows.entries()) {
+    let addable = addableColumns(index);
+    for (const [nth, { line, values }] of rows.entries()) {
       const host = builder.index.get(rowKeys[nth]);
-      for (const [at, key = ''] of sheet.targets.entries()) {
-        if (values[at] && isA(Server, host)) columnKeys[at] = columns.get(key)?.add(builder, host.id) ?? key;
+      for (const value of values) {
+        scope = `${line}-${value.at}`;
+        const column = addable.find(({ key }) => key === keyOf(value));
+        const networkId =
+          isA(Server, host) && !filled.has(`${host.id} ${column?.key}`) && column?.add(builder, host.id);
+        if (!networkId) continue;
+        networkIds.set(`${value.target} ${value.subnet}`, networkId);
+        addable = addableColumns(builder.index);
       }
       const notes = values
-        .flatMap((value, at) =>
-          value && sheet.targets[at] === NOTE ? [sheet.titles?.[at], value].filter(Boolean).join(': ') : [],
-        )
-        .filter((line) => !host?.note?.includes(line));
+        .flatMap(({ at, target, text }) => (target === NOTE ? `${columns?.[at]?.title}: ${text}` : []))
+        .filter((note) => !host?.note?.includes(note));
       if (host && notes.length > 0)
         builder.patch(host, { note: [host.note ?? [], notes].flat().join('\n').slice(0, MAX_NOTE_LENGTH) });
     }
   });
   const joins = names.map((name, at): Edit => (current) => {
-    const pattern = rows[at] === 'new server' ? hostNamePattern(name) : undefined;
+    const pattern = targets[at] === 'new server' ? hostNamePattern(name) : undefined;
     const [groupId, ...others] = new Set(
       pattern === undefined ? [] : series.get(pattern)?.map(({ id }) => tree.containerOf(id)),
     );
@@ -74,7 +95,11 @@ export function addMissing(engine: EditorEngine, design: Design, { table, sheet,
       others.length === 0 &&
       containerMembers(index).has(groupId ?? '') &&
       engine.dropVerdict(current, { move: rowKeys[at] ?? '' }, groupId);
-    return verdict && verdict.ok ? verdict.edit(current, newId) : current;
+    return verdict && verdict.ok ? verdict.edit(current, (type) => newId(type, `${rows[at]?.line}`)) : current;
   });
-  return { design: inSequence([add, ...joins])(design, newId), rowKeys, columnKeys };
+  return {
+    design: inSequence([add, ...joins])(design, (type) => newId(type, scope)),
+    rows: rows.map(({ line, values }) => ({ line, values: values.map((one) => ({ ...one, target: keyOf(one) })) })),
+    rowKeys,
+  };
 }

@@ -1,23 +1,26 @@
 import { HOST_NAME_COLUMN } from '#kinds/common/index.ts';
 import type { HostTable } from './hostTable.ts';
-import { ROW_TITLE, type Sheet } from './readSheet.ts';
+import { ROW_TITLE, textFor, type PlacedRow } from './sheet.ts';
 
 /** Where a row of a sheet goes: a row of the table by its position, which may be beyond the table, or a server that is missing. */
 export type RowTarget = number | 'new server' | 'no hostname';
 
 /**
- * Matches the rows of a sheet to those of the table. Under a header, a row goes to the host that it names, or replaces one of the `exampleIds`, so a real
+ * Matches the rows of a sheet to those of the table. If the rows are named, a row goes to the host that it names, or replaces one of the `exampleIds`, so a real
  * host is never renamed. Other rows go by position.
  */
 export function matchRows(
   table: HostTable,
-  { titles, targets, rows }: Sheet,
-  start: number,
-  exampleIds: ReadonlySet<string>,
+  rows: readonly PlacedRow[],
+  {
+    start,
+    isNamed,
+    exampleIds,
+  }: { readonly start: number; readonly isNamed: boolean; readonly exampleIds: ReadonlySet<string> },
 ): readonly RowTarget[] {
   const hostColumn = table.columns.findIndex(({ key }) => key === HOST_NAME_COLUMN.key);
   const hostNames = table.rows.map((_, at) => table.cellAt(at, hostColumn)?.value);
-  const valuesOf = (key: string): string[] => rows.map(({ values }) => values[targets.indexOf(key)] ?? '');
+  const valuesOf = (key: string): string[] => rows.map((row) => textFor(row, key));
   const [names, rowTitles] = [valuesOf(HOST_NAME_COLUMN.key), valuesOf(ROW_TITLE)];
   const isServer = (at: number): boolean => table.rows[at]?.rank === 0;
   const taken = new Set<number>();
@@ -26,7 +29,7 @@ export function matchRows(
     taken.add(found);
     return found < 0 ? undefined : found;
   };
-  if (!titles || ![HOST_NAME_COLUMN.key, ROW_TITLE].some((key) => targets.includes(key))) {
+  if (!isNamed) {
     // The addresses of a surplus host must not end up in the row of a virtual IP or a filer.
     let listsServers = isServer(start) || !hostNames.some(Boolean);
     return names.map((name, line) => {

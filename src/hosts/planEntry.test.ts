@@ -1,7 +1,9 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import { engine } from '#engine/engine.ts';
+import { listExamples } from '#engine/listExamples.ts';
 import { startEditor } from '#tests/support/editor.ts';
+import { offeredGestures } from '#tests/support/offeredGestures.ts';
 import { hostTable } from './hostTable.ts';
 import { planEntry } from './planEntry.ts';
 import { printHostTable } from './printHostTable.ts';
@@ -19,14 +21,22 @@ const ROWS = [
 ];
 const sheet = (mark, end = '\n') => ROWS.map((row) => row.join(mark)).join(end);
 
-function enter(text, design = engine.newDesign(''), choices = {}) {
+function enter(text, design = engine.newDesign(''), choices = {}, leftOut = []) {
   const newId = sequentialIds(design.elements);
-  const plan = planEntry(engine, design, [{ text, choices: new Map(Object.entries(choices)) }], newId);
-  const messages = [...plan.problems.map(({ message }) => message), ...plan.unplaced];
+  const plan = planEntry(
+    engine,
+    design,
+    [{ text, choices: new Map(Object.entries(choices)), included: new Map(leftOut.map((line) => [line, false])) }],
+    newId,
+  );
+  const messages = [...plan.problems, ...plan.unplaced].map(({ message }) => message);
   return {
     after: plan.edit(design, newId),
     messages,
-    asked: plan.unknown.flatMap(({ title, choice }) => (choice ? [] : title)),
+    targets: plan.reading?.columns.flatMap(({ title, target }) =>
+      /^Column /.test(title) && target === 'ignored' ? [] : target,
+    ),
+    remarks: plan.reading?.remarks,
   };
 }
 
@@ -35,8 +45,8 @@ const rowsOf = (design) => printHostTable(hostTable(engine, design)).replaceAll(
 test('a sheet starts a design, and a volume then spreads each set over the racks', () => {
   let editor = startEditor(enter(sheet('\t')).after);
   expect(rowsOf(editor.design).slice(6, 8)).toEqual([
-    'gfs06.dc.internal|gfs06.dc.internal|172.20.12.76|/dev/sdb|/dev/vda|7.68 TB|Zürich|R3',
-    'Subnet||172.20.12.64/26|||||',
+    'gfs06.dc.internal|gfs06.dc.internal|172.20.12.76|/dev/sdb|/dev/vda|7.68 TB|Zürich|R3|',
+    'Subnet||172.20.12.64/26||||||',
   ]);
   expect(editor.all('site')).toHaveLength(4);
   editor = startEditor(
@@ -66,20 +76,23 @@ test.each([
 test.each([
   [sheet(';').replace('7.68 TB', '7,680 TB'), 'is ambiguous'],
   [sheet(';').replace('7.68 TB', '8'), 'Include a unit'],
-  [sheet(',').replace('7.68', '7,68'), 'row 2 has more values'],
+  [sheet(',').replace('7.68', '7,68'), 'Row 2 of the sheet has more values'],
   [sheet(';').replace('gfs02', 'gfs01'), 'is also used in row 1'],
   [sheet(';').replace('gfs02.dc.internal', ''), 'has no hostname'],
-  [`Host\n${'a\n'.repeat(201)}`, 'at most 200'],
+  [`Host\n${'a\n'.repeat(201)}`, 'at most 200 can be added'],
 ])('an unclear sheet gets one message: %#', (text, message) =>
   expect(enter(text).messages).toEqual([expect.stringContaining(message)]),
 );
 
-test('an unknown column is asked for once, and is not placed by its position', () => {
+test('a guessed column waits for the user, and is not placed by its position', () => {
   const [pair, text] = [
     engine.fromTemplate('drbd-single-primary'),
     'Host\tVLAN 12\ndb1\t172.20.1.11\ndb2\t172.20.1.12',
   ];
-  expect(enter(text, pair)).toEqual({ after: pair, messages: [], asked: ['VLAN 12'] });
+  const needsReview = (pasted) =>
+    planEntry(engine, pair, [{ text: pasted, start: { rowIndex: 0, columnIndex: 0 } }], sequentialIds(pair.elements))
+      .reading.needsReview;
+  expect([needsReview(text), needsReview(text.replace('VLAN 12', 'Client IP'))]).toEqual([true, false]);
   expect(rowsOf(enter(text, pair, { 'VLAN 12': 'network-replication' }).after)[1]).toMatch(
     /^db1\|db1\|192.0.2.31\|172.20.1.11/,
   );
@@ -91,12 +104,127 @@ test('a second sheet changes nothing that it repeats, and renames no real host',
   expect(enter(sheet('\t'), after).after).toEqual(after);
   expect(rowsOf(enter('Host;Rack\nweb1;R1', after).after).slice(1, 8)).toEqual([
     ...rowsOf(after).slice(1, 7),
-    'web1|web1|||/dev/vda||Zürich|R1',
+    'web1|web1|||/dev/vda||Zürich|R1|',
   ]);
 });
 
 test('the values decide what a disk column holds, and a bare IP column is the only network', () => {
   expect(rowsOf(enter('Host;IP address;Data disk\ndb1;172.20.1.11;2 TB').after)[1]).toBe(
-    'db1|db1|172.20.1.11|/dev/vdb|/dev/vda|2 TB||',
+    'db1|db1|172.20.1.11|/dev/vdb|/dev/vda|2 TB|||',
   );
+});
+
+const networksOf = (design) =>
+  startEditor(design)
+    .all('network')
+    .map(({ purpose, cidr }) => `${purpose} ${cidr}`);
+const addressesOf = (design) =>
+  startEditor(design)
+    .all('address')
+    .map(({ serverId, ip }) => `${design.elements[serverId].name} ${ip}`);
+
+test.each([
+  ['Rechner;Adresse\nash;10.0.0.1\nelm;10.0.0.2', ['hostName', 'new client']],
+  ['10.0.0.1,ash\n10.0.0.2,elm', ['new client', 'hostName']],
+  ['Name,Cluster,Storage\nash,blue,2 TB\nelm,blue,2T', ['hostName', 'ignored', 'size']],
+  ['Name,FQDN\nMail server,ash.example.org\nSpare box,elm.example.org', ['ignored', 'hostName']],
+  ['VM,Host\nash,esx1\nelm,esx1\nyew,esx2', ['hostName', 'ignored']],
+  ['Host,Gateway,DNS 1\nash,10.0.0.1,10.0.0.2\nelm,10.1.0.1,10.0.0.3', ['hostName', 'ignored', 'ignored']],
+  ['Host,Mgmt IP (eth0),OOB management\nash,10.0.0.1,10.9.0.1', ['hostName', 'new management', 'fence-address']],
+  ['Host,Image,Total RAM (MB),OS disk (GB)\nash,Debian 12,4096,50', ['hostName', 'os', 'memory', 'ignored']],
+])('columns are recognized by titles and values: %j', (text, targets) =>
+  expect(enter(text)).toMatchObject({ targets, messages: [] }),
+);
+
+describe('subnets', () => {
+  const text = 'Name,IP\nash,10.0.0.1\nelm,10.0.1.1\nyew,"10.0.0.2, 10.0.1.2, fe80::1"\noak,DHCP';
+
+  test('each becomes a network, and no server gets an address that the sheet lacks', () => {
+    const { after, messages } = enter(text);
+    expect([messages, networksOf(after)]).toEqual([[], ['client 10.0.0.0/24', 'client 10.0.1.0/24']]);
+    expect(addressesOf(after)).toEqual(['ash 10.0.0.1', 'elm 10.0.1.1', 'yew 10.0.0.2', 'yew 10.0.1.2']);
+    expect(startEditor(after).all('server')[2].note).toBe('IP: fe80::1');
+  });
+
+  test('a later sheet uses these networks, and leaves them where they are', () => {
+    const { after } = enter('Name,IP\nfir,10.0.1.9\nbox,10.7.0.1', enter(text).after);
+    expect(networksOf(after)).toEqual(['client 10.0.0.0/24', 'client 10.0.1.0/24', 'client 10.7.0.0/24']);
+    expect(addressesOf(after).slice(4)).toEqual(['fir 10.0.1.9', 'box 10.7.0.1']);
+  });
+
+  test('a column with the netmask makes them one', () =>
+    expect(networksOf(enter('Name,IP,Mask\nash,10.0.0.1,255.255.252.0\nelm,10.0.1.1,/22').after)).toEqual([
+      'client 10.0.0.0/22',
+    ]));
+
+  test('one for each site is a routed network', () => {
+    const { after, messages } = enter('Name,Site,IP\nash,North,10.1.0.1\nelm,South,10.2.0.1');
+    expect([messages, networksOf(after)]).toEqual([[], ['client 10.1.0.0/24']]);
+    expect(
+      startEditor(after)
+        .all('subnet')
+        .map(({ cidr }) => cidr),
+    ).toEqual(['10.2.0.0/24']);
+  });
+});
+
+test('rows can be left out, and totals and headings are by default', () => {
+  const text = 'Name,Rack,IP\nWeb servers,,\nash,R1,10.0.0.1\nSpare box,R1,10.0.0.2\nName,Rack,IP\nTotal,2,';
+  expect(enter(text).messages).toEqual([expect.stringContaining('"Spare box" is not a hostname')]);
+  const { after, messages, remarks } = enter(text, undefined, {}, [4]);
+  expect([messages, addressesOf(after), remarks]).toEqual([
+    [],
+    ['ash 10.0.0.1'],
+    [expect.stringContaining('row 2, 5, 6')],
+  ]);
+});
+
+test('the most common OS is the target, and any other is noted', () => {
+  const { after } = enter('Name,OS,RAM\nash,Rocky Linux 9.4,16\nelm,RHEL9,32 GB\nyew,Windows Server 2022,');
+  expect(after.targetOs).toBe('el-9');
+  expect(
+    startEditor(after)
+      .all('server')
+      .map(({ memory, note }) => note ?? memory / 2 ** 30),
+  ).toEqual([16, 32, 'OS: Windows Server 2022']);
+});
+
+test('a BMC address stays with its server until a fence device takes it over', () => {
+  const text = 'Name,IP,iLO,Data disk\nash,10.0.0.1,10.9.0.1,1 TB\nelm,10.0.0.2,ilo-elm.example.org,1 TB';
+  let { after } = enter(text);
+  const apply = (verdict) => (after = verdict.edit(after, sequentialIds(after.elements)));
+  const copy = engine
+    .duplicateVerdict(after, [startEditor(after).all('server')[0].id], 'beside')
+    .edit(after, sequentialIds(after.elements));
+  expect(
+    new Set(
+      startEditor(copy)
+        .all('server')
+        .map(({ bmcAddress }) => bmcAddress),
+    ).size,
+  ).toBe(3);
+  const disks = startEditor(after)
+    .all('disk')
+    .filter(({ purpose }) => purpose === 'data');
+  apply(engine.connectVerdict(after, disks[0].id, disks[1].id));
+  apply(offeredGestures(after, 'drop').find(({ label }) => label === 'Mount r0/0 and export it over NFS'));
+  const editor = startEditor(after);
+  expect(editor.all('fence-device').map(({ ip }) => ip)).toEqual(['10.9.0.1', 'ilo-elm.example.org']);
+  expect(editor.all('server').filter((server) => 'bmcAddress' in server)).toEqual([]);
+  expect(
+    listExamples(engine, after).filter(({ elementId, field }) => /^fence/.test(elementId) && field === 'ip'),
+  ).toEqual([]);
+  expect(enter(text, after).after).toEqual(after);
+});
+
+test.each([
+  ['[web]\nash\nelm', 'an INI file, such as an Ansible inventory'],
+  ['all:\n  hosts:\n    ash:\n      ansible_host: 10.0.0.1', 'an Ansible inventory'],
+  ['[{"name": "ash", "ip": "10.0.0.1"}]', 'JSON'],
+  ['Host ash\n  HostName 10.0.0.1', 'an SSH configuration'],
+  ['hosts:\n  - name: ash\n    ip: 10.0.0.1', 'YAML'],
+  ['These are our servers, as of May.\nAsk the team before you use one.', 'text'],
+])('text that is no table is named, and gives no rows: %j', (text, what) => {
+  const { after, messages, targets } = enter(text);
+  expect([after.elements, targets, messages]).toEqual([{}, undefined, [expect.stringContaining(`This is ${what}`)]]);
 });

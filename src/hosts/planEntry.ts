@@ -2,6 +2,7 @@ import type { Edit, NewId } from '#core/edits/edit.ts';
 import { markEntered } from '#core/edits/valueOrigins.ts';
 import type { Design } from '#core/model/design.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
+import type { ScopedId } from './addMissing.ts';
 import { hostTable, type CellChanges } from './hostTable.ts';
 import { planHostChanges, type HostPlan } from './planHostChanges.ts';
 import { readPaste, type Paste, type Pasted } from './readPaste.ts';
@@ -21,22 +22,30 @@ export interface EntryPlan extends Paste, HostPlan {
 }
 
 /** Plans all of an entry as one edit. The result's `design` has the new rows and columns, and `edit` fills them. */
-export function planEntry(engine: EditorEngine, design: Design, entry: Entry, newId: NewId): EntryPlan {
+export function planEntry(engine: EditorEngine, design: Design, entry: Entry, newId: ScopedId): EntryPlan {
   const all = entry.reduce<Paste>(
     (sum, part) => {
-      if ('splitsNetworks' in part) return { ...sum, design: withSplits(engine, sum, newId) };
-      const next =
+      const next: Paste =
         'text' in part
           ? readPaste(engine, sum.design, part, newId)
-          : { design: sum.design, changes: part, unplaced: [], unknown: [] };
-      return {
+          : {
+              design: sum.design,
+              changes: 'splitsNetworks' in part ? new Map() : part,
+              origins: new Map(),
+              unplaced: [],
+            };
+      const merged = {
         design: next.design,
         changes: new Map([...sum.changes, ...next.changes]),
+        origins: 'text' in part ? next.origins : sum.origins,
         unplaced: [...sum.unplaced, ...next.unplaced],
-        unknown: [...sum.unknown, ...next.unknown],
+        reading: 'text' in part ? next.reading : sum.reading,
       };
+      return 'splitsNetworks' in part || next.isSplitBySite
+        ? { ...merged, design: withSplits(engine, merged, newId) }
+        : merged;
     },
-    { design, changes: new Map(), unplaced: [], unknown: [] },
+    { design, changes: new Map(), origins: new Map(), unplaced: [] },
   );
   const plan = planHostChanges(engine, all.design, all.changes);
   // The value of a new cell is the user's, even if it equals the default.
@@ -49,6 +58,12 @@ export function planEntry(engine: EditorEngine, design: Design, entry: Entry, ne
     splits: plan.problems.length > 0 ? splitsAfter(engine, all.design, plan.edit) : [],
     edit: (_design, ids) => markEntered(engine.catalog, plan.edit(all.design, ids), given),
   };
+}
+
+/** The lines of the sheet whose rows cannot be applied. */
+export function faultyLines({ problems, origins, unplaced }: EntryPlan): readonly number[] {
+  const lines = [...problems.map(({ cell }) => origins.get(cell.key)), ...unplaced].flatMap((one) => one?.line ?? []);
+  return [...new Set(lines)].toSorted((a, b) => a - b);
 }
 
 function splitsAfter(engine: EditorEngine, design: Design, edit: Edit): readonly SiteSubnet[] {

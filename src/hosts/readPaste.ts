@@ -1,29 +1,43 @@
-import type { NewId } from '#core/edits/edit.ts';
 import type { Design } from '#core/model/design.ts';
+import { isHostName } from '#core/network/isHostName.ts';
 import { quoteValue } from '#core/rules/explainNotation.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
 import { listExamples } from '#engine/listExamples.ts';
-import { parseSheet } from '#formats/parseSheet.ts';
+import { hostListForm, notATable, readHostCells } from '#import/hostList.ts';
+import { MAX_NEW_SERVERS } from '#import/limits.ts';
 import { HOST_NAME_COLUMN, addableColumns } from '#kinds/common/index.ts';
 import type { HostColumn } from '#kinds/contract/hostCell.ts';
-import { addMissing, type Grown } from './addMissing.ts';
+import { addMissing, type Grown, type ScopedId } from './addMissing.ts';
 import { hostTable, type CellChanges, type HostTable, type TableCell } from './hostTable.ts';
+import { matchColumns, OTHER_TARGETS } from './matchColumns.ts';
 import { matchRows } from './matchRows.ts';
-import { readSheet, IGNORED, NOTE, ROW_TITLE, type Sheet } from './readSheet.ts';
+import { placeAddresses } from './placeAddresses.ts';
+import { placeOs, placeValues } from './placeValues.ts';
+import { readSheet } from './readSheet.ts';
+import { NOTE, ROW_TITLE, type Sheet, type SheetColumn, type SheetRow } from './sheet.ts';
 
 /** Text from a spreadsheet, and the cell that it was pasted into. */
 export interface Pasted {
   readonly text: string;
   readonly start?: Pick<TableCell, 'rowIndex' | 'columnIndex'> | undefined;
-  /** The targets that the user has chosen for unknown titles. */
+  /** What was assumed to get the text out of its file. */
+  readonly remarks?: readonly string[];
+  /** The targets that the user has chosen, by the title of the column. */
   readonly choices?: ReadonlyMap<string, string>;
+  /** The rows that the user has included or left out, by their line. */
+  readonly included?: ReadonlyMap<number, boolean>;
 }
 
-export interface UnknownColumn {
-  readonly title: string;
-  readonly example: string;
-  readonly options: readonly Pick<HostColumn, 'key' | 'title'>[];
-  readonly choice: string | undefined;
+/** How a sheet was read, for the user to confirm or change. */
+export interface SheetReading {
+  readonly columns: readonly SheetColumn[];
+  /** What a column can hold. */
+  readonly options: readonly HostColumn[];
+  readonly rows: readonly (SheetRow & { readonly isIncluded: boolean })[];
+  /** What was assumed. */
+  readonly remarks: readonly string[];
+  /** False only for a paste into a cell in which nothing was guessed. */
+  readonly needsReview: boolean;
 }
 
 /** Pasted text, distributed over the table. */
@@ -31,107 +45,148 @@ export interface Paste {
   /** The design with the servers, disks and addresses that the sheet has and it lacked. */
   readonly design: Design;
   readonly changes: CellChanges;
-  /** One message for each pasted row or column with values that have no cell. */
-  readonly unplaced: readonly string[];
-  readonly unknown: readonly UnknownColumn[];
+  /** The place in the sheet of each change, by cell key. */
+  readonly origins: ReadonlyMap<string, { readonly line: number; readonly at: number }>;
+  /** The values that have no cell, with one message for each row and cause. Without a line, the whole sheet is refused. */
+  readonly unplaced: readonly { readonly line?: number; readonly message: string }[];
+  /** Undefined for cells without a header row that are filled by position. */
+  readonly reading?: SheetReading | undefined;
+  readonly isSplitBySite?: boolean;
 }
-
-const LIMITS = { characters: 1_000_000, columns: 200, newServers: 200 };
 
 /** Distributes text from a spreadsheet over the table, and adds what is missing. Empty cells change nothing. */
-export function readPaste(engine: EditorEngine, design: Design, { text, start, choices }: Pasted, newId: NewId): Paste {
-  const refusal = (why: string): Paste => ({ design, changes: new Map(), unplaced: [why], unknown: [] });
-  if (text.length > LIMITS.characters || parseSheet(text).some(({ length }) => length > LIMITS.columns))
-    return refusal(`A sheet can have at most 1 MB and ${LIMITS.columns} columns.`);
-  const table = hostTable(engine, design);
-  const columns = [
-    ...new Map(
-      [...table.columns, ...addableColumns(engine.analyze(design).index)].map((one) => [one.key, one]),
-    ).values(),
+export function readPaste(engine: EditorEngine, design: Design, pasted: Pasted, newId: ScopedId): Paste {
+  const refusal = (message: string, reading?: SheetReading): Paste => ({
+    design,
+    changes: new Map(),
+    origins: new Map(),
+    unplaced: [{ message }],
+    reading,
+  });
+  const { start } = pasted;
+  const cells = readHostCells(pasted.text);
+  if (!cells.ok) return refusal(cells.error);
+  const [table, { index }] = [hostTable(engine, design), engine.analyze(design)];
+  const options = [
+    ...new Map([...OTHER_TARGETS, ...table.columns, ...addableColumns(index)].map((one) => [one.key, one])).values(),
   ];
-  const hasHosts = table.columns[0]?.key === HOST_NAME_COLUMN.key;
-  const read = readSheet(
-    text,
-    columns,
-    (hasHosts || start ? table.columns : [HOST_NAME_COLUMN]).slice(start?.columnIndex).map(({ key }) => key),
-  );
-  if (read.rows.length === 0) return refusal('The sheet has no rows.');
-  const { sheet, unknown } = withChoices(read, columns, choices, !start);
-  const surplus = read.titles && read.rows.find(({ values }) => values.slice(read.titles?.length).some(Boolean));
+  const positional = start && table.columns.slice(start.columnIndex).map(({ key }) => key);
+  const sheet = readSheet(cells.value, options, positional ? positional[0] : HOST_NAME_COLUMN.key);
+  if (sheet.rows.length === 0) return refusal('The sheet has no rows.');
+  if (!start && !sheet.titles && !hostListForm(pasted.text) && !isHostName(pasted.text.trim()))
+    return refusal(notATable('text without hostnames and addresses'));
+  const examples = listExamples(engine, design);
+  const exampleIds = (wanted: string): Set<string> =>
+    new Set(examples.flatMap(({ elementId, field }) => (field === wanted ? elementId : [])));
+  const rowsOf = (placed: Grown['rows'], isNamed: boolean): ReturnType<typeof matchRows> =>
+    matchRows(table, placed, { start: start?.rowIndex ?? 0, isNamed, exampleIds: exampleIds('hostName') });
+  const fill = (placed: Grown['rows'], targets: ReturnType<typeof matchRows>, reading?: SheetReading): Paste => {
+    const count = targets.filter((row) => row === 'new server').length;
+    if (count > MAX_NEW_SERVERS)
+      return refusal(
+        `The sheet has ${count} new servers. Leave rows out: at most ${MAX_NEW_SERVERS} can be added at a time.`,
+        reading,
+      );
+    const grown = addMissing(engine, design, { table, rows: placed, targets, columns: reading?.columns }, newId);
+    return { design: grown.design, reading, ...fillCells(hostTable(engine, grown.design), grown, reading) };
+  };
+
+  if (positional && !sheet.titles) {
+    const placed = sheet.rows.map(({ line, values }) => ({
+      line,
+      values: values.flatMap((text, at) => (text === '' ? [] : { at, target: positional[at], text })),
+    }));
+    return fill(placed, rowsOf(placed, false));
+  }
+
+  const remarks = [...(pasted.remarks ?? [])];
+  const { titles, rows } = selectRows(sheet, pasted.included, remarks);
+  const used = rows.filter(({ isIncluded }) => isIncluded);
+  // Columns are matched over all rows, so that leaving rows out does not change them.
+  const matched = matchColumns({ titles, rows: rows.filter((row) => !isRemark(row, titles)) }, options, pasted.choices);
+  const hasTarget = (key: string): boolean => matched.some(({ target }) => target === key);
+  const isNamed = hasTarget(HOST_NAME_COLUMN.key) || hasTarget(ROW_TITLE);
+  const withOs = placeOs(placeValues(used, matched, options, remarks), remarks);
+  const targets = rowsOf(withOs.rows, isNamed);
+  const serverIds = targets.map((row) => (typeof row === 'number' ? table.rows[row]?.key : undefined));
+  const placed = hasTarget(ROW_TITLE)
+    ? { rows: withOs.rows, columns: matched, isSplitBySite: false }
+    : placeAddresses(withOs.rows, matched, { index, serverIds, exampleIds: exampleIds('ip'), remarks });
+  const needsReview = !start || remarks.length > 0 || matched.some(({ basis }) => basis === 'guess');
+  const reading = { columns: placed.columns, options, rows, remarks, needsReview };
+  const surplus = used.find(({ values }) => values.slice(titles.length).some(Boolean));
   if (surplus)
     return refusal(
-      `Pasted row ${surplus.line} has more values than the header row. Put a value that contains a comma in quotes.`,
+      `Row ${surplus.line} of the sheet has more values than the header row. Put a value that contains a comma in quotes.`,
+      reading,
     );
-  if (unknown.some(({ choice }) => choice === undefined)) return { design, changes: new Map(), unplaced: [], unknown };
-  const examples = listExamples(engine, design).flatMap(({ elementId, field }) =>
-    field === 'hostName' ? elementId : [],
-  );
-  const rows = matchRows(table, sheet, start?.rowIndex ?? 0, new Set(examples));
-  if (rows.filter((row) => row === 'new server').length > LIMITS.newServers)
-    return refusal(`A sheet can add at most ${LIMITS.newServers} servers at a time.`);
-  const grown = addMissing(engine, design, { table, sheet, rows }, newId);
-  return { design: grown.design, unknown, ...fillCells(hostTable(engine, grown.design), sheet, grown) };
+  if (!isNamed && !start) return refusal('No column has hostnames. Choose the one that does.', reading);
+  if (used.length === 0) return refusal('All rows are left out.', reading);
+  const paste = fill(placed.rows, targets, reading);
+  const { targetOs } = withOs;
+  return {
+    ...paste,
+    isSplitBySite: placed.isSplitBySite,
+    design: targetOs ? engine.setTargetOs(targetOs)(paste.design, newId) : paste.design,
+  };
 }
 
-/** Asks once for each column with values that has an unknown title. In a whole sheet without titles, `asksAll`, that is each but the first. */
-function withChoices(
+/** Gives each column a title, and leaves out the rows that the user does not want or that are no hosts. */
+function selectRows(
   sheet: Sheet,
-  columns: readonly HostColumn[],
-  choices: Pasted['choices'],
-  asksAll: boolean,
-): { sheet: Sheet; unknown: UnknownColumn[] } {
-  if (!sheet.titles && !asksAll) return { sheet, unknown: [] };
+  included: Pasted['included'],
+  remarks: string[],
+): { readonly titles: readonly string[]; readonly rows: SheetReading['rows'] } {
+  const filled = sheet.rows.filter(({ values }) => values.some(Boolean));
   const titles =
-    sheet.titles ??
-    Array.from({ length: sheet.rows.reduce((most, { values }) => Math.max(most, values.length), 0) }, () => '');
-  const targets = sheet.targets.slice(0, sheet.titles ? undefined : 1);
-  const unknown = titles.flatMap((given, at) => {
-    const example = sheet.rows.find(({ values }) => values[at])?.values[at];
-    if (targets[at] !== undefined || example === undefined) return [];
-    const title = given !== '' && titles.indexOf(given) === at ? given : `${given || 'Column'} ${at + 1}`;
-    const options = [
-      { key: IGNORED, title: 'Ignore it' },
-      { key: NOTE, title: 'Add it to the note of each server' },
-      ...columns.filter(({ key }) => !targets.includes(key)),
-    ];
-    targets[at] = options.find(({ key }) => key === choices?.get(title))?.key;
-    return { title, example, options, choice: targets[at] };
-  });
-  return { sheet: { ...sheet, titles, targets }, unknown };
+    sheet.titles ?? Array.from({ length: Math.max(...filled.map(({ values }) => values.length)) }, () => '');
+  const skipped = filled.flatMap((row) => (isRemark(row, titles) && included?.get(row.line) !== true ? row.line : []));
+  if (skipped.length > 0) remarks.push(`Left out as headings, comments or totals: row ${skipped.join(', ')}.`);
+  return {
+    titles,
+    rows: filled.map((row) => ({ ...row, isIncluded: included?.get(row.line) ?? !isRemark(row, titles) })),
+  };
+}
+
+/** True for a repeated header, a comment, a total, and a heading that is alone in its row. */
+function isRemark({ values }: SheetRow, titles: readonly string[]): boolean {
+  const [first = '', second] = values.filter(Boolean);
+  return (
+    /^(?:#(?!\d+$|N\/A)|\/\/|(?:sub|grand )?totals?:?$|sum:?$)/i.test(first) ||
+    values.every((value, at) => value === titles[at]) ||
+    (second === undefined && titles.filter(Boolean).length > 2 && !/^(?=.*[\d.-])[\w.-]+$|^[a-z]+$/.test(first))
+  );
 }
 
 function fillCells(
   table: HostTable,
-  sheet: Sheet,
-  { rowKeys, columnKeys }: Grown,
-): Pick<Paste, 'changes' | 'unplaced'> {
-  const [changes, unplaced] = [new Map<string, string>(), new Map<string, string>()];
-  for (const [nth, { line, values }] of sheet.rows.entries()) {
+  { rows, rowKeys }: Grown,
+  reading: SheetReading | undefined,
+): Pick<Paste, 'changes' | 'origins' | 'unplaced'> {
+  const [changes, origins] = [new Map<string, string>(), new Map<string, { line: number; at: number }>()];
+  const unplaced = new Map<string, Paste['unplaced'][number]>();
+  const hasNames = reading?.columns.some(({ target }) => target === HOST_NAME_COLUMN.key) === true;
+  for (const [nth, { line, values }] of rows.entries()) {
     const rowIndex = table.rows.findIndex(({ key }) => key === rowKeys[nth]);
     const row = table.rows[rowIndex];
-    for (const [at, value] of values.entries()) {
-      if (value === '' || [ROW_TITLE, IGNORED, NOTE].includes(columnKeys[at] ?? '')) continue;
-      const columnIndex = table.columns.findIndex(({ key }) => key === columnKeys[at]);
-      const [cell, title] = [
-        table.cellAt(rowIndex, columnIndex),
-        table.columns[columnIndex]?.title ?? sheet.titles?.[at],
-      ];
-      const noRow =
-        sheet.titles && sheet.targets.includes(HOST_NAME_COLUMN.key)
-          ? 'its row has no hostname'
-          : `the table ends at row ${table.rows.length}`;
-      const cause = !row
-        ? noRow
-        : title
-          ? `row ${rowIndex + 1} (${row.title}) has no value in column ${title}`
-          : 'it is beyond the last column';
-      if (cell) changes.set(cell.key, value);
-      else if (!unplaced.has(`${line} ${cause}`))
-        unplaced.set(
-          `${line} ${cause}`,
-          `Pasted row ${line}, column ${at + 1}: ${quoteValue(value)} has no cell, because ${cause}.`,
-        );
+    for (const { at, target, text } of values) {
+      if (target === ROW_TITLE || (target === NOTE && row)) continue;
+      const columnIndex = table.columns.findIndex(({ key }) => key === target);
+      const cell = table.cellAt(rowIndex, columnIndex);
+      if (cell) {
+        changes.set(cell.key, text);
+        origins.set(cell.key, { line, at });
+        continue;
+      }
+      const title = table.columns[columnIndex]?.title ?? reading?.columns[at]?.title;
+      const noRow = hasNames ? 'its row has no hostname' : `the table ends at row ${table.rows.length}`;
+      const noColumn = title
+        ? `row ${rowIndex + 1} (${row?.title}) has no value in column ${title}`
+        : 'it is beyond the last column';
+      const cause = row ? noColumn : noRow;
+      const message = `Row ${line} of the sheet, column ${at + 1}: ${quoteValue(text)} has no cell, because ${cause}.`;
+      if (!unplaced.has(`${line} ${cause}`)) unplaced.set(`${line} ${cause}`, { line, message });
     }
   }
-  return { changes, unplaced: [...unplaced.values()] };
+  return { changes, origins, unplaced: [...unplaced.values()] };
 }

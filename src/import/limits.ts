@@ -17,6 +17,12 @@ export const MAX_CONFIG_FILES = 10_000;
 export const MAX_CONFIG_LENGTH = 16_000_000;
 /** The most elements that an import of configuration files creates. */
 export const MAX_IMPORTED_ELEMENTS = 20_000;
+/** The limits of a list of hosts. Empty rows between its hosts count. */
+export const MAX_SHEET_ROWS = 2_000;
+export const MAX_SHEET_COLUMNS = 200;
+export const MAX_SHEET_LENGTH = 1_000_000;
+/** The most servers that a list of hosts adds at a time. */
+export const MAX_NEW_SERVERS = 200;
 
 /** The error for a file past the size limit. */
 export const FILE_TOO_LARGE = `The file is too large. The limit is ${MAX_FILE_BYTES / 1_000_000} MB.`;

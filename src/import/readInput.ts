@@ -8,19 +8,21 @@ import { extractDesignFromSvg, isSvg } from '#diagram/image/extractDesignFromSvg
 import { cleanText } from './config/cleanText.ts';
 import { holdsConfig } from './config/holdsConfig.ts';
 import { findGraphs, type GraphSource } from './findGraphs.ts';
+import { hostListForm, notATable, otherFormatOf } from './hostList.ts';
 import { formatCount } from './limits.ts';
 
-/** The content of an input text: a design (plain or embedded in an SVG), or DOT graphs or configuration still to be imported. */
+/** The content of an input text: a design (plain or embedded in an SVG), or DOT graphs, configuration or a list of hosts still to be imported. */
 export type Input =
   | { readonly format: 'json' | 'svg'; readonly design: Design }
   | { readonly format: 'dot'; readonly graphs: readonly GraphSource[] }
-  | { readonly format: 'config' };
+  | { readonly format: 'config' }
+  | { readonly format: 'hosts' };
 
 /** Loads design JSON, as `Engine.load` does. */
 export type DesignLoader = (json: string) => Result<Design, readonly LoadProblem[]>;
 
 const FORMATS =
-  'Quorate reads design files, its own SVG and PNG exports, DOT graphs, including graphs embedded in a document, and the configuration of DRBD, Pacemaker, Corosync, GlusterFS, NFS and multipath.';
+  'Quorate reads design files, its own SVG and PNG exports, DOT graphs, including graphs embedded in a document, lists of hosts as CSV or .xlsx, and the configuration of DRBD, Pacemaker, Corosync, GlusterFS, NFS and multipath.';
 
 /**
  * Detects the format of a text by its content and reads it. Every file, paste and link goes through here, in the web
@@ -54,14 +56,21 @@ export function readInput(text: string, load: DesignLoader, name = ''): Result<I
   const graphs = findGraphs(text);
   if (!graphs.ok) return failAt('', graphs.error);
   if (graphs.value.length > 0) return succeed({ format: 'dot', graphs: graphs.value });
-  if (holdsConfig({ name, text })) return succeed({ format: 'config' });
+  // Rows of an address and a name are also the lines of /etc/hosts.
+  const list = hostListForm(text);
+  if (list !== 'titled' && holdsConfig({ name, text })) return succeed({ format: 'config' });
+  if (list) return succeed({ format: 'hosts' });
   if (isDamagedJson(text)) return readDesign('json', text);
   const embedded = /"format"\s*:\s*"cluster-design"/.exec(text);
   if (embedded) {
     const { line } = positionOf(text, embedded.index);
     return failAt(`line ${line}`, 'The file contains a design, but other text comes first. Remove the text around it.');
   }
-  const what = /^\s*<[?!a-z]/i.test(text) ? 'The file is HTML or XML without a DOT graph.' : 'Unknown file format.';
+  const other = otherFormatOf(text);
+  if (other === 'an Ansible inventory') return failAt('', notATable(other));
+  const what = /^\s*<[?!a-z]/i.test(text)
+    ? 'The file is HTML or XML without a DOT graph.'
+    : `Unknown file format${other ? `: this is ${other}` : ''}.`;
   return failAt('', `${what} ${FORMATS}`);
 }
 
@@ -75,6 +84,7 @@ export function readDesignInput(
   if (!input.ok) return input;
   if (input.value.format === 'config')
     return failAt('', 'This is a configuration file, not a design. Import it first.');
+  if (input.value.format === 'hosts') return failAt('', 'This is a list of hosts, not a design. Import it first.');
   return input.value.format === 'dot' ? failAt('', `This is a DOT graph, not a design. ${hint}`) : succeed(input.value);
 }
 

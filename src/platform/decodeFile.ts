@@ -17,6 +17,10 @@ const REFUSED: readonly (readonly [string, string])[] = [
     'PK\x03\x04',
     'The file is a ZIP archive or an office document. If it is a bundle, extract it and open design.quorate.json.',
   ],
+  [
+    '\xd0\xcf\x11\xe0',
+    'The file is an old or encrypted Office document. Save a list of hosts as .xlsx or CSV, without a password.',
+  ],
   ['\x1f\x8b', 'The file is compressed with gzip. Decompress it first.'],
   ['%PDF-', 'The file is a PDF document. Open the design file, or an SVG or PNG image exported by Quorate.'],
   [

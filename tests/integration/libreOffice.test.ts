@@ -10,6 +10,7 @@ import { figuresOf } from '../../src/formats/printers/parts.ts';
 import { printDocument, type DocumentFormat } from '../../src/formats/printers/printDocument.ts';
 import { ENVIRONMENT, hasTools } from './hasTools.ts';
 import { documentOf } from '../support/documentOf.ts';
+import { HOST_ROWS, importHosts } from '../support/hostLists.ts';
 
 const run = (command: string, ...args: string[]) =>
   execFileSync(command, args, { env: ENVIRONMENT, encoding: 'utf8', stdio: 'pipe', timeout: 300_000 });
@@ -62,3 +63,27 @@ describe.skipIf(!hasTools('lowriter', 'pdfimages', 'pdftotext'))('LibreOffice Wr
     expect(cells.filter((cell) => !/fo:border[-\w]*="[\d.]+pt (?:solid|double)/.test(cell))).toEqual([]);
   });
 });
+
+test.skipIf(!hasTools('localc'))(
+  'a list of hosts that Calc has saved as a workbook gives the same design',
+  async () => {
+    const root = mkdtempSync(join(tmpdir(), 'quorate-calc-'));
+    onTestFinished(() => rmSync(root, { recursive: true }));
+    const text = ['Servers', '', ...HOST_ROWS.map((row) => row.join(','))].join('\n');
+    writeFileSync(join(root, 'hosts.csv'), text);
+    const profile = `-env:UserInstallation=${pathToFileURL(join(root, 'profile')).href}`;
+    run(
+      'localc',
+      profile,
+      '--headless',
+      '--infilter=CSV:44,34,76',
+      '--convert-to',
+      'xlsx',
+      '--outdir',
+      root,
+      join(root, 'hosts.csv'),
+    );
+    const [saved, plain] = [await importHosts(readFileSync(join(root, 'hosts.xlsx'))), await importHosts(text)];
+    expect([saved.code, saved.stdout]).toEqual([0, plain.stdout]);
+  },
+);

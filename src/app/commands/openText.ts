@@ -15,7 +15,7 @@ import { pasteElements } from './copyElements.ts';
 import { withoutSchemaLink } from './schemaLink.ts';
 
 /**
- * Opens text as a design, or previews it as a DOT or configuration import. Copied elements are pasted into the open design.
+ * Opens text as a design, or previews it as an import of DOT, configuration or hosts. Copied elements are pasted into the open design.
  * `source` names the text in messages. Returns the type of content, or undefined after showing why it cannot be opened.
  */
 export async function openText(text: string, source: string): Promise<Input['format'] | 'part' | undefined> {
@@ -32,6 +32,10 @@ export async function openText(text: string, source: string): Promise<Input['for
     if (!choices.ok) return refuse(choices.error);
     openDialog({ name: 'import', source, choices: choices.value });
     return 'dot';
+  }
+  if (value.format === 'hosts') {
+    (await import('./pendingHosts.ts')).openHostList({ text });
+    return 'hosts';
   }
   if (value.format === 'config') {
     const { previewConfigText } = await import('./previewConfig.ts');

@@ -5,6 +5,7 @@ import type { ImportProblem } from '#import/draft.ts';
 import { decodeConfigFiles, type GivenFile } from '#platform/decodeConfigFiles.ts';
 import { newId } from '#platform/newId.ts';
 import { openDialog } from '../state/shellState.ts';
+import { openHostFile } from './openHostFile.ts';
 import { nameOfChosen, readGivenFiles, type ChosenFiles } from './readGivenFiles.ts';
 
 type ImportResult = Result<ConfigImport, readonly ImportProblem[]>;
@@ -22,6 +23,7 @@ export function previewConfigText(text: ConfigText): boolean {
 /** Like `previewConfigText`, for files, folders and ZIP archives. */
 export async function previewConfigFiles(chosen: ChosenFiles): Promise<void> {
   const files = await readGivenFiles(chosen);
+  if (files.ok && (await openHostFile(files.value))) return;
   preview(files.ok ? importGivenFiles(files.value) : files, nameOfChosen(chosen));
 }
 

@@ -12,22 +12,27 @@ import { importGraphs, parseGraphs } from '#import/importGraphs.ts';
 import { readInput } from '#import/readInput.ts';
 import { areConfigFiles, type GivenFile } from '#platform/decodeConfigFiles.ts';
 import { readDot } from '#platform/layout/readDot.ts';
+import { readHostFile } from '#platform/readHostFile.ts';
 import { choiceOption, integerOption, readArguments, textOption, UsageError } from '../arguments.ts';
 import { EXIT, printError, type Command } from '../command.ts';
 import { importGivenFiles, readGivenFiles } from '../io/givenFiles.ts';
+import { importHostList } from '../io/importHostList.ts';
 import { decodeText, formatProblem, unreadableFileError } from '../io/input.ts';
 import { refuseToReplaceInput, requireDesignFileName, writeOutput } from '../io/output.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
 
 export const importFiles: Command = {
-  usage: 'import PATH… [--target-os OS] [--lines] [--graph N] [-o FILE] | --collect-script',
+  usage:
+    'import PATH… [--target-os OS] [--lines] [--graph N] [--column TITLE=TARGET]… [--skip-rows ROWS] [-o FILE] | --collect-script',
   summary:
-    'Convert configuration files, folders or ZIP archives into one design: DRBD, drbd-reactor, Pacemaker, Corosync, GlusterFS, fstab, exports, multipath and lsblk. Or convert DOT graphs, including graphs embedded in reST, Markdown or plain text. What is not recognized as storage becomes boxes, frames and arrows. Lists what was assumed or skipped, the secrets that were removed, and the free-text values that were kept. --target-os sets the OS, if the files do not specify it. --lines also prints each line of the files as used, prose or left out. --graph imports only the Nth graph of a file. For an SVG or PNG image exported by Quorate, extract the embedded design. --collect-script prints a read-only script that collects the configuration on a host.',
+    'Convert configuration files, folders or ZIP archives into one design: DRBD, drbd-reactor, Pacemaker, Corosync, GlusterFS, fstab, exports, multipath and lsblk. Or convert a list of hosts, as CSV or .xlsx: --column changes what a column holds, as in "Mgmt=Fence address" or "Owner=Ignore", and --skip-rows leaves out rows, as in 4,7-9. Or convert DOT graphs, including graphs embedded in reST, Markdown or plain text. What is not recognized as storage becomes boxes, frames and arrows. Lists what was assumed or skipped, the secrets that were removed, and the free-text values that were kept. --target-os sets the OS, if the files do not specify it. --lines also prints each line of the files as used, prose or left out. --graph imports only the Nth graph of a file. For an SVG or PNG image exported by Quorate, extract the embedded design. --collect-script prints a read-only script that collects the configuration on a host.',
   run: async (args) => {
     const read = readArguments(args, {
       graph: { type: 'string' },
       'target-os': { type: 'string' },
       lines: { type: 'boolean' },
+      column: { type: 'string', multiple: true },
+      'skip-rows': { type: 'string' },
       'collect-script': { type: 'boolean' },
       output: { type: 'string', short: 'o' },
     });
@@ -47,11 +52,22 @@ export const importFiles: Command = {
     refuseToReplaceInput(read.words, output, 'the imported design');
     requireDesignFileName(output);
     const files = await readGivenFiles(read.words);
-    const isConfig = areConfigFiles(files, engine.load);
-    if (isConfig && number !== undefined) throw new UsageError('--graph applies only to DOT graphs.');
-    if (!isConfig && targetOs !== undefined) throw new UsageError('--target-os applies only to configuration files.');
+    const [only] = files.length === 1 ? files.filter(({ isFound }) => !isFound) : [];
+    const hosts = only && (await readHostFile(only.bytes, engine.load));
+    if (!hosts && (read.options['column'] ?? read.options['skip-rows']) !== undefined)
+      throw new UsageError('--column and --skip-rows apply only to a single list of hosts.');
+    const isConfig = !hosts && areConfigFiles(files, engine.load);
+    if ((isConfig || hosts) && number !== undefined) throw new UsageError('--graph applies only to DOT graphs.');
+    if (!isConfig && !hosts && targetOs !== undefined)
+      throw new UsageError('--target-os applies only to configuration files and lists of hosts.');
     const withLines = read.options['lines'] === true;
     if (!isConfig && withLines) throw new UsageError('--lines applies only to configuration files.');
+    if (hosts) {
+      if (!hosts.ok) throw unreadableFileError(only.name, [{ place: '', message: hosts.error }]);
+      const empty = { ...engine.newDesign('Hosts'), ...(targetOs && { targetOs }) };
+      await writeOutput(output, printDesign(importHostList(empty, only.name, hosts.value, read)));
+      return EXIT.fine;
+    }
     await writeOutput(
       output,
       printDesign(isConfig ? importConfiguration(files, targetOs, withLines) : await importDesign(files, number)),
@@ -90,6 +106,8 @@ async function importDesign(files: readonly GivenFile[], number: number | undefi
     const file = decodeText(path, bytes);
     const input = readInput(file.text, engine.load);
     if (!input.ok) throw unreadableFileError(path, input.error);
+    if (input.value.format === 'hosts')
+      throw unreadableFileError(path, [{ place: '', message: 'this is a list of hosts. Import it on its own.' }]);
     if (input.value.format === 'json' || input.value.format === 'svg') {
       const isImage = input.value.format === 'svg' || file.encoding === 'png';
       if (isImage && files.length === 1 && number === undefined) return input.value.design;

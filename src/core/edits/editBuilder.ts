@@ -9,6 +9,7 @@ interface CommonFields {
   readonly name?: string;
   readonly note?: string | undefined;
   readonly frameId?: ElementId | undefined;
+  readonly valueOrigins?: NonNullable<ElementBase['valueOrigins']>;
 }
 
 /** A mutable working copy of a design, for an edit that adds and changes several related elements. */

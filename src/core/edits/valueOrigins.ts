@@ -58,13 +58,16 @@ export function withExamples(
     : { ...element, valueOrigins: { ...element.valueOrigins, ...Object.fromEntries(marks) } };
 }
 
-/** The element with the values in which it differs from `old` marked as examples. */
+/** The element with the values in which it differs from `old` marked as examples, unless the same edit has marked them as entered. */
 export function withChangesMarked(
   catalog: ElementCatalog,
   element: ElementBase,
   old: ElementBase | undefined,
 ): ElementBase {
-  return withExamples(catalog, element, (value, field, note) => !old || value !== effectiveValue(old, field, note));
+  return withExamples(catalog, element, (value, field, note) => {
+    const isHandedOver = element.valueOrigins?.[field] === 'entered' && old?.valueOrigins?.[field] !== 'entered';
+    return !isHandedOver && (!old || value !== effectiveValue(old, field, note));
+  });
 }
 
 /**

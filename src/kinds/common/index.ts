@@ -183,6 +183,8 @@ export {
   hostRow,
   HOST_NAME_COLUMN,
   numberedColumn,
+  FENCE_COLUMN,
+  HOST_OR_ADDRESS,
 } from './edits/hostTable/hostTableParts.ts';
 export {
   addNetwork,

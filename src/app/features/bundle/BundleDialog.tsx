@@ -8,7 +8,7 @@ import { useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { ExampleValueList } from '../hosts/ExampleValueList.tsx';
-import { usePendingChanges } from '../hosts/pendingChanges.ts';
+import { usePendingChanges } from '../../commands/pendingHosts.ts';
 import { WaivedFindings } from '../inspector/WaivedFindings.tsx';
 import { BuildProgress } from './BuildProgress.tsx';
 import { downloadBundle } from './downloadBundle.ts';

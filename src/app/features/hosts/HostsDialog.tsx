@@ -2,9 +2,19 @@ import { CircleDashed, Copy, FlaskConical, PackageCheck, Undo2 } from 'lucide-re
 import { useMemo, useState, useRef, type ClipboardEvent } from 'react';
 import { formatExampleCount } from '#core/model/exampleValue.ts';
 import type { TableCell } from '#hosts/hostTable.ts';
+import type { Entry } from '#hosts/planEntry.ts';
 import { printHostTable } from '#hosts/printHostTable.ts';
 import { decodeBlob } from '#platform/decodeFile.ts';
 import { copyAndNotify } from '../../commands/copyAndNotify.ts';
+import { openHostFile } from '../../commands/openHostFile.ts';
+import {
+  discardPendingChanges,
+  enterChanges,
+  includeRows,
+  usePendingChanges,
+  planPending,
+} from '../../commands/pendingHosts.ts';
+import { readGivenFiles } from '../../commands/readGivenFiles.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { openDialog } from '../../state/shellState.ts';
 import { undoStep, useEditor, notify } from '../../state/store.ts';
@@ -15,8 +25,8 @@ import { testIds } from '../../ui/testIds.ts';
 import { focusCell, verticalNeighbor } from './cellFocus.ts';
 import { CellInput, type CellHandlers, type CellStatus } from './CellInput.tsx';
 import { HostGrid } from './HostGrid.tsx';
-import { discardPendingChanges, enterChanges, usePendingChanges, planPending } from './pendingChanges.ts';
 import { PendingProblems, problemId } from './PendingProblems.tsx';
+import { SheetReview } from './SheetReview.tsx';
 import { useHostTable } from './useHostTable.ts';
 import { joinFirstNames } from '#core/rules/formatNames.ts';
 
@@ -37,25 +47,37 @@ export function HostsDialog({
   const isPending = pending.entry.length > 0;
   const plan = useMemo(() => planPending(design, pending), [design, pending]);
   const { table, examples } = useHostTable(plan.design);
+  const problemList = useRef<HTMLDivElement>(null);
   const fileInput = useRef<HTMLInputElement>(null);
   const initial = table.cells.find(({ key }) => key === cellKey) ?? table.cells[0];
   const followed = table.cells.filter(({ key }) => followedKeys.includes(key));
   const canUndo = isPending || design !== designAtOpen;
 
-  const enter = (...entered: Parameters<typeof enterChanges>): void => setFollowedKeys(enterChanges(...entered));
+  const enter = (added: Entry[number]): void => setFollowedKeys(enterChanges(added) ?? []);
+  const apply = (): void => {
+    const keys = enterChanges(new Map(), true);
+    setFollowedKeys(keys ?? []);
+    const cell = keys ? initial : plan.problems[0]?.cell;
+    if (cell) focusCell(cell);
+    problemList.current?.scrollIntoView({ block: 'nearest' });
+  };
   const open = async (file: File): Promise<void> => {
+    const files = await readGivenFiles([file]);
+    if (files.ok && (await openHostFile(files.value))) return;
     const decoded = await decodeBlob(file);
-    if (decoded.ok) enter({ text: decoded.value.text }, false);
-    else notify(`${file.name}: ${decoded.error} Save the sheet as a CSV file.`, 'bad');
+    if (decoded.ok) enter({ text: decoded.value.text });
+    else notify(`${file.name}: ${decoded.error} Save the sheet as CSV or .xlsx.`, 'bad');
   };
   const pasteSheet = (event: ClipboardEvent): void => {
     if (event.defaultPrevented || event.target instanceof HTMLInputElement) return;
     event.preventDefault();
-    enter({ text: event.clipboardData.getData('text/plain') }, false);
+    const [text, [file]] = [event.clipboardData.getData('text/plain'), event.clipboardData.files];
+    if (file && text.trim() === '') void open(file);
+    else enter({ text });
   };
   const handlers: CellHandlers = {
     onEnter: (cell, text) => enter(new Map([[cell.key, text]])),
-    onPaste: (start, text) => enter({ text, start }, false),
+    onPaste: (start, text) => enter({ text, start }),
     onMove: (cell, step) => focusCell(verticalNeighbor(table, cell, step) ?? cell),
     onUndo: () => {
       setFollowedKeys([]);
@@ -96,14 +118,30 @@ export function HostsDialog({
     );
   };
 
+  const sheetText = pending.entry.flatMap((part) => ('text' in part ? part.text : [])).at(-1);
+  const isSkipping = plan.unplaced.some(({ line }) => line !== undefined);
+  const problems = (
+    <div ref={problemList}>
+      <PendingProblems
+        plan={plan}
+        onEnter={(cell, text) => thenFocus(cell, () => handlers.onEnter(cell, text))}
+        onSplit={() => thenFocus(initial, () => enter({ splitsNetworks: true }))}
+        onLeaveOut={(lines) => thenFocus(initial, () => includeRows(lines, false))}
+      />
+    </div>
+  );
+
   return (
     <Dialog title="Hosts and addresses" wide="table" isSteady onClose={close}>
       <div className="flex min-h-[calc(min(86vh,54rem)-5rem)] flex-col gap-3" onPaste={pasteSheet}>
+        {plan.reading && problems}
+        {plan.reading && <SheetReview key={sheetText} reading={plan.reading} plan={plan} />}
         {initial ? (
           <>
             <p className="text-sm text-muted">
-              Type in a cell, or paste rows from a spreadsheet, with or without a header row. Missing servers are added,
-              and subnets follow pasted addresses.
+              {plan.reading
+                ? 'The hosts of the design with this sheet:'
+                : 'Type in a cell, or paste rows from a spreadsheet, with or without a header row. Missing servers are added, and subnets follow pasted addresses.'}
             </p>
             <HostGrid table={table} isCompact={isPending} renderCell={renderCell} />
             <span id={EXAMPLE_HINT_ID} hidden>
@@ -118,7 +156,7 @@ export function HostsDialog({
               />
             )}
           </>
-        ) : (
+        ) : plan.reading ? undefined : (
           <label className="flex flex-col gap-2 text-sm text-muted">
             This design has no hosts yet. Paste rows from a spreadsheet, with titles such as Hostname, Site, Rack,
             Client IP, Storage IP, Data disk and Size.
@@ -132,25 +170,16 @@ export function HostsDialog({
             />
           </label>
         )}
-        {isPending && (
-          <PendingProblems
-            plan={plan}
-
-            onEnter={(cell, text) => thenFocus(cell, () => handlers.onEnter(cell, text))}
-            onSplit={() => thenFocus(initial, () => enter({ splitsNetworks: true }))}
-            onApplyRest={() => thenFocus(initial, () => enter(new Map(), plan.unplaced.length > 0 || undefined))}
-            onDiscard={() => thenFocus(initial, discardPendingChanges)}
-          />
-        )}
+        {isPending && !plan.reading && problems}
         <HiddenFileInput
           box={fileInput}
-          label="CSV file with hosts"
+          label="List of hosts"
           mark={testIds.hostsInput}
-          accept=".csv,.tsv,.txt"
+          accept=".csv,.tsv,.txt,.md,.xlsx"
           onFile={(file) => void open(file)}
         />
         <DialogActions>
-          <Button onClick={() => fileInput.current?.click()}>Open CSV…</Button>
+          <Button onClick={() => fileInput.current?.click()}>Open a sheet…</Button>
           <Button
             disabled={!initial}
             onClick={() => void copyAndNotify(printHostTable(table, plan.changes), 'the table')}
@@ -160,10 +189,17 @@ export function HostsDialog({
           <Button className="sm:mr-auto" disabled={!canUndo} onClick={() => thenFocus(initial, handlers.onUndo)}>
             <Undo2 aria-hidden="true" size={14} /> Undo
           </Button>
+          {isPending && <Button onClick={() => thenFocus(initial, discardPendingChanges)}>Discard changes</Button>}
           <Button onClick={close}>Done</Button>
-          <Button look="accent" disabled={isPending || !initial} onClick={() => openDialog({ name: 'bundle' })}>
-            <PackageCheck aria-hidden="true" size={14} /> Download bundle…
-          </Button>
+          {isPending && (plan.reading ?? (isSkipping || plan.problems.length === 0)) ? (
+            <Button key="apply" look="accent" onClick={apply}>
+              {isSkipping ? 'Skip values without a cell' : 'Apply changes'}
+            </Button>
+          ) : (
+            <Button look="accent" disabled={isPending || !initial} onClick={() => openDialog({ name: 'bundle' })}>
+              <PackageCheck aria-hidden="true" size={14} /> Download bundle…
+            </Button>
+          )}
         </DialogActions>
       </div>
     </Dialog>

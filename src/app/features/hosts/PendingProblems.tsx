@@ -1,35 +1,32 @@
-import { describePlace, type TableCell } from '#hosts/hostTable.ts';
-import type { EntryPlan } from '#hosts/planEntry.ts';
-import { IGNORED } from '#hosts/readSheet.ts';
-import { Button } from '../../ui/Button.tsx';
-import { INPUT_CLASSES } from '../inspector/TextBox.tsx';
-import { cellId, focusCell } from './cellFocus.ts';
-import { chooseColumn } from './pendingChanges.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
+import { describePlace, type TableCell } from '#hosts/hostTable.ts';
+import { faultyLines, type EntryPlan } from '#hosts/planEntry.ts';
+import { Button } from '../../ui/Button.tsx';
+import { cellId, focusCell } from './cellFocus.ts';
 
 /** The DOM id of the message about a cell. */
 export function problemId(cell: TableCell): string {
   return `${cellId(cell)}-problem`;
 }
 
-/** Why the entered values are not applied yet, and the ways to resolve that. */
+/** Why the entered values are not applied yet, what was assumed about them, and the ways to go on. */
 export function PendingProblems({
-  plan: { problems, proposals, splits, unplaced, unknown },
+  plan,
   onEnter,
   onSplit,
-  onApplyRest,
-  onDiscard,
+  onLeaveOut,
 }: {
   readonly plan: EntryPlan;
   readonly onEnter: (cell: TableCell, text: string) => void;
   readonly onSplit: () => void;
-  readonly onApplyRest: () => void;
-  readonly onDiscard: () => void;
+  readonly onLeaveOut: (lines: readonly number[]) => void;
 }) {
-  const open = unknown.filter(({ choice }) => choice === undefined);
-  const applyRest = (): void => {
-    for (const { title } of open) chooseColumn(title, IGNORED);
-    onApplyRest();
+  const { problems, proposals, splits, unplaced, origins, reading } = plan;
+  const lines = reading ? faultyLines(plan) : [];
+  const placeOf = (cell: TableCell): string => {
+    const origin = origins.get(cell.key);
+    const title = reading?.columns[origin?.at ?? -1]?.title;
+    return title === undefined ? describePlace(cell) : `Row ${origin?.line} of the sheet, column “${title}”`;
   };
   return (
     <div
@@ -38,41 +35,26 @@ export function PendingProblems({
       <div role="alert">
         <p className="font-semibold">
           Your changes are not applied yet.{problems.length > 0 && ' Correct the marked cells to apply all of them.'}
-          {open.length > 0 && ' Choose what these columns hold.'}
+          {reading && problems.length + unplaced.length === 0 && ' Check how the sheet was read.'}
         </p>
-        <ul className="mt-1 flex flex-col break-words">
+        <ul
+          tabIndex={0}
+          className="mt-1 flex max-h-[max(14vh,4.5rem)] flex-col overflow-y-auto break-words empty:hidden"
+        >
           {problems.map(({ cell, message }) => (
             <li key={cell.key}>
               <button type="button" onClick={() => focusCell(cell)} className="min-h-6 text-left font-medium underline">
-                {describePlace(cell)}:
+                {placeOf(cell)}:
               </button>{' '}
               <span id={problemId(cell)}>{message}</span>
             </li>
           ))}
-          {unplaced.map((message) => (
+          {[...unplaced.map(({ message }) => message), ...(reading?.remarks ?? [])].map((message) => (
             <li key={message}>{message}</li>
           ))}
         </ul>
       </div>
-      {unknown.map(({ title, example, options, choice = IGNORED }) => (
-        <label key={title} className="grid items-center gap-x-3 sm:grid-cols-[minmax(0,24rem)_16rem]">
-          <span className="truncate">
-            Column “{title}”, as in {example}
-          </span>
-          <select
-            className={INPUT_CLASSES}
-            value={choice}
-            onChange={(event) => chooseColumn(title, event.target.value)}
-          >
-            {options.map((one) => (
-              <option key={one.key} value={one.key}>
-                {one.title}
-              </option>
-            ))}
-          </select>
-        </label>
-      ))}
-      <div className="flex flex-wrap gap-2">
+      <div className="flex flex-wrap gap-2 empty:hidden">
         {splits.length > 0 && (
           <Button look="accent" onClick={onSplit}>
             Split {formatNames([...new Set(splits.map(({ network }) => network))])} into a subnet per site
@@ -83,10 +65,11 @@ export function PendingProblems({
             Change {cell.column.title} to {cidr}
           </Button>
         ))}
-        {(unplaced.length > 0 || problems.length === 0) && (
-          <Button onClick={applyRest}>{unplaced.length > 0 ? 'Skip values without a cell' : 'Apply changes'}</Button>
+        {lines.length > 0 && (
+          <Button onClick={() => onLeaveOut(lines)}>
+            Leave out {lines.length === 1 ? 'the row' : `the ${lines.length} rows`} with errors
+          </Button>
         )}
-        <Button onClick={onDiscard}>Discard changes</Button>
       </div>
     </div>
   );

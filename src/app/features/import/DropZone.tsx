@@ -36,8 +36,8 @@ export function DropZone({ children }: { readonly children: ReactNode }) {
       {over && (
         <div role="status" className="pointer-events-none fixed inset-0 z-50 grid place-items-center bg-sunken/85">
           <p className="flex items-center gap-3 rounded-xl border-2 border-dashed border-accent bg-surface px-8 py-6 text-base font-semibold">
-            <FileDown aria-hidden="true" size={22} className="text-accent" /> Drop a design, configuration files or a
-            DOT graph
+            <FileDown aria-hidden="true" size={22} className="text-accent" /> Drop a design, configuration files, a list
+            of hosts or a DOT graph
           </p>
         </div>
       )}

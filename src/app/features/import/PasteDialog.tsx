@@ -29,8 +29,8 @@ export function PasteDialog({ onClose }: { readonly onClose: () => void }) {
         }}
       >
         <label htmlFor={id} className="text-sm text-muted">
-          Paste a design, a DOT graph, or configuration and command output with their shell prompts. Anything
-          unrecognized is listed before your design is replaced.
+          Paste a design, a DOT graph, a list of hosts, or configuration and command output with their shell prompts.
+          Anything unrecognized is listed before your design is replaced.
         </label>
         <textarea
           id={id}

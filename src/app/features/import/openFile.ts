@@ -2,6 +2,7 @@ import { engine } from '#engine/editorEngine.ts';
 import { areConfigFiles } from '#platform/decodeConfigFiles.ts';
 import { decodeBlob } from '#platform/decodeFile.ts';
 import { saveRecent } from '#platform/persistence/recentFiles.ts';
+import { openHostFile } from '../../commands/openHostFile.ts';
 import { openText } from '../../commands/openText.ts';
 import { readGivenFiles } from '../../commands/readGivenFiles.ts';
 import { rememberFile } from '../../state/fileOnDisk.ts';
@@ -16,8 +17,9 @@ import { openConfigFiles } from './openConfigFiles.ts';
 export async function openFile(file: File, handle?: FileSystemFileHandle): Promise<void> {
   const decoded = await decodeBlob(file);
   if (!decoded.ok) {
-    // The file may be an archive, or a configuration file with comments in another encoding.
+    // The file may be an archive or a workbook, or have text in another encoding.
     const files = await readGivenFiles([file]);
+    if (files.ok && (await openHostFile(files.value))) return;
     if (files.ok && areConfigFiles(files.value, engine.load)) return openConfigFiles([file]);
     openDialog({
       name: 'problems',

@@ -1,28 +1,20 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { isHostName } from '#core/network/isHostName.ts';
-import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { isInSubnet } from '#core/network/subnet.ts';
 import {
   subnetOf,
   addressParts,
-  COLUMN_RANK,
+  FENCE_COLUMN,
+  HOST_OR_ADDRESS,
   FloatingAddress,
   hostRow,
   isDefaultAddress,
   Network,
   Server,
 } from '#kinds/common/index.ts';
-import type { HostCell, HostColumn } from '#kinds/contract/hostCell.ts';
+import type { HostCell } from '#kinds/contract/hostCell.ts';
 import { FenceDevice } from '../model/elements.ts';
 import { LOGIN_AGENTS } from '../model/fenceDevice.ts';
 import { FIRST_FLOATING } from './guards.ts';
-
-const FENCE_COLUMN: HostColumn = {
-  key: 'fence-address',
-  title: 'Fence address',
-  rank: COLUMN_RANK.fencing,
-  aliases: ['Fencing', 'Fence device', 'STONITH', 'IPMI', 'BMC', 'iLO', 'iDRAC', 'OOB'],
-};
 
 /** The editable host table cells for the addresses of fence devices and for the virtual IP addresses. */
 export function hostCells(index: DesignIndex): readonly HostCell[] {
@@ -44,7 +36,7 @@ function fenceCell(device: FenceDevice, index: DesignIndex): HostCell {
     field: 'ip',
     row: hostRow(server ?? device),
     column: FENCE_COLUMN,
-    syntax: { expected: 'an IP address or a hostname', test: (text) => isIpAddress(text) || isHostName(text) },
+    syntax: HOST_OR_ADDRESS,
     network: network && { id: network.id, role: 'routed' },
     isDefault: isDefaultAddress(device.ip, index.all(FenceDevice).length + index.all(Server).length),
   };

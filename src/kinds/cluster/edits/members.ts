@@ -99,10 +99,11 @@ export function leaveCluster(builder: EditBuilder, clusterId: ElementId, serverI
   builder.remove([...members, ...lonely].map((element) => element.id));
 }
 
-/** Adds a fence device for a server: IPMI as the first, and a switched PDU as the second. */
+/** Adds a fence device for a server: IPMI as the first, which takes over the address of its BMC, and a switched PDU as the second. */
 export function addFenceDevice(builder: EditBuilder, clusterId: ElementId, serverId: ElementId): FenceDevice {
   const { index } = builder;
-  const host = index.find(Server, serverId)?.hostName ?? 'server';
+  const server = index.find(Server, serverId);
+  const host = server?.hostName ?? 'server';
   const isRaceOpen = index.by(FenceDevice, 'clusterId', clusterId).every((device) => device.delay === 0);
   const isSecondary = fenceDevicesOf(index, clusterId, serverId).length > 0;
   const stem = `${isSecondary ? 'power' : 'fence'}_${hostNameToIdentifier(host)}`;
@@ -112,13 +113,18 @@ export function addFenceDevice(builder: EditBuilder, clusterId: ElementId, serve
     2,
   );
   const management = index.all(Network).find((network) => network.purpose === 'management');
-  return builder.add(FenceDevice, names.has(stem) ? `${stem}_${at}` : stem, {
+  const bmcAddress = isSecondary ? undefined : server?.bmcAddress;
+  const { bmcAddress: origin, ...origins } = server?.valueOrigins ?? {};
+  const device = builder.add(FenceDevice, names.has(stem) ? `${stem}_${at}` : stem, {
     clusterId,
     targetIds: [serverId],
     agent: isSecondary ? 'fence_apc_snmp' : 'fence_ipmilan',
-    ip: nextFreeAddress(index, management ?? MANAGEMENT) ?? '',
+    ip: bmcAddress || (nextFreeAddress(index, management ?? MANAGEMENT) ?? ''),
     delay: isRaceOpen ? HEAD_START : 0,
   });
+  if (server && bmcAddress !== undefined) builder.patch(server, { bmcAddress: undefined, valueOrigins: origins });
+  if (bmcAddress && origin !== `example:${bmcAddress}`) builder.patch(device, { valueOrigins: { ip: 'entered' } });
+  return device;
 }
 
 /** The cluster's fence devices that target the server. */

@@ -33,6 +33,9 @@ export const SERVER_ADDRESS = defineClaim({ type: Address, namespace: IP_ADDRESS
 
 export const VIRTUAL_ADDRESS = defineClaim({ type: FloatingAddress, namespace: IP_ADDRESSES, field: 'ip' });
 
+/** Keeps new values and copies away from the address. A conflict is reported once a fence device has it. */
+const BMC_ADDRESS = defineClaim({ type: Server, namespace: IP_ADDRESSES, field: 'bmcAddress' });
+
 export const DISK_DEVICE = defineClaim({
   type: Disk,
   namespace: DEVICES,
@@ -153,6 +156,7 @@ export const claims: readonly ClaimType[] = [
   ROUTED_SUBNET,
   SERVER_ADDRESS,
   VIRTUAL_ADDRESS,
+  BMC_ADDRESS,
   DISK_DEVICE,
   LOCAL_VOLUME_GROUP,
   MOUNT_POINT,

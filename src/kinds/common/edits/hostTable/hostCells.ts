@@ -1,6 +1,7 @@
 import { patchElement } from '#core/edits/edit.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
+import { fieldValue } from '#core/model/fieldValue.ts';
 import { isPlainPath } from '#core/model/isPlainPath.ts';
 import { parseSize, printSize } from '#core/model/size.ts';
 import { parseSubnet } from '#core/network/subnet.ts';
@@ -11,6 +12,8 @@ import { addDisk } from '../storage/disks.ts';
 import {
   addressParts,
   COLUMN_RANK,
+  FENCE_COLUMN,
+  HOST_OR_ADDRESS,
   hostNameCell,
   hostRow,
   networkColumn,
@@ -18,7 +21,7 @@ import {
   numberedColumn,
 } from './hostTableParts.ts';
 import { LOCATION_COLUMNS, locationCells } from './locationCells.ts';
-import { isDefaultAddress, isDefaultSubnet, assignAddress, findOrAddNetwork } from '../networks/networks.ts';
+import { isDefaultAddress, isDefaultSubnet, assignAddress, addNetwork } from '../networks/networks.ts';
 import { subnetsOfNetwork } from '../../model/servers/subnets.ts';
 import { subnetOf } from '../../model/links/subnetOf.ts';
 
@@ -39,18 +42,17 @@ const SIZE_COLUMN: HostColumn = {
   key: 'size',
   title: 'Data size',
   rank: COLUMN_RANK.size,
-  aliases: ['Size', 'Disk size', 'Data disk size', 'Brick size', 'Capacity'],
+  aliases: ['Size', 'Disk size', 'Data disk size', 'Brick size', 'Capacity', 'Storage', 'HDD', 'SSD'],
 };
+
+const MEMORY_COLUMN: HostColumn = { key: 'memory', title: 'Memory', rank: COLUMN_RANK.memory, aliases: ['RAM', 'Mem'] };
 
 /** The most data disks per server that a spreadsheet can add. */
 const MAX_DISKS = 12;
 
-/** The columns that a spreadsheet can fill for any server. A network that the design lacks is added. */
+/** The columns that a spreadsheet can fill for any server. A network whose key starts with "new" is added. */
 export function addableColumns(index: DesignIndex): readonly AddableColumn[] {
   const networks = index.all(Network);
-  const lacking = (['client', 'replication', 'cluster', 'storage', 'management'] as const).filter((one) =>
-    networks.every(({ purpose }) => purpose !== one),
-  );
   const diskColumns = (number: number): AddableColumn[] =>
     [DISK_COLUMNS.data, SIZE_COLUMN].map((column) => ({
       ...numberedColumn(column, number),
@@ -59,7 +61,7 @@ export function addableColumns(index: DesignIndex): readonly AddableColumn[] {
       },
     }));
   return [
-    ...[HOST_NAME_COLUMN, ...Object.values(LOCATION_COLUMNS), DISK_COLUMNS.os].map((column) => ({
+    ...[HOST_NAME_COLUMN, ...Object.values(LOCATION_COLUMNS), DISK_COLUMNS.os, MEMORY_COLUMN].map((column) => ({
       ...column,
       add: () => undefined,
     })),
@@ -67,14 +69,22 @@ export function addableColumns(index: DesignIndex): readonly AddableColumn[] {
       ...networkColumn(network),
       add: (builder, serverId) => assignAddress(builder, serverId, network.id),
     })),
-    ...lacking.map((purpose): AddableColumn => ({
+    ...(['client', 'replication', 'cluster', 'storage', 'management'] as const).map((purpose): AddableColumn => ({
       ...networkColumn({ id: `new ${purpose}`, name: purpose, purpose }),
+      ...(networks.some((one) => one.purpose === purpose) && { title: `Another ${purpose} network`, aliases: [] }),
       add: (builder, serverId) => {
-        const { id } = findOrAddNetwork(builder, purpose);
+        const { id } = addNetwork(builder, purpose);
         assignAddress(builder, serverId, id);
         return id;
       },
     })),
+    {
+      ...FENCE_COLUMN,
+      add: (builder, serverId) => {
+        const server = builder.index.find(Server, serverId);
+        if (server) builder.patch(server, { bmcAddress: '' });
+      },
+    },
     ...Array.from({ length: MAX_DISKS }, (_, at) => diskColumns(at + 1)).flat(),
   ];
 }
@@ -83,7 +93,7 @@ function dataDisksOf(serverId: ElementId, index: DesignIndex): readonly Disk[] {
   return index.by(Disk, 'serverId', serverId).filter(({ purpose }) => purpose === 'data');
 }
 
-/** The host table's cells: the subnets, and the hostname, addresses, disks and location of each server. */
+/** The host table's cells: the subnets, and the hostname, addresses, disks, location and memory of each server. */
 export function hostCells(index: DesignIndex): readonly HostCell[] {
   return [
     ...index
@@ -95,8 +105,12 @@ export function hostCells(index: DesignIndex): readonly HostCell[] {
         hostNameCell(server, DEFAULT_HOST_NAME),
         ...index.by(Address, 'serverId', server.id).map((address) => addressCell(address, server, index)),
         ...index.by(Disk, 'serverId', server.id).map((disk) => diskCell(disk, server)),
-        ...dataDisksOf(server.id, index).map((disk) => sizeCell(disk, server)),
+        ...dataDisksOf(server.id, index).map((disk) =>
+          sizeCell(server, SIZE_COLUMN, { type: Disk, id: disk.id, field: 'size' }),
+        ),
         ...locationCells(server, index),
+        sizeCell(server, MEMORY_COLUMN, { type: Server, id: server.id, field: 'memory' }),
+        ...(server.bmcAddress === undefined ? [] : [bmcCell(server)]),
       ]),
   ];
 }
@@ -140,15 +154,29 @@ function diskCell(disk: Disk, server: Server): HostCell {
   };
 }
 
-function sizeCell({ id }: Disk, server: Server): HostCell {
+function bmcCell(server: Server): HostCell {
+  const [row, column] = [hostRow(server), FENCE_COLUMN];
+  return { elementId: server.id, field: 'bmcAddress', row, column, syntax: HOST_OR_ADDRESS, isDefault: false };
+}
+
+/** The cell for a field in bytes. */
+function sizeCell(
+  server: Server,
+  column: HostColumn,
+  { type, id, field }: { readonly type: typeof Disk | typeof Server; readonly id: ElementId; readonly field: string },
+): HostCell {
   const syntax: CellCodec = {
-    read: ({ elements: { [id]: disk } }) => (isA(Disk, disk) && disk.size !== undefined ? printSize(disk.size) : ''),
+    read: ({ elements: { [id]: element } }) => {
+      const bytes = element && fieldValue(element, field);
+      return typeof bytes === 'number' ? printSize(bytes) : '';
+    },
     write: (text) => {
-      const size = parseSize(text);
+      const size = text === '' && type === Server ? succeed(undefined) : parseSize(text);
       if (!size.ok) return size;
-      if (Disk.fields['size']?.safeParse(size.value).success !== true) return fail(`A disk cannot have ${text}.`);
-      return succeed((design) => patchElement(design, id, { size: size.value }));
+      if (type.fields[field]?.safeParse(size.value).success !== true)
+        return fail(`A ${type.label.toLowerCase()} cannot have ${text}.`);
+      return succeed((design) => patchElement(design, id, { [field]: size.value }));
     },
   };
-  return { elementId: id, field: 'size', row: hostRow(server), column: SIZE_COLUMN, syntax, isDefault: false };
+  return { elementId: id, field, row: hostRow(server), column, syntax, isDefault: false };
 }

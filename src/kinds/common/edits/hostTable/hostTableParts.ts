@@ -2,7 +2,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { isHostName } from '#core/network/isHostName.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
-import type { HostAxis, HostCell, HostColumn, NetworkRole } from '#kinds/contract/hostCell.ts';
+import type { CellSyntax, HostAxis, HostCell, HostColumn, NetworkRole } from '#kinds/contract/hostCell.ts';
 import { Subnet, Network, Server } from '../../model/elements/index.ts';
 
 /** The order of the columns of the host table, for all kinds. */
@@ -15,6 +15,7 @@ export const COLUMN_RANK = {
   informational: 5,
   size: 6,
   location: 7,
+  memory: 8,
 } as const;
 
 /** The row of an element in the host table. Servers come first, so that a list of hosts can be pasted at the top. */
@@ -45,6 +46,33 @@ export const HOST_NAME_COLUMN: HostColumn = {
   title: 'Hostname',
   rank: COLUMN_RANK.hostName,
   aliases: ['Host', 'Name', 'Server', 'Server name', 'Node', 'Node name', 'Machine', 'FQDN'],
+};
+
+/** The address of a server's fence device, or of its BMC until it has one. */
+export const FENCE_COLUMN: HostColumn = {
+  key: 'fence-address',
+  title: 'Fence address',
+  rank: COLUMN_RANK.fencing,
+  aliases: [
+    'Fencing',
+    'Fence device',
+    'STONITH',
+    'IPMI',
+    'BMC',
+    'iLO',
+    'iDRAC',
+    'DRAC',
+    'IMM',
+    'XCC',
+    'CIMC',
+    'ILOM',
+    'OOB',
+  ],
+};
+
+export const HOST_OR_ADDRESS: CellSyntax = {
+  expected: 'an IP address or a hostname',
+  test: (text) => isIpAddress(text) || isHostName(text),
 };
 
 /** The cell for the `hostName` field of an element. `defaults` matches the names that new elements get. */

@@ -2,7 +2,7 @@ import { defineElement, type ElementOf } from '#core/model/element.ts';
 import { field } from '#core/model/field.ts';
 import { ref } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
-import { hostNameFormat } from '../values/addressFormats.ts';
+import { hostNameFormat, hostOrAddressFormat } from '../values/addressFormats.ts';
 import { domainRefs } from './fieldSchemas.ts';
 
 export const Server = defineElement(
@@ -28,6 +28,13 @@ export const Server = defineElement(
       help: 'Power feeds, hypervisor or enclosure. With two feeds, either one is sufficient.',
     }),
     memory: field(z.int().min(1).optional(), { label: 'Memory', fact: true, unit: 'bytes', advanced: true }),
+    bmcAddress: field(z.string().max(100).optional(), {
+      label: 'BMC address',
+      example: { isUsed: () => false },
+      format: hostOrAddressFormat,
+      help: 'Kept until the server gets an IPMI fence device, which takes it over.',
+      advanced: true,
+    }),
     timeSync: field(z.enum(['ntp', 'none']).optional(), {
       label: 'Time synchronization',
       fact: true,

@@ -1,0 +1,87 @@
+import { TARGET_OS, type TargetOs } from '#core/model/design.ts';
+import { groupBy } from '#core/model/groupBy.ts';
+import { COLUMN_RANK } from '#kinds/common/index.ts';
+import type { HostColumn } from '#kinds/contract/hostCell.ts';
+import {
+  IGNORED,
+  NETMASK,
+  NOTE,
+  OS,
+  SUBNETS,
+  textFor,
+  type PlacedRow,
+  type SheetColumn,
+  type SheetRow,
+} from './sheet.ts';
+import { addressesIn, isBlank, maskIn, sizeIn, targetOsIn, TITLE_UNIT } from './sheetTexts.ts';
+
+/** Memory without a unit is in MiB if a server has more than this. */
+const MAX_MEMORY_IN_GIB = 1024;
+
+/** Turns the cells of a sheet into values in the notation of the host table. `remarks` collects what was assumed. */
+export function placeValues(
+  rows: readonly SheetRow[],
+  columns: readonly SheetColumn[],
+  targets: readonly HostColumn[],
+  remarks: string[],
+): readonly PlacedRow[] {
+  const maskAt = columns.findIndex(({ target }) => target === NETMASK);
+  const ranks = columns.map(({ target }) =>
+    target === SUBNETS ? COLUMN_RANK.address : targets.find(({ key }) => key === target)?.rank,
+  );
+  const addressAts = ranks.flatMap((rank, at) => (rank === COLUMN_RANK.address ? at : []));
+  const maskedAt = addressAts.findLast((at) => at < maskAt) ?? addressAts[0];
+  const readers = columns.map(({ title, target }, at): ((text: string, row: SheetRow) => readonly string[]) => {
+    const isMemory = ranks[at] === COLUMN_RANK.memory;
+    if (target === IGNORED || target === NETMASK) return () => [];
+    if (ranks[at] === COLUMN_RANK.address)
+      return (text, { values }) => {
+        const mask = at === maskedAt ? maskIn(values[maskAt] ?? '') : undefined;
+        // Inventories write /32 if they do not know the subnet.
+        const addresses = addressesIn(text).map((one) => one.replace(/(?<=\.\d+)\/32$|\/128$/, ''));
+        return addresses.map((one) => (mask === undefined || one.includes('/') ? one : `${one}/${mask}`));
+      };
+    // A BMC keeps no subnet.
+    if (ranks[at] === COLUMN_RANK.fencing) return (text) => [text.replace(/\/\d+$/, '')];
+    if (ranks[at] !== COLUMN_RANK.size && !isMemory) return (text) => [text];
+    let unit = TITLE_UNIT.exec(title)?.[1];
+    const numbers = rows.flatMap(({ values }) => (/^[\d.]+$/.test(values[at] ?? '') ? Number(values[at]) : []));
+    if (isMemory && unit === undefined && numbers.length > 0) {
+      unit = Math.max(...numbers) > MAX_MEMORY_IN_GIB ? 'MiB' : 'GiB';
+      remarks.push(`Column “${title}” has numbers without a unit. They are taken as ${unit}.`);
+    }
+    return (text) => (Number(text) === 0 ? [] : [sizeIn(text, unit, isMemory) ?? text]);
+  });
+  return rows.map((row) => ({
+    line: row.line,
+    values: columns.flatMap(({ target }, at) => {
+      const cell = row.values[at] ?? '';
+      return isBlank(cell) ? [] : (readers[at]?.(cell, row) ?? []).map((text) => ({ at, target, text }));
+    }),
+  }));
+}
+
+/** Finds the supported OS that most servers have. A design has only one, so any other goes into the note of its server. */
+export function placeOs(
+  rows: readonly PlacedRow[],
+  remarks: string[],
+): { readonly rows: readonly PlacedRow[]; readonly targetOs: TargetOs | undefined } {
+  const names = rows.flatMap((row) => textFor(row, OS) || []);
+  const [[targetOs, same] = [undefined, []]] = [...groupBy(names, targetOsIn)]
+    .filter(([os]) => os !== undefined)
+    .toSorted((a, b) => b[1].length - a[1].length);
+  if (targetOs) remarks.push(`The target OS is set to ${TARGET_OS[targetOs]}.`);
+  const others = names.length - same.length;
+  if (others > 0)
+    remarks.push(
+      `${others === 1 ? '1 server has' : `${others} servers have`} ${targetOs ? 'another OS' : 'no supported OS version'}. It is kept in the note of each.`,
+    );
+  const kept = new Set(same);
+  return {
+    targetOs,
+    rows: rows.map(({ line, values }) => ({
+      line,
+      values: values.flatMap((one) => (one.target !== OS ? one : kept.has(one.text) ? [] : { ...one, target: NOTE })),
+    })),
+  };
+}

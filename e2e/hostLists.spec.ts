@@ -39,6 +39,7 @@ test('a list that is dropped or pasted waits in Hosts', async ({ workbench, page
   await workbench.open();
   await dropFile(workbench.part(testIds.start), 'hosts.csv', 'Host;IP\nash;10.0.0.1');
   await expect(page.getByText('1 of 1 rows and 2 of 2 columns are used')).toBeVisible();
+  await expect(page.getByLabel('Subnet, client network')).toHaveValue('10.0.0.0/24');
   for (const name of ['Discard changes', 'Done']) await page.getByRole('button', { name }).click();
   await page.evaluate((text) => {
     const clipboardData = new DataTransfer();

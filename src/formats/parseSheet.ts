@@ -46,6 +46,6 @@ function separatorOf(text: string): string {
     .split(/[\r\n]/)
     .filter((line) => !/^\d+,\d+ *[a-z]*$/i.test(line.trim()));
   const count = (mark: string): number => lines.filter((line) => line.includes(mark)).length;
-  if (count('\t') > 0 || count(';') + count(',') === 0) return '\t';
+  if (2 * count('\t') >= Math.max(count(';'), count(','))) return '\t';
   return 2 * count(';') > count(',') ? ';' : ',';
 }

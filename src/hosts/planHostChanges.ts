@@ -25,7 +25,7 @@ export interface HostPlan {
   readonly problems: readonly CellProblem[];
   /** Subnets that would resolve problems, but need confirmation. */
   readonly proposals: readonly SubnetProposal[];
-  /** The cells that the edit changes although nothing was entered in them: inferred subnets and renumbered addresses. */
+  /** The cells that the edit changes although nothing was entered in them: inferred subnets and renumbered addresses. They have their new values. */
   readonly followed: readonly TableCell[];
 }
 
@@ -80,7 +80,10 @@ export function planHostChanges(engine: EditorEngine, design: Design, entered: C
     edit,
     problems: table.cells.flatMap((cell) => problems.get(cell) ?? []),
     proposals: inferred.filter(({ isCertain }) => !isCertain),
-    followed: table.cells.filter((cell) => !given.has(cell.key) && cellValue(after, cell) !== cell.value),
+    followed: table.cells.flatMap((cell) => {
+      const value = cellValue(after, cell);
+      return given.has(cell.key) || value === cell.value ? [] : { ...cell, value };
+    }),
   };
 }
 

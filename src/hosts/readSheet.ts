@@ -6,7 +6,15 @@ import type { Sheet } from './sheet.ts';
 
 /** Finds the header row among the cells of a sheet. `firstKey` is the column that the first cell fills if there is none. */
 export function readSheet(cells: readonly string[][], columns: readonly HostColumn[], firstKey?: string): Sheet {
-  const all = cells.map((row, at) => ({ line: at + 1, values: row.map((cell) => cell.replace(/\s+/g, ' ').trim()) }));
+  const all = cells.map((row, at) => ({
+    line: at + 1,
+    values: row.map((cell) =>
+      cell
+        .replace(/[\uff01-\uff5e]/g, (wide) => wide.normalize('NFKC'))
+        .replace(/\s+/g, ' ')
+        .trim(),
+    ),
+  }));
   const filled = all.filter(({ values }) => values.some(Boolean));
   const isWide = filled.some(({ values }) => values.length > 1);
   // A remark above the header can name an address too, but has fewer cells.
@@ -14,7 +22,9 @@ export function readSheet(cells: readonly string[][], columns: readonly HostColu
   const firstData = filled.findIndex(
     ({ values }) => values.some(isAddressOrPath) && 2 * values.filter(Boolean).length > Math.min(widest, 4),
   );
-  const leading = filled.slice(0, Math.min(MAX_LEADING_ROWS + 1, firstData < 0 ? filled.length - 1 : firstData));
+  // A single row is a header only if it is wider than a hostname and its rack.
+  const last = Math.max(filled.length - 1, widest > 3 ? 1 : 0);
+  const leading = filled.slice(0, Math.min(MAX_LEADING_ROWS + 1, firstData < 0 ? last : firstData));
   const known = leading.map(({ values }) => matchTitles(columns, values).filter(Boolean));
   const most = Math.max(2, ...known.map(({ length }) => length));
   const headerAt = [

@@ -64,7 +64,8 @@ export function hostListForm(text: string): 'titled' | 'untitled' | undefined {
     titles.filter((title) => /^\s*[\p{L}#][^{}=;]{0,60}$/u.test(title)).length > 1 &&
     titles.some((title) => HOST_TITLE.test(title) && title.trim().split(' ').length < 4) &&
     !hasAddress(titles) &&
-    mostly(rows.slice(at + 1), (cells) => 2 * cells.length > titles.length && (hasName(cells) || hasAddress(cells)));
+    ((rows.length === 1 && titles.length > 3) ||
+      mostly(rows.slice(at + 1), (cells) => 2 * cells.length > titles.length && (hasName(cells) || hasAddress(cells))));
   if (rows.slice(0, MAX_LEADING_ROWS + 1).some(isHeader)) return 'titled';
   if (otherFormatOf(text)) return undefined;
   const isNames = rows.length > 1 && rows.every((cells) => cells.length === 1 && hasName(cells));

@@ -32,6 +32,8 @@ test.each([
   ['UTF-16', () => Buffer.from(`\ufeff${csv('\t')}`, 'utf16le')],
   ['Windows-1252', () => Buffer.from(csv(';'), 'latin1')],
   ['title rows and empty rows', () => csv(';', TITLED)],
+  ['a tab in one cell', () => csv().replace('RHEL 9', 'RHEL\t9')],
+  ['full-width brackets', () => csv().replace('(TB)', '（TB）')],
   ['lower case', () => csv(',', LOWER)],
   ['upper case', () => csv(',', UPPER)],
   ['a workbook', () => workbook({ rows: HOST_ROWS })],
@@ -78,6 +80,7 @@ describe('a message with the cause', () => {
         }),
       'No sheet of the workbook',
     ],
+    ['a header without rows', () => csv(',', [TITLES]), 'The sheet has no rows'],
     ['an .xls file', () => Buffer.from('d0cf11e0a1b11ae1', 'hex'), 'as .xlsx or CSV'],
     [
       'Cyrillic in a code page',

@@ -97,9 +97,11 @@ export function HostsDialog({
   };
   const invalidKeys = new Set(plan.problems.map(({ cell }) => cell.key));
   const exampleCells = new Set(examples.flatMap(({ cells }) => cells));
+  const pendingTexts = new Map([...plan.changes, ...plan.followed.map(({ key, value }) => [key, value] as const)]);
   const statusOf = (cell: TableCell): CellStatus => {
     if (invalidKeys.has(cell.key)) return 'invalid';
-    if ((plan.changes.get(cell.key) ?? cell.value) !== cell.value) return 'pending';
+    if (pendingTexts.has(cell.key) && (pendingTexts.get(cell.key) !== cell.value || !design.elements[cell.elementId]))
+      return 'pending';
     if (cell.imported === 'unknown') return 'unknown';
     if (exampleCells.has(cell)) return 'example';
     return followedKeys.includes(cell.key) ? 'followed' : 'normal';
@@ -109,10 +111,10 @@ export function HostsDialog({
     return (
       <CellInput
         cell={cell}
-        text={plan.changes.get(cell.key) ?? cell.value}
+        text={pendingTexts.get(cell.key) ?? cell.value}
         status={status}
         describedBy={status === 'invalid' ? problemId(cell) : status === 'example' ? EXAMPLE_HINT_ID : undefined}
-        hasInitialFocus={cell === initial}
+        hasInitialFocus={cell === initial && !plan.reading}
         handlers={handlers}
       />
     );
@@ -192,7 +194,7 @@ export function HostsDialog({
           {isPending && <Button onClick={() => thenFocus(initial, discardPendingChanges)}>Discard changes</Button>}
           <Button onClick={close}>Done</Button>
           {isPending && (plan.reading ?? (isSkipping || plan.problems.length === 0)) ? (
-            <Button key="apply" look="accent" onClick={apply}>
+            <Button key="apply" look="accent" data-autofocus onClick={apply}>
               {isSkipping ? 'Skip values without a cell' : 'Apply changes'}
             </Button>
           ) : (

@@ -82,7 +82,7 @@ export const RESTRICTIONS = [
     from: /^src\/(api|cli)\//,
     to: /^(?!src\/|node:)|^src\/(app|platform)\//,
     except: (_, to) =>
-      /^(package\.json|fflate|sirv|@resvg\/resvg-wasm)$|\/(decodeFile|decodeConfigFiles|hostHeaders|graphviz|layoutDiagram|readDot|today)\.ts$/.test(
+      /^(package\.json|fflate|sirv|@resvg\/resvg-wasm)$|\/(decodeFile|decodeConfigFiles|readHostFile|hostHeaders|graphviz|layoutDiagram|readDot|today)\.ts$/.test(
         to,
       ),
   },

@@ -34,7 +34,7 @@ function enter(text, design = engine.newDesign(''), choices = {}, leftOut = []) 
     after: plan.edit(design, newId),
     messages,
     targets: plan.reading?.columns.flatMap(({ title, target }) =>
-      /^Column /.test(title) && target === 'ignored' ? [] : target,
+      title.startsWith('Column ') && target === 'ignored' ? [] : target,
     ),
     remarks: plan.reading?.remarks,
   };
@@ -212,7 +212,7 @@ test('a BMC address stays with its server until a fence device takes it over', (
   expect(editor.all('fence-device').map(({ ip }) => ip)).toEqual(['10.9.0.1', 'ilo-elm.example.org']);
   expect(editor.all('server').filter((server) => 'bmcAddress' in server)).toEqual([]);
   expect(
-    listExamples(engine, after).filter(({ elementId, field }) => /^fence/.test(elementId) && field === 'ip'),
+    listExamples(engine, after).filter(({ elementId, field }) => elementId.startsWith('fence') && field === 'ip'),
   ).toEqual([]);
   expect(enter(text, after).after).toEqual(after);
 });

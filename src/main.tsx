@@ -10,6 +10,7 @@ import { startTheme } from './app/state/theme.ts';
 import { saveNow, startAutosave } from './app/state/saving.ts';
 import { watchForUpdates } from './app/state/updating.ts';
 import { resetState } from './app/ui/createStore.ts';
+import { hideImeKeys } from './app/ui/hideImeKeys.ts';
 import { lastOpenId } from './platform/persistence/lastOpen.ts';
 import './app/theme.css';
 
@@ -17,6 +18,7 @@ const root = document.getElementById('root');
 if (!root) throw new Error('The page has no root element.');
 
 startTheme();
+hideImeKeys();
 setEditorLoader(preloadEditor);
 // The last visit's design will be opened, so load the editor while the design is being read.
 if (lastOpenId() !== undefined) void preloadEditor().catch(() => undefined);

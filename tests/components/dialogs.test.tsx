@@ -10,7 +10,7 @@ const KEYS = {
   Redo: 'Ctrl+Shift+Z or Ctrl+Y',
   'Select all links': 'Ctrl+Shift+E',
   'Save as…': 'Ctrl+Shift+S',
-  'Next finding': 'F8',
+  'Next finding': 'F8 or Alt+J',
   'Group into…': 'Ctrl+G',
 };
 

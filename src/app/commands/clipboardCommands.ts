@@ -1,5 +1,6 @@
 import { copyText } from '#platform/clipboard.ts';
 import { notify } from '../state/store.ts';
+import { labelKeys } from '../ui/keyLabels.ts';
 import { copySelected, notifyCopied } from './copyElements.ts';
 import { cutSelected } from './deleteSelected.ts';
 import { openText } from './openText.ts';
@@ -19,7 +20,7 @@ export async function pasteFromClipboard(): Promise<void> {
   try {
     text = await navigator.clipboard.readText();
   } catch {
-    return notify('The browser denied read access to the clipboard. Press Ctrl+V instead.', 'bad');
+    return notify(labelKeys('The browser denied read access to the clipboard. Press Ctrl+V instead.'), 'bad');
   }
   if (text.trim() === '') return notify('The clipboard contains no text.', 'bad');
   await openText(text, 'the clipboard');

@@ -21,7 +21,7 @@ import { boxElement } from './focusBox.ts';
 import { focusedViewOf } from './focusNewElement.ts';
 import { rowElement } from './focusRow.ts';
 import { toggleHidden } from './toggleHidden.ts';
-import { addCallout, editLineText } from './lineCommands.ts';
+import { addCallout, editLineText, RENAME_KEYS } from './lineCommands.ts';
 import { followLink } from './pickTarget.ts';
 import { moveIntoSibling, moveOutOfParent, shiftElement } from './shiftElement.ts';
 import { showFindingsOf } from './showFindingsOf.ts';
@@ -43,7 +43,7 @@ const COMMANDS: readonly ElementCommand[] = [
   {
     id: 'rename',
     label: 'Rename',
-    keys: ['F2', 'Enter'],
+    keys: RENAME_KEYS,
     act: (id, place) => (place === 'diagram' ? editElementText(id) : startRenaming(id, place)),
     actOnLine: editLineText,
   },
@@ -77,7 +77,7 @@ const COMMANDS: readonly ElementCommand[] = [
     id: 'add-to',
     label: 'Add element…',
     words: 'create connected',
-    keys: ['Ctrl+arrow', 'Insert'],
+    keys: ['Ctrl+arrow', 'Insert', 'Alt+P'],
     act: (id, place) => openTargets(id, 'add', place),
   },
   {
@@ -193,6 +193,11 @@ export const elementCommands: readonly Command[] = COMMANDS.map(({ act, actOnLin
     else act(id, place);
   },
 }));
+
+/** The shortcuts of a command for the selected element. */
+export function keysOf(id: string): readonly string[] {
+  return COMMANDS.find((command) => command.id === id)?.keys ?? [];
+}
 
 /** Deletes all selected elements. */
 export const deleteCommand: Command = {

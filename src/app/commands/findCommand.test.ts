@@ -18,6 +18,9 @@ const KEYS = {
   'move-to': ['Shift+M'],
   'findings-of': ['Ctrl+.'],
   help: ['?'],
+  link: ['Alt+L'],
+  arrow: ['Alt+A'],
+  menu: ['Alt+M'],
 };
 const commands = Object.entries(KEYS).map(([id, keys]): Command => ({
   id,
@@ -28,13 +31,14 @@ const commands = Object.entries(KEYS).map(([id, keys]): Command => ({
 }));
 const HELD = { Ctrl: 'ctrlKey', Alt: 'altKey', Shift: 'shiftKey', Cmd: 'metaKey' } as const;
 
-/** Takes the modifiers, the typed character and the physical key: "Ctrl+Shift+h KeyH". */
+/** Takes the modifiers, the typed character, the physical key and the letter on that key: "Alt+æ KeyQ A". */
 function idOf(press: string): string | undefined {
-  const [keys = '', code = ''] = press.split(' ');
+  const [keys = '', code = '', letter = '\0'] = press.split(' ');
   const held = [...keys.matchAll(/(Ctrl|Alt|Shift|Cmd)\+/g)].map(([, word]) => word);
   const event: KeyPress = {
     key: keys.replace(/^((Ctrl|Alt|Shift|Cmd)\+)*/, ''),
     code,
+    keyCode: letter.charCodeAt(0),
     ctrlKey: false,
     altKey: false,
     shiftKey: false,
@@ -54,6 +58,11 @@ test.each([
   ['draw.io', 'Ctrl+Shift+H KeyH', 'fit-all'],
   ['a Greek keyboard', 'Ctrl+ζ KeyZ', 'undo'],
   ['a Mac', 'Alt+Shift+Î KeyD', 'theme-turn'],
+  ['a German Mac', 'Alt+@ KeyL L', 'link'],
+  ['a French Mac', 'Alt+æ KeyQ A', 'arrow'],
+  ['a French Mac, where M is beside L', 'Alt+µ Semicolon M', 'menu'],
+  ['a Mac with accents on Option', 'Alt+Dead KeyL', 'link'],
+  ['a Mac, with Cmd', 'Cmd+z KeyZ Z', 'undo'],
 ])('keys of %s', (_whose, press, id) => {
   expect(idOf(press)).toBe(id);
 });

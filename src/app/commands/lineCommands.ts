@@ -9,6 +9,9 @@ import { startRenaming } from '../state/elementUi.ts';
 import { applyVerdict, currentDesign, select } from '../state/store.ts';
 import { applyLink } from './applyAddition.ts';
 
+/** The shortcuts that edit the text of an element or a line. */
+export const RENAME_KEYS: readonly string[] = ['F2', 'Enter'];
+
 /** What to say about a line that cannot be deleted by itself. */
 export function explainLine({ elementIds: [id = ''] }: LineRef): string {
   return `This line follows from the settings of ${currentDesign().elements[id]?.name}. Select that element to change it.`;
@@ -34,7 +37,9 @@ export function addCallout({ id, name, note }: ElementBase): void {
 }
 
 /** What the menu and the inspector offer for a line that is not an element. */
-export function lineCommands(ref: LineRef): readonly { readonly label: string; readonly keys?: string; run(): void }[] {
+export function lineCommands(
+  ref: LineRef,
+): readonly { readonly label: string; readonly keys?: readonly string[]; run(): void }[] {
   const design = currentDesign();
   const line = engine.line(design, ref);
   const [ownerId = ''] = ref.elementIds;
@@ -43,10 +48,10 @@ export function lineCommands(ref: LineRef): readonly { readonly label: string; r
     callout: undefined,
   });
   return [
-    { label: isNote ? 'Edit note' : 'Edit label', keys: 'F2', run: () => editLineText(ref) },
+    { label: isNote ? 'Edit note' : 'Edit label', keys: RENAME_KEYS, run: () => editLineText(ref) },
     ...(isNote ? [{ label: 'Show as a footnote', run: () => applyVerdict(asFootnote) && select([ownerId]) }] : []),
     ...(line?.actions ?? []).map(({ label, edit }) => ({ label, run: () => applyLink(allow(label, edit), ownerId) })),
     { label: `Select ${design.elements[ownerId]?.name}`, run: () => select([ownerId]) },
-    ...(line?.remove ? [{ label: 'Delete', keys: 'Del', run: () => deleteLine(ref) }] : []),
+    ...(line?.remove ? [{ label: 'Delete', keys: ['Del'], run: () => deleteLine(ref) }] : []),
   ];
 }

@@ -9,7 +9,7 @@ import { focusedViewOf } from './focusNewElement.ts';
 export function useElementKeys(): void {
   useLayoutEffect(() => {
     const listen = (event: KeyboardEvent): void => {
-      if (event.defaultPrevented || event.isComposing || isDialogOpen() || isTyping(event.target)) return;
+      if (event.defaultPrevented || isDialogOpen() || isTyping(event.target)) return;
       if (!isInElementPane(event.target) || isOwnedElsewhere(event)) return;
       const isInDiagram = focusedViewOf(document.activeElement) === 'diagram';
       if (runElementKey(event) || (isInDiagram && typeOverSelection(event))) event.preventDefault();

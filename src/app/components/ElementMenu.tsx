@@ -9,7 +9,13 @@ import { duplicateSelected } from '../commands/copyElements.ts';
 import { deleteSelected } from '../commands/deleteSelected.ts';
 import { editAppearance } from '../commands/editField.ts';
 import { editSelectedText } from '../commands/editText.ts';
-import { failOrRecover, isolateOrReconnect, canChangeStorage, openStorageChange } from '../commands/elementCommands.ts';
+import {
+  failOrRecover,
+  isolateOrReconnect,
+  canChangeStorage,
+  keysOf,
+  openStorageChange,
+} from '../commands/elementCommands.ts';
 import { focusNewElement, focusedViewOf } from '../commands/focusNewElement.ts';
 import { toggleHidden } from '../commands/toggleHidden.ts';
 import { appearanceTarget, sharedAppearance } from '../state/appearance.ts';
@@ -123,24 +129,40 @@ function ElementItems({
       {actions.length > 0 && <MenuLine />}
       <MenuItem
         label="Rename"
-        keys="F2"
+        keys={keysOf('rename')}
         onSelect={closed(() => (place === 'diagram' ? editSelectedText() : startRenaming(elementId, place)))}
       />
       <MenuItem label="Change label, color or icon" onSelect={closed(editAppearance)} />
       <HideItem />
       <MenuItem label="Add callout" onSelect={closed(() => element && addCallout(element))} />
-      <MenuItem label="Add element…" keys="Ctrl+arrow" onSelect={closed(() => openTargets(elementId, 'add', place))} />
-      <MenuItem label="Link to…" keys="Alt+L" onSelect={closed(() => openTargets(elementId, 'link'))} />
-      <MenuItem label="Draw arrow to…" keys="Alt+A" onSelect={closed(() => openTargets(elementId, 'arrow'))} />
-      <MenuItem label="Go to linked element" keys="Alt+Shift+L" onSelect={closed(() => followLink(elementId, place))} />
-      <MenuItem label="Move to…" keys="Alt+Shift+M" onSelect={closed(() => openTargets(elementId, 'move'))} />
-      <MenuItem label="Group into…" keys="Ctrl+G" onSelect={closed(() => openTargets(elementId, 'surround', place))} />
-      <ShiftItem elementId={elementId} label="Move earlier" keys="Alt+↑" by={-1} />
-      <ShiftItem elementId={elementId} label="Move later" keys="Alt+↓" by={1} />
+      <MenuItem
+        label="Add element…"
+        keys={keysOf('add-to')}
+        onSelect={closed(() => openTargets(elementId, 'add', place))}
+      />
+      <MenuItem label="Link to…" keys={keysOf('link-to')} onSelect={closed(() => openTargets(elementId, 'link'))} />
+      <MenuItem
+        label="Draw arrow to…"
+        keys={keysOf('arrow-to')}
+        onSelect={closed(() => openTargets(elementId, 'arrow'))}
+      />
+      <MenuItem
+        label="Go to linked element"
+        keys={keysOf('follow-link')}
+        onSelect={closed(() => followLink(elementId, place))}
+      />
+      <MenuItem label="Move to…" keys={keysOf('move-to')} onSelect={closed(() => openTargets(elementId, 'move'))} />
+      <MenuItem
+        label="Group into…"
+        keys={keysOf('surround')}
+        onSelect={closed(() => openTargets(elementId, 'surround', place))}
+      />
+      <ShiftItem elementId={elementId} label="Move earlier" keys={keysOf('move-forward')} by={-1} />
+      <ShiftItem elementId={elementId} label="Move later" keys={keysOf('move-back')} by={1} />
       {findings > 0 && (
         <MenuItem
           label={findings === 1 ? 'Show finding' : `Show ${findings} findings`}
-          keys="Ctrl+."
+          keys={keysOf('findings-of')}
           onSelect={closed(() => showFindingsOf(elementId))}
         />
       )}
@@ -154,11 +176,11 @@ function ElementItems({
         />
       )}
       <MenuLine />
-      <MenuItem label="Cut" keys="Ctrl+X" onSelect={() => void copyToClipboard('cut')} />
-      <MenuItem label="Copy" keys="Ctrl+C" onSelect={() => void copyToClipboard('copied')} />
-      <MenuItem label="Paste" keys="Ctrl+V" onSelect={() => void pasteFromClipboard()} />
-      <MenuItem label="Duplicate" keys="Ctrl+D" onSelect={duplicateSelected} />
-      <MenuItem label={count > 1 ? `Delete ${count} elements` : 'Delete'} keys="Del" onSelect={deleteSelected} />
+      <MenuItem label="Cut" keys={['Ctrl+X']} onSelect={() => void copyToClipboard('cut')} />
+      <MenuItem label="Copy" keys={['Ctrl+C']} onSelect={() => void copyToClipboard('copied')} />
+      <MenuItem label="Paste" keys={['Ctrl+V']} onSelect={() => void pasteFromClipboard()} />
+      <MenuItem label="Duplicate" keys={['Ctrl+D']} onSelect={duplicateSelected} />
+      <MenuItem label={count > 1 ? `Delete ${count} elements` : 'Delete'} keys={['Del']} onSelect={deleteSelected} />
     </>
   );
 }
@@ -177,7 +199,7 @@ function ShiftItem({
 }: {
   readonly elementId: string;
   readonly label: string;
-  readonly keys: string;
+  readonly keys: readonly string[];
   readonly by: -1 | 1;
 }) {
   const verdict = shiftElement(
@@ -196,7 +218,7 @@ function BackgroundItems() {
   });
   return (
     <>
-      <MenuItem label="Paste" keys="Ctrl+V" onSelect={() => void pasteFromClipboard()} />
+      <MenuItem label="Paste" keys={['Ctrl+V']} onSelect={() => void pasteFromClipboard()} />
       <MenuLine />
       <MenuLabel>Add here</MenuLabel>
       {possible.map(({ item, verdict }) => {

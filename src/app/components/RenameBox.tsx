@@ -92,8 +92,8 @@ export function RenameBox({ element, onDone }: { readonly element: ElementBase; 
         onBlur={(event) => end(event.currentTarget.value, event.relatedTarget)}
         onKeyDown={(event) => {
           event.stopPropagation();
-          // Ignore Enter and Esc during IME composition, and the repeating Enter that opened the box.
-          if (event.nativeEvent.isComposing || event.repeat) return;
+          // Ignore the repeating Enter that opened the box.
+          if (event.repeat) return;
           if (event.key === 'Enter' && !refused) end(event.currentTarget.value);
           if (event.key === 'Escape') end(undefined);
         }}

@@ -55,7 +55,7 @@ export function TargetDialog(list: TargetList) {
           aria-describedby={possible.length > 0 ? FIRST : undefined}
           onKeyDown={(event) => {
             const [first] = possible;
-            if (event.key === 'Enter' && !event.repeat && !event.nativeEvent.isComposing && first) {
+            if (event.key === 'Enter' && !event.repeat && first) {
               // Otherwise the same Enter would press the button that regains the focus.
               event.preventDefault();
               choose(first);

@@ -19,6 +19,7 @@ import { openDialog, showStart } from '../state/shellState.ts';
 import { commit, currentDesign, redoStep, undoStep, useEditor } from '../state/store.ts';
 import { Button } from '../ui/Button.tsx';
 import { IconButton } from '../ui/IconButton.tsx';
+import { labelKeys } from '../ui/keyLabels.ts';
 import { testIds } from '../ui/testIds.ts';
 import { LazyMenu } from './LazyMenu.tsx';
 import { useIsStartPage } from './useIsStartPage.ts';
@@ -62,7 +63,7 @@ export function TopBar() {
       {isEditing && <BundleButton className="max-sm:hidden" />}
       <div className="flex-1 sm:max-lg:hidden" />
       <Button look="quiet" className="text-muted max-xl:hidden" onClick={() => openDialog({ name: 'commands' })}>
-        <Search aria-hidden="true" size={14} /> Commands <kbd className="font-sans text-xs">Ctrl+K</kbd>
+        <Search aria-hidden="true" size={14} /> Commands <kbd className="font-sans text-xs">{labelKeys('Ctrl+K')}</kbd>
       </Button>
       <IconButton
         icon={Search}

@@ -26,6 +26,7 @@ import {
   useThemeChoice,
 } from '../state/theme.ts';
 import { Menu, MenuChoice, MenuItem, type MenuOpener } from '../ui/Menu.tsx';
+import { labelKeys } from '../ui/keyLabels.ts';
 import { chooseSingleKeys, useSingleKeys } from '../ui/singleKeys.ts';
 import { chooseWheel, useWheelChoice } from '../ui/wheel.ts';
 import { pageCommands } from './commands/pageCommands.ts';
@@ -50,7 +51,7 @@ const SINGLE_KEYS = [
   ['off', 'Disabled'],
 ] as const;
 const WHEEL = [
-  ['scrolls', 'Scroll (Ctrl to zoom)'],
+  ['scrolls', labelKeys('Scroll (Ctrl to zoom)')],
   ['zooms', 'Zoom'],
 ] as const;
 
@@ -107,11 +108,11 @@ export function FileMenu(menu: MenuOpener) {
         icon={<FolderOpen size={15} />}
         label="Open a file…"
         hint="A design, configuration or a DOT graph"
-        keys="Ctrl+O"
+        keys={['Ctrl+O']}
         onSelect={openFilePicker}
       />
-      <MenuItem icon={<Save size={15} />} label="Save" keys="Ctrl+S" onSelect={() => run('save')} />
-      <MenuItem icon={<SaveAll size={15} />} label="Save as…" keys="Ctrl+Shift+S" onSelect={() => run('save-as')} />
+      <MenuItem icon={<Save size={15} />} label="Save" keys={['Ctrl+S']} onSelect={() => run('save')} />
+      <MenuItem icon={<SaveAll size={15} />} label="Save as…" keys={['Ctrl+Shift+S']} onSelect={() => run('save-as')} />
       <MenuItem icon={<SquarePen size={15} />} label="Paste text…" onSelect={() => openDialog({ name: 'paste' })} />
       <MenuItem icon={<Import size={15} />} label="Import a running cluster…" onSelect={() => run('import-config')} />
       <MenuItem
@@ -136,7 +137,7 @@ export function FileMenu(menu: MenuOpener) {
         icon={<Printer size={15} />}
         label="Print…"
         hint="The design document"
-        keys="Ctrl+P"
+        keys={['Ctrl+P']}
         onSelect={() => run('print')}
       />
       <MenuItem

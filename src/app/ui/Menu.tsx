@@ -1,6 +1,7 @@
 import { Check } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import type { PointerEvent, ReactNode } from 'react';
+import { labelShortcut } from './keyLabels.ts';
 
 /** The button of a menu, and whether the menu is open when it is first rendered. */
 export interface MenuOpener {
@@ -54,7 +55,8 @@ export function MenuItem({
   readonly icon?: ReactNode;
   readonly label: string;
   readonly hint?: string | undefined;
-  readonly keys?: string | undefined;
+  /** The shortcuts, as in a command. */
+  readonly keys?: readonly string[] | undefined;
   readonly disabled?: boolean;
   readonly onSelect: () => void;
 }) {
@@ -70,7 +72,7 @@ export function MenuItem({
         <span className="block">{label}</span>
         {hint !== undefined && <span className="block text-xs text-muted">{hint}</span>}
       </span>
-      {keys !== undefined && <kbd className="mt-px font-sans text-xs text-muted">{keys}</kbd>}
+      {keys && <kbd className="mt-px font-sans text-xs text-muted">{labelShortcut(keys)}</kbd>}
     </DropdownMenu.Item>
   );
 }

@@ -1,5 +1,5 @@
 /** The key event of either React or the browser. */
-export type KeyPress = Pick<KeyboardEvent, 'key' | 'code' | 'altKey' | 'ctrlKey' | 'metaKey' | 'shiftKey'>;
+export type KeyPress = Pick<KeyboardEvent, 'key' | 'code' | 'keyCode' | 'altKey' | 'ctrlKey' | 'metaKey' | 'shiftKey'>;
 
 /** The display names of keys. */
 const NAMES: Readonly<Record<string, string>> = {
@@ -30,8 +30,14 @@ export function formatShortcut(press: KeyPress): string {
   return parts.filter((part) => part !== '').join('+');
 }
 
-/** With Ctrl, Cmd or Alt, use the physical key: Option with a letter types another character on a Mac, and many layouts are not Latin. */
-function letterOf({ altKey, ctrlKey, metaKey, code, key }: KeyPress): string | undefined {
-  const isOther = key.length === 1 && key > '~';
-  return isOther && (altKey || ctrlKey || metaKey) ? /^Key([A-Z])$/.exec(code)?.[1] : undefined;
+/**
+ * The letter of a key that has typed something else. Many layouts are not Latin, and on a Mac, Option with a letter types a
+ * symbol, such as "@", or an accent.
+ */
+function letterOf({ altKey, ctrlKey, metaKey, code, key, keyCode }: KeyPress): string | undefined {
+  const isOther = altKey ? /^([^a-z]|Dead)$/i.test(key) : (ctrlKey || metaKey) && key.length === 1 && key > '~';
+  if (!isOther) return undefined;
+  // `keyCode` follows the layout. `code` is the position on a US keyboard, where the French A is a Q.
+  const letter = String.fromCharCode(keyCode);
+  return /[A-Z]/.test(letter) ? letter : /^Key([A-Z])$/.exec(code)?.[1];
 }

@@ -34,7 +34,6 @@ export function SearchBar({ found }: { readonly found: Hits }) {
           autoComplete="off"
           onChange={(event) => searchFor({ query: event.target.value })}
           onKeyDown={(event) => {
-            if (event.nativeEvent.isComposing) return;
             if (event.key === 'Escape' && search.query !== '') searchFor({ query: '' });
             else if (event.key === 'Enter') found.step(event.shiftKey ? -1 : 1);
             else return;

@@ -14,6 +14,7 @@ import { GRAPHVIZ_PLACES, offerArrangedStyle } from '../../state/diagramStyle.ts
 import { openTargets, setChoiceMenu } from '../../state/elementUi.ts';
 import { selectLine } from '../../state/selectedLine.ts';
 import { applyVerdict, currentDesign, notify, select, whyReadOnly } from '../../state/store.ts';
+import { labelKeys } from '../../ui/keyLabels.ts';
 import type { DropZone } from './dropZone.ts';
 import { currentGesture, setGesture, useGesture, type Gesture, type DropPreview } from './gesture.ts';
 import { boxesWithin, distanceFrom, hitBoxes, rectBetween } from './hitBoxes.ts';
@@ -96,7 +97,9 @@ function planLine(pointer: Pointer, fromId: ElementId, isPlain: boolean): Gestur
   if (plan?.targetId === undefined) return plan;
   const arrow = engine.arrowVerdict(pointer.design, fromId, plan.targetId);
   if (isPlain) return { ...plan, verdict: arrow, hint: arrow.ok ? arrow.label : arrow.why };
-  return plan.verdict.ok || !arrow.ok ? plan : { ...plan, hint: `${plan.hint} Hold Alt for a plain arrow.` };
+  return plan.verdict.ok || !arrow.ok
+    ? plan
+    : { ...plan, hint: `${plan.hint} Hold ${labelKeys('Alt')} for a plain arrow.` };
 }
 
 interface Release {

@@ -3,6 +3,7 @@ import type { Finding } from '#core/rules/rule.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
+import { labelKeys } from '../../ui/keyLabels.ts';
 import { INPUT_CLASSES } from '../inspector/TextBox.tsx';
 import { waive } from './resolveFinding.ts';
 
@@ -39,7 +40,7 @@ export function WaiveDialog({ finding, onClose }: { readonly finding: Finding; r
         />
         <DialogActions>
           <Button onClick={onClose}>Cancel</Button>
-          <Button type="submit" look="accent" disabled={!given} title="Ctrl+Enter">
+          <Button type="submit" look="accent" disabled={!given} title={labelKeys('Ctrl+Enter')}>
             Waive
           </Button>
         </DialogActions>

@@ -60,7 +60,6 @@ export function CellInput({
   };
   const press = (event: KeyboardEvent): void => {
     const { key, shiftKey } = event;
-    if (event.nativeEvent.isComposing) return;
     if (key === 'Enter' || key === 'ArrowDown' || key === 'ArrowUp') {
       const step = key === 'ArrowUp' || (key === 'Enter' && shiftKey) ? -1 : 1;
       // Leaving a cell commits its text. In the last cell of a column the focus stays, so commit explicitly.

@@ -53,7 +53,6 @@ export function useDraft(stored: string, accept: (text: string) => Result<string
       if (draft && draft.error === undefined) setDraft(undefined);
     },
     press: (event) => {
-      if (event.nativeEvent.isComposing) return;
       if (event.key === 'Escape') discard();
       const isStep = STEPS.includes(formatShortcut(event));
       // Undo first discards the invalid draft. The next undo applies to the design.

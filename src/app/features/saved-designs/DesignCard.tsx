@@ -78,8 +78,6 @@ function RenameField({ item, onEnd }: { readonly item: ListedDesign; readonly on
       spellCheck={false}
       onBlur={(event) => void renameSaved(item, event.currentTarget.value).then(onEnd)}
       onKeyDown={(event) => {
-        // Ignore Enter and Esc during IME composition.
-        if (event.nativeEvent.isComposing) return;
         if (event.key === 'Enter') event.currentTarget.blur();
         if (event.key === 'Escape') onEnd();
       }}

@@ -1,4 +1,5 @@
 import { showEditingPane, showTab } from '../../state/shellState.ts';
+import { labelKeys, labelShortcut } from '../../ui/keyLabels.ts';
 import { testIds } from '../../ui/testIds.ts';
 
 export interface TourStep {
@@ -26,7 +27,7 @@ export const STEPS: readonly TourStep[] = [
   },
   {
     title: 'Connect',
-    text: 'To replicate a data disk, drag it onto a disk of another server, or press L. Invalid links are rejected with a reason. Right-click or press Shift+F10 for more actions.',
+    text: `To replicate a data disk, drag it onto a disk of another server, or press ${labelKeys('Alt+L')}. Invalid links are rejected with a reason. Right-click or press ${labelKeys('Alt+M')} for more actions.`,
     mark: testIds.diagram,
     show: () => showEditingPane('diagram'),
   },
@@ -38,7 +39,7 @@ export const STEPS: readonly TourStep[] = [
   },
   {
     title: 'Check',
-    text: 'Findings report risks of data loss or downtime, with a remedy for each. “Explain” shows details and references. You can preview a fix before applying it. Press F8 for the next finding.',
+    text: `Findings report risks of data loss or downtime, with a remedy for each. “Explain” shows details and references. You can preview a fix before applying it. Press ${labelShortcut(['F8', 'Alt+J'])} for the next finding.`,
     mark: testIds.findings,
     show: () => showTab('findings'),
   },

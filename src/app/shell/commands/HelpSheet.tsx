@@ -2,6 +2,7 @@ import { Fragment } from 'react';
 import type { Command } from '../../commands/command.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { KeyCaps } from '../../ui/KeyCaps.tsx';
+import { labelKeys, offeredKeys } from '../../ui/keyLabels.ts';
 import { commands } from './commands.ts';
 
 /** Keys and gestures that belong to the diagram and the outline rather than to a command. */
@@ -31,7 +32,6 @@ const GESTURES: readonly (readonly [string, string])[] = [
 
 /** Keys of the list of findings. */
 const FINDINGS: readonly (readonly [string, string])[] = [
-  ['F8, Shift+F8', 'Go to the next or previous visible finding, from anywhere'],
   ['Up, Down, Home, End', 'Navigate the list'],
   ['Left, Right', 'Collapse or expand a group'],
   ['Enter', 'Go to the element'],
@@ -76,7 +76,9 @@ export function HelpSheet({ onClose }: { readonly onClose: () => void }) {
 }
 
 function rowsOf(some: readonly Command[]): [string, string][] {
-  return some.filter((command) => command.keys.length > 0).map((command) => [command.keys.join(' or '), command.label]);
+  return some
+    .filter((command) => command.keys.length > 0)
+    .map((command) => [offeredKeys(command.keys).join(' or '), command.label]);
 }
 
 function KeyTable({ title, rows }: { readonly title: string; readonly rows: readonly (readonly [string, string])[] }) {
@@ -89,7 +91,7 @@ function KeyTable({ title, rows }: { readonly title: string; readonly rows: read
           <Fragment key={keys}>
             <dt>{label}</dt>
             <dd className="text-muted">
-              <KeyCaps keys={keys} />
+              <KeyCaps keys={labelKeys(keys)} />
             </dd>
           </Fragment>
         ))}

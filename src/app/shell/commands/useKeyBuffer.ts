@@ -47,8 +47,8 @@ function hold(event: KeyboardEvent): void {
 }
 
 function mustWait(event: KeyboardEvent): boolean {
-  const { key, target, ctrlKey, metaKey, isComposing } = event;
-  if (isComposing || NEVER_HELD.test(key)) return false;
+  const { key, target, ctrlKey, metaKey } = event;
+  if (NEVER_HELD.test(key)) return false;
   // Queue new keys behind the keys being replayed. Otherwise an undo could run before the edit that it should undo.
   const isQueued = held.length > 0;
   if (findCommand(pageCommands, event)) return isQueued;

@@ -1,3 +1,4 @@
+import { labelShortcut } from '../../ui/keyLabels.ts';
 import { type ElementActionList, offeredActions } from './offeredActions.ts';
 import { useMemo } from 'react';
 import { engine } from '#engine/editorEngine.ts';
@@ -39,7 +40,7 @@ export function useListEntries(): readonly ListEntry[] {
         label,
         words,
         isDestructive,
-        detail: keys[0],
+        detail: labelShortcut(keys),
         isReplacing: hasElements && group === 'Start from',
         run,
       })),

@@ -5,6 +5,7 @@ import { openDialog, useShell } from '../../state/shellState.ts';
 import { notify } from '../../state/store.ts';
 import { isInElementPane } from '../../ui/isInElementPane.ts';
 import { isDialogOpen, isTyping } from '../../ui/isTyping.ts';
+import { isMac, labelShortcut } from '../../ui/keyLabels.ts';
 
 /** Listens for the shortcuts of these commands. It ignores keys in text boxes, menus and dialogs, and keys that were already handled. */
 export function useShortcuts(commands: readonly Command[]): void {
@@ -17,7 +18,7 @@ export function useShortcuts(commands: readonly Command[]): void {
 }
 
 function runCommand(commands: readonly Command[], event: KeyboardEvent): void {
-  if (event.defaultPrevented || event.isComposing || isDialogOpen()) return;
+  if (event.defaultPrevented || isDialogOpen()) return;
   if (useShell.getState().dialog) {
     typeAhead(event);
     return;
@@ -25,13 +26,16 @@ function runCommand(commands: readonly Command[], event: KeyboardEvent): void {
   const command = findCommand(commands, event);
   if (!command || !isFree(command, event)) return;
   const isOver = event.repeat && command.isHeld !== true;
-  // The browser sends no clipboard event for a replayed key.
-  if (command.byBrowser === true && event.isTrusted && !isOver) return;
+  // The browser sends no clipboard event for a replayed key, or for Ctrl on a Mac.
+  if (command.byBrowser === true && event.isTrusted && !isOver && !(isMac() && event.ctrlKey)) return;
   event.preventDefault();
   if (isOver) return;
   if (command.keysWork === undefined || isInElementPane(event.target)) command.run();
   else
-    notify(`The shortcut for “${command.label}” does not work here. Press ${command.keys[0]} on the diagram.`, 'bad');
+    notify(
+      `The shortcut for “${command.label}” does not work here. Press ${labelShortcut(command.keys)} on the diagram.`,
+      'bad',
+    );
 }
 
 /** Buffers the keys typed while the command list is loading, up to Enter. */
@@ -47,7 +51,7 @@ function typeAhead(event: KeyboardEvent): void {
 function isFree(command: Command, { target, key, ctrlKey, metaKey }: KeyboardEvent): boolean {
   if (!(target instanceof Element)) return true;
   if (target.closest('[role="menu"], [role="listbox"]')) return false;
-  const isLetter = key.length === 1 && !ctrlKey && !metaKey;
+  const isLetter = (key.length === 1 || key === 'Dead') && !ctrlKey && !metaKey;
   if (!isTyping(target)) return true;
   return !isLetter && (command.whileTyping === 'live' ? isLive(target) : command.whileTyping === true);
 }

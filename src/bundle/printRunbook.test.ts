@@ -333,7 +333,7 @@ test('the playbook never runs a script that powers off servers, and waits until 
   const files = runbook({ steps: [step({ phase: 'cluster' }), step({ phase: 'fencing', hostIds: ['b'] })] });
   const playbook = files.get('ansible/site.yml') ?? '';
   expect(playbook.match(/cmd: .*\.sh/g)).toEqual([
-    'cmd: "{{ quorate_folder }}/runbook/40-cluster.sh',
+    'cmd: "bash {{ quorate_folder }}/runbook/40-cluster.sh',
     'cmd: sha256sum --status --check {{ quorate_state_folder }}/50-fencing-test.sh',
   ]);
   expect(files.get('ansible/group_vars/all.yml')).toContain('quorate_watched:\n  - "bob"');

@@ -47,6 +47,18 @@ test.each([...EXECUTABLES])('%s runs to its end', (name, { file, bundle }) => {
   expect([...calls, output].join('\n')).toMatch(run.does);
 });
 
+test('no script or play relies on execute permissions, which Windows removes when it unpacks the zip', () => {
+  const texts = [...new Set([...EXECUTABLES.values()].map(({ bundle }) => bundle))]
+    .flat()
+    .filter(({ path }) => /\.(sh|yml)$/.test(path))
+    .map(({ lines }) => textOf(lines));
+  const calls = texts.flatMap(
+    (text) => text.match(/\S* ?["']*(\$BUNDLE|\$DRILL_COPY|{{ quorate_folder }})\S*\.sh\b/g) ?? [],
+  );
+  expect(new Set(calls).size).toBeGreaterThan(20);
+  expect(calls.filter((call) => !/\bbash |%q /.test(call))).toEqual([]);
+});
+
 test('each run has a file', () => {
   const names = [...EXECUTABLES.keys()];
   expect(EXECUTABLE_RUNS.filter(({ path }) => !names.some((name) => path.test(name)))).toEqual([]);

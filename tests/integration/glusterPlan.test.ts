@@ -112,7 +112,7 @@ function apply(current, target, ...words) {
   const plan = planChange({ design: current, isConfig: false }, target, { replaced });
   expect(plan.error).toBeUndefined();
   return withFolderUntil((folder) => {
-    const texts = plan.value.files.map(({ path, content, executable }) => ({ path, text: content, executable }));
+    const texts = plan.value.files.map(({ path, content }) => ({ path, text: content, executable: false }));
     writeTextsTo(folder, texts);
     writeFileSync(
       join(folder, 'machines'),
@@ -120,7 +120,7 @@ function apply(current, target, ...words) {
     );
     const settings = [`QUORATE_SSH=${SSH}`, `LAB_MACHINES=${folder}/machines`];
     const [variables, options] = [true, false].map((is) => words.filter((word) => word.includes('=') === is));
-    return execute('env', [...settings, ...variables, 'timeout', '200', join(folder, 'apply.sh'), ...options]);
+    return execute('env', [...settings, ...variables, 'timeout', '200', 'bash', join(folder, 'apply.sh'), ...options]);
   });
 }
 

@@ -32,6 +32,8 @@ export async function addRunbookHost(lab: Lab, name: string, bundle: string): Pr
   const writes = Object.entries(STAND_INS).map(([program, text]) => `base64 -d >${program} <<<${btoa(text)}`);
   await lab.run(name, ['cd /usr/local/sbin', ...writes, `chmod 755 ${Object.keys(STAND_INS).join(' ')}`].join(' && '));
   cpSync(bundle, `/proc/${lab.processOf(name)}/root${FOLDER}`, { recursive: true });
+  // As after unpacking on Windows.
+  await lab.run(name, `find ${FOLDER} -type f -exec chmod a-x {} +`);
 }
 
 /** The scripts of a runbook, in the order in which they are run. */
@@ -43,5 +45,5 @@ export function runbookScripts(bundle: string): readonly string[] {
 
 /** Runs one script of the runbook on a host; `confirm` is what the person who runs it lets it destroy. */
 export function runScript(lab: Lab, name: string, script: string, confirm = ''): Promise<Outcome> {
-  return lab.run(name, `CONFIRM='${confirm}' ${FOLDER}/runbook/${script}`, 240);
+  return lab.run(name, `CONFIRM='${confirm}' bash ${FOLDER}/runbook/${script}`, 240);
 }

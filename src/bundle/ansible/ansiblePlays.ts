@@ -88,7 +88,7 @@ export const SECRET_TASKS = `    - name: Check that the vault contains all user-
 
     - name: Generate each remaining secret on one host
       ansible.builtin.command:
-        cmd: "{{ quorate_folder }}/runbook/05-secrets.sh"
+        cmd: "bash {{ quorate_folder }}/runbook/05-secrets.sh"
       changed_when: true
       # The script fails on hosts that still need a copy. The last task reruns it.
       failed_when: false
@@ -115,7 +115,7 @@ export const SECRET_TASKS = `    - name: Check that the vault contains all user-
 
     - name: Run 05-secrets.sh
       ansible.builtin.command:
-        cmd: "{{ quorate_folder }}/runbook/05-secrets.sh"
+        cmd: "bash {{ quorate_folder }}/runbook/05-secrets.sh"
       changed_when: false`;
 
 /** Stops the play with instructions until the script has been run manually. */
@@ -135,7 +135,7 @@ export function supervisedTasks(script: string): string {
             or quorate_ended.rc == 0
         fail_msg: >-
           The playbook does not run ${script}, because it powers off servers.
-          Run {{ quorate_folder }}/runbook/${script} as root, on one host at a time ({{ quorate_watched | join(', ') }}), and monitor the result.
+          Run bash {{ quorate_folder }}/runbook/${script} as root, on one host at a time ({{ quorate_watched | join(', ') }}), and monitor the result.
           Then run this playbook again.
         quiet: true`;
 }

@@ -149,7 +149,7 @@ function scriptPlay(phase: Phase): string {
     title,
     `    - name: Run ${script}
       ansible.builtin.command:
-        cmd: "{{ quorate_folder }}/runbook/${script}"
+        cmd: "bash {{ quorate_folder }}/runbook/${script}"
       environment:
         CONFIRM: "{{ quorate_confirm }}"
       changed_when: ${READ_ONLY_PHASES.has(phase) ? 'false' : 'true'}${SERIAL_PHASES.has(phase) ? ONE_HOST_AT_A_TIME : ''}`,

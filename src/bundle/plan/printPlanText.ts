@@ -34,7 +34,7 @@ export function printPlanReadme(plan: PrintedPlan, title: string, hosts: readonl
   const warning = plan.warning === undefined ? '' : `**${escapeMarkdown(singleLine(plan.warning))}**\n\n`;
   const usage = `# Change plan for ${escapeMarkdown(singleLine(title))}
 
-${warning}Run \`apply.sh\` on a machine that can log in to ${escapeMarkdown(hosts.join(', ')) || 'the hosts'} with ssh, as root or as a user with sudo. \`QUORATE_SSH\` replaces the
+${warning}Run \`bash apply.sh\` on a machine that can log in to ${escapeMarkdown(hosts.join(', ')) || 'the hosts'} with ssh, as root or as a user with sudo. \`QUORATE_SSH\` replaces the
 ssh command. The script first checks that the hosts still have the configuration that this plan starts from, and that the cluster is
 healthy. It stops at the first failed check, and skips finished steps when you run it again, also after it was killed.
 A host that the plan removes is skipped if it does not answer within 30 seconds, or the number in \`QUORATE_WAIT\`.

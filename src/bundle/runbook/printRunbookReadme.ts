@@ -19,6 +19,7 @@ export function printRunbookReadme(bodies: readonly PhaseBody[], context: Runboo
 
 Copy the entire bundle to each host. Run the scripts as root, in the order shown. Complete each script on all of its hosts
 before you start the next one. If a script fails, fix the reported problem and run it again. Completed steps are skipped.
+If the scripts are not executable, as after unpacking on Windows, start each with \`bash\`: \`bash runbook/00-preflight.sh\`.
 
 To review a script, run it with \`--dry-run\`. It then changes nothing, and prints the commands that it would run on this host.
 The functions are in \`lib.sh\`, and the files that the scripts install are under \`hosts/\`.

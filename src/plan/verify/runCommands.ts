@@ -25,9 +25,10 @@ const ANYONE = { ownerIds: [] } as const;
 /** Applies the commands of a script to the items of a host. A command that is not listed here changes none of them. */
 export function runCommands(script: string, shell: Shell): void {
   for (const [name = '', ...args] of simpleCommands(script)) {
-    const called = shell.files.get(name.replace('$BUNDLE/', '').replace('$HOST', shell.host));
+    const [path = '', ...options] = name === 'bash' ? args : [];
+    const called = shell.files.get(path.replace('$BUNDLE/', '').replace('$HOST', shell.host));
     // With arguments, the script of a brick only formats.
-    if (called && args.length === 0) runCommands(textOf(called.lines), shell);
+    if (called && options.length === 0) runCommands(textOf(called.lines), shell);
     if (/^(?:drbdadm|gluster_(?:probe|change_bricks))$/.test(name)) shell.notify('use', name);
     if (Object.hasOwn(COMMANDS, name)) COMMANDS[name]?.(args, shell);
   }

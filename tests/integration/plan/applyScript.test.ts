@@ -192,7 +192,7 @@ describe.concurrent.skipIf(!hasTools(...PLAN_LAB_TOOLS))('apply.sh', () => {
       await hosts.run('alice', 'mkdir -p /srv/more && : >/srv/more/.old && echo "# mine" >/etc/drbd.d/more.res');
       expect(await run('holds no files')).toMatchObject({
         code: 1,
-        output: expect.stringContaining('CONFIRM=/srv/more ./apply.sh'),
+        output: expect.stringContaining('CONFIRM=/srv/more bash apply.sh'),
       });
       expect(await run('holds no files', 'CONFIRM=/srv/more')).toMatchObject({ code: 0 });
 

@@ -124,7 +124,7 @@ describe.concurrent.skipIf(!hasTools(...PLAN_LAB_TOOLS))('apply.sh', () => {
     withHosts(pair, async (hosts) => {
       hosts.load(planOf(pair, pair, `bob:${DISK}`));
       await hosts.run('bob', `${newDisk(DISK)} && mkswap ${DISK} && echo UpToDate/DUnknown >/run/dstate`);
-      expect((await hosts.apply()).output).toContain(`CONFIRM=bob:${DISK} ./apply.sh`);
+      expect((await hosts.apply()).output).toContain(`CONFIRM=bob:${DISK} bash apply.sh`);
       expect((await hosts.apply([], '', [`CONFIRM=bob:${DISK}`])).output).toContain('may have the only copy');
       await hosts.run('bob', `blkid -p ${DISK} && echo Diskless/UpToDate >/run/dstate`);
       await hosts.run('alice', 'echo Inconsistent/Diskless >/run/dstate');

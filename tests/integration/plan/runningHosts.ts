@@ -83,11 +83,11 @@ function hostsOf(lab, names) {
       expect(code, `${command}: ${output}`).toBe(0);
       return output;
     },
-    /** Writes the folder of a plan, and enters the secrets that it asks for. */
+    /** Writes the folder of a plan without execute permissions, as Windows unpacks it, and enters the secrets that it asks for. */
     load({ files, steps }) {
       writeTextsTo(
         folder,
-        files.map(({ path, content, executable }) => ({ path, text: content, executable })),
+        files.map(({ path, content }) => ({ path, text: content, executable: false })),
       );
       for (const { title, hosts, check } of steps.filter((step) => step.title.startsWith('Enter a secret'))) {
         const path = `etc/quorate/secrets/${/SECRETS\/(\w+)/.exec(check ?? title)[1]}`;
@@ -95,7 +95,7 @@ function hostsOf(lab, names) {
       }
     },
     apply: (args = [], answers = '', variables = []) =>
-      lab.runScript('env', [...variables, join(folder, 'apply.sh'), ...args], answers),
+      lab.runScript('env', [...variables, 'bash', join(folder, 'apply.sh'), ...args], answers),
     /** Runs the commands of one step, without the checks of apply.sh. */
     runStep: (host, number, variables = '') =>
       lab.run(host, `${variables} bash /shared/plan/steps/run.sh run ${number}`),

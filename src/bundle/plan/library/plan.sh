@@ -1,5 +1,5 @@
 # The administrator runs apply.sh, which runs the steps on the hosts.
-INVOKED_AS=./apply.sh
+INVOKED_AS='bash apply.sh'
 
 # A killed run may have left its policy behind, even though every package is installed.
 if [ "$(id -u)" -eq 0 ]; then allow_starts; fi

@@ -6,6 +6,7 @@ export LC_ALL=C
 
 HOST=$(uname -n)
 INVOKED_AS=$0
+[ -x "$0" ] || INVOKED_AS="bash $0"
 BUNDLE=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 SECRETS=${QUORATE_SECRETS:-/etc/quorate/secrets}
 STATE=${QUORATE_STATE:-/var/lib/quorate}

@@ -51,7 +51,7 @@ fence_target() {
   [ "$1" = power ] || effect='Revokes the storage access of'
   confirm "$TARGET" "$effect $TARGET while its services run. Clients are interrupted, and data that has not reached the storage is lost"
   say '  running 80-verify.sh first'
-  report=$("$BUNDLE/runbook/80-verify.sh" 2>&1) || {
+  report=$(bash "$BUNDLE/runbook/80-verify.sh" 2>&1) || {
     say "$report"
     fail 'nothing was fenced, because 80-verify.sh fails on this node. A takeover could fail too'
   }

@@ -32,7 +32,7 @@ fi
 if step 'Create xfs on /dev/drbd0' alice; then
   if has_filesystem /dev/drbd0 xfs 'filesystem on /dev/drbd0' &>/dev/null; then skip; elif apply; then
     confirm pgdata 'Destroys all data on /dev/drbd0'
-    CONFIRM=pgdata "$BUNDLE/cluster/mkfs.sh" <<<y
+    CONFIRM=pgdata bash "$BUNDLE/cluster/mkfs.sh" <<<y
   fi
   is_dry_run || { has_filesystem /dev/drbd0 xfs 'filesystem on /dev/drbd0' && remember_deployed \
       'filesystem on /dev/drbd0'; } || fail_step

@@ -17,7 +17,7 @@ if step 'Create xfs on /dev/vdb' gluster1 gluster2; then
       say '  this device was deployed before, so it is formatted only if it is empty'
       confirmed=
     fi
-    CONFIRM=$confirmed "$BUNDLE/hosts/$HOST/gluster-prepare.sh" /dev/vdb
+    CONFIRM=$confirmed bash "$BUNDLE/hosts/$HOST/gluster-prepare.sh" /dev/vdb
     remember_deployed 'filesystem on /dev/vdb'
   fi
   is_dry_run || { has_filesystem /dev/vdb xfs 'filesystem on /dev/vdb' && remember_deployed \
@@ -34,7 +34,7 @@ if step 'Create the mount point /srv/kolab and make it immutable' kolab1 kolab2;
 fi
 
 if step 'Mount the bricks' gluster1 gluster2 && apply; then
-  CONFIRM='' "$BUNDLE/hosts/$HOST/gluster-prepare.sh"
+  CONFIRM='' bash "$BUNDLE/hosts/$HOST/gluster-prepare.sh"
   {
     mountpoint -q /data/glusterfs/gv0 &&
     [ -d /data/glusterfs/gv0/brick ]

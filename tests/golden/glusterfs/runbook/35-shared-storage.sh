@@ -19,7 +19,7 @@ if step 'Create the volume gv0' gluster1; then
     grep -qxF 'network.ping-timeout: 20' <<<"$info" &&
     grep -qxF 'auth.allow: 10.10.1.31,10.10.1.32' <<<"$info"
   } &>/dev/null; then skip; elif apply; then
-    "$BUNDLE"/gluster/setup-gv0.sh
+    bash "$BUNDLE"/gluster/setup-gv0.sh
   fi
   is_dry_run || {
     [ "$(timeout 60 gluster --mode=script pool list | grep -cw Connected)" -ge 2 ] &&

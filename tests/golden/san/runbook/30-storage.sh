@@ -28,7 +28,7 @@ if step 'Check that the iSCSI portals are reachable' kolab1 kolab2 && apply; the
 fi
 
 if step 'Log in to the arrays' kolab1 kolab2 && apply; then
-  "$BUNDLE/hosts/$HOST/iscsi-initiator.sh"
+  bash "$BUNDLE/hosts/$HOST/iscsi-initiator.sh"
   {
     sessions=$(iscsiadm -m session) &&
     grep -F ' 10.10.1.41:3260,' <<<"$sessions" | grep -qF ' iqn.2024-05.org.example.san:array1' &&

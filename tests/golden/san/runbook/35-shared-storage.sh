@@ -13,7 +13,7 @@ if step 'Create the volume group vg_kolab' kolab1; then
   if { { lvs --foreign --noheadings vg_kolab/data || was_deployed \
       'volume group vg_kolab on LUN 3600140500000000000000000000000a1'; }; } &>/dev/null; then skip; elif apply; then
     confirm kolab 'Destroys all data on the LUN kolab'
-    "$BUNDLE/san/prepare-kolab.sh"
+    bash "$BUNDLE/san/prepare-kolab.sh"
     remember_deployed 'LUN 3600140500000000000000000000000a1'
   fi
   is_dry_run || { { lvs --foreign --noheadings vg_kolab/data || was_deployed \
@@ -31,7 +31,7 @@ fi
 if step 'Create xfs on /dev/vg_kolab/data' kolab1; then
   if has_filesystem /dev/vg_kolab/data xfs 'filesystem on /dev/vg_kolab/data' &>/dev/null; then skip; elif apply; then
     confirm kolab 'Destroys all data on /dev/vg_kolab/data'
-    CONFIRM=kolab "$BUNDLE/cluster/mkfs.sh" <<<y
+    CONFIRM=kolab bash "$BUNDLE/cluster/mkfs.sh" <<<y
   fi
   is_dry_run || { has_filesystem /dev/vg_kolab/data xfs 'filesystem on /dev/vg_kolab/data' && remember_deployed \
       'filesystem on /dev/vg_kolab/data'; } || fail_step

@@ -119,7 +119,7 @@ function filesystemSteps({ plan, folder }: PlacedPlan, context: ViewContext): re
         name,
         thing,
         // Some mkfs programs prompt for confirmation.
-        run: `CONFIRM=${quoteShell(name)} "$BUNDLE/${folder}/mkfs.sh" <<<y`,
+        run: `CONFIRM=${quoteShell(name)} bash "$BUNDLE/${folder}/mkfs.sh" <<<y`,
         elementIds: [id],
       }),
       ...recordSteps({

@@ -31,7 +31,7 @@ export function sbdSteps({ plan, folder }: PlacedPlan, index: DesignIndex): read
         destroys: { name: `sbd${at + 1}`, what: `Destroys all data on ${disk}` },
         // Refuse while SBD runs, because a node resets itself if its slot on the disk disappears.
         run: `! systemctl is-active --quiet sbd || fail ${quoteShell(restart(plan.name, `${disk} cannot be initialized while SBD is running`))}
-CONFIRM=sbd${at + 1} "$BUNDLE/${folder}/sbd-disks.sh"`,
+CONFIRM=sbd${at + 1} bash "$BUNDLE/${folder}/sbd-disks.sh"`,
         check: isReady,
         elementIds: [...elementIds, sbd.device.diskIds?.[at] ?? sbd.device.id],
       };

@@ -23,6 +23,6 @@ if ${deployedTestCommand(thing)}; then
   say '  this device was deployed before, so it is formatted only if it is empty'
   confirmed=
 fi
-CONFIRM=$confirmed "$BUNDLE/${prepare}"${device === undefined ? '' : ` ${quoteShell(device)}`}
+CONFIRM=$confirmed bash "$BUNDLE/${prepare}"${device === undefined ? '' : ` ${quoteShell(device)}`}
 ${recordDeployedCommand(thing)}`;
 }

@@ -45,7 +45,7 @@ function blankCheck({ now, disks }: Replacement): readonly Step[] {
       phase: 'preflight',
       stage: 'other-drbd',
       title: `Check that ${devices.join(' and ')} of ${now.host} ${devices.length > 1 ? 'are' : 'is'} empty`,
-      explanation: `To overwrite a disk that holds data, run CONFIRM=${now.host}:${devices[0]} ./apply.sh.`,
+      explanation: `To overwrite a disk that holds data, run CONFIRM=${now.host}:${devices[0]} bash apply.sh.`,
       hostIds: [now.replica.serverId],
       commands: [commandOf('drbd_need_blank', ...devices)],
       undo: 'It changes nothing.',

@@ -105,7 +105,7 @@ function swapCommands(name: string, { next, others }: Replacement): readonly str
     `${command('gluster_is_mounted', device, mountPoint)} || ${command('gluster_unmount', mountPoint)}`,
     command('set_line', '/etc/fstab', '2', mountPoint, brickFstabLine(next).text),
     RELOAD_UNITS,
-    `CONFIRM='' "$BUNDLE/${prepareScriptOf(next)}"`,
+    `CONFIRM='' bash "$BUNDLE/${prepareScriptOf(next)}"`,
     unless(`${command('gluster_is_online', name, text)} >/dev/null`, [
       command('gluster_need_new_brick', brick.path),
       reset(text, 'commit', 'force'),

@@ -57,7 +57,7 @@ export function mountStep(hostId: ElementId, places: readonly BrickPlace[], prep
     title: 'Mount the bricks',
     hostIds: [hostId],
     // Without arguments, the script formats only empty disks. The confirmation applied to the previous step only.
-    run: `CONFIRM='' "$BUNDLE/${prepare}"`,
+    run: `CONFIRM='' bash "$BUNDLE/${prepare}"`,
     check: tests.join(' &&\n'),
     elementIds: places.map(({ brick }) => brick.id),
   };

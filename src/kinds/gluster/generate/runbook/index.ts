@@ -122,7 +122,7 @@ function clientSteps(context: ViewContext): readonly RunbookStep[] {
       stage: 'gluster-mounts',
       title: 'Mount the GlusterFS volumes',
       hostIds: clients.map(({ server }) => server.id),
-      run: '"$BUNDLE/gluster/clients.sh"',
+      run: 'bash "$BUNDLE/gluster/clients.sh"',
       elementIds: mounts.map(({ id }) => id),
     },
     ...clients.flatMap(({ server, mounts: own }) => own.flatMap((mount) => mountChecks(mount, server.id))),

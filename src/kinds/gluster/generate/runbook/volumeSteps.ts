@@ -25,7 +25,7 @@ export function volumeSteps({ index }: ViewContext): readonly RunbookStep[] {
       elementIds: [volume.id, ...bricks.map(({ brick }) => brick.id)],
     };
     const isAsDesigned = asDesigned(plan, index);
-    const script = `"$BUNDLE"/gluster/setup-${volume.volumeName}.sh`;
+    const script = `bash "$BUNDLE"/gluster/setup-${volume.volumeName}.sh`;
     return [
       {
         ...common,

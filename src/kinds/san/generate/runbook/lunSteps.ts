@@ -84,7 +84,7 @@ function filesystemStep(lun: Lun, script: LunScript, index: DesignIndex): Runboo
       device,
       name: script.name,
       what: script.what,
-      run: `"$BUNDLE/${script.prepare}"\n${recordDeployedCommand(script.thing)}`,
+      run: `bash "$BUNDLE/${script.prepare}"\n${recordDeployedCommand(script.thing)}`,
       elementIds: [lun.id, filesystem.id],
     }),
     ...recordSteps({

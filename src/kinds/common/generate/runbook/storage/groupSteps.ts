@@ -52,7 +52,7 @@ export function groupSteps(group: GroupScripts): readonly RunbookStep[] {
       hostIds: [first],
       done: exists,
       destroys: { name, what },
-      run: `${isShared ? awaitLocks : ''}"$BUNDLE/${group.prepare}"\n${recordDeployedCommand(thing)}`,
+      run: `${isShared ? awaitLocks : ''}bash "$BUNDLE/${group.prepare}"\n${recordDeployedCommand(thing)}`,
       check: `${exists} >/dev/null && ${recordDeployedCommand(thing)}`,
     },
     ...(use === 'fixed'
@@ -86,7 +86,7 @@ ${recordDeployedCommand(left)}`,
             stage: 'join-volume-group' as const,
             title: `Make ${volumeGroup} available on this host`,
             hostIds: others,
-            run: `${isShared ? awaitLocks : ''}wait_for 600 "'$BUNDLE/${group.join}'" 'volume group ${volumeGroup} to appear' || fail 'the volume group ${volumeGroup} was not found. Check that it was created on the first host'`,
+            run: `${isShared ? awaitLocks : ''}wait_for 600 "bash '$BUNDLE/${group.join}'" 'volume group ${volumeGroup} to appear' || fail 'the volume group ${volumeGroup} was not found. Check that it was created on the first host'`,
           },
         ]),
     ...recordSteps({

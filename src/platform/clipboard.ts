@@ -25,8 +25,8 @@ function copyByEvent(text: string): boolean {
 }
 
 /**
- * Copies a PNG. False if that is denied or rendering fails. It takes a promise, because some browsers require the call before the
- * image is rendered.
+ * Copies a PNG. False if that is denied or rendering fails. WebKit allows it only during the key press or click, so call it
+ * before any `await`, with the promise of the image.
  */
 export async function copyPng(png: Promise<Blob>): Promise<boolean> {
   try {

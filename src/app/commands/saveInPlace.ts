@@ -1,5 +1,5 @@
 import { printDesign } from '#core/model/printDesign.ts';
-import { slugOf } from '#core/model/slug.ts';
+import { downloadStem } from '#platform/downloadName.ts';
 import { canWriteFiles, chooseFileToSave, writeToFile } from '#platform/fileHandles.ts';
 import { saveRecent } from '#platform/persistence/recentFiles.ts';
 import { fileOf, rememberFile } from '../state/fileOnDisk.ts';
@@ -23,7 +23,7 @@ async function saveInto(known: FileSystemFileHandle | undefined): Promise<void> 
   const { designId } = useEditor.getState();
   const design = currentDesign();
   try {
-    const handle = known ?? (await chooseFileToSave(`${slugOf(design.title)}.quorate.json`));
+    const handle = known ?? (await chooseFileToSave(`${downloadStem(design.title)}.quorate.json`));
     if (!handle) return;
     await writeToFile(handle, printDesign(withSchemaLink(design)));
     rememberFile(designId, { handle, design });

@@ -1,7 +1,7 @@
 import { BUNDLE_DIAGRAM } from '#bundle/printBundle.ts';
 import type { Design } from '#core/model/design.ts';
-import { slugOf } from '#core/model/slug.ts';
 import { engine } from '#engine/engine.ts';
+import { downloadStem } from '#platform/downloadName.ts';
 import { downloadFile } from '#platform/files.ts';
 import { notify } from '../../state/store.ts';
 import { pngOf } from '../diagram/pngOf.ts';
@@ -33,7 +33,7 @@ export async function downloadBundle(design: Design): Promise<void> {
 }
 
 async function packAndDownload(design: Design): Promise<void> {
-  const folder = slugOf(design.title);
+  const name = `${downloadStem(design.title)}.zip`;
   const analysis = engine.analyze(design);
   const svg = await svgOf(analysis, BUNDLE_DIAGRAM);
   const png = svg.ok ? await pngOf(svg.value, design, 2) : svg;
@@ -43,7 +43,7 @@ async function packAndDownload(design: Design): Promise<void> {
   };
   const zip = await bundleService.zip(design, images, setPackingProgress);
   if (!zip.ok) return notify(zip.error?.message ?? 'The bundle archive could not be created.', 'bad');
-  downloadFile(`${folder}.zip`, zip.value.bytes, 'application/zip');
-  if (svg.ok) notify(`Downloaded ${folder}.zip (${zip.value.count} files).`);
-  else notify(`Downloaded ${folder}.zip without images: ${svg.error}`, 'bad');
+  downloadFile(name, zip.value.bytes, 'application/zip');
+  if (svg.ok) notify(`Downloaded ${name} (${zip.value.count} files).`);
+  else notify(`Downloaded ${name} without images: ${svg.error}`, 'bad');
 }

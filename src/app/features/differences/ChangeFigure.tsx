@@ -1,16 +1,16 @@
 import { Copy } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import type { Design } from '#core/model/design.ts';
-import { slugOf } from '#core/model/slug.ts';
 import { succeed, type Result } from '#core/result.ts';
 import { printImage, type SvgImage } from '#diagram/image/printImage.ts';
 import type { Figure } from '#figures/figure.ts';
+import { downloadStem } from '#platform/downloadName.ts';
 import { downloadFile } from '#platform/files.ts';
+import { copyAsPng } from '../../commands/copyAsPng.ts';
 import { DownloadButton, Row } from '../../components/ExportRow.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { pngOf } from '../diagram/pngOf.ts';
 import { layOut } from '../diagram/svgOf.ts';
-import { copyAsPng } from '../export/copyDiagram.ts';
 import { SvgPreview } from '../export/SvgPreview.tsx';
 
 const LOOK = { style: 'workbench', theme: 'light' } as const;
@@ -38,12 +38,12 @@ export function ChangeFigure({ figure, design }: { readonly figure: Figure; read
   return (
     <div>
       <Row label="Figure" hint="Copied as PNG and downloaded as SVG; no design is embedded">
-        <Button aria-label="Copy figure" onClick={() => void copyAsPng(pngOf(image, undefined, PNG_SCALE))}>
+        <Button aria-label="Copy figure" onClick={() => void copyAsPng(() => pngOf(image, undefined, PNG_SCALE))}>
           <Copy aria-hidden="true" size={14} /> Copy
         </Button>
         <DownloadButton
           name="figure"
-          onClick={() => downloadFile(`${slugOf(design.title)}-changes.svg`, image.text, 'image/svg+xml')}
+          onClick={() => downloadFile(`${downloadStem(design.title)}-changes.svg`, image.text, 'image/svg+xml')}
         />
       </Row>
       <div className="mx-auto rounded-md border border-line bg-white p-2" style={{ maxWidth: image.width }}>

@@ -1,8 +1,8 @@
 import { Copy, Download, FileCode2 } from 'lucide-react';
 import { useMemo } from 'react';
-import { slugOf } from '#core/model/slug.ts';
 import { viewAt } from '#core/model/views.ts';
 import { engine } from '#engine/engine.ts';
+import { downloadStem } from '#platform/downloadName.ts';
 import { downloadFile } from '#platform/files.ts';
 import { copyAndNotify } from '../../commands/copyAndNotify.ts';
 import { elementCount } from '../../state/elementCount.ts';
@@ -43,7 +43,9 @@ export function DotPanel() {
         <Button onClick={() => void copyAndNotify(currentDot(), 'the DOT source')}>
           <Copy aria-hidden="true" size={14} /> Copy
         </Button>
-        <Button onClick={() => downloadFile(`${slugOf(currentDesign().title)}.dot`, currentDot(), 'text/vnd.graphviz')}>
+        <Button
+          onClick={() => downloadFile(`${downloadStem(currentDesign().title)}.dot`, currentDot(), 'text/vnd.graphviz')}
+        >
           <Download aria-hidden="true" size={14} /> Download
         </Button>
       </div>

@@ -8,13 +8,13 @@ import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/engine.ts';
 import { figureIn } from '#figures/figure.ts';
 import { downloadFile } from '#platform/files.ts';
+import { copyAsPng } from '../../commands/copyAsPng.ts';
 import { CopyButton, DownloadButton, Row } from '../../components/ExportRow.tsx';
 import { notify } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { PNG_SCALES, pngOf } from '../diagram/pngOf.ts';
 import { layOut, svgOf, type ImageOptions } from '../diagram/svgOf.ts';
 import { INPUT_CLASSES } from '../inspector/TextBox.tsx';
-import { copyAsPng } from './copyDiagram.ts';
 import type { DiagramScope } from './diagramScope.tsx';
 import { downloadFigures } from './downloadFigures.ts';
 import { fileStem } from './fileStem.ts';
@@ -124,7 +124,7 @@ export function ImageRows({
                 <Button
                   aria-label="Copy PNG"
                   disabled={isOld}
-                  onClick={() => void copyAsPng(pngOf(svgImage, undefined, scale))}
+                  onClick={() => void copyAsPng(() => pngOf(svgImage, undefined, scale))}
                 >
                   <Copy aria-hidden="true" size={14} /> Copy
                 </Button>

@@ -6,6 +6,7 @@ import { printDiagramDot } from '#diagram/dot/printDiagramDot.ts';
 import { printImage, printPlacedDot, type ImageExtras } from '#diagram/image/printImage.ts';
 import { engine } from '#engine/engine.ts';
 import { printFigures } from '#figures/printFigures.ts';
+import { downloadStem } from '#platform/downloadName.ts';
 import { downloadFile } from '#platform/files.ts';
 import { currentDesign, notify } from '../../state/store.ts';
 import { layOut } from '../diagram/svgOf.ts';
@@ -40,6 +41,6 @@ export async function downloadFigures(
   if (!files.ok) return notify(files.error, 'bad');
   const folder = `${slugOf(design.title)}-figures`;
   const entries = files.value.map((file) => ({ ...file, executable: false }));
-  downloadFile(`${folder}.zip`, zipBundle(folder, entries), 'application/zip');
+  downloadFile(`${downloadStem(design.title)}-figures.zip`, zipBundle(folder, entries), 'application/zip');
   if (warnings.size > 0) notify([...warnings].slice(0, 3).join(' '), 'bad');
 }

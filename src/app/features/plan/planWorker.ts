@@ -5,6 +5,7 @@ import { slugOf } from '#core/model/slug.ts';
 import { succeed, type Result } from '#core/result.ts';
 import type { DiffInput } from '#engine/findDifferences.ts';
 import { planChange } from '#plan/planChange.ts';
+import { downloadStem } from '#platform/downloadName.ts';
 import { serveRequests } from '#platform/workers/serveRequests.ts';
 
 export interface PlanRequest {
@@ -21,11 +22,13 @@ export interface PackedPlan extends Omit<Plan, 'files'> {
 
 export type PlanAnswer = Result<PackedPlan, PlanRefusal>;
 
-function pack({ files, ...plan }: Plan, folder: string): PackedPlan {
-  return files.length === 0 ? plan : { ...plan, archive: { name: `${folder}.zip`, bytes: zipBundle(folder, files) } };
+function pack({ files, ...plan }: Plan, title: string): PackedPlan {
+  if (files.length === 0) return plan;
+  const bytes = zipBundle(`${slugOf(title)}-plan`, files);
+  return { ...plan, archive: { name: `${downloadStem(title)}-plan.zip`, bytes } };
 }
 
 serveRequests<PlanRequest, PlanAnswer>(({ current, target, replaced }, reply) => {
   const plan = planChange(current, target, { replaced });
-  reply.answer(plan.ok ? succeed(pack(plan.value, `${slugOf(target.title)}-plan`)) : plan);
+  reply.answer(plan.ok ? succeed(pack(plan.value, target.title)) : plan);
 });

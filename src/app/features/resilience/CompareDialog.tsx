@@ -1,6 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { shownTitle, type Design } from '#core/model/design.ts';
-import { slugOf } from '#core/model/slug.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
 import { engine } from '#engine/editorEngine.ts';
 import type { Order } from '#engine/resilience/analyzeResilience.ts';
@@ -9,6 +8,7 @@ import { printHtml } from '#formats/printers/printHtml.ts';
 import { comparisonSections } from '#formats/resilience/comparisonSections.ts';
 import { readDesignInput } from '#import/readInput.ts';
 import { decodeBlob } from '#platform/decodeFile.ts';
+import { downloadStem } from '#platform/downloadName.ts';
 import { downloadFile } from '#platform/files.ts';
 import { productionExamples } from '#templates/production/index.ts';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -51,7 +51,7 @@ export function CompareDialog({
       : undefined;
   const download = (): void =>
     downloadFile(
-      `${slugOf(report.title)}-comparison.html`,
+      `${downloadStem(report.title)}-comparison.html`,
       printHtml({ title: 'Comparison of designs', paper: 'a4', sections: sections ?? [] }),
       'text/html',
     );

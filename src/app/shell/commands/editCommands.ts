@@ -1,9 +1,11 @@
 import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
+import type { Result } from '#core/result.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { applyAddition } from '../../commands/applyAddition.ts';
 import { copyToClipboard, pasteFromClipboard } from '../../commands/clipboardCommands.ts';
 import type { Command } from '../../commands/command.ts';
+import { copyAsPng } from '../../commands/copyAsPng.ts';
 import { duplicateSelected } from '../../commands/copyElements.ts';
 import { deleteCommand } from '../../commands/elementCommands.ts';
 import { focusNewElement, focusedViewOf } from '../../commands/focusNewElement.ts';
@@ -36,7 +38,7 @@ export const editCommands: readonly Command[] = [
     label: 'Copy diagram as PNG',
     words: 'picture clipboard image',
     keys: ['Alt+Shift+C'],
-    run: () => void copyPng(),
+    run: () => void copyAsPng(paint),
   },
   {
     id: 'paste-elements',
@@ -99,11 +101,11 @@ function add(itemId: string): void {
   if (isAdded) focusNewElement(undefined, place);
 }
 
-/** Loads the image renderer and copies the diagram to the clipboard as a PNG. */
-async function copyPng(): Promise<void> {
+/** Loads the image renderer and paints the diagram. */
+async function paint(): Promise<Result<Uint8Array, string>> {
   const { history, events } = useEditor.getState();
-  const { copyDiagram } = await import('../../features/export/copyDiagram.ts');
-  await copyDiagram(engine.analyze(history.present, events), useDiagramOptions.getState());
+  const { paintDiagram } = await import('../../features/export/paintDiagram.ts');
+  return paintDiagram(engine.analyze(history.present, events), useDiagramOptions.getState());
 }
 
 /** The elements that the diagram draws as lines between storage and its users. Elements drawn as cards are excluded. */

@@ -6,8 +6,9 @@ import { openDialog, showTab } from '../state/shellState.ts';
 import { useEditor } from '../state/store.ts';
 import { SEVERITIES, SEVERITY } from '../ui/severity.ts';
 import { testIds } from '../ui/testIds.ts';
+import { StorageLimit } from './StorageLimit.tsx';
 
-/** The design's part of the status bar: its findings, the change plan of an import, and whether a failure is being simulated. */
+/** The design's part of the status bar: its findings, the change plan of an import, a simulated failure, and the offer of a file. */
 export function DesignStatus() {
   const events = useEditor((state) => state.events);
   const isImported = useEditor((state) => state.history.present.imported !== undefined && state.readOnly !== 'viewer');
@@ -32,6 +33,7 @@ export function DesignStatus() {
           <Zap aria-hidden="true" size={13} /> Failure scenario
         </button>
       )}
+      <StorageLimit />
     </>
   );
 }

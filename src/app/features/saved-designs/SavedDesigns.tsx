@@ -2,6 +2,7 @@ import { Archive, HardDrive, RotateCw, Undo2 } from 'lucide-react';
 import { useEffect } from 'react';
 import { refreshDesignList, restoreDeleted, useDesignList } from '../../state/designList.ts';
 import { useEditor } from '../../state/store.ts';
+import { useIsEvictable } from '../../state/useIsEvictable.ts';
 import { Button } from '../../ui/Button.tsx';
 import { testIds } from '../../ui/testIds.ts';
 import { backUpEverything } from './backUp.ts';
@@ -19,11 +20,15 @@ export function SavedDesigns() {
   const shown = listed.filter(
     ({ id, design }) => id !== designId || !design || Object.keys(design.elements).length > 0,
   );
+  const isEvictable = useIsEvictable(shown.length > 0);
   if (state === 'loading' || (state === 'ready' && shown.length === 0 && !deleted)) return null;
   return (
     <section aria-label="Your designs" data-test={testIds.keptDesigns} className="flex flex-col gap-3">
       <div className="flex flex-wrap items-center gap-3">
-        <h3 className="flex-1 text-sm font-semibold">Designs saved in this browser</h3>
+        <div className="flex-1">
+          <h3 className="text-sm font-semibold">Designs saved in this browser</h3>
+          {isEvictable && <p className="text-xs text-muted">The browser may delete them. Only a file is safe.</p>}
+        </div>
         <Button onClick={() => void backUpEverything()}>
           <Archive aria-hidden="true" size={14} /> Back up all designs
         </Button>

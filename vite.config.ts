@@ -2,6 +2,7 @@ import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin } from 'vite';
 import { CONTENT_SECURITY_POLICY } from './src/platform/hostHeaders.ts';
+import { BROWSERS } from './vite.browsers.ts';
 import { manual } from './vite.manual.ts';
 import { offlineWorker } from './vite.offline.ts';
 
@@ -32,6 +33,7 @@ export default defineConfig({
   plugins: [react(), tailwindcss(), contentSecurityPolicy(), manual(), offlineWorker()],
   worker: { format: 'es' },
   build: {
+    target: Object.entries(BROWSERS).map(([name, version]) => name + version),
     modulePreload: { polyfill: false },
     license: { fileName: 'third-party-licenses.md' },
     chunkSizeWarningLimit: 1000,

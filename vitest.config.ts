@@ -12,7 +12,7 @@ const INTEGRATION = 'tests/integration/**/*.test.ts';
 const ISOLATED = '{src,lab,tests}/**/*.isolated.test.ts';
 
 /** The unit tests of `npm test`. The other folders of `tests` are the project `engine`. */
-const UNIT = ['{src,lab}/**/*.test.ts', 'tests/compatibility/*.test.ts', 'tests/engine/golden.test.ts'];
+const UNIT = ['{src,lab}/**/*.test.ts', 'tests/{browsers,compatibility}/*.test.ts', 'tests/engine/golden.test.ts'];
 
 /** Integration tests that start daemons on several hosts and mostly wait for them. They run beside the others. */
 const DAEMONS = [

@@ -23,7 +23,7 @@ export function focusLocation(element: Element | null = document.activeElement):
 /** Returns the focus to the recorded element or, if that was removed, to the nearest remaining region around it. */
 export function returnFocus({ element, around }: FocusLocation): void {
   if (element === null || element === document.body) return;
-  const isLeft = element.isConnected && element.checkVisibility();
+  const isLeft = isRendered(element);
   moveFocus(() => {
     if (isLeft && (element instanceof HTMLElement || element instanceof SVGElement)) element.focus();
     if (document.activeElement === element) return;
@@ -45,5 +45,10 @@ function focusableIn(part: Element | null): HTMLElement | undefined {
   if (!part?.isConnected) return undefined;
   const inside = part.querySelectorAll<HTMLElement>(TAKES_FOCUS);
   const self = part instanceof HTMLElement && part.matches(TAKES_FOCUS) ? [part] : [];
-  return [...self, ...inside].find((element) => element.checkVisibility());
+  return [...self, ...inside].find(isRendered);
+}
+
+/** Like `checkVisibility`, which needs Safari 17.4. */
+function isRendered(element: Element): boolean {
+  return element.getClientRects().length > 0 && !element.closest('details:not([open]) > :not(summary)');
 }

@@ -1,7 +1,6 @@
-import { once } from 'node:events';
-import { createServer, type AddressInfo } from 'node:net';
 import { setFlagsFromString } from 'node:v8';
 import { defineConfig } from '@playwright/test';
+import { findFreePort } from './e2e/freePort.ts';
 import { findBrowser } from './scripts/findBrowser.mjs';
 import { isFull } from './tests/support/full.ts';
 import { OPTIMIZE_LESS } from './tests/support/v8Flags.ts';
@@ -52,11 +51,3 @@ export default defineConfig({
     timeout: 60_000,
   },
 });
-
-async function findFreePort(): Promise<number> {
-  const server = createServer().listen(0, '127.0.0.1');
-  await once(server, 'listening');
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), 'close');
-  return port;
-}

@@ -49,6 +49,14 @@ export function findFirefox() {
   return onPath(['firefox-esr', 'firefox']) ?? ['/Applications/Firefox.app/Contents/MacOS/firefox'].find(isProgram);
 }
 
+/**
+ * The WebDriver server of WebKitGTK, if this machine also has the X server that it needs.
+ * @returns {string | undefined} path of the program
+ */
+export function findWebKit() {
+  return onPath(['Xvfb']) && onPath(['WebKitWebDriver']);
+}
+
 /** Snap packages are passed over: they may not read files outside the home folder. */
 function onPath(commands) {
   const folders = (process.env['PATH'] ?? '').split(delimiter).filter((folder) => folder !== '');

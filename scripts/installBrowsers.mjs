@@ -24,7 +24,9 @@ export async function installBrowser() {
     await attempt();
     const path = findBrowser();
     if (!path) continue;
-    const { code, output } = await run(path, ['--version'], { quiet: true });
+    // On Windows, Chrome and Edge ignore --version: they open a window, and run until it is closed.
+    const { code, output } =
+      process.platform === 'win32' ? { code: 0, output: '' } : await run(path, ['--version'], { quiet: true });
     if (code === 0) {
       const version = /\S+ [\d.]+/.exec(output.replace(/^.*unexpected operator.*$/gm, ''))?.[0] ?? 'unknown version';
       console.log(`Browser: ${path} (${version})`);
@@ -42,4 +44,14 @@ export async function installFirefox() {
   const { findFirefox } = await import('./findBrowser.mjs');
   if (!process.env['FIREFOX_PATH'] && !findFirefox() && canInstallPackages()) await installPackages(['firefox-esr']);
   return findFirefox();
+}
+
+/**
+ * Finds the driver of WebKitGTK, or installs Debian's where this is root on Debian.
+ * @returns {Promise<string | undefined>} the path of the program
+ */
+export async function installWebKit() {
+  const { findWebKit } = await import('./findBrowser.mjs');
+  if (!findWebKit() && canInstallPackages()) await installPackages(['webkit2gtk-driver', 'xvfb']);
+  return findWebKit();
 }

@@ -6,7 +6,7 @@ import { appendFileSync, mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { buildIfOutdated } from './build.mjs';
 import { installDependencies } from './install.mjs';
-import { installBrowser, installFirefox } from './installBrowsers.mjs';
+import { installBrowser, installFirefox, installWebKit } from './installBrowsers.mjs';
 import { installTools, TOOL_PATH } from './installTools.mjs';
 import { project, run, runTool } from './run.mjs';
 import { PARTS } from './testParts.mjs';
@@ -121,6 +121,12 @@ const firefoxStage = () =>
     problems: (await installFirefox()) ? [] : missingBrowser('FIREFOX_PATH', 'One test needs Firefox', false),
   }));
 
+const webKitStage = () =>
+  !isFull ||
+  stage('install WebKit', async () => ({
+    problems: (await installWebKit()) ? [] : missing('One test needs WebKitWebDriver and Xvfb: install them.'),
+  }));
+
 const vitestStage =
   (name, ...projects) =>
   () =>
@@ -151,7 +157,14 @@ function together(...steps) {
 }
 
 const DEFAULT = [together(checkStage, buildStage, chromiumStage), vitestStage('unit', 'unit'), e2eStage('core')];
-const REMAINING = [vitestStage('engine', ...ENGINE), toolsStage, firefoxStage, integrationStage, e2eStage('extended')];
+const REMAINING = [
+  vitestStage('engine', ...ENGINE),
+  toolsStage,
+  firefoxStage,
+  webKitStage,
+  integrationStage,
+  e2eStage('extended'),
+];
 
 /** The steps of each command, cheapest first. A run stops at the first step that fails. */
 const PLANS = {
@@ -159,7 +172,7 @@ const PLANS = {
   integration: [toolsStage, buildStage, integrationStage],
   tools: [toolsStage, buildStage, vitestStage('integration', 'integration')],
   daemons: [toolsStage, vitestStage('integration with daemons', 'daemons')],
-  e2e: [chromiumStage, firefoxStage, buildStage, e2eStage()],
+  e2e: [chromiumStage, firefoxStage, webKitStage, buildStage, e2eStage()],
   remaining: [chromiumStage, buildStage, ...REMAINING],
 };
 

@@ -20,7 +20,11 @@ test.each([
 
 test('an ASCII title has the name of the folder in its archive', () => {
   const titles = fc.string({ minLength: 5, maxLength: 90, size: 'max' }).map((rest) => `r0${rest}`);
-  fc.assert(fc.property(titles, (title) => void expect(downloadStem(title)).toBe(slugOf(title))));
+  fc.assert(
+    fc.property(titles, (title) => {
+      expect(downloadStem(title)).toBe(slugOf(title));
+    }),
+  );
 });
 
 test('any title gives a short name that Windows and macOS accept', () => {

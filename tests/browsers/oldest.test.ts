@@ -31,7 +31,8 @@ const IN_STYLES = {
   'Only changes the look': ['field-sizing', 'scrollbar-color', 'scrollbar-width', 'text-wrap'],
 };
 
-const sorted = (lists: object): string[] => [...new Set(Object.values(lists).flat())].toSorted();
+const sorted = (lists: Record<string, string[]> | string[][]): string[] =>
+  [...new Set(Object.values(lists).flat())].toSorted();
 
 function findInBuild(extension: string, find: (text: string) => string[]): string[] {
   const files = readdirSync('dist', { recursive: true, encoding: 'utf8' }).filter(

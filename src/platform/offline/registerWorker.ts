@@ -21,7 +21,9 @@ export async function registerWorker({ onWaiting, onReplaced }: Listener): Promi
   const registration = await serviceWorker.register(new URL('sw.js', document.baseURI));
   const offer = (): void => {
     const { waiting } = registration;
-    if (waiting && serviceWorker.controller) onWaiting(() => waiting.postMessage('activate'));
+    const { controller } = serviceWorker;
+    // WebKit can still list the first worker as waiting when it already controls the page.
+    if (waiting && controller && waiting !== controller) onWaiting(() => waiting.postMessage('activate'));
   };
   offer();
   registration.addEventListener('updatefound', () => {

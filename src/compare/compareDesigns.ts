@@ -1,4 +1,5 @@
 import { withFields } from '#core/edits/edit.ts';
+import { once } from '#core/lazy.ts';
 import { TARGET_OS } from '#core/model/design.ts';
 import type { ElementBase, ElementId, ElementType } from '#core/model/element.ts';
 import { metadataOf } from '#core/model/field.ts';
@@ -62,8 +63,8 @@ export function compareDesigns(
   second: ComparedDesign,
   known: readonly Comparison[],
 ): DesignComparison {
-  const sides = [createSide(first.analysis), createSide(second.analysis)] as const;
-  const files = [first, second].flatMap(({ isConfig }, at) => (isConfig ? (sides[at] ?? []) : []));
+  const sides = [createSide(first.analysis, first.isConfig), createSide(second.analysis, second.isConfig)] as const;
+  const files = sides.filter(({ isConfig }) => isConfig);
   const isPartial = files.length > 0;
   const others = [...first.analysis.index.catalog.values()].filter(
     (type) => !known.some((comparison) => comparison.type === type),
@@ -220,7 +221,7 @@ function changedKeyFields(
 }
 
 function statementDifferences(
-  { type, statements }: Comparison,
+  { type, statements, unstated }: Comparison,
   [a, b]: readonly [ElementBase, ElementBase],
   sides: readonly [MatchedSide, MatchedSide],
   files: readonly Side[],
@@ -234,14 +235,17 @@ function statementDifferences(
   const lists = [listOf(a, sides[0], sides[1]), listOf(b, sides[1], sides[0])];
   // If the imported files have no statements of this type, the value is unknown rather than empty, so skip it.
   if (sides.some((side, at) => files.includes(side) && !lists[at])) return [];
-  return compareStatements(lists[0], lists[1]).map(({ name, origin, ...values }) => ({
-    change: 'changed',
-    ...describe(type, sides[0].nameOf(a.id)),
-    field: 'statements',
-    fieldLabel: name,
-    ...values,
-    ...(origin && { origin }),
-  }));
+  const defaults = [once(() => unstated?.(a, sides[0])), once(() => unstated?.(b, sides[1]))];
+  return compareStatements(lists[0], lists[1], (name, at) => defaults[at]?.()?.(name)).map(
+    ({ name, origin, ...values }) => ({
+      change: 'changed',
+      ...describe(type, sides[0].nameOf(a.id)),
+      field: 'statements',
+      fieldLabel: name,
+      ...values,
+      ...(origin && { origin }),
+    }),
+  );
 }
 
 /** Formats a field value as text. With `side`, ids are replaced by the names of their elements. */

@@ -11,6 +11,7 @@ export interface StatementChange extends Pick<Statements[number], 'name' | 'orig
 export function compareStatements(
   first: Statements | undefined,
   second: Statements | undefined,
+  unstated: (name: string, side: 0 | 1) => string | undefined,
 ): readonly StatementChange[] {
   const [a, b] = [first, second].map((list = []) =>
     groupBy(
@@ -19,10 +20,12 @@ export function compareStatements(
     ),
   );
   const textOf = (list: Statements = []): string =>
-    [...new Set(list.map(({ value }) => value))].sort((x, y) => (x < y ? -1 : 1)).join('; ') || 'none';
+    [...new Set(list.map(({ value }) => value))].sort((x, y) => (x < y ? -1 : 1)).join('; ');
   return [...new Set([...(a?.keys() ?? []), ...(b?.keys() ?? [])])].flatMap((name) => {
     const [ours, theirs] = [a?.get(name), b?.get(name)];
-    const change = { name, first: textOf(ours), second: textOf(theirs), origin: (theirs ?? ours)?.[0].origin };
+    const valueOf = (list: Statements | undefined, side: 0 | 1): string =>
+      textOf(list) || (unstated(name, side) ?? 'none');
+    const change = { name, first: valueOf(ours, 0), second: valueOf(theirs, 1), origin: (theirs ?? ours)?.[0].origin };
     return change.first === change.second ? [] : [change];
   });
 }

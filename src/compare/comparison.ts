@@ -14,6 +14,8 @@ export const UNKNOWN = '\0';
 /** One of the two designs being compared. */
 export interface Side {
   readonly design: Design;
+  /** True if it stands for configuration files, and not for the bundle of a design. */
+  readonly isConfig: boolean;
   readonly index: DesignIndex;
   readonly paths: PathContext;
   readonly managed: readonly ManagedResource[];
@@ -57,6 +59,8 @@ export interface Comparison<T extends ElementBase = ElementBase> {
   readonly facts: readonly Facts<T>[];
   /** The imported statements of an element. Undefined if the element was created in the editor. */
   readonly statements?: (element: T, side: Side) => Statements | undefined;
+  /** Looks up the value that an element has without the statement of a name. Default: none. */
+  readonly unstated?: (element: T, side: Side) => (name: string) => string;
 }
 
 /** Named values from imported files. `isUnusual` marks values that the editor never produces, such as a node in standby. */

@@ -24,7 +24,7 @@ export interface MatchedSide extends Side {
   readonly partners: Map<ElementId, ElementId>;
 }
 
-export function createSide({ design, index, paths, managed, managers }: Analyzed): MatchedSide {
+export function createSide({ design, index, paths, managed, managers }: Analyzed, isConfig: boolean): MatchedSide {
   const names = new Map<ElementId, string>();
   const byElement = groupBy(
     managed.flatMap((resource) => resource.elementIds.map((id) => ({ id, resource }))),
@@ -32,6 +32,7 @@ export function createSide({ design, index, paths, managed, managers }: Analyzed
   );
   return {
     design,
+    isConfig,
     index,
     paths,
     managed,

@@ -65,18 +65,19 @@ export function importConfig(
       { place: '', message: 'Nothing was imported.' },
     ]);
   try {
-    const { title, elements, remarks: own, ...settings } = mergeConfig(documents, newId, targetOs);
+    const { title, elements: merged, review, ...settings } = mergeConfig(documents, newId, targetOs);
+    const draft = putElements({ ...blankDesign(title), ...settings }, merged);
+    const analysis = engine.analyze(draft);
+    const { elements, remarks: own } = review(analysis);
     const reported = [...parsed.value.remarks, ...unused, ...own];
     const { lines, unread } = markLines(read, citations, reported);
     const all = [...reported, ...unread];
     const remarks = problemsOf(all);
     if (elements.length === 0) return fail([{ place: '', message: NOTHING_DESCRIBED }, ...remarks]);
-    const draft = putElements({ ...blankDesign(title), ...settings }, elements);
-    const { index, managed } = engine.analyze(draft);
-    const design = putElements(
-      draft,
-      configImporters.flatMap(({ complete }) => complete?.(index, managed) ?? []),
-    );
+    const design = putElements(draft, [
+      ...elements,
+      ...configImporters.flatMap(({ complete }) => complete?.(analysis.index, analysis.managed) ?? []),
+    ]);
     if (printDesign(design).length > MAX_DESIGN_LENGTH) {
       return fail([
         { place: '', message: `The design would exceed the limit of ${formatCount(MAX_DESIGN_LENGTH)} characters.` },

@@ -3,10 +3,10 @@ import type { TargetOs } from '#core/model/design.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import type { DesignOrigin } from '#core/model/imported.ts';
 import { FORMAT_NAMES, type Format, type ConfigDocument } from '#import/config/formats.ts';
-import type { Remark } from '#formats/config/source.ts';
+import type { ConfigDraft } from '#import/config/configDraft.ts';
 import { makeNamesUnique } from '#import/config/makeNamesUnique.ts';
 import { configImporters, createContext } from '#kinds/configImporters.ts';
-import { IMPORT_PHASES } from '#kinds/contract/configImporter.ts';
+import { IMPORT_PHASES, type ImportSteps } from '#kinds/contract/configImporter.ts';
 
 /** The parts of a design that configuration files describe. */
 export interface MergedConfig {
@@ -14,7 +14,8 @@ export interface MergedConfig {
   readonly targetOs: TargetOs;
   readonly imported: DesignOrigin;
   readonly elements: readonly ElementBase[];
-  readonly remarks: readonly Remark[];
+  /** Lets the kinds review the design that has these elements. Returns the final elements, and all remarks. */
+  readonly review: (design: Parameters<NonNullable<ImportSteps['review']>>[0]) => ReturnType<ConfigDraft['finish']>;
 }
 
 /**
@@ -41,7 +42,11 @@ export function mergeConfig(
   });
   const [main] = configImporters.flatMap(({ mainType }) => (mainType ? draft.all(mainType) : []));
   return {
-    ...draft.finish(),
+    elements: draft.finish().elements,
+    review: (design) => {
+      for (const kind of steps) kind.review?.(design);
+      return draft.finish();
+    },
     title: main && main.name !== 'Cluster' ? main.name : 'Imported configuration',
     targetOs: context.targetOs,
     imported: {

@@ -15,6 +15,14 @@ export interface FileMistake extends SourceLine {
   readonly isStatus?: true;
 }
 
+/** A setting that has another value in the imported files than in the bundle of the design. */
+export interface Deviation extends SourceLine {
+  readonly name: string;
+  readonly value: string;
+  /** False if it counts only in a comparison with other files. */
+  readonly isUnusual: boolean;
+}
+
 /** The line that an element was imported from, and what else the import recorded about it. */
 export interface ElementOrigin extends SourceLine {
   /** The source line of each individual field, by field name. */
@@ -32,6 +40,9 @@ export interface ElementOrigin extends SourceLine {
   readonly mistakes?: readonly FileMistake[];
   /** The options that a section for several elements sets, such as DRBD's `common`. They apply where the element has no value. */
   readonly inherited?: readonly string[];
+  /** The options that a section for a part of the element sets, such as a DRBD connection. They override those of the element. */
+  readonly nested?: readonly string[];
+  readonly deviations?: readonly Deviation[];
   /** The imported statements that the element keeps, in the form that its type declares. */
   readonly statements?: unknown;
 }
@@ -60,6 +71,7 @@ export function configurationMistakes(origin: ElementOrigin | undefined): readon
 }
 
 export const MAX_SOURCE_TEXT = 300;
+export const MAX_DEVIATIONS = 500;
 export const MAX_MISTAKES = 100;
 export const MAX_MISTAKE_MESSAGE = 1_000;
 
@@ -78,6 +90,11 @@ export const elementOriginSchema = z.strictObject({
   isAssumed: z.literal(true).exactOptional(),
   isUnmanaged: z.boolean().exactOptional(),
   inherited: z.array(z.string().max(MAX_SOURCE_TEXT)).exactOptional(),
+  nested: z.array(z.string().max(MAX_SOURCE_TEXT)).exactOptional(),
+  deviations: z
+    .array(z.strictObject({ ...sourceLine, name: sourceLine.text, value: sourceLine.text, isUnusual: z.boolean() }))
+    .max(MAX_DEVIATIONS)
+    .exactOptional(),
   mistakes: z
     .array(
       z.strictObject({

@@ -19,7 +19,7 @@ const SYNCER: ReadonlyMap<string, readonly [DrbdOption['section'], string?]> = n
   ['on-no-data-accessible', ['options']],
 ]);
 
-/** The options of a statement in a `common` or `resource` section. Undefined if it is another kind of statement. */
+/** The options of a statement such as `net` or `disk`. Undefined if it is another kind of statement. */
 export function readOptions(statement: Statement, report: Report): readonly DrbdOption[] | undefined {
   const { keyword, block, at } = statement;
   if (keyword === 'protocol') return [readOption('net', statement)];
@@ -39,8 +39,10 @@ export function readOptions(statement: Statement, report: Report): readonly Drbd
 }
 
 function readOption(section: DrbdOption['section'], statement: Statement): DrbdOption {
-  requireValues(statement, 0, 1);
-  const { keyword, values, at } = statement;
+  // `drbdsetup show --show-defaults` marks the values that are not configured.
+  const values = statement.values.filter((value) => value !== '_is_default');
+  requireValues({ ...statement, values }, 0, 1);
+  const { keyword, at } = statement;
   if (/^no-(?:disk-(?:barrier|flushes|drain)|md-flushes|tcp-cork)$/.test(keyword)) {
     return { section, name: keyword.slice(3), value: 'no', at };
   }

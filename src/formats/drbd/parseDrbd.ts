@@ -13,6 +13,8 @@ import { parseStatements, requireValues, unexpectedStatement, type Statement } f
 export interface DrbdAddress extends Located {
   readonly ip: string;
   readonly port: number;
+  /** An address family other than IPv4 and IPv6. */
+  readonly family?: string;
 }
 
 /** A volume of one host, with what it inherits from the resource. */
@@ -21,6 +23,8 @@ export interface DrbdVolume extends Located {
   readonly device?: Located & { readonly path: string | undefined; readonly minor: number | undefined };
   readonly disk?: Setting;
   readonly metaDisk?: Setting;
+  /** The disk options in the host section. */
+  readonly options?: readonly DrbdOption[];
 }
 
 /** An `on`, `floating` or `stacked-on-top-of` section. */
@@ -29,10 +33,15 @@ export interface DrbdHost extends Located {
   readonly name: string | undefined;
   /** The option that names a peer in the output of drbdsetup. */
   readonly nameSetting?: Setting | undefined;
+  /** The other hosts that share the section. */
+  readonly aliases: readonly string[];
   readonly lowerResource: string | undefined;
   readonly nodeId: Setting | undefined;
   readonly address: DrbdAddress | undefined;
   readonly volumes: readonly DrbdVolume[];
+  readonly options: readonly DrbdOption[];
+  /** The inside address of its DRBD Proxy. */
+  readonly proxy?: DrbdAddress | undefined;
   /** True for a peer in the output of drbdsetup, which does not show its disks. */
   readonly isRemote?: boolean;
 }
@@ -43,19 +52,29 @@ export interface DrbdEndpoint extends Located {
   /** True for the end on `_this_host`. */
   readonly isLocal?: boolean;
   readonly address: DrbdAddress | undefined;
+  /** Replaces the port of the host section. */
+  readonly port?: number;
+  readonly proxy?: DrbdAddress | undefined;
 }
+
+/** The options of a `volume` section outside the host sections. */
+export type VolumeOptions = ReadonlyMap<number, readonly DrbdOption[]>;
 
 /** A `connection` or a `connection-mesh`. */
 export interface DrbdConnection extends Located {
   readonly paths: readonly (readonly DrbdEndpoint[])[];
-  readonly fencing?: Setting | undefined;
-  /** The other net options of a connection with protocol A. */
-  readonly asynchronous?: readonly Setting[];
+  readonly options: readonly DrbdOption[];
+  readonly volumeOptions: VolumeOptions;
+  /** In the output of drbdsetup, which may show no path. */
+  readonly peerNodeId?: string | undefined;
 }
 
 export interface DrbdResource extends Located {
   readonly name: string;
   readonly options: readonly DrbdOption[];
+  readonly volumeOptions: VolumeOptions;
+  /** The file whose `common` section applies instead of the usual one. */
+  readonly template: Setting | undefined;
   readonly hosts: readonly DrbdHost[];
   readonly connections: readonly DrbdConnection[];
   /** True for the output of `drbdsetup show`. The first host is the one that printed it, and only its connections are known. */
@@ -108,14 +127,14 @@ function readResource({ values: [name = ''], block = [], at }: Statement, report
   const options: (readonly DrbdOption[])[] = [];
   const [hosts, connections, rest]: [Statement[], DrbdConnection[], Statement[]] = [[], [], []];
   const peers: Statement[] = [];
+  let template: Setting | undefined;
   for (const statement of block) {
     const found = readOptions(statement, report);
     if (found) options.push(found);
     else if (isPeerSection(statement)) peers.push(statement);
     else if (HOST_SECTIONS.has(statement.keyword)) hosts.push(statement);
     else if (/^connection(?:-mesh)?$/.test(statement.keyword)) connections.push(readConnection(statement, report));
-    else if (statement.keyword === 'template-file')
-      leaveOut(report, statement, 'The template file was not applied to this resource only.');
+    else if (statement.keyword === 'template-file') template = readSetting(statement);
     else rest.push(statement);
   }
   const inherited = readVolumes(rest, 'in a resource section', report);
@@ -125,6 +144,8 @@ function readResource({ values: [name = ''], block = [], at }: Statement, report
     name,
     at,
     options: options.flat(),
+    volumeOptions: new Map([...inherited].map(([number, volume]) => [number, volume.options ?? []])),
+    template,
     connections,
     hosts: hosts.map((host) => readHost(host, inherited, report)),
     isRunning: false,
@@ -158,18 +179,8 @@ function withPeers(
       ...(isDiskless && { disk: { name: 'disk', value: 'none', at: host.at } }),
     })),
   });
-  // DRBD keeps no bitmap for a peer that is diskless by design.
-  const isToDiskless = (section: Statement): boolean =>
-    inner(inner(inner([section], 'volume'), 'disk'), 'bitmap').some(({ values }) => values[0] === 'no');
-  // The connection to a diskless or asynchronous peer may have no fencing policy.
-  const leading = Math.max(
-    0,
-    sections.findIndex(
-      (section) => !isToDiskless(section) && !inner(inner([section], 'net'), 'protocol').some(isProtocolA),
-    ),
-  );
   const peers = sections.map((section) => {
-    const options = inner([section], 'net').flatMap((net) => readOptions(net, report) ?? []);
+    const { options, volumeOptions } = readConnectionOptions(section, report);
     const nameSetting = options.find((option) => option.name === '_name');
     const name = nameSetting?.value;
     const paths = inner([section], 'path').map((path) =>
@@ -184,43 +195,28 @@ function withPeers(
     );
     for (const status of inner([section], '_cstate'))
       leaveOut(report, status, 'The state of a connection is read only from the status of DRBD.', 'detail');
-    if (section !== sections[leading])
-      for (const option of options.filter((one) => one !== nameSetting))
-        leaveOut(
-          report,
-          option,
-          'A design has one set of options for all connections. Those of the first were imported.',
-          'detail',
-        );
     const [nodeId] = inner([section], '_peer_node_id').map(readSetting);
     const address = paths[0]?.find(({ isLocal }) => !isLocal)?.address;
-    const host = { at: section.at, name, nameSetting, lowerResource: undefined, nodeId, address, volumes: [] };
+    const host = { at: section.at, name, nameSetting, aliases: [], lowerResource: undefined, nodeId, address };
+    // DRBD keeps no bitmap for a peer that is diskless by design.
+    const isDiskless = [...volumeOptions.values()].flat().some((one) => one.name === 'bitmap' && one.value === 'no');
+    const own = options.filter((option) => !option.name.startsWith('_'));
     return {
-      options,
-      paths,
-      host: remote(host, isToDiskless(section)),
+      connection: { at: section.at, paths, options: own, volumeOptions, peerNodeId: nodeId?.value },
+      host: remote({ ...host, volumes: [], options: [] }, isDiskless),
     };
   });
-  const address = local.address ?? peers[0]?.paths[0]?.find(({ isLocal }) => isLocal)?.address;
+  const address = local.address ?? peers[0]?.connection.paths[0]?.find(({ isLocal }) => isLocal)?.address;
   const others = resource.hosts.filter((host) => host !== local);
   return {
     ...resource,
     isRunning: true,
-    options: [...resource.options, ...(peers[leading]?.options.filter(({ name }) => !name.startsWith('_')) ?? [])],
     hosts: [
       { ...local, address },
       ...others.map((host) => (host.volumes.length === 0 ? remote(host) : host)),
       ...peers.flatMap(({ host }) => (host.name === undefined && !host.address ? [] : host)),
     ],
-    connections: [
-      ...resource.connections,
-      ...peers.map(({ host, paths, options }) => ({
-        at: host.at,
-        paths,
-        fencing: options.find(({ name }) => name === 'fencing'),
-        ...(options.some(({ name, value }) => name === 'protocol' && value === 'A') && { asynchronous: [] }),
-      })),
-    ],
+    connections: [...resource.connections, ...peers.map(({ connection }) => connection)],
   };
 }
 
@@ -231,16 +227,17 @@ const MAX_HOST_VOLUMES = 4_096;
 function readHost(statement: Statement, inherited: ReadonlyMap<number, DrbdVolume>, report: Report): DrbdHost {
   const { keyword, values, block = [], at } = statement;
   if (!keyword.startsWith('_') && values.length === 0) throw new ConfigError(at, `${quoted(keyword)} requires a name.`);
-  if (keyword === 'on' && values.length > 1)
-    report(at, 'Only the first of the hosts that share this section was imported.');
   let address = keyword === 'floating' ? readAddress(values, statement) : undefined;
   let nodeId: Setting | undefined;
-  const rest: Statement[] = [];
+  let proxy: DrbdAddress | undefined;
+  const [rest, options]: [Statement[], (readonly DrbdOption[])[]] = [[], []];
   for (const inner of block) {
     if (inner.keyword === 'address') address = readAddress(inner.values, inner);
     else if (inner.keyword === 'node-id') nodeId = readSetting(inner);
-    else if (inner.keyword !== 'volume' && inner.block)
-      leaveOut(report, inner, 'Options for a single host were not imported.');
+    else if (inner.keyword === 'options') options.push(readOptions(inner, report) ?? []);
+    else if (inner.keyword === 'proxy') proxy = readProxy(inner, report);
+    else if (inner.block && !/^(?:volume|disk)$/.test(inner.keyword))
+      leaveOut(report, inner, `A host section has no ${quoted(inner.keyword)} section. It was not imported.`);
     else rest.push(inner);
   }
   const own = readVolumes(rest, 'in a host section', report);
@@ -249,11 +246,23 @@ function readHost(statement: Statement, inherited: ReadonlyMap<number, DrbdVolum
   return {
     at,
     name: keyword === 'on' ? values[0] : undefined,
+    aliases: keyword === 'on' ? values.slice(1, MAX_HOSTS) : [],
     lowerResource: keyword === 'stacked-on-top-of' ? values[0] : undefined,
     nodeId,
     address,
-    volumes: numbers.map((number) => ({ number, at, ...inherited.get(number), ...own.get(number) })),
+    proxy,
+    options: options.flat(),
+    volumes: numbers.map((number) => ({ number, at, ...inherited.get(number), options: [], ...own.get(number) })),
   };
+}
+
+/** The inside address in a `proxy` section, to which the host connects instead of its peer. */
+function readProxy({ block = [], at }: Statement, report: Report): DrbdAddress | undefined {
+  const inside = block.find(({ keyword }) => keyword === 'inside');
+  const reason = 'DRBD Proxy is not supported. The hosts were connected directly.';
+  report(at, reason);
+  for (const other of block) if (other !== inside) leaveOut(report, other, reason, 'detail');
+  return inside && readAddress(inside.values, inside);
 }
 
 function readVolumes(statements: readonly Statement[], place: string, report: Report): ReadonlyMap<number, DrbdVolume> {
@@ -261,9 +270,12 @@ function readVolumes(statements: readonly Statement[], place: string, report: Re
   const read = (number: number, statement: Statement, where: string): void => {
     if (statement.keyword === 'tiebreaker')
       leaveOut(report, statement, 'The tiebreaker setting of a volume was not imported.');
-    else if (statement.keyword === 'disk' && statement.block) {
-      if (statement.block.length > 0) leaveOut(report, statement, 'Options for a single volume were not imported.');
-    } else volumes.set(number, { number, at: statement.at, ...volumes.get(number), ...readPart(statement, where) });
+    else {
+      const known = volumes.get(number);
+      const options = statement.keyword === 'disk' ? readOptions(statement, report) : undefined;
+      const part = options ? { options } : readPart(statement, where);
+      volumes.set(number, { number, at: statement.at, ...known, ...part });
+    }
   };
   for (const statement of statements) {
     if (statement.keyword !== 'volume' || !statement.block) {
@@ -292,41 +304,46 @@ function readPart(statement: Statement, place: string): Partial<DrbdVolume> {
   return { device: { at, path, minor: hasMinor ? readNumber(values.at(-1) ?? '', statement) : undefined } };
 }
 
-function readConnection({ block = [], at }: Statement, report: Report): DrbdConnection {
-  const nets = block.filter(({ keyword }) => keyword === 'net');
-  const options = nets.flatMap((net) => net.block ?? []);
-  const fencing = options.findLast(({ keyword }) => keyword === 'fencing');
-  const others = options.filter((one) => one !== fencing);
-  const isAsynchronous = options.some(isProtocolA);
-  for (const option of isAsynchronous ? [] : others)
-    leaveOut(report, option, `${quoted(option.keyword)} in a connection was not imported.`);
+const CONNECTION_OPTIONS = /^(?:net|disk|volume)$/;
+
+function readConnectionOptions(
+  { block = [] }: Statement,
+  report: Report,
+): Pick<DrbdConnection, 'options' | 'volumeOptions'> {
+  const optionsIn = (statements: readonly Statement[] = []): readonly DrbdOption[] =>
+    statements.flatMap((one) => (CONNECTION_OPTIONS.test(one.keyword) && readOptions(one, report)) || []);
+  const volumes = block.filter(({ keyword }) => keyword === 'volume');
+  return {
+    options: optionsIn(block),
+    volumeOptions: new Map(volumes.map((one) => [readNumber(one.values.join(' '), one), optionsIn(one.block)])),
+  };
+}
+
+function readConnection(connection: Statement, report: Report): DrbdConnection {
+  const { block = [], at } = connection;
   const endpoints = (statements: readonly Statement[]): DrbdEndpoint[] =>
     statements.flatMap((statement): DrbdEndpoint[] => {
       const { keyword, values } = statement;
       if (keyword === 'hosts') return values.map((host) => ({ host, address: undefined, at: statement.at }));
-      if (keyword === 'path' || nets.includes(statement)) return [];
+      if (keyword === 'path' || (statements === block && CONNECTION_OPTIONS.test(keyword))) return [];
       if (keyword !== 'host' && keyword !== 'address') {
         leaveOut(report, statement, `${quoted(keyword)} in a connection was not imported.`);
         return [];
       }
       const via = values.indexOf('via');
-      if (via >= 0) report(statement.at, 'DRBD Proxy is not supported. The hosts were connected directly.');
       const words = [keyword, ...(via < 0 ? values : values.slice(0, via))];
       const from = words.indexOf('address', keyword === 'host' ? 2 : 0);
       const address = from < 0 ? undefined : readAddress(words.slice(from + 1), statement);
-      return [{ host: keyword === 'host' ? values[0] : undefined, address, at: statement.at }];
+      const port = words[2] === 'port' && { port: readNumber(words[3] ?? '', statement) };
+      const proxy = via < 0 ? undefined : readProxy(statement, report);
+      return [{ host: keyword === 'host' ? values[0] : undefined, address, ...port, proxy, at: statement.at }];
     });
   const paths = [block, ...block.flatMap((inner) => (inner.keyword === 'path' ? [inner.block ?? []] : []))];
   return {
     at,
     paths: paths.map(endpoints).filter((path) => path.length > 0),
-    ...(fencing && { fencing: readSetting(fencing) }),
-    ...(isAsynchronous && { asynchronous: others.map(readSetting) }),
+    ...readConnectionOptions(connection, report),
   };
-}
-
-function isProtocolA({ keyword, values }: Statement): boolean {
-  return keyword === 'protocol' && values[0]?.toUpperCase() === 'A';
 }
 
 function readAddress(words: readonly string[], { at }: Statement): DrbdAddress {
@@ -336,7 +353,8 @@ function readAddress(words: readonly string[], { at }: Statement): DrbdAddress {
   if (ip === undefined) {
     throw new ConfigError(at, `Expected an address, a port and a semicolon, but found ${quoted(words.join(' '))}.`);
   }
-  return { ip, port: Number(port), at };
+  const family = /^(?:sdp|ssocks|sci)$/.exec(words[0] ?? '')?.[0];
+  return { ip, port: Number(port), ...(family && { family }), at };
 }
 
 function readSetting(statement: Statement): Setting {

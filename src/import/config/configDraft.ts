@@ -5,7 +5,7 @@ import { fieldValue } from '#core/model/fieldValue.ts';
 import {
   MAX_MISTAKE_MESSAGE,
   MAX_MISTAKES,
-  MAX_SOURCE_TEXT,
+  type ElementOrigin,
   type FileMistake,
   type SourceLine,
 } from '#core/model/imported.ts';
@@ -64,8 +64,8 @@ export interface ConfigDraft {
   mistake(element: ElementBase, ruleId: string, at: SourceLine, message: string): void;
   /** Like `mistake`, for a fault that status output shows. */
   fault(element: ElementBase, ruleId: string, at: SourceLine, message: string): void;
-  /** Records the options that the element inherits from a shared section. */
-  inherit(element: ElementBase, names: readonly string[]): void;
+  /** Records where the files set the options of the element, and how they differ from its bundle. */
+  annotate(element: ElementBase, annotations: Annotations): void;
   /** Stores the imported statements that no field represents. */
   keep(element: ElementBase, statements: unknown): void;
   readonly report: Report;
@@ -75,8 +75,10 @@ export interface ConfigDraft {
   finish(): { readonly elements: readonly ElementBase[]; readonly remarks: readonly Remark[] };
 }
 
+type Annotations = Pick<ElementOrigin, 'inherited' | 'nested' | 'deviations'>;
+
 interface Entry {
-  inherited?: readonly string[];
+  annotations?: Annotations;
   readonly type: ElementType;
   readonly element: ElementBase;
   readonly at: SourceLine;
@@ -188,8 +190,10 @@ export function createConfigDraft(newId: NewId): ConfigDraft {
     isUnknown: (element, field) => entryOf(element).unknown.has(field),
     mistake: (element, ruleId, at, message) => record(element, at, { ruleId, message }),
     fault: (element, ruleId, at, message) => record(element, at, { ruleId, message, isStatus: true }),
-    inherit: (element, names) =>
-      void (entryOf(element).inherited = names.map((name) => name.slice(0, MAX_SOURCE_TEXT))),
+    annotate: (element, annotations) => {
+      const given = Object.entries(annotations).filter(([, list]) => list.length > 0);
+      entryOf(element).annotations = { ...entryOf(element).annotations, ...Object.fromEntries(given) };
+    },
     keep: (element, statements) => void (entryOf(element).statements = statements),
     report,
     all: <T extends ElementBase>({ type }: ElementType<T>) => (byType.get(type) ?? []) as T[],
@@ -217,7 +221,7 @@ function withOrigin({
   mistakes,
   isAssumed,
   isUnmanaged,
-  inherited = [],
+  annotations,
   pinned,
 }: Entry): ElementBase {
   const others = [...fields].filter(([, line]) => line.file !== at.file || line.line !== at.line);
@@ -232,7 +236,7 @@ function withOrigin({
       ...(pinned && { pinned: valuesOf([...pinned].filter((field) => !unknown.has(field))) }),
       ...(isUnmanaged !== undefined && { isUnmanaged }),
       ...(isAssumed && { isAssumed }),
-      ...(inherited.length > 0 && { inherited }),
+      ...annotations,
       ...(statements !== undefined && { statements }),
       ...(mistakes.size > 0 && { mistakes: [...mistakes.values()] }),
     },

@@ -2,6 +2,7 @@ import type { Comparison } from '#compare/comparison.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementType } from '#core/model/element.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
+import type { ViewContext } from './kind.ts';
 
 /**
  * The phases of a configuration import, in order: hosts, storage, cluster managers and their resources, NFS exports, fstab mounts. Each phase can
@@ -11,7 +12,10 @@ export const IMPORT_PHASES = ['hosts', 'storage', 'managers', 'exports', 'mounts
 export type ImportPhase = (typeof IMPORT_PHASES)[number];
 
 /** The function that a kind runs in each phase of an import. */
-export type ImportSteps = Partial<Record<ImportPhase, () => void>>;
+export type ImportSteps = Partial<Record<ImportPhase, () => void>> & {
+  /** Runs last, with the design of all phases, to report what its bundle would do differently from the files. */
+  readonly review?: (design: Pick<ViewContext, 'index' | 'managers'>) => void;
+};
 
 /** The part of a kind that imports configuration files and compares designs. The app loads it on demand. */
 export interface ConfigImporter<Context> {

@@ -15,7 +15,7 @@ const OPTIONS: Readonly<Record<Section, Readonly<Record<'both' | Resource['gener
   disk: {
     both: `al-extents al-updates c-delay-target c-fill-target c-max-rate c-min-rate c-plan-ahead disable-write-same
       discard-zeroes-if-aligned disk-barrier disk-drain disk-flushes disk-timeout md-flushes on-io-error
-      read-balancing resync-after resync-rate rs-discard-granularity`,
+      read-balancing resync-after resync-rate rs-discard-granularity size`,
     '8.4': 'fencing',
     '9': 'bitmap',
   },

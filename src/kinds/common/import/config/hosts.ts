@@ -2,9 +2,15 @@ import { groupBy } from '#core/model/groupBy.ts';
 import type { SourceLine } from '#core/model/imported.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { canonicalIp } from '#core/network/subnet.ts';
+import type { FstabEntry } from '#formats/fstab/parseFstab.ts';
 import { Server } from '../../model/elements/index.ts';
 import type { ConfigDraft } from '#import/config/configDraft.ts';
 import { shortName, type Documents, type HostDocument } from '#import/config/documents.ts';
+
+export interface AdoptedFstab {
+  readonly entries: readonly FstabEntry[];
+  readonly servers: readonly Server[];
+}
 
 /** Maps each machine to a single server, whichever of its names or addresses a file uses. */
 export interface Hosts {
@@ -15,6 +21,11 @@ export interface Hosts {
   findOf(document: HostDocument): Server | undefined;
   /** Like `findOf`, but adds the server if necessary. */
   of(document: HostDocument): Server;
+  /**
+   * Assigns the only fstab without a host in which `serversFor` recognizes an entry to the first of those servers that has no
+   * fstab, and reports the assumption. Returns the entries of the file, and all such servers.
+   */
+  adoptFstab(serversFor: (entry: FstabEntry) => readonly Server[]): AdoptedFstab | undefined;
   /** Records an additional name or address for the server. */
   claim(nameOrAddress: string, server: Server): void;
   /** Finds or adds a server that is a cluster node. */
@@ -106,6 +117,24 @@ export function createHosts(draft: ConfigDraft, documents: Documents): Hosts {
           'The host of this file is unknown. Put the file below hosts/NAME/, where NAME is the host name.',
         );
       return found ?? addUnnamed(machine, 'Unknown host', at);
+    },
+    adoptFstab: (serversFor) => {
+      const taken = new Set(documents('fstab').map(findOf));
+      const free = (entry: FstabEntry): readonly Server[] => serversFor(entry).filter((server) => !taken.has(server));
+      const unknown = documents('fstab').filter((one) => one.host === undefined && !findOf(one));
+      const [only, other] = [...groupBy(unknown, ({ machine }) => machine)].flatMap(([machine, own]) => {
+        const entries = own.flatMap(({ content }) => content);
+        const entry = entries.find((one) => free(one).length > 0);
+        return entry ? { machine, entries, entry, servers: [...new Set(entries.flatMap(free))] } : [];
+      });
+      const [first] = only?.servers ?? [];
+      if (!only || !first || other) return undefined;
+      servers.set(only.machine, first);
+      draft.report(
+        only.entry.at,
+        `The host of this file is unknown. It was assumed to be ${first.name}, which has the storage of ${only.entry.target}. Put the file below hosts/NAME/, where NAME is the host name.`,
+      );
+      return only;
     },
     claim: (text, server) => void servers.set(keyOf(text), servers.get(keyOf(text)) ?? server),
     addressOf,

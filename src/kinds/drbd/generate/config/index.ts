@@ -3,7 +3,6 @@ import type { ElementId } from '#core/model/element.ts';
 import { LVM_FILE, LVM_ORDER } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { Resource } from '../../model/elements.ts';
-import { block, line } from './drbdLines.ts';
 import { localPeersScript, LOCAL_PEERS, FENCE_WRAPPER, fenceWrapper } from './fenceWrapper.ts';
 import { groupScripts } from './groupScript.ts';
 import { lvmFilter } from './lvmFilter.ts';
@@ -11,7 +10,7 @@ import { sharedPeerStatements } from './netLines.ts';
 import { NONLOCAL_BIND, nonlocalBind } from './nonlocalBind.ts';
 import { planResource, type ResourcePlan } from './planResource.ts';
 import { planSwitchovers } from './planSwitchovers.ts';
-import { resourceFile } from './resourceFile.ts';
+import { globalCommon, resourceFile } from './resourceFile.ts';
 import { switchoverScript } from './switchoverScript.ts';
 import { verifyCron } from './verifyCron.ts';
 import { takeoverScript, TAKEOVER_SCRIPT, planTakeovers } from './takeoverScript.ts';
@@ -20,25 +19,6 @@ import { takeoverScript, TAKEOVER_SCRIPT, planTakeovers } from './takeoverScript
 const MAIN_FILE: readonly ConfigLine[] = linesOf(
   'include "/etc/drbd.d/global_common.conf";\ninclude "/etc/drbd.d/*.res";',
 );
-
-/** The settings common to all resources (drbd.conf(5), common). */
-function globalCommon(resources: readonly Resource[]): readonly ConfigLine[] {
-  const is9 = resources.some((resource) => resource.generation === '9');
-  const ids = resources.map((resource) => resource.id);
-  const splitBrain = 'split-brain "/usr/lib/drbd/notify-split-brain.sh root";';
-  return [
-    ...block('global', [line('usage-count no;'), ...(is9 ? [line('udev-always-use-vnr;')] : [])], ...ids),
-    ...block(
-      'common',
-      [
-        ...block('handlers', [line(splitBrain)], ...ids),
-        ...block('disk', [line('on-io-error detach;')], ...ids),
-        ...block('net', sharedPeerStatements(resources).map(line), ...ids),
-      ],
-      ...ids,
-    ),
-  ];
-}
 
 /** The DRBD files, identical on all hosts that share resources directly or indirectly (drbd.conf(5)). */
 export function configs(context: ViewContext): readonly ConfigFragment[] {
@@ -87,7 +67,7 @@ function hostFiles(
     file('etc/drbd.d/global_common.conf', globalCommon(here.map(({ resource }) => resource))),
     ...here.map((plan) => ({ ...file(`etc/drbd.d/${plan.name}.res`, resourceFile(plan, common)), removable: true })),
     ...(wrapped ? [{ ...file(FENCE_WRAPPER, fenceWrapper(wrapped.resource)), executable: true }] : []),
-    ...(here.some(({ replicas }) => replicas.some(({ isRemote }) => isRemote))
+    ...(here.some(({ replicas, isManual }) => !isManual && replicas.some(({ isRemote }) => isRemote))
       ? [{ ...file(LOCAL_PEERS, localPeersScript()), executable: true }]
       : []),
     ...(nonlocal.length === 0 ? [] : [file(NONLOCAL_BIND, nonlocal)]),

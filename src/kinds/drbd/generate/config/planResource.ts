@@ -56,9 +56,19 @@ export interface ResourcePlan {
  *
  * @throws ConfigProblem if a name, address or device is missing or invalid.
  */
-export function planResource(designed: Resource, context: ViewContext): ResourcePlan {
+export function planResource(resource: Resource, context: ViewContext): ResourcePlan {
+  requireNoProblems(drbdOptionProblems(resource), { elementId: resource.id, field: 'extraOptions' });
+  requireGrammar(resource.resourceName, isResourceName, { elementId: resource.id, field: 'resourceName' });
+  return planWith(planReplica, resource, context);
+}
+
+/** The plan of a resource whose replicas `planOne` describes. It validates nothing. */
+export function planWith<Context extends Pick<ViewContext, 'index' | 'managers'>>(
+  planOne: (replica: Replica, surroundings: Surroundings<Context>) => ReplicaPlan,
+  designed: Resource,
+  context: Context,
+): ResourcePlan {
   const { index } = context;
-  requireNoProblems(drbdOptionProblems(designed), { elementId: designed.id, field: 'extraOptions' });
   const isManual = isSwitchedManually(designed, context);
   // The fence handlers require Pacemaker. Without it they fail, and resource-and-stonith suspends I/O indefinitely.
   const resource: Resource = isManual ? { ...designed, fencing: 'dont-care' } : designed;
@@ -66,13 +76,18 @@ export function planResource(designed: Resource, context: ViewContext): Resource
   const replicas = [...index.by(Replica, 'resourceId', resource.id)].sort((a, b) => a.nodeId - b.nodeId);
   const isManaged = ({ serverId }: Replica): boolean => managerOn(serverId, context.managers) !== undefined;
   const isOutside = (replica: Replica): boolean => !isManaged(replica) && replicas.filter(isManaged).length > 1;
+  const onePath = { ...resource, networkIds: resource.networkIds.slice(0, 1) };
+  const planCopy = (copy: RemoteCopy): ReplicaPlan => ({
+    ...planOne({ ...copy, type: 'drbd-replica', role: 'secondary' }, { resource: onePath, volumes, context }),
+    isRemote: true,
+  });
   return {
     resource,
-    name: requireGrammar(resource.resourceName, isResourceName, { elementId: resource.id, field: 'resourceName' }),
+    name: resource.resourceName,
     volumes,
     replicas: [
-      ...replicas.map((replica) => planReplica(replica, { resource, volumes, context })),
-      ...remoteCopiesOf(resource.id, index).map((copy) => planCopy(copy, { resource, volumes, context })),
+      ...replicas.map((replica) => planOne(replica, { resource, volumes, context })),
+      ...remoteCopiesOf(resource.id, index).map(planCopy),
     ],
     isManual,
     decidesItself: usesDrbdQuorumManager(resource, context),
@@ -81,10 +96,10 @@ export function planResource(designed: Resource, context: ViewContext): Resource
   };
 }
 
-interface Surroundings {
+interface Surroundings<Context = ViewContext> {
   readonly resource: Resource;
   readonly volumes: readonly Volume[];
-  readonly context: ViewContext;
+  readonly context: Context;
 }
 
 function planReplica(replica: Replica, { resource, volumes, context }: Surroundings): ReplicaPlan {
@@ -93,14 +108,6 @@ function planReplica(replica: Replica, { resource, volumes, context }: Surroundi
   const host = requireGrammar(hostName, isHostName, { elementId: replica.serverId, field: 'hostName' });
   const disks = volumes.map((volume) => planDisk(replica, volume, context));
   return { replica, host, endpoints: endpointsOf(replica, resource, context), disks };
-}
-
-function planCopy(copy: RemoteCopy, { resource, ...rest }: Surroundings): ReplicaPlan {
-  const onePath = { ...resource, networkIds: resource.networkIds.slice(0, 1) };
-  return {
-    ...planReplica({ ...copy, type: 'drbd-replica', role: 'secondary' }, { ...rest, resource: onePath }),
-    isRemote: true,
-  };
 }
 
 function planDisk(replica: Replica, volume: Volume, { paths }: ViewContext): DiskPlan {
@@ -115,6 +122,10 @@ function planDisk(replica: Replica, volume: Volume, { paths }: ViewContext): Dis
   return { volume, path: deviceOf(share?.backingId), meta };
 }
 
+export function endpointOf(ip: string, { port }: Resource): string {
+  return ip.includes(':') ? `ipv6 [${ip}]:${port}` : `${ip}:${port}`;
+}
+
 function endpointsOf(replica: Replica, resource: Resource, { index }: ViewContext): readonly string[] {
   const addresses = index.by(Address, 'serverId', replica.serverId);
   const networkIds = usedNetworkIds(resource);
@@ -122,7 +133,7 @@ function endpointsOf(replica: Replica, resource: Resource, { index }: ViewContex
     const address = addresses.find((candidate) => candidate.networkId === networkId);
     if (!address) return [];
     const ip = requireGrammar(address.ip, isIpAddress, { elementId: address.id, field: 'ip' });
-    return [ip.includes(':') ? `ipv6 [${ip}]:${resource.port}` : `${ip}:${resource.port}`];
+    return [endpointOf(ip, resource)];
   });
   if (endpoints.length < Math.max(1, networkIds.length)) {
     const server = index.get(replica.serverId)?.name ?? replica.serverId;

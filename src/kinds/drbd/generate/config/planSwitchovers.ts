@@ -60,7 +60,9 @@ function planSwitchover(
   { index, managed, paths }: ViewContext,
 ): Switchover {
   const hasDisk = ({ replicas }: ResourcePlan, hostId: ElementId): boolean =>
-    replicas.some(({ replica }) => replica.serverId === hostId && replica.role !== 'tie-breaker');
+    replicas.some(
+      ({ replica, isRemote }) => replica.serverId === hostId && replica.role !== 'tie-breaker' && !isRemote,
+    );
   const rankOf = ({ form }: ManagedResource): number => (form.type === 'member' ? form.rank : 0);
   const members = managed.filter(({ form }) => form.type === 'member' && groups.includes(form.group));
   const needed = new Set(members.flatMap(({ needs }) => needs.map(({ managedId }) => managedId)));

@@ -7,7 +7,7 @@ import { pairsOf } from '../../model/pairs.ts';
 import { quorumPolicyOf } from '../../model/quorumPolicy.ts';
 import { block, line } from './drbdLines.ts';
 import { LOCAL_PEERS, FENCE_WRAPPER, stockFenceHandler } from './fenceWrapper.ts';
-import { netLines, optionalStatement, peerStatements } from './netLines.ts';
+import { netLines, optionalStatement, peerStatements, sharedPeerStatements } from './netLines.ts';
 import type { ReplicaPlan, ResourcePlan } from './planResource.ts';
 import { REMOTE_OPTIONS } from '#kinds/drbd/model/remoteCopies.ts';
 
@@ -45,6 +45,25 @@ function fenceHandlers({ resource, replicas, needsFenceWrapper }: ResourcePlan):
   ];
 }
 
+/** The settings common to all resources (drbd.conf(5), common). */
+export function globalCommon(resources: readonly Resource[]): readonly ConfigLine[] {
+  const is9 = resources.some((resource) => resource.generation === '9');
+  const ids = resources.map((resource) => resource.id);
+  const splitBrain = 'split-brain "/usr/lib/drbd/notify-split-brain.sh root";';
+  return [
+    ...block('global', [line('usage-count no;'), ...(is9 ? [line('udev-always-use-vnr;')] : [])], ...ids),
+    ...block(
+      'common',
+      [
+        ...block('handlers', [line(splitBrain)], ...ids),
+        ...block('disk', [line('on-io-error detach;')], ...ids),
+        ...block('net', sharedPeerStatements(resources).map(line), ...ids),
+      ],
+      ...ids,
+    ),
+  ];
+}
+
 /**
  * The `.res` file of a resource, in the syntax of its DRBD version (drbd.conf-9.0(5), drbd.conf-8.4(5)). `common` holds
  * the net statements that the common section already contains.
@@ -72,12 +91,15 @@ function settings(plan: ResourcePlan, common: readonly string[]): readonly Confi
 function section(
   head: NonNullable<Resource['extraOptions']>[number]['section'],
   generated: readonly ConfigLine[],
-  { id, extraOptions = [] }: Resource,
+  { id, generation, extraOptions = [] }: Resource,
 ): readonly ConfigLine[] {
   const extras = extraOptions.filter((option) => option.section === head);
   const kept = generated.filter(({ text }) => !extras.some(({ name }) => text.startsWith(`${name} `)));
+  // DRBD 8.4 rejects a yes or no in quotes.
+  const quote = (value: string): string =>
+    generation === '8.4' && /^(?:yes|no)$/.test(value) ? value : quoteDrbd(value);
   const added = extras.map(({ name, value }) =>
-    line(`${value === '' ? name : `${name} ${quoteDrbd(value)}`}; # ${EXTRA_OPTION_NOTE}`),
+    line(`${value === '' ? name : `${name} ${quote(value)}`}; # ${EXTRA_OPTION_NOTE}`),
   );
   return block(head, [...kept, ...added], id);
 }

@@ -6,6 +6,7 @@ import { facts } from '#bundle/runbook/hostFact.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA } from '#core/model/element.ts';
 import { isSameValue } from '#core/model/isSameValue.ts';
+import { isOptionName } from '#core/model/optionList.ts';
 import { unknownFields } from '#core/model/unknownFields.ts';
 import { quoteShell } from '#formats/shell.ts';
 import { Address } from '#kinds/common/index.ts';
@@ -68,7 +69,9 @@ export function optionSteps(
   // The fence handlers require Pacemaker, and suspend I/O without it.
   const lacksCluster =
     after.isManual && after.resource.fencing !== 'dont-care' && keys.some((key) => key.endsWith(' fencing'));
-  if (lacksCluster || !isSameValue(old.layout, now.layout) || keys.some((key) => NOT_COVERED.test(key)))
+  // A section inside the resource would override the new value.
+  const isNested = keys.some((key) => before.resource.imported?.nested?.includes(nameOf(key)));
+  if (lacksCluster || isNested || !isSameValue(old.layout, now.layout) || keys.some((key) => NOT_COVERED.test(key)))
     return undefined;
   if (keys.length === 0) return [];
   const { name, resource, replicas } = after;
@@ -170,6 +173,7 @@ export function expectedResource(
     ignored: [
       '^(split-brain = [^ ]*/notify-split-brain\\.sh root$|pri-lost(-after-sb)? = [^ ]*/notify-pri-lost|local-io-error = echo o|shared-secret )',
       ...(fencing === 'dont-care' && !hasHandlersChange ? ['= crm-(un)?fence-peer$'] : []),
+      ...(imported.nested ?? []).filter(isOptionName).map((name) => `^${name} = `),
       ...(isLayoutKnown ? [] : ['^(address|disk of|minor number of) ']),
     ].join('|'),
     optional: `^(on-io-error = detach|on-suspended-primary-outdated |auto-promote )${lacksHandlers ? '|fence-peer = ' : '|^unfence-peer '}`,

@@ -2,6 +2,8 @@ import type { Takeover } from '../config/takeoverScript.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import type { RunbookSection, DeploymentPart } from '#bundle/runbook/deployment.ts';
 import { dataOwner, Service, Address, systemFamily, deployStandby } from '#kinds/common/index.ts';
+import type { ResourcePlan } from '../config/planResource.ts';
+import { planSwitchovers } from '../config/planSwitchovers.ts';
 import { switchoverPackages } from './switchover.ts';
 import { byHandSection, clientNotes } from './takeoverByHand.ts';
 import { linesOf } from '#bundle/files/configFragment.ts';
@@ -54,16 +56,16 @@ export function wayBack({
   plans,
   host,
 }: Takeover): Record<'stopCluster' | 'discard' | 'connect' | 'release' | 'startCluster', string> {
-  const each = (commands: (name: string) => readonly string[]): string =>
-    plans.flatMap(({ name }) => commands(name)).join(' && ');
+  const each = (commands: (plan: ResourcePlan) => readonly string[]): string => plans.flatMap(commands).join(' && ');
   return {
     stopCluster: 'crm_attribute --name stop-all-resources --update true && crm_resource --wait',
-    discard: each((name) => [
-      `drbdadm up ${name}`,
+    discard: each(({ name, isManual }) => [
+      // Without a cluster, the resource is up since the boot.
+      `drbdadm ${isManual ? 'adjust' : 'up'} ${name}`,
       `drbdadm disconnect ${name}:${host}`,
       `drbdadm connect --discard-my-data ${name}:${host}`,
     ]),
-    connect: each((name) => [`drbdadm connect ${name}`]),
+    connect: each(({ name }) => [`drbdadm connect ${name}`]),
     release: `/${TAKEOVER_SCRIPT} stop`,
     startCluster: 'crm_attribute --name stop-all-resources --delete',
   };
@@ -84,12 +86,25 @@ function redirection({ hostId, host, virtualAddresses }: Takeover, index: Design
 }
 
 function procedure(takeover: Takeover, context: ViewContext): string {
-  const [{ host, production, left }, { index }] = [takeover, context];
+  const [{ host, production, left, plans }, { index }] = [takeover, context];
   const code = (texts: readonly string[]): string => joinNames(texts.map((text) => `\`${text}\``));
   const [nodes, back] = [code(production.map((one) => one.host)), wayBack(takeover)];
   const lacking = lackingDependencies(takeover, index);
   const byHand = `**Start by hand on ${host}**`;
+  const switchovers = planSwitchovers(plans, context);
+  const fixed = switchovers.flatMap(({ fixedMounts }) => fixedMounts.map(({ path }) => path));
+  const hasCluster = plans.some(({ isManual }) => !isManual);
+  const onPrimary = (verb: string): string =>
+    [
+      ...(hasCluster
+        ? [`On one node of each cluster, run \`${verb === 'stop' ? back.stopCluster : back.startCluster}\``]
+        : []),
+      ...(switchovers.length > 0
+        ? [`On each manually switched primary, run \`${verb}\` of its script in \`92-manual-switchover.md\`.`]
+        : []),
+    ].join('. ');
   const rest = [
+    ...(fixed.length > 0 ? [`Mount ${escapeMarkdown(joinNames(fixed))}, and start the services there.`] : []),
     ...(lacking.length > 0
       ? [
           `Restore or replace what the services need, and what has no copy: ${escapeMarkdown(lacking.map(({ name }) => name).join(', '))}.`,
@@ -100,6 +115,7 @@ function procedure(takeover: Takeover, context: ViewContext): string {
     ...clientNotes(takeover),
   ];
   const stopFirst = [
+    ...(fixed.length > 0 ? ['stop and unmount what you started by hand, then '] : []),
     ...(left.length > 0 ? [`run the stop commands under ${byHand}, then `] : []),
     ...(lacking.length > 0 ? ['stop what you restored or replaced, then '] : []),
   ];
@@ -116,11 +132,11 @@ ${rest.map((text) => `1. ${text}`).join('\n')}
 
 ## Go back from ${host}
 
-1. Keep all clients and outgoing traffic of the services away from production, and boot ${nodes}. The cluster starts the services with their old data. Save from there what never reached \`${host}\`, because step 3 discards it.
-1. On one node of each cluster, run \`${back.stopCluster}\`
+1. Keep all clients and outgoing traffic of the services away from production, and boot ${nodes}. ${hasCluster ? 'The cluster starts the services with their old data.' : 'To read the old data, follow **After a reboot** in `92-manual-switchover.md` with `--peer-is-down`.'} Save from there what never reached \`${host}\`, because step 3 discards it.
+1. ${onPrimary('stop')}
 1. On ${nodes}, for the resources that each has, run \`${back.discard}\`
 1. On \`${host}\`, run \`${back.connect}\`, and wait until \`drbdadm status\` reports \`UpToDate\` for all disks. The services keep running.
 1. On \`${host}\`, ${stopFirst.join('')}run \`${back.release}\`. Check again that all disks are \`UpToDate\`.
-1. On one node of each cluster, run \`${back.startCluster}\`
+1. ${onPrimary('start')}
 1. Redirect the clients back in the same way, and run \`runbook/80-verify.sh\` on all hosts.${byHandSection(takeover, context)}`;
 }

@@ -1,8 +1,9 @@
+import { MAX_SOURCE_TEXT } from '#core/model/imported.ts';
 import type { DrbdOption } from '#formats/drbd/options.ts';
-import { leaveOut, settingOf } from '#formats/config/source.ts';
+import { settingOf } from '#formats/config/source.ts';
 import { Resource } from '../../index.ts';
 import type { ConfigDraft, FieldName } from '#import/config/configDraft.ts';
-import type { Definition } from './definitions.ts';
+import type { Resolved } from './resolveOptions.ts';
 
 type Reader = (text: string) => unknown;
 
@@ -66,9 +67,10 @@ export const DRBD_DEFAULTS = {
 } as const;
 
 /** Sets a resource's fields from its options. Options without a field are kept as extra options. */
-export function applyOptions(draft: ConfigDraft, resource: Resource, { options, common, at }: Definition): void {
+export function applyOptions(draft: ConfigDraft, resource: Resource, { options, nested, definition }: Resolved): void {
+  const { common, at } = definition;
   const extras: DrbdOption[] = [];
-  for (const option of new Map(options.map((one) => [one.name, one])).values()) {
+  for (const option of options) {
     const { name, value, section } = option;
     const [field, read] = FIELDS.get(name) ?? [];
     const algorithm = ALGORITHMS.get(name);
@@ -77,8 +79,7 @@ export function applyOptions(draft: ConfigDraft, resource: Resource, { options, 
       const hasField = Resource.fields[algorithm]?.safeParse(value).success === true;
       draft.set(resource, algorithm, hasField ? value : undefined, option.at);
       if (!hasField) extras.push(option);
-    } else if (name === 'shared-secret') leaveOut(draft.report, option, 'A design does not hold secrets.', 'detail');
-    else if (!(section === 'handlers' && GENERATED.test(value))) extras.push(option);
+    } else if (name !== 'shared-secret' && !(section === 'handlers' && GENERATED.test(value))) extras.push(option);
   }
   if (resource.quorum === 'number') draft.take(resource, 'quorumNumber', settingOf(options, 'quorum'), number);
   if (resource.quorum !== 'off')
@@ -88,7 +89,11 @@ export function applyOptions(draft: ConfigDraft, resource: Resource, { options, 
       resource.onNoData ?? 'io-error',
       settingOf(options, 'on-no-data-accessible')?.at ?? at,
     );
-  if (resource.generation === '9' && resource.autoPromote === undefined) draft.set(resource, 'autoPromote', 'yes', at);
+  const mayBe9 = resource.generation === '9' || draft.isUnknown(resource, 'generation');
+  if (mayBe9 && resource.autoPromote === undefined) draft.set(resource, 'autoPromote', 'yes', at);
   draft.setOptions(resource, 'extraOptions', extras);
-  draft.inherit(resource, [...new Set(common.map(({ name }) => name))]);
+  const listed = (names: readonly string[]): string[] => [
+    ...new Set(names.map((one) => one.slice(0, MAX_SOURCE_TEXT))),
+  ];
+  draft.annotate(resource, { inherited: listed(common.map(({ name }) => name)), nested: listed(nested) });
 }

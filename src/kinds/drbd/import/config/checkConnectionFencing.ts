@@ -1,34 +1,24 @@
-import { leaveOut, settingOf } from '#formats/config/source.ts';
-import type { DrbdHost } from '#formats/drbd/parseDrbd.ts';
+import { settingOf } from '#formats/config/source.ts';
+import { isDiskless } from '#formats/drbd/effectiveSettings.ts';
 import type { ConfigDraft } from '#import/config/configDraft.ts';
 import type { Resource } from '../../index.ts';
 import { FENCED_TIE_BREAKER } from '../../model/fencedTieBreaker.ts';
-import type { Definition } from './definitions.ts';
+import type { Resolved } from './resolveOptions.ts';
 
-export function isDiskless({ volumes }: DrbdHost): boolean {
-  return volumes.length > 0 && volumes.every(({ disk }) => disk?.value === 'none');
-}
-
-/** Compares the fencing policy of each connection with that of a design: none for a tiebreaker, and otherwise the resource's. */
-export function checkConnectionFencing(draft: ConfigDraft, resource: Resource, definition: Definition): void {
-  const { name, options, hosts, connections, isRunning } = definition;
-  const policy = settingOf(options, 'fencing');
-  const handler = settingOf(options, 'fence-peer')?.value;
+/** Records a connection to a tiebreaker that has the fencing policy of the replicas. */
+export function checkConnectionFencing(draft: ConfigDraft, resource: Resource, resolved: Resolved): void {
+  const handler = settingOf(resolved.options, 'fence-peer')?.value;
   // drbdsetup does not show the handlers. A custom one may know about diskless peers.
-  const isStock = handler === undefined || /\/(?:crm-)?fence-peer(?:\.9)?\.sh/.test(handler);
-  for (const { paths, fencing, at } of connections) {
-    const ends = paths.flat();
-    const joined = hosts.filter((one) =>
-      ends.some(({ host, address }) => (host === undefined ? address?.ip === one.address?.ip : host === one.name)),
+  if (handler !== undefined && !/\/(?:crm-)?fence-peer(?:\.9)?\.sh/.test(handler)) return;
+  for (const { hosts, options, connection } of resolved.scopes) {
+    const [policy, tieBreaker] = [options.get('fencing'), hosts.find(isDiskless)];
+    if (!connection || !tieBreaker || hosts.every(isDiskless) || policy?.value !== 'resource-and-stonith') continue;
+    const message = `${resolved.definition.name} applies resource-and-stonith to the diskless ${tieBreaker.name ?? 'host'}, so its loss suspends all writes.`;
+    draft.mistake(
+      resource,
+      FENCED_TIE_BREAKER,
+      connection.options.includes(policy) ? policy.at : connection.at,
+      message,
     );
-    const tieBreaker = joined.find(isDiskless);
-    // drbdsetup prints the policy for each connection that has one.
-    const own = isRunning ? fencing : (fencing ?? policy);
-    if (tieBreaker && !joined.every(isDiskless) && own?.value === 'resource-and-stonith' && isStock) {
-      const message = `${name} applies resource-and-stonith to the diskless ${tieBreaker.name ?? 'host'}, so its loss suspends all writes.`;
-      draft.mistake(resource, FENCED_TIE_BREAKER, fencing?.at ?? at, message);
-    } else if (fencing && !isRunning && fencing.value !== (tieBreaker ? 'dont-care' : (policy?.value ?? 'dont-care'))) {
-      leaveOut(draft.report, fencing, 'The fencing policy of a single connection was not imported.');
-    }
   }
 }

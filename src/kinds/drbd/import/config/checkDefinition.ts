@@ -4,13 +4,15 @@ import type { Resource } from '../../index.ts';
 import type { ConfigDraft } from '#import/config/configDraft.ts';
 import type { Definition } from './definitions.ts';
 import { generationOf, firstDrbd8OnlyLine, firstDrbd9OnlyLine } from './generationOf.ts';
+import type { Resolved } from './resolveOptions.ts';
 
 type Recorder = (ruleId: string, at: SourceLine, message: string) => void;
 
 /** Records the mistakes in a resource definition that a design cannot express. */
-export function checkDefinition(draft: ConfigDraft, resource: Resource, definition: Definition): void {
+export function checkDefinition(draft: ConfigDraft, resource: Resource, resolved: Resolved): void {
+  const { definition, options } = resolved;
   const record: Recorder = (ruleId, at, message) => draft.mistake(resource, ruleId, at, message);
-  const { name, options } = definition;
+  const { name } = definition;
   const [of8, of9] = [firstDrbd8OnlyLine(definition), firstDrbd9OnlyLine(definition)];
   if (of8 && of9) {
     record(
@@ -27,13 +29,13 @@ export function checkDefinition(draft: ConfigDraft, resource: Resource, definiti
       `${name} has a shared secret but no cram-hmac-alg, so its peers are not authenticated.`,
     );
   }
-  checkHandlers(definition, record);
+  checkHandlers(resolved, record);
   if (!definition.isRunning) checkConnections(definition, record);
   checkVolumes(definition, record);
 }
 
-function checkHandlers(definition: Definition, record: Recorder): void {
-  const { name, options } = definition;
+function checkHandlers({ definition, options }: Resolved, record: Recorder): void {
+  const { name } = definition;
   const policy = settingOf(options, 'fencing');
   if (!policy || policy.value === 'dont-care') return;
   const handler = settingOf(options, 'fence-peer');

@@ -14,6 +14,9 @@ import {
 import { addressesIn } from '#kinds/common/import/config/hostComparisons.ts';
 import { RemoteCopy } from '#kinds/drbd/model/elements.ts';
 import { remoteNetworkOf } from '#kinds/drbd/model/remoteCopies.ts';
+import { normalValue } from '#formats/drbd/optionValues.ts';
+import { bundlePlaces } from './bundlePlaces.ts';
+import { valueAt } from './reviewResources.ts';
 
 function serversOf(resourceId: ElementId, { index }: Side): readonly ElementId[] {
   return index.by(Replica, 'resourceId', resourceId).map(({ serverId }) => serverId);
@@ -34,6 +37,23 @@ export const drbdComparisons: readonly Comparison[] = [
     type: Resource,
     keys: ({ resourceName, name, imported }) => [resourceName, ...(imported ? [name] : [])],
     isExpected: ({ id }, side, files) => files.describes(['drbd'], serversOf(id, side)),
+    // A design stands for its bundle, which has none of the deviations.
+    statements: ({ imported }, { isConfig }) =>
+      isConfig && imported
+        ? (imported.deviations ?? []).map(({ name, value, isUnusual, ...origin }) => ({
+            name,
+            value,
+            isUnusual,
+            origin,
+          }))
+        : undefined,
+    unstated: (resource, side) => {
+      const places = new Map(bundlePlaces(resource, side).map((place) => [place.label, place]));
+      return (text) => {
+        const [name = '', ...label] = text.split(' ');
+        return valueAt(places.get(label.join(' ')), name);
+      };
+    },
     facts: [
       {
         in: ['drbd'],
@@ -52,7 +72,10 @@ export const drbdComparisons: readonly Comparison[] = [
           onNoQuorum: (resource) => (hasQuorum(resource) ? resource.onNoQuorum : undefined),
           onNoData: (resource) => resource.onNoData ?? (hasQuorum(resource) ? resource.onNoQuorum : 'io-error'),
           minimumRedundancy: (resource) => (hasQuorum(resource) ? resource.minimumRedundancy : undefined),
-          autoPromote: ({ generation, autoPromote = 'no' }) => (generation === '9' ? autoPromote : UNKNOWN),
+          autoPromote: (resource, side) =>
+            side.known(resource, 'generation') === '8.4'
+              ? UNKNOWN
+              : (resource.autoPromote ?? (resource.generation === '9' ? 'no' : UNKNOWN)),
           port: true,
           networkIds: ({ id, networkIds, generation }, side) =>
             networkIds
@@ -76,10 +99,12 @@ export const drbdComparisons: readonly Comparison[] = [
           cramHmacAlg: ({ cramHmacAlg = 'sha256' }) => cramHmacAlg,
           verifyAlg: ({ verifyAlg = 'sha256' }) => verifyAlg,
           // A bundle adds this option automatically for drbd-reactor.
-          extraOptions: ({ extraOptions }) =>
-            optionTexts(extraOptions).filter(
-              (text) => text !== 'options.on-suspended-primary-outdated=force-secondary',
-            ),
+          extraOptions: ({ extraOptions = [] }) =>
+            optionTexts(
+              extraOptions
+                .map((option) => ({ ...option, value: normalValue(option.name, option.value) }))
+                .filter(({ name, value }) => value !== normalValue(name)),
+            ).filter((text) => text !== 'options.on-suspended-primary-outdated=force-secondary'),
         },
       },
     ],

@@ -1,4 +1,5 @@
 import { groupBy } from '#core/model/groupBy.ts';
+import type { Scope } from '#formats/drbd/effectiveSettings.ts';
 import type { DrbdOption } from '#formats/drbd/options.ts';
 import type { DrbdResource } from '#formats/drbd/parseDrbd.ts';
 import { ConfigError, formatSourceLocation, leaveOut, quoted, type Setting } from '#formats/config/source.ts';
@@ -26,29 +27,47 @@ export function definitionsOf(context: ImportContext): readonly (readonly [Defin
       MAX_COMMON,
     );
   };
+  const templateNames = new Set(
+    documents.flatMap(({ content }) =>
+      content.resources.flatMap(({ template }) => (template ? baseName(template.value) : [])),
+    ),
+  );
+  const isTemplate = ({ path, content }: HostDocument<'drbd'>): boolean =>
+    templateNames.has(baseName(path)) && content.resources.length === 0;
+  const templates = groupBy(documents.filter(isTemplate), ({ path }) => baseName(path));
+  const usualOf = (list: readonly HostDocument<'drbd'>[]): readonly DrbdOption[] =>
+    commonOf(list.filter((one) => !isTemplate(one)));
+  const templateOf = (template: Setting, machine: string): readonly DrbdOption[] => {
+    const files = templates.get(baseName(template.value));
+    if (!files) leaveOut(context.draft.report, template, notGiven(template.value));
+    return files ? commonOf([files.find((one) => one.machine === machine) ?? files[0]]) : [];
+  };
   // People often copy global_common.conf from one host only.
-  const fallback = [...byMachine.values()].map(commonOf).find((options) => options.length > 0) ?? [];
+  const fallback = [...byMachine.values()].map(usualOf).find((options) => options.length > 0) ?? [];
   const definitions = [...byMachine.values()].flatMap((list) => {
     checkIncludes(list, context);
-    const own = commonOf(list);
-    const common = own.length > 0 ? own : fallback;
+    const own = usualOf(list);
+    const usual = own.length > 0 ? own : fallback;
     return list.flatMap((document) =>
-      document.content.resources.map((resource) => ({
-        ...resource,
-        document,
-        common,
-        hosts: resource.hosts.map((host, index) =>
-          resource.isRunning && index === 0 ? { ...host, name: document.host } : host,
-        ),
-        // The running configuration from drbdsetup already includes the common section.
-        options: resource.isRunning ? resource.options : [...common, ...resource.options],
-      })),
+      document.content.resources.map((resource) => {
+        const common = resource.template ? templateOf(resource.template, document.machine) : usual;
+        return {
+          ...resource,
+          document,
+          common,
+          hosts: resource.hosts.map((host, index) =>
+            resource.isRunning && index === 0 ? { ...host, name: document.host } : host,
+          ),
+          // The running configuration from drbdsetup already includes the common section.
+          options: resource.isRunning ? resource.options : [...common, ...resource.options],
+        };
+      }),
     );
   });
-  if (definitions.length === 0 && fallback[0])
+  if (definitions.every(({ template }) => template) && fallback[0])
     leaveOut(
       context.draft.report,
-      { at: fallback[0].at, common: documents.map(({ content }) => content.common) },
+      { at: fallback[0].at, common: documents.flatMap((one) => (isTemplate(one) ? [] : one.content.common)) },
       'No resource uses this common section.',
     );
   // The output of drbdsetup may lack the name of its host.
@@ -82,10 +101,10 @@ function withoutRunning(
 ): readonly [Definition, ...Definition[]] {
   const [file, ...files] = copies.filter(({ isRunning }) => !isRunning);
   if (file) {
-    for (const { at, hosts, options, connections } of copies.filter(({ isRunning }) => isRunning))
+    for (const { at, hosts, options, volumeOptions, connections } of copies.filter(({ isRunning }) => isRunning))
       leaveOut(
         draft.report,
-        { at, hosts, options, connections },
+        { at, hosts, options, volumeOptions, connections },
         `The running configuration of ${quoted(file.name)} was not imported, because ${formatSourceLocation(file.at)} defines it.`,
       );
     return [file, ...files];
@@ -110,9 +129,16 @@ function hostKey({ name, lowerResource, address }: DrbdResource['hosts'][number]
   return name ?? lowerResource ?? address?.ip ?? '';
 }
 
+function baseName(path: string): string {
+  return path.slice(path.lastIndexOf('/') + 1);
+}
+
+function notGiven(path: string): string {
+  return `${quoted(path)} is not among the given files and was not read.`;
+}
+
 /** Checks includes by matching their file names against the input files, all of which are read anyway. No other file is opened. */
 function checkIncludes(documents: readonly HostDocument<'drbd'>[], { draft }: ImportContext): void {
-  const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
   const names = new Set(documents.map(({ path }) => baseName(path)));
   const endings = new Set([...names].map((name) => name.slice(name.lastIndexOf('.'))));
   for (const { path, content } of documents) {
@@ -122,13 +148,18 @@ function checkIncludes(documents: readonly HostDocument<'drbd'>[], { draft }: Im
       const isGiven = /[*?[]/.test(name)
         ? name.endsWith('*') || endings.has(name.slice(name.lastIndexOf('.')))
         : names.has(name);
-      if (!isGiven) leaveOut(draft.report, { at }, `${quoted(value)} is not among the given files and was not read.`);
+      if (!isGiven) leaveOut(draft.report, { at }, notGiven(value));
     }
   }
 }
 
 /** The settings of a resource that must be identical on every host, for comparison. */
-export function settingsToCompare({ at, options, hosts, connections }: Definition): Copy {
+export function settingsToCompare(
+  { at, hosts, connections }: Definition,
+  options: readonly DrbdOption[],
+  scopes: readonly Scope[],
+): Copy {
+  const usual = new Map(options.map(({ name, value }) => [name, value]));
   const fact = (name: string, value: string | number | undefined, line = at): Setting[] =>
     value === undefined ? [] : [{ name, value: String(value), at: line }];
   const facts = hosts.flatMap((host) => [
@@ -154,6 +185,12 @@ export function settingsToCompare({ at, options, hosts, connections }: Definitio
     at,
     facts: [
       ...options,
+      ...scopes.flatMap((scope) =>
+        [...scope.options.values()].flatMap(({ name, value, at: line }) => {
+          const place = `${scope.hosts.map(hostKey).join(' and ')}${scope.volume === undefined ? '' : `, volume ${scope.volume}`}`;
+          return value === usual.get(name) ? [] : fact(`${name} of ${place}`, value, line);
+        }),
+      ),
       ...facts,
       ...endpoints.flatMap(({ address, at: line }) =>
         address ? fact(`the endpoint ${address.ip}:${address.port}`, 'defined', line) : [],

@@ -1,10 +1,12 @@
 import type { SourceLine } from '#core/model/imported.ts';
 import { settingOf } from '#formats/config/source.ts';
+import { allOptionsOf } from '#formats/drbd/effectiveSettings.ts';
 import type { Definition } from './definitions.ts';
 
 /** The first line that only DRBD 9 accepts. */
-export function firstDrbd9OnlyLine({ options, hosts, connections }: Definition): SourceLine | undefined {
-  const option = options.find(
+export function firstDrbd9OnlyLine(definition: Definition): SourceLine | undefined {
+  const { hosts, connections } = definition;
+  const option = allOptionsOf(definition).find(
     ({ section, name }) =>
       (section === 'net' && name === 'fencing') || /^(?:quorum|on-no-quorum|auto-promote)$/.test(name),
   );
@@ -12,8 +14,8 @@ export function firstDrbd9OnlyLine({ options, hosts, connections }: Definition):
 }
 
 /** The first line that only DRBD 8 accepts. */
-export function firstDrbd8OnlyLine({ options }: Definition): SourceLine | undefined {
-  return options.find(({ section, name }) => section === 'disk' && name === 'fencing')?.at;
+export function firstDrbd8OnlyLine(definition: Definition): SourceLine | undefined {
+  return allOptionsOf(definition).find(({ section, name }) => section === 'disk' && name === 'fencing')?.at;
 }
 
 /** The DRBD version that a definition requires, with the line that shows it. Many definitions are valid for both 8.4 and 9. */

@@ -1,5 +1,7 @@
 import type { SourceLine } from '#core/model/imported.ts';
 import { canonicalIp } from '#core/network/subnet.ts';
+import { joinFirstNames } from '#core/rules/formatNames.ts';
+import { isDiskless, linksOf, minorOf } from '#formats/drbd/effectiveSettings.ts';
 import type { DrbdAddress, DrbdHost, DrbdVolume } from '#formats/drbd/parseDrbd.ts';
 import { leaveOut, quoted, settingOf } from '#formats/config/source.ts';
 import type { Network, Server } from '#kinds/common/index.ts';
@@ -7,13 +9,14 @@ import { Replica, Resource, Volume } from '../../index.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import { reportConflicts } from '#import/config/reportConflicts.ts';
 import { applyOptions, DRBD_DEFAULTS } from './applyOptions.ts';
-import { checkConnectionFencing, isDiskless } from './checkConnectionFencing.ts';
+import { checkConnectionFencing } from './checkConnectionFencing.ts';
 import { checkDefinition } from './checkDefinition.ts';
 import { settingsToCompare, definitionsOf, type Definition } from './definitions.ts';
 import { findUnmatched } from './findUnmatched.ts';
 import { generationOf } from './generationOf.ts';
 import { setPrimaries, shareVolume, type ImportedResource } from './importedResource.ts';
-import { remoteHostsOf, checkRemoteOptions } from './remoteHosts.ts';
+import { requireFewSettings, resolveOptions, type Resolved } from './resolveOptions.ts';
+import type { Reviewed } from './reviewResources.ts';
 import { RemoteCopy } from '#kinds/drbd/model/elements.ts';
 
 /** A host section and its server. */
@@ -23,11 +26,12 @@ interface Node {
 }
 
 /** Imports the DRBD resources, with their servers, disks and replication networks. */
-export function importDrbd(context: ImportContext): ImportedResource[] {
-  const imported = new Map<string, ImportedResource>();
+export function importDrbd(context: ImportContext): (ImportedResource & Reviewed)[] {
+  const imported = new Map<string, ImportedResource & Reviewed>();
   const isStacked = ([{ hosts }]: readonly [Definition, ...Definition[]]): boolean =>
     hosts.some(({ lowerResource }) => lowerResource !== undefined);
   const all = definitionsOf(context).toSorted((a, b) => Number(isStacked(a)) - Number(isStacked(b)));
+  requireFewSettings(all.flat());
   const unmatched = findUnmatched(
     context,
     all.map(([first]) => first),
@@ -36,18 +40,34 @@ export function importDrbd(context: ImportContext): ImportedResource[] {
     const [definition] = copies;
     const reason = describeGap(definition, imported) ?? unmatched.get(definition);
     if (reason !== undefined) {
-      for (const { at, hosts, connections, options, common } of copies)
-        leaveOut(context.draft.report, { at, hosts, connections, own: options.slice(common.length) }, reason);
+      for (const { at, hosts, connections, options, volumeOptions, common } of copies)
+        leaveOut(
+          context.draft.report,
+          { at, hosts, connections, volumeOptions, own: options.slice(common.length) },
+          reason,
+        );
       return [];
     }
-    const result = importResource(context, definition, imported);
+    const resolve = (copy: Definition): Resolved => {
+      // A stacked section stands for the hosts of its lower resource.
+      const hosts = copy.hosts.map((host) => {
+        const lower = imported.get(host.lowerResource ?? '')?.definition.hosts;
+        return lower ? { ...host, aliases: lower.flatMap(({ name }) => name ?? []) } : host;
+      });
+      return resolveOptions({ ...copy, hosts });
+    };
+    const resolved = resolve(definition);
+    const result = importResource(context, resolved, imported);
     imported.set(definition.name, result);
-    checkDefinition(context.draft, result.resource, definition);
-    checkConnectionFencing(context.draft, result.resource, {
-      ...definition,
-      connections: checkRemoteOptions(context.draft, definition),
-    });
-    reportConflicts(context.draft, result.resource, copies.map(settingsToCompare));
+    checkDefinition(context.draft, result.resource, resolved);
+    checkConnectionFencing(context.draft, result.resource, resolved);
+    reportConflicts(
+      context.draft,
+      result.resource,
+      [resolved, ...copies.slice(1).map(resolve)].map((one) =>
+        settingsToCompare(one.definition, one.options, one.scopes),
+      ),
+    );
     return [result];
   });
 }
@@ -62,20 +82,19 @@ function describeGap({ name, hosts }: Definition, earlier: ReadonlyMap<string, I
 
 function importResource(
   context: ImportContext,
-  definition: Definition,
+  resolved: Resolved,
   earlier: ReadonlyMap<string, ImportedResource>,
-): ImportedResource {
-  const { draft } = context;
+): ImportedResource & Reviewed {
+  const [{ draft }, { definition, remote }] = [context, resolved];
   const { name, at } = definition;
   const nodes = definition.hosts.map((host) => ({ host, server: serverOf(context, host, definition, earlier) }));
   const fields = { ...DRBD_DEFAULTS, resourceName: name, generation: '8.4' as const, port: 7788, networkIds: [] };
   const resource = draft.add(Resource, { name, at }, fields, ['generation', 'port', 'networkIds']);
   const generation = generationOf(definition);
   if (generation) draft.set(resource, 'generation', generation.value, generation.at);
-  applyOptions(draft, resource, definition);
+  applyOptions(draft, resource, resolved);
   importPaths(context, resource, definition, nodes);
   const volumes = importVolumes(context, resource, nodes);
-  const remote = remoteHostsOf(definition);
   const replicas = nodes.flatMap(({ host, server }, index) => {
     const lower = earlier.get(host.lowerResource ?? '');
     const disks = lower
@@ -123,7 +142,7 @@ function importResource(
     named.map(({ server }) => server),
     primary?.at,
   );
-  return result;
+  return { ...result, ...resolved, servers: new Map(nodes.map(({ host, server }) => [host, server])) };
 }
 
 function serverOf(
@@ -134,10 +153,14 @@ function serverOf(
 ): Server {
   const { name, lowerResource, address, at } = host;
   const lower = lowerResource === undefined ? undefined : earlier.get(lowerResource)?.replicas[0]?.server;
+  const others = host.aliases.filter((alias) => !lower || hosts.find(alias) !== lower);
+  const without = others.length > 0 ? `, and a bundle does not configure it on ${joinFirstNames(others)}` : '';
   if (lower) {
-    draft.report(at, `A design has no stacked resources. This replica was placed on ${lower.name} only.`);
+    draft.report(at, `A design has no stacked resources. This replica was placed on ${lower.name} only${without}.`);
     return lower;
   }
+  if (without)
+    draft.report(at, `Hosts cannot share a section in a design. This replica was placed on ${name} only${without}.`);
   if (name === undefined) return address ? hosts.named(address.ip, at) : hosts.of(definition.document);
   // Identify a host with a misspelled name by its address, unless the resource also lists that host under its correct name.
   const owner = address && !hosts.find(name) ? hosts.find(address.ip) : undefined;
@@ -158,46 +181,26 @@ function serverOf(
 }
 
 /** The paths with the same position in their connections become one replication network. */
-function importPaths(
-  context: ImportContext,
-  resource: Resource,
-  { connections }: Definition,
-  nodes: readonly Node[],
-): void {
+function importPaths(context: ImportContext, resource: Resource, definition: Definition, nodes: readonly Node[]): void {
   const { draft, networks } = context;
   const links: (DrbdAddress & { readonly server: Server })[][] = [];
   const add = (index: number, node: Node | undefined, address = node?.host.address): void => {
     if (node && address) (links[index] ??= []).push({ ...address, server: node.server });
   };
-  const byName = new Map(nodes.map((node) => [node.host.name, node]));
-  for (const { paths } of connections) {
-    for (const [index, path] of paths.slice(0, MAX_PATHS).entries()) {
-      for (const { host, address, isLocal } of path) {
-        const server = host === undefined ? undefined : context.hosts.find(host);
-        const node = host === undefined ? nodes.find((one) => one.host.address?.ip === address?.ip) : byName.get(host);
-        add(index, isLocal ? nodes[0] : (node ?? nodes.find((one) => one.server === server)), address);
-      }
-    }
-  }
+  const byHost = new Map(nodes.map((node) => [node.host, node]));
+  for (const { paths } of linksOf(definition))
+    for (const [index, path] of paths.entries())
+      for (const { host, address } of path) add(index, byHost.get(host), address);
   for (const node of nodes) if (!links[0]?.some(({ server }) => server === node.server)) add(0, node);
   const used: Network[] = [];
   for (const ends of links.filter(Boolean)) {
     const at = ends[0]?.at ?? nodes[0]?.host.at;
     if (at) used.push(networks.link({ name: 'replication', purpose: 'replication', at, apartFrom: used }, ends));
-    if (at && new Set(ends.map(({ ip }) => ip)).size > nodes.length) {
-      draft.report(at, 'The hosts use a separate address for each peer. These links were imported as one network.');
-    }
   }
-  const [first, ...others] = links.flat();
+  const [first] = links.flat();
   if (!first) return;
   draft.set(resource, 'networkIds', [...new Set(used.map(({ id }) => id))], first.at);
   draft.set(resource, 'port', first.port, first.at);
-  const otherPort = others.find(({ port }) => port !== first.port);
-  if (otherPort)
-    draft.report(
-      otherPort.at,
-      `A resource has one port in a design. ${resource.name} was imported with port ${first.port}.`,
-    );
   for (const { host, server } of nodes) {
     if (host.name !== undefined)
       checkOwnAddresses(
@@ -207,8 +210,6 @@ function importPaths(
       );
   }
 }
-
-const MAX_PATHS = 8;
 
 function checkOwnAddresses(
   { draft, documents, hosts }: ImportContext,
@@ -225,11 +226,6 @@ function checkOwnAddresses(
       `DRBD uses the address ${ip} on ${server.name}, but no interface of that host has it.`,
     );
   }
-}
-
-function minorOf({ device }: DrbdVolume): number | undefined {
-  const [, digits] = /^\/dev\/drbd(\d+)$/.exec(device?.path ?? '') ?? [];
-  return device?.minor ?? (digits === undefined ? undefined : Number(digits));
 }
 
 function importVolumes(
@@ -250,12 +246,6 @@ function importVolumes(
         ]);
       volumes.set(number, volume);
       if (minor !== undefined && draft.isUnknown(volume, 'minor')) draft.set(volume, 'minor', minor, at);
-      else if (minor !== undefined && minor !== volume.minor) {
-        draft.report(
-          at,
-          `A volume has one minor number in a design. ${volume.name} was imported with ${volume.minor}.`,
-        );
-      }
       shareVolume(context, { resource, volume, server }, [`/dev/drbd${minor}`, device?.path ?? '']);
     }
   }

@@ -8,15 +8,20 @@ import { checkOwnHost } from './checkOwnHost.ts';
 import { drbdComparisons } from './comparisons.ts';
 import { importDrbd } from './importDrbd.ts';
 import { addUndefinedResource, toReplicated, type ImportedResource } from './importedResource.ts';
+import { reviewResources, type Reviewed } from './reviewResources.ts';
 import { createShownRoles, type ShownRoles } from './shownRoles.ts';
 
 export const configImporter: ConfigImporter<ImportContext> = {
   start: (context) => {
     const imported: ImportedResource[] = [];
+    let defined: readonly Reviewed[] = [];
     let roles: ShownRoles | undefined;
     return {
       storage: () => {
-        for (const one of importDrbd(context)) imported.push(one);
+        const resources = importDrbd(context);
+        defined = resources;
+        for (const one of resources) imported.push(one);
+        adoptFstab(context, imported);
         roles = createShownRoles(context);
         context.storage.providers.push(provideDrbd(context, imported, roles));
       },
@@ -25,12 +30,25 @@ export const configImporter: ConfigImporter<ImportContext> = {
         checkOwnHost(context, imported);
         finish(context);
       },
+      review: (design) => reviewResources(context.draft, defined, design),
     };
   },
   comparisons: { storage: drbdComparisons },
   mainType: Resource,
   uniqueFields: [[Resource, 'resourceName']],
 };
+
+/** An fstab without a host that mounts a DRBD device is that of a replica, if possible the primary. */
+function adoptFstab({ hosts, devices }: ImportContext, all: readonly ImportedResource[]): void {
+  const replicas = all.flatMap((one) => one.replicas).filter(({ replica }) => replica.role !== 'tie-breaker');
+  const ordered = replicas.toSorted(
+    (a, b) => Number(b.replica.role === 'primary') - Number(a.replica.role === 'primary'),
+  );
+  const servers = [...new Set(ordered.map(({ server }) => server))];
+  hosts.adoptFstab(({ source, at }) =>
+    source.startsWith('/dev/drbd') ? servers.filter((server) => devices.findShared(server, source, at)) : [],
+  );
+}
 
 /** The storage provider for DRBD. Resources that the cluster manager import adds later are appended to `all`. */
 function provideDrbd(context: ImportContext, all: ImportedResource[], roles: ShownRoles): StorageProvider {

@@ -15,7 +15,7 @@ export const rule = defineRule({
   severity: 'error',
   effect: 'prevents-start',
   remedy:
-    'Use a single-primary DRBD 9 pair under Pacemaker, with fencing and without DRBD quorum. Give the copy a server outside any cluster, an address and large enough disks.',
+    'Use a single-primary DRBD 9 pair without DRBD quorum, under Pacemaker or switched manually. Give the copy a server outside any cluster, an address and large enough disks.',
   sources: [{ title: 'drbd.conf(5), connection' }],
   field: 'serverId',
   appliesTo: [RemoteCopy],
@@ -27,27 +27,27 @@ export const rule = defineRule({
       remoteNetworkOf(copy, index),
       index.by(Replica, 'resourceId', resource.id),
     ];
-    // Imported DRBD files show their cluster only by the fencing policy. Another rule reports that it is missing.
-    const implied = resource.imported && resource.fencing !== 'dont-care' ? 'votes' : undefined;
-    const isPair =
-      replicas.length === 2 &&
-      replicas.every(({ serverId }) => (managerOn(serverId, managers)?.decidesBy ?? implied) === 'votes');
+    const deciders = new Set(replicas.map(({ serverId }) => managerOn(serverId, managers)?.decidesBy));
+    const isPair = replicas.length === 2 && deciders.size === 1 && (deciders.has('votes') || deciders.has(undefined));
     const report = (isWrong: boolean, cause: string, more?: Partial<Violation>): Violation[] =>
       isWrong ? [{ message: `The remote copy on ${host} ${cause}.`, related: [resource.id], ...more }] : [];
     return [
       ...report(resource.generation !== '9', 'requires DRBD 9', { alternatives: [switchToDrbd9(resource, index)] }),
       ...report(
         !isPair || resource.mode !== 'single-primary',
-        `requires ${resource.name} to be a single-primary pair under Pacemaker`,
+        `is beyond a limit of Quorate, which generates one only for a single-primary pair under Pacemaker or switched manually`,
       ),
       ...report(
         isPair && resource.quorum !== 'off',
         `would vote in the quorum of ${resource.name}, so its loss could block a local failover`,
       ),
-      ...report(managerOn(copy.serverId, managers) !== undefined, 'is on a cluster node'),
+      ...report(
+        managerOn(copy.serverId, managers) !== undefined,
+        'is on a cluster node, but Quorate generates one only outside a cluster',
+      ),
       ...report(
         remoteCopiesOf(resource.id, index).length > 1,
-        `is one of several, but ${resource.name} can have only one`,
+        `is one of several, but Quorate generates only one for ${resource.name}`,
       ),
       ...report(
         network !== undefined && !hasAddress(index, copy.serverId, network.id),

@@ -8,6 +8,7 @@ import { leaveOut, quoted } from '#formats/config/source.ts';
 import { isBelow, type Network, type Server } from '#kinds/common/index.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../../index.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
+import type { AdoptedFstab } from '#kinds/common/import/config/hosts.ts';
 import type { HostDocument } from '#import/config/documents.ts';
 import { reportConflicts, type Copy } from '#import/config/reportConflicts.ts';
 import { parentOf } from '../../model/mountPointOf.ts';
@@ -32,6 +33,8 @@ interface ImportedPool {
 interface Scope extends ImportContext {
   readonly pools: Map<Server, ImportedPool>;
   readonly brickMounts: Set<FstabEntry>;
+  /** An fstab without a host that mounts bricks. */
+  adopted?: AdoptedFstab | undefined;
 }
 
 const BLANK_VOLUME = {
@@ -57,6 +60,10 @@ export function importGluster(context: ImportContext): GlusterImport {
   const sets = createDisjointSets();
   const idsOf = (info: GlusterVolumeInfo): string[] => peersOf(info).map(({ host, at }) => hosts.named(host, at).id);
   for (const ids of infos.map(idsOf)) for (const id of ids) sets.join(ids[0] ?? id, id);
+  const bricks = infos.flatMap((info) => info.bricks);
+  scope.adopted = hosts.adoptFstab((entry) =>
+    bricks.flatMap(({ host, path, at }) => (holdsBrick(entry, path) ? hosts.named(host, at) : [])),
+  );
   for (const group of groupBy(infos, (info) => sets.find(idsOf(info)[0] ?? '')).values()) {
     const pool = addPool(scope, group.flatMap(peersOf), group[0].at, true);
     for (const copies of groupBy(group, ({ name }) => name).values())
@@ -64,6 +71,13 @@ export function importGluster(context: ImportContext): GlusterImport {
   }
   for (const document of documents('gluster-text')) addShownPeers(scope, document);
   return { brickMounts: scope.brickMounts, mount: (request, clients) => mountVolume(scope, request, clients) };
+}
+
+/** Any host may have a root or /var filesystem. */
+function holdsBrick({ source, target }: FstabEntry, path: string): boolean {
+  return (
+    /^(?:\/dev\/|[A-Z]+=)/.test(source) && /^\/(?!(?:var|home|usr|tmp)?\/?$)/.test(target) && isBelow(path, target)
+  );
 }
 
 /** `server` is given for localhost, which may have no name. */
@@ -134,15 +148,25 @@ function addVolume(scope: Scope, { pool, network, volumes }: ImportedPool, info:
 }
 
 function addBrick(
-  { draft, hosts, devices, documents, brickMounts }: Scope,
+  { draft, hosts, devices, documents, brickMounts, adopted }: Scope,
   volume: GlusterVolume,
   { host, path, at }: GlusterBrick,
   position: number,
 ): void {
   const server = hosts.named(host, at);
-  const entries = documents('fstab').flatMap((document) => (hosts.findOf(document) === server ? document.content : []));
+  const own = documents('fstab').flatMap((document) => (hosts.findOf(document) === server ? document.content : []));
+  const alike =
+    own.length === 0 && adopted?.servers.includes(server) ? adopted.entries.filter((one) => holdsBrick(one, path)) : [];
+  for (const { target, at: line } of alike)
+    draft.report(line, `The other servers with a brick in ${target} were assumed to mount it in the same way.`);
   const mounted = [
-    ...entries.map((entry) => ({ ...entry, entry })),
+    ...own.map((entry) => ({ ...entry, entry })),
+    // A UUID or a serial number belongs to the device of one host.
+    ...alike.map((entry) => ({
+      ...entry,
+      entry,
+      source: /UUID=|\/by-(?:id|\w*uuid)\//.test(entry.source) ? undefined : entry.source,
+    })),
     ...devices
       .listedOn(server)
       .flatMap((device) =>
@@ -152,7 +176,7 @@ function addBrick(
   const [under] = mounted
     .filter(({ target }) => target.startsWith('/') && isBelow(path, target))
     .sort((a, b) => b.target.length - a.target.length);
-  const shared = under && devices.findShared(server, under.source, under.at);
+  const shared = under?.source === undefined ? undefined : devices.findShared(server, under.source, under.at);
   const backing =
     shared?.storage ?? devices.disk(server, under?.source, under?.at ?? at, under?.target === '/' ? 'os' : 'data');
   const brick = draft.add(

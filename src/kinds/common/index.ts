@@ -284,9 +284,11 @@ export { takeoverFields } from './model/elements/standby.ts';
 export {
   externalClientFields,
   isEveryone,
+  firewallSources,
   isFirewallSource,
   externalClientsOf,
   externalClientDetails,
 } from './model/storage/externalClients.ts';
 export { withRequired } from './model/services/dependencies.ts';
 export { describeDependencyChanges } from './simulation/describeDependencies.ts';
+export { namedClientSections } from './generate/runbook/servers/namedClientSections.ts';

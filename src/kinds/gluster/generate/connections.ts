@@ -1,8 +1,8 @@
 import type { Connection } from '#core/model/connection.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { formatName } from '#core/rules/formatNames.ts';
-import { externalClientsOf, candidateServersOf, Mount } from '#kinds/common/index.ts';
-import { addressesIn } from '../model/clientAddresses.ts';
+import { candidateServersOf, Mount } from '#kinds/common/index.ts';
+import { addressesIn, clientAddresses, otherClientsOf } from '../model/clientAddresses.ts';
 import { Brick, GlusterVolume, Pool } from '../model/elements.ts';
 import { brickPorts, GLUSTERD_PORT } from '../model/ports.ts';
 
@@ -14,7 +14,10 @@ export function connections(index: DesignIndex): readonly Connection[] {
     const clientIds = index.by(Mount, 'sourceId', volume.id).flatMap(candidateServersOf);
     const { first, last } = brickPorts(pool);
     return {
-      from: [...[...clientIds, ...hostIds].map((id) => formatName(index, id)), ...externalClientsOf(volume, index)],
+      from: [
+        ...[...clientIds, ...hostIds].map((id) => formatName(index, id)),
+        ...otherClientsOf(volume, index).filter((one) => !clientAddresses(volume, index).includes(one)),
+      ],
       to: `GlusterFS ${volume.name}`,
       addresses: hostIds.flatMap((id) => addressesIn(pool?.networkId, id, index)),
       ports: [GLUSTERD_PORT, first === last ? `${first}` : `${first}-${last}`],

@@ -22,6 +22,23 @@ export function coversAddress(entry: string, ip: string): boolean {
   return canonicalIp(entry) !== undefined && canonicalIp(entry) === canonicalIp(ip);
 }
 
+/** The smallest subnet that contains the addresses of a pattern, or `*` for all. Any other entry is returned unchanged. */
+export function widenPattern(entry: string): string {
+  if (!isPattern(entry)) return entry;
+  const isIpv6 = entry.includes(':');
+  const groups = entry.split(isIpv6 ? ':' : '.');
+  const fixed = groups
+    .slice(
+      0,
+      groups.findIndex((group) => group === '*' || group === ''),
+    )
+    .slice(0, 7);
+  if (fixed.length === 0) return '*';
+  return isIpv6
+    ? `${fixed.join(':')}::/${16 * fixed.length}`
+    : `${[...fixed.map(Number), 0, 0, 0].slice(0, 4).join('.')}/${8 * fixed.length}`;
+}
+
 /** True for an address pattern with wildcards, such as "*", "10.77.*", "10.*.*.*" or "fd00:*". */
 function isPattern(text: string): boolean {
   if (/^[0-9A-Fa-f]{1,4}(:[0-9A-Fa-f]{0,4})*:\*$/.test(text)) return true;

@@ -1,13 +1,39 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
-import { Address, candidateServersOf, canonicalAddress, Mount } from '#kinds/common/index.ts';
+import {
+  Address,
+  candidateServersOf,
+  canonicalAddress,
+  externalClientsOf,
+  Mount,
+  Server,
+} from '#kinds/common/index.ts';
+import { isAllowEntry, widenPattern } from './allowEntry.ts';
 import { Pool, type GlusterVolume } from './elements.ts';
 
 /** The IP addresses, as the bricks see them, of the servers that mount the volume now or after a failover. */
 export function clientAddresses(volume: GlusterVolume, index: DesignIndex): readonly string[] {
   const ids = new Set(index.by(Mount, 'sourceId', volume.id).flatMap(candidateServersOf));
   return [...ids].flatMap((id) => sourceAddressesFor(volume, id, index));
+}
+
+/** True for `auth.allow *`, which is also the default of an imported volume. */
+export function admitsEveryone({ allow = [] }: GlusterVolume): boolean {
+  return allow.some((entry) => widenPattern(entry) === '*');
+}
+
+/**
+ * The clients that the volume admits besides its mounts, as addresses, subnets, or names that are not those of a server. It omits `*`,
+ * because the port of glusterd also manages the pool, and must not be opened to everyone by default.
+ */
+export function otherClientsOf(volume: GlusterVolume, index: DesignIndex): readonly string[] {
+  const entries = [...(volume.allow ?? []).filter(isAllowEntry), ...externalClientsOf(volume, index)];
+  const clients = entries.flatMap((entry) => {
+    const server = index.all(Server).find(({ hostName }) => hostName === entry);
+    return server ? sourceAddressesFor(volume, server.id, index) : widenPattern(entry);
+  });
+  return [...new Set(clients)].filter((client) => client !== '*');
 }
 
 /** A server's source addresses toward the bricks: its addresses in the pool's network, or else the address of its hostname. */

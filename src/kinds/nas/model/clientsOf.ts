@@ -7,7 +7,7 @@ export function clientsOf({ clientIds }: Export, index: DesignIndex): readonly S
   return [...new Set(clientIds)].flatMap((id) => index.find(Server, id) ?? []);
 }
 
-/** The `clientspec` of each imported exportfs resource that names something other than one host, such as a subnet. */
+/** The clients of an imported cluster export that no field holds, such as a netgroup or a `clientspec` with several hosts. */
 export function importedClientsOf({ imported }: Export): readonly string[] {
   return (imported?.statements as readonly string[] | undefined) ?? [];
 }

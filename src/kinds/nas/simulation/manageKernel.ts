@@ -95,13 +95,14 @@ function manageExports(
 ): readonly ManagedResource[] {
   const shares = exports.flatMap((served): Share[] => {
     const imported = importedClientsOf(served).map((spec) => ({ name: spec, hostName: spec, spec }));
+    const isOpen = served.imported?.statements !== undefined;
     const clients = [
       ...imported,
       ...clientsOf(served, index).map((client) => ({
         ...client,
         spec: clientSpec(clientAddress(client, server, index)),
         // The servers that an imported subnet covers have no resource, so a new client must not be taken for one of them.
-        ...(imported.length > 0 && { part: client.id }),
+        ...(isOpen && { part: client.id }),
       })),
     ];
     const external = externalClientsOf(served, index)
@@ -109,10 +110,12 @@ function manageExports(
         name,
         hostName: name.replace('/', '_'),
         spec: clientSpec(name),
-        ...(imported.length > 0 && { part: name }),
+        ...(isOpen && { part: name }),
       }))
       .filter(({ spec }) => clients.every((client) => client.spec !== spec));
-    return [...clients, ...external].map((client, at) => ({ served, client, isFirst: at === 0 }));
+    // The first client waits for the leases, so it must be one that has a resource.
+    const all = isOpen ? [...imported, ...external, ...clients.slice(imported.length)] : [...clients, ...external];
+    return all.map((client, at) => ({ served, client, isFirst: at === 0 }));
   });
   return shares.map(({ served, client, isFirst }, at): ManagedResource => {
     const waits = at === 0;

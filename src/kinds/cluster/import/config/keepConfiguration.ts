@@ -5,7 +5,7 @@ import { ConfigError } from '#formats/config/source.ts';
 import { kindOf } from '#formats/pacemaker/agents.ts';
 import { lastOptionValue, type CibPrimitive } from '#formats/pacemaker/cib.ts';
 import { REMOVED } from '#import/config/removeSecrets.ts';
-import { Mount, Service, uniqueNames } from '#kinds/common/index.ts';
+import { Mount, Service, subnetFormat, uniqueNames } from '#kinds/common/index.ts';
 import { Cluster, FenceDevice, Member } from '../../model/elements.ts';
 import {
   fenceFields,
@@ -136,7 +136,7 @@ function identityOf(primitive: Pick<CibPrimitive, 'agent' | 'parameters'>): stri
 }
 
 function withClients(primitive: Pick<CibPrimitive, 'agent' | 'parameters'>): string {
-  return `${identityOf(primitive)} ${lastOptionValue(primitive.parameters, 'clientspec')}`;
+  return `${identityOf(primitive)} ${subnetFormat(lastOptionValue(primitive.parameters, 'clientspec') ?? '').text}`;
 }
 
 /** Matches imported primitives to managed resources: a service by its name, other resources by their agent and parameters. */

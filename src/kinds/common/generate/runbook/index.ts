@@ -40,7 +40,6 @@ import { systemSteps } from './servers/systemSteps.ts';
 import { workloadSteps } from './services/workloadSteps.ts';
 import { Subnet } from '#kinds/common/model/elements/index.ts';
 import { routeSteps } from './servers/routeSteps.ts';
-import { namedClientSections } from './servers/namedClientSections.ts';
 import { configuredServices } from '../../model/services/configuredServices.ts';
 
 /** A note on IPaddr2's link check, which the generated CIB does not enable but is the default since June 2025 (resource-agents, pull request 2056). */
@@ -123,12 +122,7 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...serviceSteps(context),
     ],
     library: library(index),
-    sections: [
-      ...namedClientSections(index),
-      ...releaseSections(context),
-      ...bindTeardown(context),
-      ...teardownSection(context),
-    ],
+    sections: [...releaseSections(context), ...bindTeardown(context), ...teardownSection(context)],
     health: healthChecks(context),
     drills: drills(context),
     drillWrites: drillWrites(context),

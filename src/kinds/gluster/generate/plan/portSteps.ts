@@ -19,7 +19,9 @@ export function portSteps({ before, after }: ChangeContext): readonly ChangeStep
       deployment.ports.flatMap(({ hostId, ports, from }) =>
         hostId === serverId && ports === `${first}-${last}` ? from : [],
       );
-    const added = [...new Set(sourcesIn(after))].filter((ip) => known.includes(ip) && !sourcesIn(before).includes(ip));
+    const added = [...new Set(sourcesIn(after))].filter(
+      (ip) => (known.includes(ip) || ip.includes('/')) && !sourcesIn(before).includes(ip),
+    );
     if (!pool?.imported || added.length === 0) return [];
     return [
       {

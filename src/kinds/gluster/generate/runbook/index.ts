@@ -1,17 +1,25 @@
-import type { DeploymentPart, OpenPort, RunbookStep, MonitorCommand } from '#bundle/runbook/deployment.ts';
+import { linesOf } from '#bundle/files/configFragment.ts';
+import { escapeMarkdown } from '#formats/markdown.ts';
+import type {
+  DeploymentPart,
+  OpenPort,
+  RunbookSection,
+  RunbookStep,
+  MonitorCommand,
+} from '#bundle/runbook/deployment.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { quoteShell } from '#formats/shell.ts';
 import {
-  isFirewallSource,
-  externalClientsOf,
+  firewallSources,
+  namedClientSections,
   Address,
   candidateServersOf,
   Mount,
   Server,
 } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
-import { addressesIn, clientAddresses } from '../../model/clientAddresses.ts';
+import { addressesIn, admitsEveryone, clientAddresses, otherClientsOf } from '../../model/clientAddresses.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../../model/elements.ts';
 import { brickPorts, GLUSTERD_PORT } from '../../model/ports.ts';
 import { volumeMounts } from '../../model/volumeMounts.ts';
@@ -33,17 +41,13 @@ function ports(index: DesignIndex): readonly OpenPort[] {
     const volumes = index.by(GlusterVolume, 'poolId', pool.id);
     const bricks = volumes.flatMap((volume) => index.by(Brick, 'volumeId', volume.id));
     const hostIds = [...new Set([...index.by(Peer, 'poolId', pool.id), ...bricks].map(({ serverId }) => serverId))];
-    const clients = volumes.flatMap((volume) => [
-      ...clientAddresses(volume, index),
-      ...[...(volume.allow ?? []), ...externalClientsOf(volume, index)].filter(isFirewallSource),
-    ]);
+    const clients = volumes.flatMap((volume) => [...clientAddresses(volume, index), ...otherClientsOf(volume, index)]);
     const { first, last } = brickPorts(pool);
     const range = first === last ? `${first}` : `${first}-${last}`;
     return hostIds.flatMap((hostId): OpenPort[] => {
       const others = hostIds.filter((id) => id !== hostId).flatMap((id) => addressesIn(pool.networkId, id, index));
-      const from = [...new Set([...others, ...clients])];
-      // A port without sources would be open to everyone.
-      if (from.length === 0) return [];
+      const from = firewallSources([...others, ...clients]);
+      if (!from) return [];
       const common = { hostId, protocol: 'tcp' as const, from, elementIds: [pool.id] };
       return [
         { ...common, ports: GLUSTERD_PORT, why: 'glusterd' },
@@ -51,6 +55,17 @@ function ports(index: DesignIndex): readonly OpenPort[] {
       ];
     });
   });
+}
+
+/** The allowed clients to which no port is opened. */
+function clientSections(volume: GlusterVolume, index: DesignIndex): readonly RunbookSection[] {
+  const text = `## Access to ${escapeMarkdown(volume.name)}
+
+\`auth.allow\` admits any host, but **the runbook opens the ports only to the clients in the design.** Enter the others under External clients.`;
+  const sections = namedClientSections(volume, otherClientsOf(volume, index));
+  return admitsEveryone(volume)
+    ? [...sections, { page: 'outside', topic: 'clients', lines: linesOf(text, volume.id) }]
+    : sections;
 }
 
 /** Deploys bricks, volumes and client mounts. */
@@ -70,6 +85,7 @@ export function deploy(context: ViewContext): DeploymentPart {
     library: context.index.all(Pool).length > 0 ? [health] : [],
     health: healthChecks(context.index),
     sections: [
+      ...context.index.all(GlusterVolume).flatMap((volume) => clientSections(volume, context.index)),
       ...updateSections(context.index),
       ...powerSections(context.index),
       ...splitBrainSection(context.index),

@@ -1,7 +1,7 @@
 import type { OpenPort, RunbookStep } from '#bundle/runbook/deployment.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { isFirewallSource, externalClientsOf, isEnabledCheck } from '#kinds/common/index.ts';
-import { sourceAddressesFor, clientAddresses } from '../../model/clientAddresses.ts';
+import { firewallSources, isEnabledCheck } from '#kinds/common/index.ts';
+import { sourceAddressesFor, clientAddresses, otherClientsOf } from '../../model/clientAddresses.ts';
 import { Peer } from '../../model/elements.ts';
 import { thinArbiterHosts } from '../../model/thinArbiter.ts';
 import { THIN_ARBITER_PORT, THIN_ARBITER_UNIT } from '../config/thinArbiterUnit.ts';
@@ -9,15 +9,15 @@ import { THIN_ARBITER_PORT, THIN_ARBITER_UNIT } from '../config/thinArbiterUnit.
 /** Opens each thin arbiter's port to the clients and to the peers' self-heal daemons. */
 export function thinArbiterPorts(index: DesignIndex): readonly OpenPort[] {
   return [...thinArbiterHosts(index)].flatMap(([hostId, volumes]): OpenPort[] => {
-    const from = volumes.flatMap((volume) => [
+    const clients = volumes.flatMap((volume) => [
       ...index.by(Peer, 'poolId', volume.poolId).flatMap(({ serverId }) => sourceAddressesFor(volume, serverId, index)),
       ...clientAddresses(volume, index),
-      ...externalClientsOf(volume, index).filter(isFirewallSource),
+      ...otherClientsOf(volume, index),
     ]);
-    // A port without sources would be open to everyone.
-    if (from.length === 0) return [];
+    const from = firewallSources(clients);
+    if (!from) return [];
     const port = { hostId, protocol: 'tcp', ports: String(THIN_ARBITER_PORT), why: 'GlusterFS thin arbiter' } as const;
-    return [{ ...port, from: [...new Set(from)], elementIds: volumes.map(({ id }) => id) }];
+    return [{ ...port, from, elementIds: volumes.map(({ id }) => id) }];
   });
 }
 

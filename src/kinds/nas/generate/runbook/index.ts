@@ -1,7 +1,8 @@
 import type { DeploymentPart, Drill, OpenPort, PackageNeed, RunbookStep } from '#bundle/runbook/deployment.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import {
-  isFirewallSource,
+  firewallSources,
+  namedClientSections,
   candidateServersOf,
   disableManagedUnitSteps,
   Mount,
@@ -98,7 +99,11 @@ export function deploy(context: ViewContext): DeploymentPart {
     packages: packages(index),
     ports: ports(index),
     steps: [...unitSteps(context), ...directorySteps(context), ...clientSteps(index)],
-    sections: [...manualSections(index), ...teardownSection(index)],
+    sections: [
+      ...index.all(Export).flatMap((one) => namedClientSections(one, otherClientsOf(one, index))),
+      ...manualSections(index),
+      ...teardownSection(index),
+    ],
     drills: drills(index),
     storageTypes: storageTypes(index),
   };
@@ -128,10 +133,8 @@ function ports(index: DesignIndex): readonly OpenPort[] {
     const exports = index.by(Export, 'filerId', server.id);
     const clients = exports.flatMap((served) => clientsOf(served, index));
     const others = exports.flatMap((served) => otherClientsOf(served, index));
-    const sources = [...new Set([...clients.map((client) => clientAddress(client, server, index)), ...others])];
-    // A port without sources is open to everyone.
-    const from = others.includes('*') ? [] : sources.filter(isFirewallSource);
-    if (from.length === 0 && !others.includes('*')) return [];
+    const from = firewallSources([...clients.map((client) => clientAddress(client, server, index)), ...others]);
+    if (!from) return [];
     const elementIds = [server.id, ...exports.map(({ id }) => id)];
     const helpers = exports.some(({ version }) => version === '3') ? Object.entries(helperPorts(server)) : [];
     return serverHosts(server, index).flatMap((hostId): OpenPort[] => [

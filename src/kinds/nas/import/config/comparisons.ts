@@ -3,6 +3,8 @@ import { ipText } from '#kinds/common/import/config/hostComparisons.ts';
 import { floatingAddressesOf, groupOf, Mount } from '#kinds/common/index.ts';
 import { Export, Filer, NfsServer } from '../../index.ts';
 import { otherClientsOf } from '#kinds/nas/model/clientsOf.ts';
+import { isHostName } from '#core/network/isHostName.ts';
+import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { parseSubnet } from '#core/network/subnet.ts';
 
 function addressOf({ addressId, mountId }: NfsServer, { index }: Side): string {
@@ -36,7 +38,11 @@ export const nasComparisons: readonly Comparison[] = [
       {
         in: ['exports', ...MANAGERS],
         fields: {
-          clientIds: ({ clientIds }, side) => namesOf(clientIds, side),
+          // An import lists the servers that mount an export to a subnet, which depends on the files that it was given.
+          clientIds: (share, side) =>
+            share.imported && otherClientsOf(share, side.index).some((one) => !isHostName(one) && !isIpAddress(one))
+              ? UNKNOWN
+              : namesOf(share.clientIds, side),
           // The subnets that a cluster exports to are compared as kept statements.
           externalClients: (share, { index }) =>
             index.find(Filer, share.filerId)

@@ -48,6 +48,8 @@ interface Scope extends ImportContext {
   /** The exports that a subnet, a pattern or a netgroup may mount, or whose clients are unknown. */
   readonly open: Set<Export>;
   readonly clients: Map<Export, Set<string>>;
+  /** For each export of a cluster, the clients that it keeps as written. */
+  readonly specs: Map<Export, string[]>;
   /** For each filer or NFS server, the export that is its NFSv4 root. */
   readonly roots: Map<Owner, Export>;
 }
@@ -56,11 +58,17 @@ const keyOf = (name: string): string => (isIpAddress(name) ? name : shortName(na
 
 export function createNasImport(context: ImportContext): NasImport {
   const { draft, documents, hosts } = context;
-  const scope: Scope = { ...context, owners: new Map(), open: new Set(), clients: new Map(), roots: new Map() };
+  const scope: Scope = {
+    ...context,
+    owners: new Map(),
+    open: new Set(),
+    clients: new Map(),
+    specs: new Map(),
+    roots: new Map(),
+  };
   const clustered: { readonly owner: Owner; readonly mount: Mount }[] = [];
   const filers = new Set<string>();
-  /** For each export that has exportfs resources, their clients other than single hosts. */
-  const specs = new Map<Export, string[]>();
+  const withResources = new Set<Export>();
   return {
     addServer: (element, { mount, address }) => {
       const network = draft.get(address?.networkId);
@@ -71,13 +79,11 @@ export function createNasImport(context: ImportContext): NasImport {
     addExport: ({ id }, entry) => {
       const owner = scope.owners.get(id);
       if (!owner) return;
-      const share = importEntry(scope, owner, entry);
       const names = entry.clients.map(({ name }) => name);
-      const own = specs.get(share) ?? [];
-      specs.set(share, own);
-      if (names.length === 1 && names.every((name) => hostIn(name) !== undefined)) return;
-      own.push(names.join(' '));
-      draft.keep(share, own);
+      const share = importEntry(scope, owner, entry, names.length > 1);
+      withResources.add(share);
+      if (names.length === 1) return;
+      keepClients(scope, share, names.join(' '));
       pinClients(scope, share, entry);
     },
     importFiles: () => {
@@ -101,8 +107,10 @@ export function createNasImport(context: ImportContext): NasImport {
           const owner = own?.owner ?? filerOf(scope, document.host, document.machine, document.at);
           const share = importEntry(scope, owner, entry);
           // A bundle does not write the exports file of a cluster node.
-          if (isA(Filer, owner.element) || owner.element.implementation !== 'kernel' || specs.has(share)) continue;
+          if (isA(Filer, owner.element) || owner.element.implementation !== 'kernel' || withResources.has(share))
+            continue;
           draft.pin(share, 'path', 'commit', 'rootSquash', 'fsid', 'security', 'subtreeCheck');
+          if (share.externalClients) draft.pin(share, 'externalClients');
           pinClients(scope, share, entry);
         }
       }
@@ -116,6 +124,14 @@ export function createNasImport(context: ImportContext): NasImport {
 function hostIn(client: string): string | undefined {
   const host = client.replace(/\/(?:32|128)$|^\[|\]$/g, '');
   return /[*?@/[]/.test(host) ? undefined : host;
+}
+
+/** Also without a client, this marks the export as open to more than its servers. */
+function keepClients({ draft, specs }: Scope, share: Export, ...clients: readonly string[]): void {
+  const all = specs.get(share) ?? [];
+  all.push(...clients);
+  specs.set(share, all);
+  draft.keep(share, all);
 }
 
 /** Pins the clients of an entry that is kept as written, with the names and addresses by which it lists them. */
@@ -195,7 +211,8 @@ function allow(
 /** The exports(5) options that map to a design field or are the same in every bundle. */
 const MODELED = /^(?:rw|a?sync|(?:no_)?root_squash|(?:no_)?subtree_check|sec=.*|fsid=.*)$/;
 
-function importEntry(scope: Scope, owner: Owner, { path, clients, at }: ExportEntry): Export {
+/** `isKept` is true if the caller keeps the list of clients as written. */
+function importEntry(scope: Scope, owner: Owner, { path, clients, at }: ExportEntry, isKept = false): Export {
   const { draft, hosts, open } = scope;
   const share = exportAt(scope, owner, path, at);
   const isFirst = draft.isUnknown(share, 'commit');
@@ -225,28 +242,36 @@ function importEntry(scope: Scope, owner: Owner, { path, clients, at }: ExportEn
     const host = hostIn(name);
     if (host !== undefined)
       allow(scope, owner, share, { server: hosts.named(host, at), ip: hosts.addressOf(host), at });
-    else if (isA(Filer, owner.element) && parseSubnet(subnetFormat(name).text)) {
+    else {
       open.add(share);
-      draft.markUnknown(share, 'clientIds');
-      draft.set(
-        share,
-        'externalClients',
-        [...new Set([...(share.externalClients ?? []), subnetFormat(name).text])],
-        at,
-      );
-    } else {
-      open.add(share);
-      draft.markUnknown(share, 'clientIds');
-      draft.report(
-        at,
-        `An export lists servers in a design. Instead of ${quoted(name)}, ${share.path} lists those that mount it.`,
-      );
+      if (!isKept) addOtherClient(scope, owner, share, { name, at });
     }
     if (/^(?:\*|0\.0\.0\.0\/0(?:\.0\.0\.0)?|\[?::\]?\/0)$/.test(name) && own.includes('rw')) {
       draft.mistake(share, 'nas/export-open-to-all', at, `Any host can mount ${share.path} and write to it.`);
     }
   }
   return share;
+}
+
+/** Adds a subnet, a pattern or a netgroup. */
+function addOtherClient(
+  scope: Scope,
+  { element }: Owner,
+  share: Export,
+  { name, at }: { readonly name: string; readonly at: SourceLine },
+): void {
+  const { draft } = scope;
+  const subnet = subnetFormat(name.replace(/^\[(.*:.*)\]/, '$1')).text;
+  const isSubnet = parseSubnet(subnet) !== undefined;
+  if (isSubnet) draft.set(share, 'externalClients', [...new Set([...(share.externalClients ?? []), subnet])], at);
+  if (!isA(Filer, element)) keepClients(scope, share, ...(isSubnet ? [] : [name]));
+  else if (!isSubnet) {
+    draft.markUnknown(share, 'clientIds');
+    draft.report(
+      at,
+      `The clients of a filer are servers, subnets or hostnames in a design. Instead of ${quoted(name)}, ${share.path} lists the servers that mount it.`,
+    );
+  }
 }
 
 /** A listed client that may be this server, because one of the two has no name and the address of the server is unknown. */

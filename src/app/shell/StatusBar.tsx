@@ -57,7 +57,6 @@ function FileState() {
 function SaveState() {
   const { phase, at } = useSaving();
   const readOnly = useEditor((state) => state.readOnly);
-  const saved = at === undefined ? 'saved' : `saved ${timeOf(at)}`;
   const {
     icon: Icon,
     word,
@@ -67,7 +66,7 @@ function SaveState() {
     : {
         restoring: { icon: LoaderCircle, word: 'opening', text: '' },
         pending: { icon: LoaderCircle, word: 'saving', text: '' },
-        saved: { icon: Check, word: saved, text: 'text-good' },
+        saved: { icon: Check, word: 'saved', text: 'text-good' },
         failed: { icon: CloudOff, word: 'not saved in this browser', text: 'text-bad' },
       }[phase];
   return (
@@ -78,6 +77,7 @@ function SaveState() {
       title="Saved in this browser"
     >
       <Icon aria-hidden="true" size={13} className={text} /> {word}
+      {word === 'saved' && at !== undefined && <span className="max-sm:hidden"> {timeOf(at)}</span>}
     </span>
   );
 }

@@ -82,6 +82,6 @@ test('dragging a file over the page shows the drop zone, and lines are labeled b
     dataTransfer.items.add(new File([''], 'x.json'));
     diagram.dispatchEvent(new DragEvent('dragover', { dataTransfer, bubbles: true, cancelable: true }));
   });
-  await expect(page.getByText('Drop a design, configuration files or a DOT graph')).toBeVisible();
+  await expect(page.getByText('Drop a design, configuration files, a list of hosts or a DOT graph')).toBeVisible();
   if (isFull) await workbench.expectAccessibleInAllLooks();
 });

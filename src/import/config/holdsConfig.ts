@@ -1,3 +1,4 @@
+import { hostListForm } from '../hostList.ts';
 import { cleanText } from './cleanText.ts';
 import { SCRIPT_IN_FOLDER } from './commandList.ts';
 import { COMMAND_FORMATS } from './programs.ts';
@@ -34,7 +35,10 @@ export function reasonToSkip({ name, text, isFound = false }: ConfigText): strin
   const start = cleanText(text.slice(0, DETECTED_LENGTH));
   const { sections, commands, programs, otherText } = scanText(name, removeQuoting(start), isFound);
   const hasCommands = [...COMMAND_FORMATS.keys()].some((program) => programs.has(program));
-  const unknown = 'It is not configuration in a known format.';
+  const unknown =
+    hostListForm(text) === 'titled'
+      ? 'It is a list of hosts. Open it on its own, after the import.'
+      : 'It is not configuration in a known format.';
   if (!isFound) return sections.length > 0 || hasCommands ? undefined : unknown;
   const firstOther = otherText.findIndex((line) => line !== '') + 1 || Number.POSITIVE_INFINITY;
   const isRead =

@@ -193,7 +193,7 @@ export function HostsDialog({
           </Button>
           {isPending && <Button onClick={() => thenFocus(initial, discardPendingChanges)}>Discard changes</Button>}
           <Button onClick={close}>Done</Button>
-          {isPending && (plan.reading ?? (isSkipping || plan.problems.length === 0)) ? (
+          {isPending && (plan.reading?.needsReview === true || isSkipping || plan.problems.length === 0) ? (
             <Button key="apply" look="accent" data-autofocus onClick={apply}>
               {isSkipping ? 'Skip values without a cell' : 'Apply changes'}
             </Button>

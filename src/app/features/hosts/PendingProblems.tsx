@@ -26,7 +26,9 @@ export function PendingProblems({
   const placeOf = (cell: TableCell): string => {
     const origin = origins.get(cell.key);
     const title = reading?.columns[origin?.at ?? -1]?.title;
-    return title === undefined ? describePlace(cell) : `Row ${origin?.line} of the sheet, column “${title}”`;
+    return title === undefined || !reading?.needsReview
+      ? describePlace(cell)
+      : `Row ${origin?.line} of the sheet, column “${title}”`;
   };
   return (
     <div

@@ -114,7 +114,7 @@ export function HostsDialog({
         text={pendingTexts.get(cell.key) ?? cell.value}
         status={status}
         describedBy={status === 'invalid' ? problemId(cell) : status === 'example' ? EXAMPLE_HINT_ID : undefined}
-        hasInitialFocus={cell === initial && !plan.reading}
+        hasInitialFocus={cell === initial && plan.reading?.needsReview !== true}
         handlers={handlers}
       />
     );

@@ -29,6 +29,8 @@ export function findReplacedValues(
   changed: readonly ElementBase[],
   { label, subject }: { readonly label: string; readonly subject?: Subject | undefined },
 ): readonly ReplacedValue[] {
+  // A value that a new element has taken over is not lost.
+  const fresh = changed.filter(({ id }) => !before.get(id));
   const found = changed.toSorted(bySiblingOrder).flatMap((now) => {
     const [old, type] = [before.get(now.id), after.catalog.get(now.type)];
     if (!old || !type) return [];
@@ -38,6 +40,7 @@ export function findReplacedValues(
       if (!note || field === typed || !isGiven(old, field, note)) return [];
       const [was, is] = [valueOf(old, field, note), valueOf(now, field, note)];
       if (isKept(was, is) || (typed !== undefined && is !== undefined && is === fieldValue(now, typed))) return [];
+      if (note.example && is === undefined && fresh.some((one) => Object.values(one).includes(was))) return [];
       const shape = note.example?.read ? undefined : schema;
       const [from, to] = [formatFieldValue(was, shape, before), formatFieldValue(is, shape, after)];
       if (from === undefined || from === to) return [];

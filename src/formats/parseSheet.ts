@@ -23,14 +23,23 @@ export function parseSheet(text: string): string[][] {
 /** Puts tabs between the cells of a table that has bars or spaces between them. Any other text is returned as it is. */
 function withTabs(text: string): string {
   const lines = text.split(/\r\n?|\n/).map((line) => line.trim());
-  const isRule = (line: string): boolean => /^[-+|:= ]*$/.test(line);
+  const isRule = (line: string): boolean => /^[-+|:=\s]*$/.test(line);
   const filled = lines.filter((line) => !isRule(line));
   const splitAt = (mark: RegExp): string =>
-    lines.map((line) => (isRule(line) ? '' : line.replace(/^\||\|$/g, '').replace(mark, '\t'))).join('\n');
-  if (text.includes('\t')) return text;
+    lines
+      .map((line) =>
+        isRule(line)
+          ? ''
+          : line
+              .replace(/^\||\|$/g, '')
+              .replaceAll('\t', ' ')
+              .replace(mark, '\t'),
+      )
+      .join('\n');
   // Markdown can put a value in bold or in a code span.
-  if (filled.filter((line) => /^[^,;]*\|/.test(line)).length > filled.length / 2)
+  if (filled.filter((line) => /^[^,;\t]*\|/.test(line)).length > filled.length / 2)
     return splitAt(/\|/g).replace(/`|\*\*/g, '');
+  if (text.includes('\t')) return text;
   const hasAddresses = filled.length > 1 && filled.slice(1).every((line) => /(?:^| )\d+\.\d+\.\d+\.\d/.test(line));
   const mark = [/ {2,}/g, / +/g].find((one) => {
     const counts = new Set(filled.map((line) => line.split(one).length));

@@ -12,6 +12,7 @@ import {
   Address,
   HOST_NAMES,
   HOST_NAME_COLUMN,
+  Network,
   Server,
   addServer,
   addableColumns,
@@ -19,7 +20,7 @@ import {
 } from '#kinds/common/index.ts';
 import type { HostTable } from './hostTable.ts';
 import type { RowTarget } from './matchRows.ts';
-import { NOTE, SUBNETS, textFor, type PlacedRow, type SheetColumn, type SheetValue } from './sheet.ts';
+import { NOTE, textFor, type PlacedRow, type SheetColumn, type SheetValue } from './sheet.ts';
 
 /** Like `NewId`. The `scope` is the place in the sheet, so that ids can stay the same when other rows are left out. */
 export type ScopedId = (type: string, scope?: string) => string;
@@ -45,7 +46,9 @@ export function addMissing(engine: EditorEngine, design: Design, matched: Matche
   const names = rows.map((row) => textFor(row, HOST_NAME_COLUMN.key));
   const rowKeys = targets.map((row) => (typeof row === 'number' ? table.rows[row]?.key : undefined));
   const filled = new Set(table.cells.map(({ row, column }) => `${row.key} ${column.key}`));
-  const listed = new Set(rows.flatMap(({ values }) => values.map(({ target }) => target)));
+  const hasAddresses = rows.some(({ values }) =>
+    values.some(({ target }) => target?.startsWith('new ') === true || index.find(Network, target)),
+  );
   const networkIds = new Map<string, string>();
   const keyOf = ({ target, subnet }: SheetValue): string | undefined => networkIds.get(`${target} ${subnet}`) ?? target;
   let scope = '';
@@ -62,9 +65,7 @@ export function addMissing(engine: EditorEngine, design: Design, matched: Matche
       const { id } = addServer(builder, isValid ? { hostName } : {});
       rowKeys[nth] = id;
       // The sheet says which servers are in its networks.
-      const madeUp = builder.index
-        .by(Address, 'serverId', id)
-        .filter(({ networkId }) => listed.has(networkId) || columns?.some(({ target }) => target === SUBNETS));
+      const madeUp = hasAddresses ? builder.index.by(Address, 'serverId', id) : [];
       if (madeUp.length > 0) builder.remove(madeUp.map((one) => one.id));
     }
     let addable = addableColumns(index);

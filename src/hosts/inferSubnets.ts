@@ -36,10 +36,13 @@ export function inferSubnets(
       return stated === cell.value ? [] : [{ cell, cidr: stated, isCertain: true, isStated: true }];
     const addresses = entered.filter((text) => parseIp(text) !== undefined);
     if (addresses.every((address) => isInSubnet(address, cell.value))) return [];
-    const covering = coveringSubnet(addresses, cell.value);
-    if (!covering) return [];
-    const isCertain = !covering.isWidened && anchors.every(({ key }) => changes.has(key));
-    return [{ cell, cidr: covering.cidr, isCertain }];
+    const { same, widened } = coveringSubnets(addresses, cell.value);
+    const isCertain = anchors.every(({ key }) => changes.has(key));
+    // If one address is reserved in the subnet of all, only that address is at fault.
+    return [
+      ...(same !== undefined && (isCertain || widened === undefined) ? [{ cell, cidr: same, isCertain }] : []),
+      ...(widened === undefined ? [] : [{ cell, cidr: widened, isCertain: false }]),
+    ];
   });
 }
 
@@ -53,21 +56,22 @@ function statedSubnet(entered: readonly string[], normalizeSubnet: (text: string
   return undefined;
 }
 
-/** The subnet of the current size in which all addresses are valid hosts, or else the smallest larger subnet that fits them. */
-function coveringSubnet(
+/** The subnet of the current size that has all addresses, and the smallest larger one if they are valid hosts only in that. */
+function coveringSubnets(
   addresses: readonly string[],
   current: string,
-): { readonly cidr: string; readonly isWidened: boolean } | undefined {
+): { readonly same?: string | undefined; readonly widened?: string } {
   const [first = ''] = addresses;
   const [bits, old] = [parseIp(first)?.bits, parseSubnet(current)];
-  if (bits === undefined) return undefined;
+  if (bits === undefined) return {};
   const start = old?.bits === bits ? old.prefix : bits === 32 ? 24 : 64;
+  let same: string | undefined;
   for (let prefix = start; prefix >= Math.min(start, bits - MAX_HOST_BITS[bits]); prefix -= 1) {
     const cidr = subnetAround(first, prefix) ?? '';
-    const fits = addresses.every(
-      (address) => isInSubnet(address, cidr) && reservedAddressType(address, cidr) === undefined,
-    );
-    if (fits) return { cidr, isWidened: prefix < start };
+    if (!addresses.every((address) => isInSubnet(address, cidr))) continue;
+    if (prefix === start) same = cidr;
+    if (addresses.every((address) => reservedAddressType(address, cidr) === undefined))
+      return prefix === start ? { same } : { same, widened: cidr };
   }
-  return undefined;
+  return { same };
 }

@@ -1,3 +1,4 @@
+import { groupBy } from '#core/model/groupBy.ts';
 import { isHostName } from '#core/network/isHostName.ts';
 import { HOST_TITLE, looksLikeAddress } from '#import/hostList.ts';
 import { COLUMN_RANK, HOST_NAME_COLUMN } from '#kinds/common/index.ts';
@@ -16,7 +17,8 @@ export const OTHER_TARGETS: readonly HostColumn[] = [
 ];
 
 /** The titles of addresses that do not belong to the host of their row. */
-const FOREIGN_ADDRESS = /gateway|\bgw\b|\bdns\b|\bntp\b|\bvip\b|virtual|floating|broadcast|range|subnet|\bnat\b/;
+const FOREIGN_ADDRESS =
+  /gateway|router|name ?server|resolver|proxy|syslog|\bgw\b|\bdns\b|\bntp\b|\bvip\b|virtual|floating|broadcast|range|subnet|\bnat\b/;
 /** The titles of names that are not those of a host. */
 const OTHER_NAME = /user|owner|login|site|rack|cluster|group|domain|role|type|model|\bid\b|\bos\b|interface|location/;
 
@@ -33,7 +35,11 @@ interface Candidate {
  * Position plays no part, because it would put the addresses of an unknown column into the wrong network.
  */
 export function matchColumns(
-  { titles, rows }: { readonly titles: readonly string[]; readonly rows: readonly SheetRow[] },
+  {
+    titles,
+    rows,
+    isCopy,
+  }: { readonly titles: readonly string[]; readonly rows: readonly SheetRow[]; readonly isCopy: boolean },
   columns: readonly HostColumn[],
   choices: ReadonlyMap<string, string> = new Map(),
 ): readonly SheetColumn[] {
@@ -59,7 +65,7 @@ export function matchColumns(
   match('choice', ({ title }) => withKeys(choices.get(title))[0]?.key);
   const byTitle = matchTitles(columns, titles);
   // A copy of the table is read back as it is.
-  if (byTitle.includes(ROW_TITLE)) match('title', (_, at) => byTitle[at]);
+  match('title', (_, at) => (isCopy ? byTitle[at] : byTitle[at] === ROW_TITLE ? IGNORED : undefined));
   const scores = candidates.map((one, at) => (matched.has(one) ? 0 : scoreAsHostName(one, byTitle[at], rows.length)));
   const hostAt = isTaken(HOST_NAME_COLUMN.key) ? -1 : scores.indexOf(Math.max(0.5, ...scores));
   match(byTitle[hostAt] ? 'title' : 'guess', (_, at) => (at === hostAt ? HOST_NAME_COLUMN.key : undefined));
@@ -125,7 +131,8 @@ function testOf(
 ): ((text: string) => boolean) | undefined {
   const unit = TITLE_UNIT.exec(title)?.[1];
   if (rank === COLUMN_RANK.address || key === SUBNETS) {
-    const isOwn = !FOREIGN_ADDRESS.test(words) && 2 * new Set(values).size > values.length;
+    const unique = [...groupBy(values, (value) => value).values()].filter(({ length }) => length === 1);
+    const isOwn = !FOREIGN_ADDRESS.test(words) && (/\bip|address/.test(words) || 2 * unique.length > values.length);
     return (text) => isOwn && looksLikeAddress(addressesIn(text)[0] ?? '');
   }
   if (rank === COLUMN_RANK.fencing) return (text) => looksLikeAddress(text) || (isHostName(text) && /[.-]/.test(text));

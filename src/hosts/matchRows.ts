@@ -16,7 +16,7 @@ export function matchRows(
     start,
     isNamed,
     exampleIds,
-  }: { readonly start: number; readonly isNamed: boolean; readonly exampleIds: ReadonlySet<string> },
+  }: { readonly start: number | undefined; readonly isNamed: boolean; readonly exampleIds: ReadonlySet<string> },
 ): readonly RowTarget[] {
   const hostColumn = table.columns.findIndex(({ key }) => key === HOST_NAME_COLUMN.key);
   const hostNames = table.rows.map((_, at) => table.cellAt(at, hostColumn)?.value);
@@ -31,24 +31,29 @@ export function matchRows(
   };
   if (!isNamed) {
     // The addresses of a surplus host must not end up in the row of a virtual IP or a filer.
-    let listsServers = isServer(start) || !hostNames.some(Boolean);
+    let listsServers = isServer(start ?? 0) || !hostNames.some(Boolean);
     return names.map((name, line) => {
-      const at = start + line;
+      const at = (start ?? 0) + line;
       if (name === '' && !isServer(at)) listsServers = false;
       return name !== '' && (hostNames[at] === undefined || (listsServers && !isServer(at))) ? 'new server' : at;
     });
   }
-  return names
-    .map(
-      (name, line) =>
-        take((at) => table.rows[at]?.title === rowTitles[line]) ?? take((at) => isSameHost(name, hostNames[at])),
-    )
-    .map((named, line): RowTarget => {
-      if (named !== undefined) return named;
-      if (names[line] === '')
-        return take((at) => at === line && hostNames[at] === undefined && rowTitles[line] !== '') ?? 'no hostname';
-      return take((at) => at >= start && isServer(at) && exampleIds.has(table.rows[at]?.key ?? '')) ?? 'new server';
-    });
+  const named = names.map(
+    (name, line) =>
+      take((at) => table.rows[at]?.title === rowTitles[line]) ?? take((at) => isSameHost(name, hostNames[at])),
+  );
+  const isExample = (at: number): boolean => isServer(at) && exampleIds.has(table.rows[at]?.key ?? '');
+  // A list that has none of the design's real servers is about other ones.
+  const isUnrelated =
+    start === undefined &&
+    named.every((at) => at === undefined) &&
+    table.rows.some((_, at) => isServer(at) && !isExample(at));
+  return named.map((found, line): RowTarget => {
+    if (found !== undefined) return found;
+    if (names[line] === '')
+      return take((at) => at === line && hostNames[at] === undefined && rowTitles[line] !== '') ?? 'no hostname';
+    return take((at) => !isUnrelated && at >= (start ?? 0) && isExample(at)) ?? 'new server';
+  });
 }
 
 /** A short name matches its fully qualified one. */

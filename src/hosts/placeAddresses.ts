@@ -47,7 +47,7 @@ export function placeAddresses(
     const isNamed = column.target !== SUBNETS;
     const usual = networks.find(({ purpose }) => networks.length === 1 || purpose === 'client')?.id;
     const main = isNamed ? column.target : usual !== undefined && !claimed.has(usual) ? usual : 'new client';
-    const purpose = index.find(Network, main)?.purpose ?? /^new (\w+)$/.exec(main)?.[1];
+    const purpose = purposeOf(main, index);
     if (purpose === undefined) return column;
     claimed.add(main);
     const all = rows.flatMap((row, nth) =>
@@ -117,7 +117,29 @@ export function placeAddresses(
     remarks.push(
       `Column “${title}” has local addresses, or second values for one network or field. They are kept in the notes of their servers.`,
     );
+  const kept = placed.flatMap(({ values }, nth) => addressesLeftBehind(values, serverIds[nth] ?? '', index));
+  if (kept.length > 0)
+    remarks.push(`These addresses are not in the sheet, and stay until you delete them: ${kept.join(', ')}.`);
   return { rows: placed, columns, isSplitBySite };
+}
+
+/** The addresses that a server may have moved away from: its row has none in their network, but one in another network of that purpose. */
+function addressesLeftBehind(values: readonly SheetValue[], serverId: string, index: DesignIndex): readonly string[] {
+  const own = index.by(Address, 'serverId', serverId);
+  const gained = values.flatMap(({ target }) =>
+    own.some(({ networkId }) => networkId === target) ? [] : purposeOf(target, index),
+  );
+  return own
+    .filter(
+      ({ networkId }) =>
+        gained.includes(purposeOf(networkId, index)) && values.every(({ target }) => target !== networkId),
+    )
+    .map(({ ip }) => `${ip} of ${index.get(serverId)?.name}`);
+}
+
+/** Undefined for a target that is not a network. */
+function purposeOf(target: string | undefined, index: DesignIndex): string | undefined {
+  return index.find(Network, target)?.purpose ?? /^new (\w+)$/.exec(target ?? '')?.[1];
 }
 
 /** The subnet that an address states, or the known one that has it, or else its /24 or /64. Undefined for any other text. */

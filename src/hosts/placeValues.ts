@@ -1,5 +1,6 @@
 import { TARGET_OS, type TargetOs } from '#core/model/design.ts';
 import { groupBy } from '#core/model/groupBy.ts';
+import { isInSubnet, parseSubnet } from '#core/network/subnet.ts';
 import { COLUMN_RANK } from '#kinds/common/index.ts';
 import type { HostColumn } from '#kinds/contract/hostCell.ts';
 import {
@@ -18,13 +19,18 @@ import { addressesIn, isBlank, maskIn, sizeIn, targetOsIn, TITLE_UNIT } from './
 /** Memory without a unit is in MiB if a server has more than this. */
 const MAX_MEMORY_IN_GIB = 1024;
 
-/** Turns the cells of a sheet into values in the notation of the host table. `remarks` collects what was assumed. */
+/** Turns the included cells of a sheet into values in the notation of the host table. `remarks` collects what was assumed. */
 export function placeValues(
-  rows: readonly SheetRow[],
+  all: readonly (SheetRow & { readonly isIncluded: boolean })[],
   columns: readonly SheetColumn[],
   targets: readonly HostColumn[],
   remarks: string[],
 ): readonly PlacedRow[] {
+  const rows = all.filter(({ isIncluded }) => isIncluded);
+  // A row that is left out can state the subnets.
+  const subnets = all.flatMap(({ isIncluded, values }) =>
+    isIncluded ? [] : values.filter((text) => parseSubnet(text)),
+  );
   const maskAt = columns.findIndex(({ target }) => target === NETMASK);
   const ranks = columns.map(({ target }) =>
     target === SUBNETS ? COLUMN_RANK.address : targets.find(({ key }) => key === target)?.rank,
@@ -39,7 +45,10 @@ export function placeValues(
         const mask = at === maskedAt ? maskIn(values[maskAt] ?? '') : undefined;
         // Inventories write /32 if they do not know the subnet.
         const addresses = addressesIn(text).map((one) => one.replace(/(?<=\.\d+)\/32$|\/128$/, ''));
-        return addresses.map((one) => (mask === undefined || one.includes('/') ? one : `${one}/${mask}`));
+        return addresses.map((one) => {
+          const prefix = mask ?? subnets.find((cidr) => isInSubnet(one, cidr))?.split('/')[1];
+          return prefix === undefined || one.includes('/') ? one : `${one}/${prefix}`;
+        });
       };
     // A BMC keeps no subnet.
     if (ranks[at] === COLUMN_RANK.fencing) return (text) => [text.replace(/\/\d+$/, '')];

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
+import { describeEdit } from '#engine/describeEdit.ts';
 import { engine } from '#engine/engine.ts';
 import { listExamples } from '#engine/listExamples.ts';
 import { startEditor } from '#tests/support/editor.ts';
@@ -121,7 +122,7 @@ const networksOf = (design) =>
 const addressesOf = (design) =>
   startEditor(design)
     .all('address')
-    .map(({ serverId, ip }) => `${design.elements[serverId].name} ${ip}`);
+    .map(({ serverId, ip }) => `${design.elements[serverId].hostName} ${ip}`);
 
 test.each([
   ['Rechner;Adresse\nash;10.0.0.1\nelm;10.0.0.2', ['hostName', 'new client']],
@@ -130,6 +131,10 @@ test.each([
   ['Name,FQDN\nMail server,ash.example.org\nSpare box,elm.example.org', ['ignored', 'hostName']],
   ['VM,Host\nash,esx1\nelm,esx1\nyew,esx2', ['hostName', 'ignored']],
   ['Host,Gateway,DNS 1\nash,10.0.0.1,10.0.0.2\nelm,10.1.0.1,10.0.0.3', ['hostName', 'ignored', 'ignored']],
+  [
+    'Host,nameservers,Time\nash,10.0.0.1,10.0.0.8\nelm,10.0.0.2,10.0.0.9\nyew,10.0.0.3,10.0.0.9',
+    ['hostName', 'ignored', 'ignored'],
+  ],
   ['Host,Mgmt IP (eth0),OOB management\nash,10.0.0.1,10.9.0.1', ['hostName', 'new management', 'fence-address']],
   ['Host,Image,Total RAM (MB),OS disk (GB)\nash,Debian 12,4096,50', ['hostName', 'os', 'memory', 'ignored']],
 ])('columns are recognized by titles and values: %j', (text, targets) =>
@@ -207,7 +212,9 @@ test('a BMC address stays with its server until a fence device takes it over', (
     .all('disk')
     .filter(({ purpose }) => purpose === 'data');
   apply(engine.connectVerdict(after, disks[0].id, disks[1].id));
+  const before = engine.analyze(after).index;
   apply(offeredGestures(after, 'drop').find(({ label }) => label === 'Mount r0/0 and export it over NFS'));
+  expect(describeEdit(before, engine.analyze(after).index, { label: '' }).text).not.toContain('BMC');
   const editor = startEditor(after);
   expect(editor.all('fence-device').map(({ ip }) => ip)).toEqual(['10.9.0.1', 'ilo-elm.example.org']);
   expect(editor.all('server').filter((server) => 'bmcAddress' in server)).toEqual([]);
@@ -227,4 +234,49 @@ test.each([
 ])('text that is no table is named, and gives no rows: %j', (text, what) => {
   const { after, messages, targets } = enter(text);
   expect([after.elements, targets, messages]).toEqual([{}, undefined, [expect.stringContaining(`This is ${what}`)]]);
+});
+
+describe('a second list', () => {
+  const first = () => enter('Name,IP\nash,10.0.0.1\nelm,10.0.1.1').after;
+
+  test.each(['IP', 'Storage IP', 'Address'])('gives its servers no address besides their %s', (title) =>
+    expect(addressesOf(enter(`Name,${title}\nfir,10.7.0.1`, first()).after).slice(2)).toEqual(['fir 10.7.0.1']),
+  );
+
+  test('names the address that a server has moved away from', () =>
+    expect(enter('Name,IP\nash,10.0.1.9', first()).remarks).toEqual([expect.stringContaining('10.0.0.1 of ash')]));
+
+  test('replaces an example host only if it also has a real one', () => {
+    const editor = startEditor(first());
+    editor.drop('server');
+    const count = (text) => startEditor(enter(text, editor.design).after).all('server').length;
+    expect([count('Name,Rack\nfir,R1'), count('Name,Rack\nash,R1\nfir,R1')]).toEqual([4, 3]);
+  });
+});
+
+test.each([
+  ['10.1.255.255', []],
+  ['10.1.254.255', ['10.1.254.0/23']],
+])('the broadcast address %s is the only fault of its list', (ip, proposals) => {
+  const text = `Name,IP\nash,${ip.replace(/255$/, '1')}\nelm,${ip}`;
+  expect(enter(text).messages).toEqual([expect.stringContaining(`${ip} is the broadcast address`)]);
+  const plan = planEntry(engine, engine.newDesign(''), [{ text }], sequentialIds());
+  expect(plan.proposals.map(({ cidr }) => cidr)).toEqual(proposals);
+});
+
+test.each(engine.templates.map(({ id }) => id))('the copied table of %s gives an empty design its servers', (id) => {
+  const design = engine.fromTemplate(id);
+  const { after, messages } = enter(printHostTable(hostTable(engine, design)));
+  // The ports of an array are not servers.
+  expect(messages).toEqual(id === 'san' ? Array(2).fill(expect.stringContaining('its row has no hostname')) : []);
+  expect(addressesOf(after)).toEqual(expect.arrayContaining(addressesOf(design)));
+  expect(
+    networksOf(after)
+      .map((one) => one.split(' ')[1])
+      .toSorted(),
+  ).toEqual(
+    networksOf(design)
+      .map((one) => one.split(' ')[1])
+      .toSorted(),
+  );
 });

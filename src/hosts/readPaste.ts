@@ -9,7 +9,8 @@ import { HOST_NAME_COLUMN, addableColumns } from '#kinds/common/index.ts';
 import type { HostColumn } from '#kinds/contract/hostCell.ts';
 import { addMissing, type Grown, type ScopedId } from './addMissing.ts';
 import { hostTable, type CellChanges, type HostTable, type TableCell } from './hostTable.ts';
-import { matchColumns, OTHER_TARGETS } from './matchColumns.ts';
+import { ROW_TITLE_COLUMN } from './printHostTable.ts';
+import { matchColumns, matchTitles, OTHER_TARGETS } from './matchColumns.ts';
 import { matchRows } from './matchRows.ts';
 import { placeAddresses } from './placeAddresses.ts';
 import { placeOs, placeValues } from './placeValues.ts';
@@ -64,7 +65,8 @@ export function readPaste(engine: EditorEngine, design: Design, pasted: Pasted, 
     reading,
   });
   const { start } = pasted;
-  const cells = readHostCells(pasted.text);
+  const remarks = [...(pasted.remarks ?? [])];
+  const cells = readHostCells(pasted.text, remarks);
   if (!cells.ok) return refusal(cells.error);
   const [table, { index }] = [hostTable(engine, design), engine.analyze(design)];
   const options = [
@@ -79,7 +81,7 @@ export function readPaste(engine: EditorEngine, design: Design, pasted: Pasted, 
   const exampleIds = (wanted: string): Set<string> =>
     new Set(examples.flatMap(({ elementId, field }) => (field === wanted ? elementId : [])));
   const rowsOf = (placed: Grown['rows'], isNamed: boolean): ReturnType<typeof matchRows> =>
-    matchRows(table, placed, { start: start?.rowIndex ?? 0, isNamed, exampleIds: exampleIds('hostName') });
+    matchRows(table, placed, { start: start?.rowIndex, isNamed, exampleIds: exampleIds('hostName') });
   const fill = (placed: Grown['rows'], targets: ReturnType<typeof matchRows>, reading?: SheetReading): Paste => {
     const count = targets.filter((row) => row === 'new server').length;
     if (count > MAX_NEW_SERVERS)
@@ -99,14 +101,19 @@ export function readPaste(engine: EditorEngine, design: Design, pasted: Pasted, 
     return fill(placed, rowsOf(placed, false));
   }
 
-  const remarks = [...(pasted.remarks ?? [])];
-  const { titles, rows } = selectRows(sheet, pasted.included, remarks);
+  // A table that was copied from another design is a list like any other.
+  const [firstTitle, ...otherTitles] = sheet.titles ?? [];
+  const isCopy =
+    firstTitle === ROW_TITLE_COLUMN &&
+    matchTitles(table.columns, otherTitles).every(Boolean) &&
+    sheet.rows.some(({ values }) => table.rows.some(({ title, rank }) => rank === 0 && title === values[0]));
+  const { titles, rows, isHost } = selectRows(sheet, { isCopy, included: pasted.included }, remarks);
   const used = rows.filter(({ isIncluded }) => isIncluded);
   // Columns are matched over all rows, so that leaving rows out does not change them.
-  const matched = matchColumns({ titles, rows: rows.filter((row) => !isRemark(row, titles)) }, options, pasted.choices);
+  const matched = matchColumns({ titles, rows: rows.filter(isHost), isCopy }, options, pasted.choices);
   const hasTarget = (key: string): boolean => matched.some(({ target }) => target === key);
   const isNamed = hasTarget(HOST_NAME_COLUMN.key) || hasTarget(ROW_TITLE);
-  const withOs = placeOs(placeValues(used, matched, options, remarks), remarks);
+  const withOs = placeOs(placeValues(rows, matched, options, remarks), remarks);
   const targets = rowsOf(withOs.rows, isNamed);
   const serverIds = targets.map((row) => (typeof row === 'number' ? table.rows[row]?.key : undefined));
   const placed = hasTarget(ROW_TITLE)
@@ -134,25 +141,31 @@ export function readPaste(engine: EditorEngine, design: Design, pasted: Pasted, 
 /** Gives each column a title, and leaves out the rows that the user does not want or that are no hosts. */
 function selectRows(
   sheet: Sheet,
-  included: Pasted['included'],
+  { isCopy, included }: { readonly isCopy: boolean; readonly included: Pasted['included'] },
   remarks: string[],
-): { readonly titles: readonly string[]; readonly rows: SheetReading['rows'] } {
+): {
+  readonly titles: readonly string[];
+  readonly rows: SheetReading['rows'];
+  isHost(this: void, row: SheetRow): boolean;
+} {
   const filled = sheet.rows.filter(({ values }) => values.some(Boolean));
   const titles =
     sheet.titles ?? Array.from({ length: Math.max(...filled.map(({ values }) => values.length)) }, () => '');
-  const skipped = filled.flatMap((row) => (isRemark(row, titles) && included?.get(row.line) !== true ? row.line : []));
-  if (skipped.length > 0) remarks.push(`Left out as headings, comments or totals: row ${skipped.join(', ')}.`);
+  const isHost = (row: SheetRow): boolean => isCopy || !isRemark(row, titles);
+  const skipped = filled.flatMap((row) => (!isHost(row) && included?.get(row.line) !== true ? row.line : []));
+  if (skipped.length > 0) remarks.push(`Left out, because they are not hosts: row ${skipped.join(', ')}.`);
   return {
     titles,
-    rows: filled.map((row) => ({ ...row, isIncluded: included?.get(row.line) ?? !isRemark(row, titles) })),
+    rows: filled.map((row) => ({ ...row, isIncluded: included?.get(row.line) ?? isHost(row) })),
+    isHost,
   };
 }
 
-/** True for a repeated header, a comment, a total, and a heading that is alone in its row. */
+/** True for a repeated header, a comment, a total, a subnet, a virtual IP address, and a heading that is alone in its row. */
 function isRemark({ values }: SheetRow, titles: readonly string[]): boolean {
   const [first = '', second] = values.filter(Boolean);
   return (
-    /^(?:#(?!\d+$|N\/A)|\/\/|(?:sub|grand )?totals?:?$|sum:?$)/i.test(first) ||
+    /^(?:#(?!\d+$|N\/A)|\/\/|(?:sub|grand )?totals?:?$|sum:?$|subnet(?:$| of )|virtual IP)/i.test(first) ||
     values.every((value, at) => value === titles[at]) ||
     (second === undefined && titles.filter(Boolean).length > 2 && !/^(?=.*[\d.-])[\w.-]+$|^[a-z]+$/.test(first))
   );

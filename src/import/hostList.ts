@@ -1,3 +1,4 @@
+import { positionOf } from '#core/model/jsonError.ts';
 import { isHostName } from '#core/network/isHostName.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
@@ -43,18 +44,37 @@ export function notATable(format: string): string {
   return `This is ${format}, not a table. Quorate reads hosts from a CSV file, a workbook or copied cells, with columns such as Hostname and IP address.`;
 }
 
-/** The cells of a list of hosts, or why the text is none. */
-export function readHostCells(text: string): Result<string[][], string> {
+/** The cells of a list of hosts, or why the text is none. `remarks` gets a line if only a part of the text is read. */
+export function readHostCells(text: string, remarks: string[]): Result<string[][], string> {
   if (text.length > MAX_SHEET_LENGTH) return fail(SHEET_TOO_LARGE);
-  const cells = parseSheet(text);
-  const other = hostListForm(text) === 'titled' ? undefined : otherFormatOf(text);
+  const isTitled = tableForm(text) === 'titled';
+  const [table, ...others] = isTitled ? [] : hostTablesIn(text);
+  const other = isTitled || table ? undefined : otherFormatOf(text);
   if (other) return fail(notATable(other));
+  if (table)
+    remarks.push(
+      `Only the table in line ${table.line} was read.${others.length > 0 ? ` To read that in line ${others.map(({ line }) => line).join(' or ')}, copy it and paste it.` : ''}`,
+    );
+  const cells = parseSheet(table ? '\n'.repeat(table.line - 1) + table.text : text);
   const isTooLarge = cells.length > MAX_SHEET_ROWS || cells.some(({ length }) => length > MAX_SHEET_COLUMNS);
   return isTooLarge ? fail(SHEET_TOO_LARGE) : succeed(cells);
 }
 
-/** Whether a text is a list of hosts, with a header row that says so or by its values alone. */
+/** Whether a text is a list of hosts. It is `titled` if it is one table under a header row that says so. */
 export function hostListForm(text: string): 'titled' | 'untitled' | undefined {
+  return tableForm(text) ?? (hostTablesIn(text).length > 0 ? 'untitled' : undefined);
+}
+
+/** The tables with hosts and their addresses in a Markdown document. */
+function hostTablesIn(text: string): readonly { readonly line: number; readonly text: string }[] {
+  const start = text.slice(0, DETECTED_LENGTH);
+  return [...start.matchAll(/^(?:[^|\n]*\|.*\r?(?:\n|$)){3,}/gm)]
+    .filter(([table]) => /\d\.\d+\.\d+\.\d/.test(table) && tableForm(table) === 'titled')
+    .filter(({ index, 0: table }) => start === text || index + table.length < start.length)
+    .map(({ index, 0: table }) => ({ line: positionOf(start, index).line, text: table }));
+}
+
+function tableForm(text: string): 'titled' | 'untitled' | undefined {
   const rows = parseSheet(text.slice(0, DETECTED_LENGTH)).filter((cells) => cells.some((cell) => cell.trim() !== ''));
   const hasAddress = (cells: readonly string[]): boolean => cells.some((cell) => looksLikeAddress(cell.trim()));
   const hasName = (cells: readonly string[]): boolean => cells.some((cell) => isHostName(cell.trim()));

@@ -19,6 +19,8 @@ test.each([
   ['semicolons and CRLF', () => csv(';', HOST_ROWS, '\r\n')],
   ['tabs and CR', () => csv('\t', HOST_ROWS, '\r')],
   ['bars', () => csv(' | ')],
+  ['bars and tabs', () => csv('\t| ').replace(/^/gm, '| ')],
+  ['a document around it', () => `# Lab\n\n${'Some text.\n'.repeat(12)}\n${csv(' | ')}\n\n${'More text.\n'.repeat(9)}`],
   ['aligned columns', () => csv('   ')],
   [
     'quotes and spaces',

@@ -146,7 +146,10 @@ function NextStepButtons({
 }: NextSteps & { readonly design: Design; readonly elementId: ElementId }) {
   const steps = useSafeSteps(design, candidates);
   const actions = useMemo(
-    () => engine.actions(design, elementId).filter(({ id }) => candidates.every((step) => step.id !== id)),
+    () =>
+      engine
+        .actions(design, elementId)
+        .filter(({ id, label }) => candidates.every((step) => step.id !== id && step.label !== label)),
     [design, elementId, candidates],
   );
   // A few changes, such as formatting a volume, are in sight. Those of a container move it or take it apart, and are not.

@@ -106,3 +106,13 @@ test('a next step that would put two services on one port is withdrawn', async (
   await waitFor(() => expect(steps.textContent).not.toContain('Replicate'));
   expect(steps.textContent).toContain('power feed');
 });
+
+test('a step that is also an action of the element is offered once', async () => {
+  const editor = startEditor();
+  for (const { name } of [editor.drop('server'), editor.drop('server')]) editor.drop('disk-data', name);
+  editor.link('vdb on alice', 'vdb on bob');
+  await renderEditor(editor.design, <Inspector />);
+  selectElements('Data Disk');
+  const steps = await screen.findByRole('region', { name: 'Next steps' });
+  expect(await within(steps).findAllByRole('button', { name: /^Mount r0 on/ })).toHaveLength(1);
+});

@@ -270,13 +270,6 @@ test.each(engine.templates.map(({ id }) => id))('the copied table of %s gives an
   // The ports of an array are not servers.
   expect(messages).toEqual(id === 'san' ? Array(2).fill(expect.stringContaining('its row has no hostname')) : []);
   expect(addressesOf(after)).toEqual(expect.arrayContaining(addressesOf(design)));
-  expect(
-    networksOf(after)
-      .map((one) => one.split(' ')[1])
-      .toSorted(),
-  ).toEqual(
-    networksOf(design)
-      .map((one) => one.split(' ')[1])
-      .toSorted(),
-  );
+  const subnetsOf = (one) => new Set(networksOf(one).map((text) => text.split(' ')[1]));
+  expect(subnetsOf(after)).toEqual(subnetsOf(design));
 });

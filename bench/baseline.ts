@@ -4,15 +4,14 @@ import { timeKey } from './timeKey.ts';
 
 /** What an online DOT editor does on each change: Graphviz lays out the whole graph on the main thread, and `innerHTML` shows it. */
 export interface Baseline {
-  /** Milliseconds from a key to the end of the frame that shows the graph, and how many of them Graphviz took. */
-  show(dot: string): Promise<{ readonly total: number; readonly layout: number }>;
+  /** Milliseconds from a key to the end of the frame that shows the graph. */
+  show(dot: string): Promise<number>;
   close(): Promise<void>;
 }
 
 /** The globals of the page below. */
 interface BaselineWindow {
   next: { readonly dot: string; readonly serial: number };
-  layoutTime: number;
   isReady: boolean;
 }
 
@@ -23,10 +22,7 @@ const PAGE = `<!doctype html>
   import { Graphviz } from './graphviz.js';
   const graphviz = await Graphviz.load();
   addEventListener('keydown', () => {
-    const started = performance.now();
-    const svg = graphviz.layout(next.dot, 'svg', 'dot');
-    window.layoutTime = performance.now() - started;
-    graph.innerHTML = svg;
+    graph.innerHTML = graphviz.layout(next.dot, 'svg', 'dot');
     graph.dataset.serial = next.serial;
   });
   window.isReady = true;
@@ -45,8 +41,8 @@ export async function openBaseline(browser: Browser, url: string): Promise<Basel
     show: async (dot) => {
       serial += 1;
       await page.evaluate((next) => void ((globalThis as unknown as BaselineWindow).next = next), { dot, serial });
-      const total = await timeKey(page, 'x', { selector: `[data-serial="${serial}"] > svg:has(.node)`, change: 1 });
-      return { total, layout: await page.evaluate(() => (globalThis as unknown as BaselineWindow).layoutTime) };
+      const selector = `[data-serial="${serial}"] > svg:has(.node)`;
+      return (await timeKey(page, 'x', { selector, change: 1 })).finished;
     },
     close: () => context.close(),
   };

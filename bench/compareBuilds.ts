@@ -1,12 +1,16 @@
 import type { Browser, Page } from '@playwright/test';
-import { putElements } from '../src/core/edits/edit.ts';
 import type { Design } from '../src/core/model/design.ts';
-import { engine } from '../src/engine/engine.ts';
-import { productionExamples } from '../src/templates/production/index.ts';
-import { designOfDependencies, designOfGlusterPool, designOfPairs, designOfSanCluster } from './designs.ts';
-import { editRound, EDITS, openDesign } from './editRound.ts';
+import {
+  designOfDependencies,
+  designOfGlusterPool,
+  designOfPairs,
+  designOfSanCluster,
+  smallDesigns,
+  withNetworks,
+} from './designs.ts';
+import { EDITS, openDesign, startEditing } from './editRound.ts';
 import { nextKeyWait } from './nextKeyWait.ts';
-import { table, type Report } from './report.ts';
+import { table } from './table.ts';
 import { percentile, round } from './statistics.ts';
 
 /** Times on one page are correlated, so the interval is computed over pairs of pages, not over rounds. */
@@ -29,41 +33,32 @@ interface Timing {
 type PagePair = Record<keyof Builds, Timing[]>;
 
 /** Returns a function that runs one round of measurements on a page with the design. */
-type Workload = (page: Page, design: Design) => (count: number) => Promise<readonly Timing[]>;
+type Workload = (page: Page, design: Design) => Promise<() => Promise<readonly Timing[]>>;
 
 const NEXT_KEY = 'wait of the next key';
 
-const editing: Workload = (page, start) => {
-  let design = start;
-  const addedIds: string[] = [];
-  return async (count) => {
-    const edits = await editRound(page, design, count, addedIds);
-    design = edits.at(-1)?.design ?? design;
-    return edits.map(({ name, time }) => ({ name, time }));
-  };
+const editing: Workload = async (page, design) => {
+  const editRound = await startEditing(page, design);
+  return async () => (await editRound()).map(({ name, finished }) => ({ name, time: finished }));
 };
 
-const typing: Workload = (page) => async () => [{ name: NEXT_KEY, time: await nextKeyWait(page) }];
+const typing: Workload = (page) => Promise.resolve(async () => [{ name: NEXT_KEY, time: await nextKeyWait(page) }]);
 
 /** The edit latency of this build relative to another one, from one run in one browser. `word` selects designs by their titles. */
-export async function compareBuilds(browser: Browser, builds: Builds, word = ''): Promise<Report> {
+export async function compareBuilds(browser: Browser, builds: Builds, word = ''): Promise<string[]> {
   const isWanted = ({ title }: Design): boolean => title.includes(word);
-  const [small, large] = [designOfPairs(10), designOfPairs(1_000)];
-  const groupware = productionExamples
-    .filter(({ id }) => id === 'groupware')
-    .map(engine.startFrom)
-    .map(withoutOrigins);
+  const [small, large] = [smallDesigns(), designOfPairs(1_000)];
   const rows: string[][] = [];
   const addRow = (...cells: string[]): void => {
     rows.push(cells);
     console.log(`  ${cells.join(' | ')}`);
   };
-  for (const design of [large, small, ...groupware].filter(isWanted)) {
+  for (const design of [large, ...small].filter(isWanted)) {
     addRow(design.title, NEXT_KEY, ...summarize(await measure(browser, builds, design, typing), [NEXT_KEY]));
   }
   for (const design of [
-    small,
-    designOfPairs(100),
+    ...small,
+    withNetworks(designOfPairs(100)),
     large,
     designOfDependencies(100),
     designOfGlusterPool(),
@@ -71,25 +66,13 @@ export async function compareBuilds(browser: Browser, builds: Builds, word = '')
   ].filter(isWanted)) {
     const pairs = await measure(browser, builds, design, editing);
     for (const name of EDITS) addRow(design.title, name, ...summarize(pairs, [name]));
-    addRow(design.title, 'all four', ...summarize(pairs, EDITS));
+    addRow(design.title, 'all edits', ...summarize(pairs, EDITS));
   }
-  return {
-    title: 'Edits relative to another build',
-    targets: [],
-    blocks: [
-      `Both builds make the same edits in turn, on ${PAGE_PAIRS} pairs of pages with ${ROUNDS} rounds each. Times are medians. The ratio is a geometric mean; below 1, this build is faster.`,
-      `The ${NEXT_KEY} is the mean time until the main thread is free, over the second after a letter is typed into a name.`,
-      table([['design', 'measured', 'other build', 'this build', 'ratio', '95 % interval'], ...rows]),
-    ],
-  };
-}
-
-/** Builds up to 0.3.0 refuse a design that records where its values came from. */
-function withoutOrigins(design: Design): Design {
-  return putElements(
-    design,
-    Object.values(design.elements).map(({ valueOrigins: _origins, ...element }) => element),
-  );
+  return [
+    `Both builds make the same edits in turn, on ${PAGE_PAIRS} pairs of pages with ${ROUNDS} rounds each. Times are medians to the finished picture, in milliseconds. The ratio is a geometric mean; below 1, this build is faster.`,
+    `The ${NEXT_KEY} is the mean time until the main thread is free, over the second after a letter is typed into a name.`,
+    table([['design', 'measured', 'other build', 'this build', 'ratio', '95 % interval'], ...rows]),
+  ];
 }
 
 /** Opens the design in both builds and lets them take turns. Each build goes first on half of the pairs of pages. */
@@ -100,12 +83,12 @@ async function measure(browser: Browser, builds: Builds, design: Design, workloa
     const sessions = [];
     for (const build of order) {
       const page = await openDesign(browser, builds[build], design);
-      sessions.push({ build, page, runRound: workload(page, design) });
+      sessions.push({ build, page, runRound: await workload(page, design) });
     }
     const pair: PagePair = { own: [], other: [] };
     for (let count = 0; count < WARM_UP + ROUNDS; count += 1) {
       for (const { build, runRound } of sessions) {
-        const timings = await runRound(count);
+        const timings = await runRound();
         if (count >= WARM_UP) pair[build].push(...timings);
       }
     }

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { nextOrder, putElements } from '../src/core/edits/edit.ts';
 import type { Design } from '../src/core/model/design.ts';
 import type { ElementId } from '../src/core/model/element.ts';
@@ -7,6 +8,7 @@ import { Brick, GlusterVolume, Peer, Pool } from '../src/kinds/gluster/index.ts'
 import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from '../src/kinds/san/index.ts';
 import { DETAIL_LAYERS } from '../src/templates/basic/serverPair.ts';
 import { TIB, type Builder } from '../src/templates/builder.ts';
+import { productionExamples } from '../src/templates/production/index.ts';
 import { emptyBuilder } from '../tests/support/builder.ts';
 
 /** The address number `at` of the network 10.`second`.0.0/16, without the endings .0 and .255. */
@@ -165,4 +167,20 @@ export function sketchOfBoxes(count: number): string {
     ...(at > 12 && at % 2 === 1 ? [`n${at - 1 - ((7 * at) % 11)} -> n${at}`] : []),
   ]);
   return `digraph {\n${lines.flat().join('\n')}\n}\n`;
+}
+
+/** Three deployments of fewer than ten servers, which is the size that most people draw. */
+export function smallDesigns(): Design[] {
+  const moodle = engine.load(readFileSync('tests/fixtures/released/b6015d82/drawn-moodle.quorate.json', 'utf8'));
+  if (!moodle.ok) throw new Error('The moodle design does not load.');
+  const examples = productionExamples.filter(({ id }) => ['groupware', 'web-application'].includes(id));
+  return [
+    ...examples.map((example) => ({ ...engine.startFrom(example), title: example.id })),
+    { ...moodle.value, title: 'moodle' },
+  ];
+}
+
+export function withNetworks(design: Design): Design {
+  const hiddenLayers = design.view.hiddenLayers.filter((layer) => layer !== 'networks');
+  return { ...design, title: `${design.title} with networks`, view: { ...design.view, hiddenLayers } };
 }

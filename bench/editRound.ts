@@ -1,31 +1,24 @@
-import { Disk } from '#kinds/common/index.ts';
 import type { Browser, Page } from '@playwright/test';
-import { testIds } from '../src/app/ui/testIds.ts';
+import { paletteTestId, testIds } from '../src/app/ui/testIds.ts';
+import type { Verdict } from '../src/core/edits/verdict.ts';
 import type { Design } from '../src/core/model/design.ts';
 import { printDesign } from '../src/core/model/printDesign.ts';
 import type { ScenarioEvent } from '../src/core/model/simulationState.ts';
 import { engine } from '../src/engine/engine.ts';
-import type { DomChange } from './floor.ts';
-import { takeSnapshot } from './snapshot.ts';
-import { timeKey, type Evidence } from './timeKey.ts';
+import { Disk, Server } from '../src/kinds/common/index.ts';
+import { timeKey, type Evidence, type Wait } from './timeKey.ts';
 
-export const EDITS = ['rename', 'add disk', 'undo', 'fail server'] as const;
-
-interface TimedChange extends DomChange {
-  readonly time: number;
-}
+export const EDITS = ['add disk', 'delete server', 'fail server', 'rename', 'undo', 'select'] as const;
 
 /** One timed edit, and its result. */
-export interface TimedEdit extends TimedChange {
+export interface TimedEdit extends Wait {
   readonly name: (typeof EDITS)[number];
-  readonly design: Design;
+  /** Undefined if the edit changes no design. */
+  readonly design?: Design;
   readonly events?: readonly ScenarioEvent[];
 }
 
-const PANE = `[data-test="${testIds.diagram}"]`;
-const DIAGRAM = `${PANE} svg[role="group"]`;
-/** Longer than the delay before the app saves an edit, in milliseconds. */
-const SAVE_TIME = 400;
+const DIAGRAM = `[data-test="${testIds.diagram}"] svg[role="group"]`;
 
 export async function openDesign(browser: Browser, url: string, design: Design): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
@@ -35,98 +28,102 @@ export async function openDesign(browser: Browser, url: string, design: Design):
   await page.goto(url);
   const file = { name: 'bench.json', mimeType: 'application/json', buffer: Buffer.from(printDesign(design)) };
   await page.locator(`[data-test="${testIds.fileInput}"]`).setInputFiles(file);
-  await page.locator(`${DIAGRAM} [data-element^="server-"]`).first().waitFor();
+  await page.locator(`${DIAGRAM} [data-element]`).first().waitFor();
+  await page.locator(`[data-test="${paletteTestId('disk-data')}"]`).waitFor();
   return page;
 }
 
 /**
- * Makes each edit once with the keyboard, on a server that is in view, and the same edit to `start`. One added disk stays, so
- * the next round cannot find its layout in the cache. `addedIds` collects the ids of the added disks.
+ * Returns a function that makes each edit once with the keyboard, and the same edit to the design. One server gets a disk in every round, so
+ * only an undo can find its layout in a cache. The other servers in view are deleted in turn, and restored.
  */
-export async function editRound(page: Page, start: Design, round: number, addedIds: string[]): Promise<TimedEdit[]> {
-  const id = await serverInView(page, start, round);
-  const server = `${DIAGRAM} [data-element="${id}"]`;
-  const name = `${start.elements[id]?.name ?? ''}x`;
-  const select = async (): Promise<void> => {
-    await page.locator(server).dispatchEvent('click', { detail: 1 });
-    await page.locator(`[id="${id}-name"]`).waitFor();
-  };
-  const addDisk = async (): Promise<TimedChange> => {
-    await select();
+export async function startEditing(page: Page, start: Design): Promise<() => Promise<TimedEdit[]>> {
+  const [id = '', ...otherIds] = await serversInView(page, start);
+  const server = boxOf(id);
+  const knownIds = new Set(
+    engine
+      .analyze(start)
+      .index.all(Disk)
+      .map((disk) => disk.id),
+  );
+  let [design, count] = [start, 0];
+  return async () => {
+    // Other disks may come into view, so the new one is recognized by its id, which is random.
+    const added = `${DIAGRAM} [aria-label^="Data Disk"]:not(${[...knownIds].map((one) => `[data-element="${one}"]`).join(', ')})`;
+    await select(page, id);
+    const add = await press(page, `[data-test="${paletteTestId('disk-data')}"]`, { selector: added, change: 1 });
+    const diskId = (await page.locator(added).getAttribute('data-element')) ?? '';
+    knownIds.add(diskId);
+    const withDisk = apply(design, engine.dropVerdict(design, { new: 'disk-data' }, id), diskId);
+
+    const otherId = otherIds[count++ % otherIds.length] ?? '';
+    const other = boxOf(otherId);
+    await select(page, otherId);
+    await page.locator(other).focus();
+    const remove = await timeKey(page, 'Delete', { selector: other, change: -1 });
+    const undo = await timeKey(page, 'Control+z', { selector: other, change: 1 });
+
+    await select(page, id);
+    const down = `${server}:is([aria-label*=", failed"], [aria-label*=", fenced"])`;
+    const button = `[data-test="${testIds.inspector}"] button:text-is("Simulate failure")`;
+    const fail = await press(page, button, { selector: down, change: 1 });
+    await findCommand(page, 'Reset simulation');
+    await timeKey(page, 'Enter', { selector: down, change: -1 });
+
+    const name = `${design.elements[id]?.name ?? ''}x`;
+    await page.locator(`[id="${id}-name"]`).focus();
+    await page.keyboard.press('End');
+    const rename = await timeKey(page, 'x', { selector: `${server}[aria-label^="${name},"]`, change: 1 });
+    await page.locator(`[id="${id}-name"]`).blur();
     await page.locator(server).focus();
-    // Other disks may come into view, so the new one is recognized by its unknown id.
-    const known = [
-      '[data-element$="-vdb"]',
-      ...[...dataDisksOf(start).flatMap((disk) => (disk.id.endsWith('-vdb') ? [] : disk.id)), ...addedIds].map(
-        (one) => `[data-element="${one}"]`,
-      ),
+    const move = await timeKey(page, 'ArrowDown', { selector: `${server}[aria-pressed="true"]`, change: -1 });
+    design = engine.rename(id, name)(withDisk, () => '');
+    return [
+      { name: 'add disk', ...add, design: withDisk },
+      { name: 'delete server', ...remove, design: apply(withDisk, engine.removeVerdict(withDisk, [otherId]), '') },
+      { name: 'undo', ...undo, design: withDisk },
+      { name: 'fail server', ...fail, design: withDisk, events: [{ type: 'fail', elementId: id }] },
+      { name: 'rename', ...rename, design },
+      { name: 'select', ...move },
     ];
-    const selector = `${DIAGRAM} [aria-label^="Data Disk"]:not(${known.join(', ')})`;
-    // Builds whose lines have no owners are older than the shortcuts with Alt.
-    const isOlder = (await page.locator(`${DIAGRAM} [data-kind=arrow]:not([data-owners])`).count()) > 0;
-    const timed = await timeEdit(page, isOlder ? 'd' : 'Alt+k', { selector, change: 1 });
-    addedIds.push((await page.locator(selector).getAttribute('data-element')) ?? '');
-    return timed;
   };
-
-  await select();
-  await page.locator(`[id="${id}-name"]`).focus();
-  await page.keyboard.press('End');
-  const rename = await timeEdit(page, 'x', { selector: `${server}[aria-label^="${name},"]`, change: 1 });
-  await addDisk();
-  const add = await addDisk();
-  const undo = await timeEdit(page, 'Control+z', {
-    selector: `${DIAGRAM} [data-element="${addedIds.at(-1)}"]`,
-    change: -1,
-  });
-  await select();
-  const down = `${server}:is([aria-label*=", failed"], [aria-label*=", fenced"])`;
-  await page.locator(`[data-test="${testIds.inspector}"]`).getByRole('button', { name: 'Simulate failure' }).focus();
-  const fail = await timeEdit(page, 'Enter', { selector: down, change: 1 });
-  await findCommand(page, 'Reset simulation');
-  await timeKey(page, 'Enter', { selector: down, change: -1 });
-  await page.waitForTimeout(SAVE_TIME);
-
-  const renamed = engine.rename(id, name)(start, (type) => `${type}-${round}`);
-  const design = withDisk(renamed, id, `disk-kept-${round}`);
-  return [
-    { name: 'rename', ...rename, design: renamed },
-    { name: 'add disk', ...add, design: withDisk(design, id, 'disk-undone') },
-    { name: 'undo', ...undo, design },
-    { name: 'fail server', ...fail, design, events: [{ type: 'fail', elementId: id }] },
-  ];
 }
 
-async function timeEdit(page: Page, key: string, evidence: Evidence): Promise<TimedChange> {
-  await page.locator(`${PANE} [aria-busy="false"]`).waitFor();
-  const before = await takeSnapshot(page, DIAGRAM);
-  const time = await timeKey(page, key, evidence);
-  return { time, before, after: await takeSnapshot(page, DIAGRAM) };
+async function press(page: Page, button: string, evidence: Evidence): Promise<Wait> {
+  await page.locator(button).focus();
+  return timeKey(page, 'Enter', evidence);
 }
 
-function withDisk(design: Design, serverId: string, diskId: string): Design {
-  const verdict = engine.dropVerdict(design, { new: 'disk-data' }, serverId);
+function boxOf(id: string): string {
+  return `${DIAGRAM} [data-element="${id}"]:not([data-kind="arrow"])`;
+}
+
+async function select(page: Page, id: string): Promise<void> {
+  await page.locator(boxOf(id)).dispatchEvent('click', { detail: 1 });
+  await page.locator(`[id="${id}-name"]`).waitFor();
+  // A user takes longer than this to reach the next control, and the suggestions are checked meanwhile.
+  await page.waitForTimeout(250);
+}
+
+function apply(design: Design, verdict: Verdict, newId: string): Design {
   if (!verdict.ok) throw new Error(verdict.why);
-  return verdict.edit(design, () => diskId);
+  return verdict.edit(design, () => newId);
 }
 
-/** The id of a server with data disks that is in view. Separate pairs take turns. */
-async function serverInView(page: Page, design: Design, round: number): Promise<string> {
+/** The servers in view, those with data disks first. */
+async function serversInView(page: Page, design: Design): Promise<string[]> {
   const inView = await page.locator(DIAGRAM).evaluate((svg) => {
     const pane = svg.getBoundingClientRect();
-    return [...svg.querySelectorAll<SVGGElement>('[data-element^="server-"]')]
+    return [...svg.querySelectorAll<SVGGElement>('[data-element]')]
       .filter((card) => {
         const { left, right, top, bottom } = card.getBoundingClientRect();
         return left >= pane.left && right <= pane.right && bottom > pane.top + 40 && top < pane.bottom - 40;
       })
-      .map((card) => card.dataset['element'] ?? '');
+      .map((card) => card.dataset['element']);
   });
-  const ids = inView.filter((id) => /^server-(alice|node)/.test(id));
-  // The cards of one cluster have the same height, so only more disks on the same server change its layout.
-  const edited = ids.find((id) => id.startsWith('server-node') && design.elements[id]?.name.endsWith('x'));
-  const id = edited ?? ids[round % ids.length] ?? inView[0];
-  if (id === undefined) throw new Error('No server is in view.');
-  return id;
+  const { index } = engine.analyze(design);
+  const withData = index.all(Disk).flatMap(({ purpose, serverId }) => (purpose === 'os' ? [] : serverId));
+  return [...new Set([...withData, ...index.all(Server).map(({ id }) => id)])].filter((id) => inView.includes(id));
 }
 
 /** Searches the command palette; Enter then runs the command. */
@@ -134,21 +131,4 @@ async function findCommand(page: Page, words: string): Promise<void> {
   await page.keyboard.press('Control+k');
   await page.locator('dialog[open] input').fill(words);
   await page.locator('dialog[open] [role="option"][aria-selected="true"]', { hasText: words }).waitFor();
-}
-
-function dataDisksOf(design: Design): Disk[] {
-  return engine
-    .analyze(design)
-    .index.all(Disk)
-    .filter(({ purpose }) => purpose !== 'os');
-}
-
-/** Moves the selection from a server to the next item with the arrow key. */
-export async function timeSelection(page: Page, design: Design, round: number): Promise<number> {
-  const id = await serverInView(page, design, round);
-  const server = `${DIAGRAM} [data-element="${id}"]`;
-  await page.locator(server).dispatchEvent('click', { detail: 1 });
-  await page.locator(`[id="${id}-name"]`).waitFor();
-  await page.locator(server).focus();
-  return timeKey(page, 'ArrowDown', { selector: `${server}[aria-pressed="true"]`, change: -1 });
 }

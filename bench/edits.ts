@@ -1,154 +1,119 @@
-import { productionExamples } from '#templates/production/index.ts';
 import type { Browser } from '@playwright/test';
+import { patchView } from '../src/core/edits/patchView.ts';
 import type { Design } from '../src/core/model/design.ts';
 import { printDiagramDot } from '../src/diagram/dot/printDiagramDot.ts';
 import { engine } from '../src/engine/engine.ts';
-import { openBaseline } from './baseline.ts';
-import { designOfDependencies, designOfGlusterPool, designOfPairs, designOfSanCluster } from './designs.ts';
-import { timeSelection, editRound, EDITS, openDesign, type TimedEdit } from './editRound.ts';
-import { openFloor } from './floor.ts';
-import { table, type Report, type Target } from './report.ts';
+import { openBaseline, type Baseline } from './baseline.ts';
+import {
+  designOfDependencies,
+  designOfGlusterPool,
+  designOfPairs,
+  designOfSanCluster,
+  smallDesigns,
+  withNetworks,
+} from './designs.ts';
+import { EDITS, openDesign, startEditing, type TimedEdit } from './editRound.ts';
+import { table } from './table.ts';
 import { percentile, round } from './statistics.ts';
 
-const ROUNDS = 7;
-/** These rounds are not counted. */
-const WARM_UP = 2;
+/** The rounds on one page. More would make a small design large. */
+const ROUNDS = { warmUp: 2, counted: 5 };
+/** The pages for a design that has a target. */
+const PAGES = 3;
+const TARGET_EDITS = ['add disk', 'delete server', 'fail server'] as const;
 
 interface Subject {
   readonly design: Design;
-  /** How many times as fast as the baseline an edit has to be. Without it, the baseline is not run. */
-  readonly speedup?: number;
+  /** The least speed of the finished picture, as a multiple of the baseline's. */
+  readonly target?: number;
+  readonly hasBaseline?: false;
 }
 
-/** Milliseconds for one edit: in the app, on the floor page, in the baseline, and of that in Graphviz. */
-interface Sample {
-  readonly title: string;
-  readonly name: TimedEdit['name'] | 'select';
-  readonly own: number;
-  readonly floor: number;
-  readonly baseline: number;
-  readonly graphviz: number;
-}
+/** Milliseconds for one edit. */
+type Sample = Pick<TimedEdit, 'name' | 'first' | 'finished'> & { readonly baseline: number };
 
-type Field = 'own' | 'floor' | 'baseline' | 'graphviz';
+/** The median of a time for an edit. */
+type Median = (name: TimedEdit['name'], time: 'first' | 'finished' | 'baseline') => number;
 
-export async function benchEdits(browser: Browser, url: string): Promise<Report> {
-  const deployment = productionExamples.filter(({ id }) => id === 'groupware').map(engine.startFrom);
+/** Times edits in turn with the baseline, and returns the sections with the targets and with all times. */
+export async function benchEdits(browser: Browser, url: string): Promise<string[]> {
+  const inGraphviz = (design: Design): Subject => ({
+    design: { ...patchView(design, { graphviz: true }), title: `${design.title}, Graphviz style` },
+  });
   const subjects: Subject[] = [
-    { design: designOfPairs(10), speedup: 1 },
-    ...deployment.map((design) => ({ design: { ...design, title: 'the `groupware` deployment' }, speedup: 1 })),
-    { design: designOfPairs(100), speedup: 5 },
-    { design: withNetworks(designOfPairs(100)), speedup: 5 },
-    { design: designOfDependencies(100), speedup: 5 },
-    { design: designOfGlusterPool(), speedup: 3 },
-    { design: designOfSanCluster(), speedup: 3 },
-    { design: designOfPairs(1_000) },
+    ...smallDesigns().map((design) => ({ design, target: 0.5 })),
+    { design: withNetworks(designOfPairs(100)), target: 3 },
+    { design: designOfDependencies(100), target: 1 },
+    ...[designOfPairs(100), designOfGlusterPool(), designOfSanCluster()].map((design) => ({ design })),
+    { design: designOfPairs(1_000), hasBaseline: false },
+    ...[designOfPairs(100), designOfDependencies(100)].map(inGraphviz),
   ];
-  const samples = await measure(browser, url, subjects);
-  const median = (title: string, name: Sample['name'], field: Field = 'own'): number =>
-    percentile(valuesOf(samples, title, name, field), 0.5);
-  const speeds = subjects.flatMap(({ design: { title }, speedup: limit }) =>
-    limit === undefined
-      ? []
-      : EDITS.map((edit): Target => ({
-          what: `${title}: speed of an edit, against the baseline`,
-          edit,
-          value: median(title, edit, 'baseline') / median(title, edit),
-          bound: 'at least',
-          limit,
-          unit: '×',
-        })),
-  );
-  const twice = { bound: 'at most', limit: 2, unit: '×' } as const;
-  return {
-    title: 'From an edit to the new diagram',
-    targets: [
-      ...speeds,
-      ...EDITS.map((edit) => ({
-        what: '1,000 servers: time of an edit, against 100 servers',
-        edit,
-        value: median('1000 servers', edit) / median('100 servers', edit),
-        ...twice,
-      })),
-      {
-        what: '100 servers: time of a selection, against the floor of a rename',
-        value: median('100 servers', 'select') / median('100 servers', 'rename', 'floor'),
-        ...twice,
-      },
-    ],
-    method: `**Edits** are timed from the key to the end of the first frame that shows them; the median of ${ROUNDS} rounds. That frame can be a draft: a typed name in its old box, or stretched lines. The exact layout follows. Servers are in DRBD pairs. The **baseline** is what an online DOT editor does: Graphviz lays out the exported DOT, and \`innerHTML\` shows it. The **floor** is the same change to the DOM on a page without the app.`,
-    blocks: ['Median / longest.', printSamples(samples, subjects)],
-  };
-}
-
-function withNetworks(design: Design): Design {
-  const hiddenLayers = design.view.hiddenLayers.filter((layer) => layer !== 'networks');
-  return { ...design, title: `${design.title} with networks`, view: { ...design.view, hiddenLayers } };
-}
-
-/** Opens all designs and the baseline, and visits each of them in every round. */
-async function measure(browser: Browser, url: string, subjects: readonly Subject[]): Promise<Sample[]> {
   const baseline = await openBaseline(browser, url);
-  const floor = await openFloor(browser, url);
-  const sessions = [];
-  for (const subject of subjects)
-    sessions.push({ ...subject, addedIds: [] as string[], page: await openDesign(browser, url, subject.design) });
+  const [targets, times] = [[] as string[][], [] as string[][]];
+  for (const subject of subjects) {
+    const samples: Sample[] = [];
+    for (let page = 0; page < (subject.target ? PAGES : 1); page += 1)
+      samples.push(...(await measure(browser, url, baseline, subject)));
+    const median: Median = (name, time) =>
+      percentile(
+        samples.filter((sample) => sample.name === name).map((sample) => sample[time]),
+        0.5,
+      );
+    if (subject.target) targets.push(targetRow(subject.design.title, subject.target, median));
+    times.push(...timeRows(subject.design.title, median));
+    console.log(`  ${times.at(-2)?.slice(2).join(' | ')} | ${subject.design.title}`);
+  }
+  await baseline.close();
+  return [
+    '## Targets',
+    'The speed of the finished picture after an edit, as a multiple of the baseline’s. Below 1, the baseline is faster. The first three designs have fewer than ten servers; in the others, the servers are DRBD pairs.',
+    table([['design', 'target', ...TARGET_EDITS, 'result'], ...targets]),
+    '## Edits',
+    'Milliseconds from the key to the end of a frame, and the speed as a multiple of the baseline’s.',
+    table([['design', 'measured', ...EDITS], ...times]),
+    'The **baseline** is what an online DOT editor does: Graphviz lays out the exported DOT, and `innerHTML` shows it. The **finished picture** is the last frame in which a shape changes. The badges of findings follow it, and so do the inspector and the outline.',
+    'The **first frame** differs only for a name that is typed in a large design. It shows the name in its old box, and the layout follows after a pause of 200 ms. An undo finds its layout in a cache. After a click or a drop, boxes also glide to their places for 240 ms.',
+    `Times are medians of ${ROUNDS.counted} rounds on a new page, after ${ROUNDS.warmUp} that are not counted. A design with a target gets ${PAGES} pages. Each round leaves one more disk in the design, so that its layout is new.`,
+  ];
+}
+
+async function measure(browser: Browser, url: string, baseline: Baseline, subject: Subject): Promise<Sample[]> {
+  const page = await openDesign(browser, url, subject.design);
+  const editRound = await startEditing(page, subject.design);
   const samples: Sample[] = [];
-  for (let count = 0; count < WARM_UP + ROUNDS; count += 1) {
-    for (const session of sessions) {
-      const own = await timeSelection(session.page, session.design, count);
-      if (count >= WARM_UP)
-        samples.push({ title: session.design.title, name: 'select', own, floor: NaN, baseline: NaN, graphviz: NaN });
-      for (const { name, time, design, events, before, after } of await editRound(
-        session.page,
-        session.design,
-        count,
-        session.addedIds,
-      )) {
-        const shown = session.speedup ? await baseline.show(dotOf(design, events)) : { total: NaN, layout: NaN };
-        const floorTime = await floor.replay({ before, after });
-        session.design = design;
-        if (count < WARM_UP) continue;
-        samples.push({
-          title: design.title,
-          name,
-          own: time,
-          floor: floorTime,
-          baseline: shown.total,
-          graphviz: shown.layout,
-        });
-      }
+  for (let count = -ROUNDS.warmUp; count < ROUNDS.counted; count += 1) {
+    for (const { design, events, ...times } of await editRound()) {
+      const other = design && subject.hasBaseline !== false ? await baseline.show(dotOf(design, events)) : NaN;
+      if (count >= 0) samples.push({ ...times, baseline: other });
     }
   }
-  for (const { page } of sessions) await page.context().close();
-  await baseline.close();
-  await floor.close();
+  await page.context().close();
   return samples;
 }
 
+/** The exported DOT of the style on the screen. */
 function dotOf(design: Design, events: TimedEdit['events']): string {
-  return printDiagramDot(engine.draw(engine.analyze(design, events), []), { style: 'workbench', theme: 'light' });
+  const style = design.view.graphviz ? 'docs' : 'workbench';
+  return printDiagramDot(engine.draw(engine.analyze(design, events), []), { style, theme: 'light' });
 }
 
-function valuesOf(samples: readonly Sample[], title: string, name: Sample['name'], field: Field): number[] {
-  return samples.filter((sample) => sample.title === title && sample.name === name).map((sample) => sample[field]);
+function targetRow(title: string, target: number, median: Median): string[] {
+  const speeds = TARGET_EDITS.map((name) => median(name, 'baseline') / median(name, 'finished'));
+  // Rounding must not make a missed target look met.
+  const figures = speeds.map((speed) => (Number(round(speed)) === target ? speed.toPrecision(4) : round(speed)));
+  const result = speeds.every((speed) => speed >= target) ? 'met' : '**missed**';
+  return [title, ...[target, ...figures].map((figure) => `${figure} ×`), result];
 }
 
-function printSamples(samples: readonly Sample[], subjects: readonly Subject[]): string {
-  const rows = subjects.flatMap(({ design: { title }, speedup }) => {
-    const at = (name: Sample['name'], field: Field, share: number): number =>
-      percentile(valuesOf(samples, title, name, field), share);
-    const row = (label: string, field: Field): string[] => [
-      title,
-      label,
-      ...EDITS.map((name) => [0.5, 1].map((share) => round(at(name, field, share))).join(' / ')),
-    ];
-    return [
-      row('Quorate', 'own'),
-      row('floor', 'floor'),
-      [title, 'above the floor', ...EDITS.map((name) => round(at(name, 'own', 0.5) - at(name, 'floor', 0.5)))],
-      ...(speedup ? [row('baseline', 'baseline'), row('of that, Graphviz', 'graphviz')] : []),
-    ];
-  });
-  return table([['design', 'measured', ...EDITS], ...rows]);
+function timeRows(title: string, median: Median): string[][] {
+  const cells = (time: 'first' | 'finished'): string[] =>
+    EDITS.map((name) => {
+      const speed = median(name, 'baseline') / median(name, time);
+      return `${round(median(name, time))}${Number.isNaN(speed) ? '' : ` (${round(speed)} ×)`}`;
+    });
+  return [
+    [title, 'baseline', ...EDITS.map((name) => round(median(name, 'baseline')))],
+    ['', 'finished picture', ...cells('finished')],
+    ['', 'first frame', ...cells('first')],
+  ];
 }

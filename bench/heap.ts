@@ -2,7 +2,7 @@ import type { Browser, CDPSession, Page } from '@playwright/test';
 import { outlineTestId, paletteTestId, testIds } from '../src/app/ui/testIds.ts';
 import { designOfPairs } from './designs.ts';
 import { openDesign } from './editRound.ts';
-import { table, type Report } from './report.ts';
+import { table } from './table.ts';
 import { round } from './statistics.ts';
 
 const SERVERS = 100;
@@ -17,7 +17,7 @@ interface Heap {
 }
 
 /** Compares the heap of one page after a few edits and after many. */
-export async function benchHeap(browser: Browser, url: string): Promise<Report> {
+export async function benchHeap(browser: Browser, url: string): Promise<string[]> {
   const page = await openDesign(browser, url, designOfPairs(SERVERS));
   try {
     const session = await page.context().newCDPSession(page);
@@ -27,16 +27,11 @@ export async function benchHeap(browser: Browser, url: string): Promise<Report> 
       String(edits),
       ...[withoutHistory, withHistory].map((bytes) => `${round(bytes / 1e6)} MB`),
     ];
-    const what = 'heap after 1,000 edits, undo history aside, compared with 10';
-    return {
-      title: 'Heap',
-      targets: [{ what, value: many.withoutHistory / few.withoutHistory, bound: 'at most', limit: 1.2, unit: '×' }],
-      blocks: [
-        `The JavaScript heap of the page after garbage collection, at ${SERVERS} servers. The edits rename a server, add a disk ` +
-          'and delete it. To drop the undo history, all steps but the first are undone and two more edits are made.',
-        table([['edits', 'without undo history', 'with it'], row(FEW, few), row(MANY, many)]),
-      ],
-    };
+    return [
+      '## Memory of the page',
+      table([['edits', 'without undo history', 'with it'], row(FEW, few), row(MANY, many)]),
+      `This is the JavaScript heap after garbage collection, at ${SERVERS} servers. The edits rename a server, add a disk and delete it.`,
+    ];
   } finally {
     await page.context().close();
   }

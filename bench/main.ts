@@ -1,18 +1,29 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { cpus, totalmem } from 'node:os';
 import { join, resolve } from 'node:path';
-import { chromium } from '@playwright/test';
+import { chromium, type Browser } from '@playwright/test';
 import { preview } from 'vite';
 import { findBrowser } from '../scripts/findBrowser.mjs';
 import { compareBuilds } from './compareBuilds.ts';
-import { PAGE_PARTS, PARTS, type Part } from './parts.ts';
-import { printPage, printRawResults, RAW_RESULTS, type Report } from './report.ts';
-import { round } from './statistics.ts';
+import { benchEdits } from './edits.ts';
+import { benchHeap } from './heap.ts';
+import { benchAgainstRelease } from './release.ts';
+import { benchStart } from './start.ts';
+
+/** Measures the built app at `url`, or the built command, and returns blocks of Markdown. */
+type Part = (browser: Browser, url: string) => Promise<readonly string[]>;
+
+/** The sections of the page of results, by the name that selects them on the command line. */
+const PARTS: Readonly<Record<string, Part>> = {
+  edits: benchEdits,
+  start: benchStart,
+  heap: benchHeap,
+  commands: () => Promise.resolve(benchAgainstRelease(resolve('dist/cli/quorate.js'))),
+};
 
 /**
- * Runs the named parts and prints their results. Without names, runs those of the page and also writes the results to the file.
+ * Runs the named parts and prints their results. Without names, runs all and also writes the results to the file.
  * `--against FOLDER` compares the edits with those of the build in that folder instead.
  */
 export async function main(args: readonly string[], file: string): Promise<void> {
@@ -21,9 +32,7 @@ export async function main(args: readonly string[], file: string): Promise<void>
   if (unknown.length > 0) {
     return refuse(`Unknown part: ${unknown.join(', ')}. The parts are ${Object.keys(PARTS).join(', ')}.`);
   }
-  const text = await runParts(
-    args.length === 0 ? Object.entries(PAGE_PARTS) : Object.entries(PARTS).filter(([name]) => args.includes(name)),
-  );
+  const text = await runParts(Object.entries(PARTS).filter(([name]) => args.length === 0 || args.includes(name)));
   if (args.length > 0) return;
   await writeFile(file, text);
   console.log(`Written to ${file}.`);
@@ -38,13 +47,6 @@ async function runComparison([folder, word, ...rest]: readonly string[]): Promis
   await withServer(folder, (other) =>
     runParts([['both builds', (browser, own) => compareBuilds(browser, { own, other }, word)]]),
   );
-}
-
-function currentCommit(): string {
-  const { status, stdout } = spawnSync('git', ['describe', '--always', '--dirty', '--abbrev=8', '--exclude=*'], {
-    encoding: 'utf8',
-  });
-  return status === 0 ? stdout.trim() : 'unknown';
 }
 
 function refuse(message: string): void {
@@ -70,19 +72,16 @@ async function withServer<T>(folder: string, use: (url: string) => Promise<T>): 
 async function runParts(parts: readonly (readonly [name: string, run: Part])[]): Promise<string> {
   const browser = await chromium.launch({ executablePath: findBrowser() ?? '' });
   try {
-    const reports: Report[] = [];
+    const blocks = [
+      '# Performance',
+      `These figures are from one run of \`npm run bench\`, on ${machine(browser.version())}.`,
+    ];
     for (const [name, run] of parts) {
       console.log(`Measuring ${name} ...`);
-      const started = performance.now();
-      const report = await withServer('dist', (url) => run(browser, url));
-      reports.push(report);
-      for (const { what, edit, value, unit } of report.targets)
-        console.log(`  ${what}${edit ? `, ${edit}` : ''}: ${round(value)} ${unit}`);
-      console.log(`  ${Math.round((performance.now() - started) / 1000)} s`);
+      blocks.push(...(await withServer('dist', (url) => run(browser, url))));
     }
-    await writeFile(RAW_RESULTS, printRawResults(reports));
-    const text = printPage(currentCommit(), machine(browser.version()), reports);
-    console.log(`\n${printRawResults(reports)}\n${text}`);
+    const text = `${blocks.join('\n\n')}\n`;
+    console.log(`\n${text}`);
     return text;
   } finally {
     await browser.close();

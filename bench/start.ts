@@ -1,31 +1,8 @@
-import { brotliCompressSync, gzipSync } from 'node:zlib';
+import { brotliCompressSync } from 'node:zlib';
 import type { Browser, Page, Response } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { percentile } from './statistics.ts';
-
-/** Bytes over the wire, compressed as a web server does. */
-export interface Bytes {
-  readonly plain: number;
-  readonly gzip: number;
-  readonly brotli: number;
-}
-
-/** What it takes until something is seen. Milliseconds are medians and count from the start of the navigation. */
-export interface StartTimes {
-  /** What is loaded before the start page can be used; the rest comes when somebody is there, or when it is wanted. */
-  readonly startPage: Bytes;
-  /** Everything that is requested before the first diagram is on the screen, without Graphviz. */
-  readonly app: Bytes;
-  /** The worker that holds Graphviz. */
-  readonly graphviz: Bytes;
-  readonly firstPaint: number;
-  /** Until the start page is there and takes a click. */
-  readonly usable: number;
-  /** From the click on a template to its diagram; the pointer has come to it 0.3 seconds before. */
-  readonly template: number;
-  /** Opening the page again: to the diagram of the stored design. */
-  readonly reopened: number;
-}
+import { percentile, round } from './statistics.ts';
+import { table } from './table.ts';
 
 const RUNS = 7;
 const WORKER = /worker|graphviz/i;
@@ -35,7 +12,15 @@ interface Loaded {
   readonly body: Buffer;
 }
 
-interface Run extends Pick<StartTimes, 'firstPaint' | 'usable' | 'template' | 'reopened'> {
+/** Times are in milliseconds. */
+interface Run {
+  readonly firstPaint: number;
+  /** Until the start page takes a click. */
+  readonly usable: number;
+  /** From the click on a template to its diagram. */
+  readonly template: number;
+  /** From opening the page again to the diagram of the stored design. */
+  readonly reopened: number;
   readonly files: readonly Loaded[];
   /** Paths of those that were asked for before the start page could be used. */
   readonly early: ReadonlySet<string>;
@@ -44,20 +29,27 @@ interface Run extends Pick<StartTimes, 'firstPaint' | 'usable' | 'template' | 'r
 }
 
 /** Opens the app in new profiles, takes a template, and opens the page again. */
-export async function benchStart(browser: Browser, url: string): Promise<StartTimes> {
+export async function benchStart(browser: Browser, url: string): Promise<string[]> {
   const runs: Run[] = [];
   for (let run = 0; run < RUNS; run += 1) runs.push(await startOnce(browser, url));
   const files = runs[0]?.files ?? [];
-  const median = (pick: (run: Run) => number): number => percentile(runs.map(pick), 0.5);
-  return {
-    startPage: sum(files.filter(({ path }) => runs[0]?.early.has(path))),
-    app: sum(files.filter(({ path }) => !WORKER.test(path) && runs[0]?.beforeDiagram.has(path))),
-    graphviz: sum(files.filter((file) => WORKER.test(file.path))),
-    firstPaint: median((run) => run.firstPaint),
-    usable: median((run) => run.usable),
-    template: median((run) => run.template),
-    reopened: median((run) => run.reopened),
-  };
+  const median = (pick: (run: Run) => number): string => round(percentile(runs.map(pick), 0.5));
+  const size = (isCounted: (path: string) => unknown): string =>
+    round(
+      files.reduce((sum, { path, body }) => sum + (isCounted(path) ? brotliCompressSync(body).length : 0), 0) / 1000,
+    );
+  const beforeDiagram = size((path) => !WORKER.test(path) && runs[0]?.beforeDiagram.has(path));
+  return [
+    '## Start',
+    table([
+      ['from', 'to', 'ms', 'downloaded so far, kB with Brotli'],
+      ['opening the page in a new profile', 'the first paint', median((run) => run.firstPaint), ''],
+      ['the same', 'a usable start page', median((run) => run.usable), size((path) => runs[0]?.early.has(path))],
+      ['a click on a template, after 0.3 s of hovering', 'its diagram', median((run) => run.template), beforeDiagram],
+      ['opening the page again', 'the diagram of the stored design', median((run) => run.reopened), ''],
+    ]),
+    `The server is local. The download does not count Graphviz, which is another ${size((path) => WORKER.test(path))} kB: a template appears without it, because its ranks are stored. Any other design may have to wait for it.`,
+  ];
 }
 
 async function startOnce(browser: Browser, url: string): Promise<Run> {
@@ -144,14 +136,4 @@ function watchFor({ selector, note }: Sight): void {
 async function firstDiagram(page: Page): Promise<number> {
   const seen = await page.waitForFunction(() => (globalThis as unknown as { firstDiagram?: number }).firstDiagram);
   return (await seen.jsonValue()) ?? Number.NaN;
-}
-
-function sum(files: readonly Loaded[]): Bytes {
-  const total = (measure: (body: Buffer) => number): number =>
-    files.reduce((bytes, { body }) => bytes + measure(body), 0);
-  return {
-    plain: total((body) => body.length),
-    gzip: total((body) => gzipSync(body, { level: 9 }).length),
-    brotli: total((body) => brotliCompressSync(body).length),
-  };
 }

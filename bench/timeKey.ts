@@ -6,42 +6,86 @@ export interface Evidence {
   readonly change: 1 | -1;
 }
 
-/** Presses a key, and returns the milliseconds from the key event to the end of the frame that shows the evidence. */
-export async function timeKey(page: Page, key: string, evidence: Evidence): Promise<number> {
+/** Milliseconds from a key to the end of a frame. */
+export interface Wait {
+  /** The first frame that shows the evidence. */
+  readonly first: number;
+  /** The last frame in which a shape of the picture changes. */
+  readonly finished: number;
+}
+
+interface WatchedWindow {
+  shown: Promise<void>;
+  settled: Promise<Wait>;
+}
+
+/** Times a key, such as `Control+z`. */
+export async function timeKey(page: Page, key: string, evidence: Evidence): Promise<Wait> {
   await page.evaluate(watch, evidence);
   // The keys are released afterwards, because the browser handles input before the task that ends the measurement.
   const keys = key.split('+');
   for (const one of keys) await page.keyboard.down(one);
-  const time = await page.evaluate(() => (globalThis as unknown as { shown: Promise<number> }).shown);
+  await page.evaluate(() => (globalThis as unknown as WatchedWindow).shown);
   for (const one of keys.reverse()) await page.keyboard.up(one);
-  return time;
+  return page.evaluate(() => (globalThis as unknown as WatchedWindow).settled);
 }
 
 /** Runs in the page. Waits until earlier work is done, and then observes. */
 async function watch({ selector, change }: Evidence): Promise<void> {
+  /** The picture is finished when the page is not busy, and no shape has changed for this many milliseconds. */
+  const QUIET = 400;
   await new Promise((resolve) => requestAnimationFrame(() => requestIdleCallback(resolve, { timeout: 1000 })));
   const count = (): number => document.querySelectorAll(selector).length;
   const expected = count() + change;
-  let pressed = 0;
-  const onKey = (event: KeyboardEvent): void => {
-    if (!['Control', 'Alt'].includes(event.key)) pressed ||= event.timeStamp;
+  const listening = new AbortController();
+  let started = 0;
+  const onKey = ({ key, timeStamp }: KeyboardEvent): void => {
+    if (key !== 'Control') started ||= timeStamp;
   };
-  addEventListener('keydown', onKey, { capture: true });
-  (globalThis as unknown as { shown: Promise<number> }).shown = new Promise((resolve, reject) => {
-    const timer = setTimeout(
-      () => reject(new Error(`The edit did not happen: expected ${expected} of ${selector}.`)),
-      30_000,
-    );
-    const observer = new MutationObserver(() => {
-      if (pressed === 0 || count() !== expected) return;
-      observer.disconnect();
-      clearTimeout(timer);
-      removeEventListener('keydown', onKey, { capture: true });
+  addEventListener('keydown', onKey, { capture: true, signal: listening.signal });
+
+  // The badges of findings and the selection frame are not shapes of the picture.
+  const changesShape = ({ target, attributeName, addedNodes, removedNodes }: MutationRecord): boolean =>
+    !/^(aria-|data-|class|tabindex)/.test(attributeName ?? '') &&
+    [target instanceof Element ? target : target.parentElement].some(
+      (element) => element?.closest('svg[role="group"]') && !element.closest('desc, [data-badge]'),
+    ) &&
+    ![...addedNodes, ...removedNodes].some((node) => node instanceof Element && node.hasAttribute('data-badge'));
+  // The task runs after the frame's layout and paint, and before the work that the page has put off. Only another frame can precede it.
+  const endOfFrame = (): Promise<number> =>
+    new Promise((resolve) => {
+      const end = (): void => resolve(performance.now() - started);
       requestAnimationFrame(() => {
-        // This task runs after the frame's layout and paint, and before the work that the page has put off.
-        void scheduler.postTask(() => resolve(performance.now() - pressed), { priority: 'user-blocking' });
+        void scheduler.postTask(end, { priority: 'user-blocking' });
+        requestAnimationFrame(end);
       });
     });
-    observer.observe(document.body, { childList: true, subtree: true, attributes: true });
+  const frames: Promise<number>[] = [];
+  let changedAt = 0;
+  const window = globalThis as unknown as WatchedWindow;
+  window.shown = new Promise((resolve, reject) => {
+    setTimeout(() => reject(new Error(`The edit did not happen: expected ${expected} of ${selector}.`)), 30_000);
+    const observer = new MutationObserver((records) => {
+      if (started === 0 || !(frames.length === 0 ? count() === expected : records.some(changesShape))) return;
+      observer.observe(document.body, { childList: true, subtree: true, attributes: true, characterData: true });
+      changedAt = performance.now();
+      const frame = endOfFrame();
+      frames.push(frame);
+      void frame.then(() => resolve());
+    });
+    // Recording every attribute would slow down the edit.
+    observer.observe(document.body, {
+      childList: true,
+      subtree: true,
+      attributeFilter: ['aria-label', 'aria-pressed'],
+    });
+    listening.signal.addEventListener('abort', () => observer.disconnect());
+  });
+  window.settled = window.shown.then(async () => {
+    while (performance.now() - changedAt < QUIET || document.querySelector('[aria-busy="true"]'))
+      await new Promise((resolve) => setTimeout(resolve, QUIET / 4));
+    listening.abort();
+    const times = await Promise.all(frames);
+    return { first: Math.min(...times), finished: Math.max(...times) };
   });
 }

@@ -6,7 +6,6 @@ import { formatName } from '#core/rules/formatNames.ts';
 import { addRelations } from '#diagram/cards/addRelations.ts';
 import { compactCards } from '#diagram/cards/compactCards.ts';
 import { resolveCards } from '#diagram/cards/resolveCards.ts';
-import { reuseCards } from '#diagram/cards/reuseCards.ts';
 import { applyAppearance, HIDDEN_LAYER, type Concealed } from '#diagram/model/applyAppearance.ts';
 import { elementsIn, isRelation, type ResolvedCards } from '#diagram/model/cardDiagram.ts';
 import type { LinkPart } from '#diagram/model/cardParts.ts';
@@ -78,8 +77,7 @@ export function drawContent(
       relations().filter(({ meaning }) => meaning !== 'plain'),
       () => context.index,
     );
-    const shown = hiddenLayers.has(DETAILS_LAYER) ? compactCards(related) : related;
-    return related.links.some(isRelation) ? reuseCards(shown) : shown;
+    return hiddenLayers.has(DETAILS_LAYER) ? compactCards(related) : related;
   };
   const standIns = once(() => parts().filter((part) => part.part === 'stand-in'));
   const docsParts = once(() => projectDocs(parts(), inDocs, (id) => context.index.get(id)?.order ?? 0, context.index));

@@ -140,21 +140,15 @@ interface DrawnGroups {
   cards(): ResolvedCards;
 }
 
-const ownCardsOf = memoize(({ cards, context: { index } }: DiagramContent) =>
-  withoutShared(cards, (id) => index.catalog.get(index.get(ownerOf(id))?.type ?? '')?.isShared === true),
-);
-const sharedCards = createKeyedCache<DiagramContent, ResolvedCards>();
-
 function joinContents(shared: DiagramContent, own: readonly DiagramContent[]): ResolvedCards {
-  const groups = own.map(ownCardsOf);
+  const groups = own.map(({ cards, context: { index } }) =>
+    withoutShared(cards, (id) => index.catalog.get(index.get(ownerOf(id))?.type ?? '')?.isShared === true),
+  );
   const shown = new Set([
     ...groups.flatMap(({ sharedIds }) => sharedIds),
     ...own.flatMap(({ concealed }) => concealed.occupiedIds),
   ]);
-  return joinCards(
-    sharedCards(shared, [...shown], () => shared.cardsBeside(shown)),
-    groups,
-  );
+  return joinCards(shared.cardsBeside(shown), groups);
 }
 
 function toSection(content: DiagramContent, notes: readonly DiagramNote[]): DiagramSection {

@@ -20,9 +20,7 @@ import { sampleRuns } from '../support/full.ts';
 import { sideBySide } from '../support/sideBySide.ts';
 import { smallerDesign } from '../support/smallerDesign.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
-import { drawTiles } from '#diagram/tiles/drawTiles.ts';
-import { planLayouts } from '#diagram/tiles/planLayouts.ts';
-import { rankingsFor, tiledDrawingOf } from './tiledDrawingOf.ts';
+import { tiledDrawingOf } from './tiledDrawingOf.ts';
 
 const STYLES: readonly DrawingStyle[] = ['workbench', 'docs'];
 const LAYERS = engine.kinds.flatMap((kind) => kind.layers.map(({ id }) => id));
@@ -143,22 +141,13 @@ test('after any edits and failures, the incremental diagram equals that of the w
       async ([first, ...others], share, steps, style, hiddenLayers) => {
         const start = sideBySide([templateNamed(first), ...others.map(templateNamed).map(smallerDesign)], share);
         const history: State[] = [{ design: withView(start, { hiddenLayers }), events: [] }];
-        let shown;
         for (const next of [undefined, ...steps]) {
           if (next) history.push(applyStep(history, next));
           const { design, events } = history.at(-1)!;
           const analysis = engine.analyze(design, events);
           const incremental = engine.drawSections(analysis);
           if (incremental.sections.length > 2) sectioned += 1;
-          // As in the pane, drafts are drawn first. They must leave nothing in a cache.
           const tiles = tilesOf(incremental, style);
-          shown = {
-            diagram: incremental,
-            tiles,
-            rankings: await rankingsFor(tiles),
-            drafts: planLayouts(tiles, shown).drafts,
-          };
-          contentOf(drawTiles(shown, analysis.findings, { style, theme: 'light' }), design);
 
           const fresh = addRules(createEngine(engine.kinds, []), []);
           const copy = fresh.analyze(structuredClone(design), structuredClone(events));
@@ -166,9 +155,7 @@ test('after any edits and failures, the incremental diagram equals that of the w
           const unsplit = drawDiagram(fresh.kinds, copy.view, copy.design, []);
           expect(unordered(whole.cards)).toEqual(unordered(unsplit.cards));
           // Exports and printing find the page's layouts in the cache.
-          expect(tilesOf(incremental, style).map(({ graph }) => graph)).toEqual(
-            partsOf(whole, style).map(({ graph }) => graph),
-          );
+          expect(tiles.map(({ graph }) => graph)).toEqual(partsOf(whole, style).map(({ graph }) => graph));
           const actual = await tiledDrawingOf(incremental, analysis.findings, style);
           const expected = await tiledDrawingOf(asOneSection(whole, copy.index), analysis.findings, style);
           expect(JSON.stringify(contentOf(actual, design), null, 1)).toBe(

@@ -1,6 +1,7 @@
 import { CircleAlert, CircleCheck, Undo2, X } from 'lucide-react';
 import { useEffect, useRef, useState, type RefObject } from 'react';
 import { undoStep, useEditor, type Notice } from '../state/store.ts';
+import { useAfterDiagram } from '../state/useAfterDiagram.ts';
 import { Button } from '../ui/Button.tsx';
 import { focusLocation, returnFocus, type FocusLocation } from '../ui/focusLocation.ts';
 import { IconButton } from '../ui/IconButton.tsx';
@@ -27,7 +28,7 @@ type Place = 'status bar' | 'page' | 'dialog' | 'figure';
  * themselves.
  */
 export function Notices({ place = 'page' }: { readonly place?: Place }) {
-  const notice = useEditor((state) => state.notice);
+  const notice = useAfterDiagram(useEditor((state) => state.notice));
   const gone = useGone((state) => state.serial);
   const isReady = useIsReady(place);
   const shown = isReady && notice !== undefined && gone !== notice.serial ? notice : undefined;

@@ -4,13 +4,14 @@ import { useCheckedAnalysis } from '../state/findings/checkedAnalysis.ts';
 import { countFindings } from '../state/findings/countFindings.ts';
 import { openDialog, showTab } from '../state/shellState.ts';
 import { useEditor } from '../state/store.ts';
+import { useAfterDiagram } from '../state/useAfterDiagram.ts';
 import { SEVERITIES, SEVERITY } from '../ui/severity.ts';
 import { testIds } from '../ui/testIds.ts';
 import { StorageLimit } from './StorageLimit.tsx';
 
 /** The design's part of the status bar: its findings, the change plan of an import, a simulated failure, and the offer of a file. */
 export function DesignStatus() {
-  const events = useEditor((state) => state.events);
+  const events = useAfterDiagram(useEditor((state) => state.events));
   const isImported = useEditor((state) => state.history.present.imported !== undefined && state.readOnly !== 'viewer');
   return (
     <>

@@ -17,6 +17,7 @@ import { useDraft } from '../features/inspector/useDraft.ts';
 import { useSaving } from '../state/saving.ts';
 import { openDialog, showStart } from '../state/shellState.ts';
 import { commit, currentDesign, redoStep, undoStep, useEditor } from '../state/store.ts';
+import { useAfterDiagram } from '../state/useAfterDiagram.ts';
 import { Button } from '../ui/Button.tsx';
 import { IconButton } from '../ui/IconButton.tsx';
 import { labelKeys } from '../ui/keyLabels.ts';
@@ -111,8 +112,8 @@ function DesignsButton() {
 }
 
 function UndoButtons() {
-  const undo = useEditor((state) => state.history.past.at(-1)?.label);
-  const redo = useEditor((state) => state.history.future[0]?.label);
+  const undo = useAfterDiagram(useEditor((state) => state.history.past.at(-1)?.label));
+  const redo = useAfterDiagram(useEditor((state) => state.history.future[0]?.label));
   return (
     <>
       <IconButton

@@ -1,11 +1,9 @@
-import { withElements, changedElements, editLineageKey } from './changedElements.ts';
+import { changedElements, editLineageKey } from './changedElements.ts';
 import { emptyDesign, type Design } from './design.ts';
 import { bySiblingOrder, indexDesign, referencesOf, type DesignIndex } from './designIndex.ts';
 import { createDisjointSets } from './disjointSets.ts';
 import type { ElementBase, ElementCatalog, ElementId } from './element.ts';
 import { groupBy } from './groupBy.ts';
-import type { ElementChanges } from './changedElements.ts';
-import { isSameValue } from './isSameValue.ts';
 
 /** Elements that are connected by references: usually a cluster with its storage and clients. */
 export interface Group {
@@ -70,9 +68,6 @@ function splitDesign(design: Design, context: SplitContext, previous: LayeredSpl
           .flatMap((id) => base.groupOf(id) ?? [])
       : base?.groups,
   );
-  const [only] = stale;
-  if (hasSameShared && only && stale.size === 1 && keepsGroup(only, { removed, added }, shared, context))
-    return withUpdatedGroup({ ...base, design }, only, { removed, added }, context.catalog);
   const gone = new Set(removed);
   const loose = [...[...stale].flatMap(({ members }) => members), ...added].filter(
     (element) => !isShared(element) && !gone.has(element),
@@ -105,51 +100,6 @@ function withLookup(
   [earlier, recent]: readonly [LayeredSplit['earlier'], LayeredSplit['recent']],
 ): LayeredSplit {
   return { ...split, earlier, recent, groupOf: (id) => (recent.has(id) ? recent : earlier).get(id) };
-}
-
-/** True if the changed elements use what they used before, and those that come or go are leaves of one member that stays. */
-function keepsGroup(group: Group, { removed, added }: ElementChanges, shared: Design, context: SplitContext): boolean {
-  const [index, sharedIndex] = [indexDesign(group.design, context.catalog), indexDesign(shared, context.catalog)];
-  const usesOf = (element: ElementBase): ElementId[] => [
-    ...targetsOf(element, context),
-    ...context.dependsOn(element, sharedIndex),
-  ];
-  const versions = groupBy([...removed, ...added], ({ id }) => id);
-  return [...versions.values()].every(([element, next]) => {
-    if (next) return isSameValue(usesOf(element), usesOf(next));
-    const [parentId, ...others] = usesOf(element);
-    const isStaying = index.get(parentId) !== undefined && versions.get(parentId ?? '')?.length !== 1;
-    return isStaying && !sharedIndex.get(parentId) && others.length + index.referrers(element.id).length === 0;
-  });
-}
-
-/** Changes a group by an edit of its design, so that its index is updated and not rebuilt. */
-function withUpdatedGroup(
-  split: LayeredSplit,
-  old: Group,
-  { removed, added }: ElementChanges,
-  catalog: ElementCatalog,
-): LayeredSplit {
-  const design = withElements(
-    old.design,
-    added,
-    removed.map(({ id }) => id),
-  );
-  const [first = old.members[0], ...rest] = indexDesign(design, catalog).elements.filter(
-    ({ type }) => !catalog.get(type)?.isShared,
-  );
-  const group: Group = { design, members: [first, ...rest] };
-  const recent = new Map(split.recent);
-  for (const { id } of removed) recent.set(id, undefined);
-  for (const member of group.members) {
-    recent.set(member.id, group);
-    for (const { targetId } of referencesOf(member, catalog))
-      if (!Object.hasOwn(design.elements, targetId) && split.groupOf(targetId) === old) recent.set(targetId, group);
-  }
-  const groups = split.groups
-    .map((one) => (one === old ? group : one))
-    .sort((a, b) => bySiblingOrder(a.members[0], b.members[0]));
-  return withLookup({ design: split.design, shared: split.shared, groups }, [split.earlier, recent]);
 }
 
 function hasSameSettings(a: Design, b: Design): boolean {

@@ -1,4 +1,3 @@
-import { createKeyedCache } from '#core/keyedCache.ts';
 import { once } from '#core/lazy.ts';
 import type { Outline } from '../cards/arrangement.ts';
 import type { BadgeSeverity } from '../model/badges.ts';
@@ -54,7 +53,7 @@ export function drawScene(
       takeWorst(placed.card),
       ...placed.rows.map(({ row }) => (row.isStandby ? undefined : takeWorst(row))),
     ];
-    return cardItems(placed, [palette, hasBadges, ...worst], () => drawCard(placed, worst, { palette, hasBadges }));
+    return drawCard(placed, worst, { palette, hasBadges });
   });
   const buses = scene.buses.map((bus): DrawingItem => {
     const { network, parent } = bus;
@@ -103,8 +102,6 @@ export function drawScene(
   });
   return [...frames, ...cards, ...buses, ...switches, ...links];
 }
-
-const cardItems = createKeyedCache<PlacedCard, readonly DrawingItem[]>();
 
 /** Draws a card and its rows. `findings` lists the worst finding of the card, then of each row. */
 function drawCard(

@@ -1,4 +1,3 @@
-import { createKeyedCache } from '#core/keyedCache.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { Outline } from '../cards/arrangement.ts';
 import type { CardGraph } from '../graphs/cardGraph.ts';
@@ -76,19 +75,16 @@ export function sceneOf(graph: CardGraph, { rects, routes }: Layout): Scene {
   return { spans, cards, buses, links: graph.edges.flatMap((edge) => placeLink(edge, routes.get(edge.id), graph)) };
 }
 
-const placedCards = createKeyedCache<TypesetCard, PlacedCard>();
-
-/** A card that has neither changed nor moved stays the same object, so it is not drawn again. */
 function placeCard(typeset: TypesetCard, rect: Rect, parent: Outline | undefined): PlacedCard {
   const { x, y, width, height } = rect;
-  return placedCards(typeset, [x, y, width, height, parent?.id, parent?.frame?.name], () => ({
+  return {
     ...typeset,
     ...(isBox(typeset.card) &&
       typeset.rows.length === 0 && { headerHeight: height, lines: fitBox(typeset.card, rect) ?? typeset.lines }),
     rect,
     parent,
     rows: typeset.rows.map((row) => ({ ...row, rect: { ...row.rect, x, y: y + row.rect.y, width } })),
-  }));
+  };
 }
 
 function placeLink({ id, ends, isReversed }: LayoutEdge, route: Route | undefined, graph: CardGraph): PlacedLink[] {

@@ -1,7 +1,6 @@
 import { EMPTY_GRID } from '#core/model/grid.ts';
-import { createRecentCache } from '#core/recentCache.ts';
 import { arrangeContents } from './arrangeContents.ts';
-import { PAGE, type LayoutGraph, type Point } from './layout.ts';
+import { PAGE, type LayoutGraph } from './layout.ts';
 import { createMeasurer } from './measureCells.ts';
 
 /** No setting makes more nodes than these fit a page. */
@@ -29,13 +28,8 @@ export function fitToPage<T extends { readonly graph: LayoutGraph }>(
   return tightest;
 }
 
-/** Most edits leave the graph as it is. */
-const known = createRecentCache<Point>(64);
-
 /** The width of the rows of peers and of those that the author has placed. It needs neither Graphviz nor routes. */
 function estimateWidth(graph: LayoutGraph): number {
-  return known(JSON.stringify(graph), () => {
-    const contents = arrangeContents(graph, new Map(), 0);
-    return createMeasurer(graph, contents, new Map()).ofGrid(PAGE, contents.get(PAGE)?.grid ?? EMPTY_GRID).size;
-  })[0];
+  const contents = arrangeContents(graph, new Map(), 0);
+  return createMeasurer(graph, contents, new Map()).ofGrid(PAGE, contents.get(PAGE)?.grid ?? EMPTY_GRID).size[0];
 }

@@ -2,6 +2,7 @@ import { EMPTY_GRID } from '#core/model/grid.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { createRecentCache } from '#core/recentCache.ts';
 import { arrangeContents } from './arrangeContents.ts';
+import { graphTree } from './graphTree.ts';
 import { PAGE, type Layout, type LayoutGraph, type Rankings } from './layout.ts';
 import { createMeasurer, TRACK } from './measureCells.ts';
 import { atOrigin } from './packLayouts.ts';
@@ -15,6 +16,21 @@ const known = createRecentCache<{ layout?: Layout | undefined }>(32);
 
 /** The cache entry of a graph and of those equal to it. The page fills it with the answers of its worker. */
 export const cacheEntryOf = memoize((graph: LayoutGraph) => known(JSON.stringify(graph), () => ({})));
+
+/** Routing more edges than these would stall the page, or delay the next key of a word. */
+const MOST_ON_PAGE = { usually: 120, whileTyping: 8 };
+/** The lines between replicas and to networks are mostly straight, so they count for less. */
+const STRAIGHT_SHARE = 0.25;
+
+/** True if a graph has no layout yet, and is too large for the page's own thread. */
+export function needsWorker(graph: LayoutGraph, when: keyof typeof MOST_ON_PAGE = 'usually'): boolean {
+  const tree = graphTree(graph);
+  const work = graph.edges.reduce(
+    (sum, { isReplication, ends }) => sum + (isReplication || tree.nodeOf(ends[1]).bus ? STRAIGHT_SHARE : 1),
+    0,
+  );
+  return work > MOST_ON_PAGE[when] && !cacheEntryOf(graph).layout;
+}
 
 /** The number of edges that are routed in all attempts at a graph, and the limits on the attempts. */
 const ATTEMPTS = { edges: 400, most: 10 };
@@ -40,14 +56,14 @@ function narrowestLayout(graph: LayoutGraph, rankings: Rankings): Layout {
 /** Where lines or labels lack room, the nearest gap is widened for another attempt. */
 function layOutContents(graph: LayoutGraph, contents: Layout['contents']): Layout {
   const [extras, urgent] = [new Map<string, number>(), new Set<string>()];
-  let best: (Pick<Layout, 'rects' | 'routes' | 'widenedGaps'> & { readonly faults: number }) | undefined;
+  let best: (Pick<Layout, 'rects' | 'routes'> & { readonly faults: number }) | undefined;
   let attempts = Math.min(ATTEMPTS.most, ATTEMPTS.edges / graph.edges.length);
   do {
     const root = createMeasurer(graph, contents, extras).ofGrid(PAGE, contents.get(PAGE)?.grid ?? EMPTY_GRID);
     const { rects, gaps } = placeCells(root, graph);
     const { routes, shortages, isRough } = routeEdges(graph, rects, urgent);
     const faults = shortages.reduce((sum, { isText }) => sum + (isText ? 100 : 1), 0);
-    if (!best || faults < best.faults) best = { rects, routes, faults, widenedGaps: new Map(extras) };
+    if (!best || faults < best.faults) best = { rects, routes, faults };
     attempts -= isRough ? 4 : 1;
     if (attempts < 1) break;
     // A label first gets the chance to be placed before the other lines.
@@ -58,7 +74,7 @@ function layOutContents(graph: LayoutGraph, contents: Layout['contents']): Layou
       extras.set(key, (extras.get(key) ?? 0) + Math.ceil(room));
     }
   } while (best.faults > 0);
-  return { ...atOrigin({ rects: best.rects, routes: best.routes, contents }), widenedGaps: best.widenedGaps };
+  return atOrigin({ rects: best.rects, routes: best.routes, contents });
 }
 
 function nearestGap(gaps: readonly Gap[], { at: [x, y], axis }: Shortage): string {

@@ -118,8 +118,6 @@ export interface Layout extends Size {
   readonly rects: ReadonlyMap<string, Rect>;
   readonly routes: ReadonlyMap<string, Route>;
   readonly contents: ReadonlyMap<string, Content>;
-  /** The room that was added for lines and labels, by gap. */
-  readonly widenedGaps?: ReadonlyMap<string, number> | undefined;
 }
 
 /** Graphviz's answer for one container: the numbers of its units, rank by rank. */

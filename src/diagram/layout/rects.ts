@@ -1,5 +1,7 @@
 import type { Axis, Point, Range, Rect } from './layout.ts';
 
+// The router calls these functions thousands of times. They index tuples, because destructuring one runs an iterator.
+
 export const AXES = [0, 1] as const;
 export const NO_RECT: Rect = { x: 0, y: 0, width: 0, height: 0 };
 
@@ -15,12 +17,12 @@ export function rangeOf({ x, y, width, height }: Rect, axis: Axis): Range {
   return axis === 0 ? [x, x + width] : [y, y + height];
 }
 
-export function middleOf([start, end]: Range): number {
-  return (start + end) / 2;
+export function middleOf(range: Range): number {
+  return (range[0] + range[1]) / 2;
 }
 
-export function lengthOf([start, end]: Range): number {
-  return end - start;
+export function lengthOf(range: Range): number {
+  return range[1] - range[0];
 }
 
 /** What two ranges share. Its length is negative if they are apart. */
@@ -28,8 +30,8 @@ export function intersect(a: Range, b: Range): Range {
   return [Math.max(a[0], b[0]), Math.min(a[1], b[1])];
 }
 
-export function clamp(value: number, [start, end]: Range): number {
-  return Math.max(start, Math.min(end, value));
+export function clamp(value: number, range: Range): number {
+  return Math.max(range[0], Math.min(range[1], value));
 }
 
 export function centerOf({ x, y, width, height }: Rect): Point {
@@ -46,8 +48,10 @@ export function cornersOf({ x, y, width, height }: Rect): Point[] {
 }
 
 export function boundsAround(points: readonly Point[]): Rect {
-  let [left, top] = points[0] ?? [0, 0];
-  let [right, bottom] = [left, top];
+  let left = points[0]?.[0] ?? 0;
+  let top = points[0]?.[1] ?? 0;
+  let right = left;
+  let bottom = top;
   for (const point of points) {
     left = Math.min(left, point[0]);
     top = Math.min(top, point[1]);
@@ -79,8 +83,8 @@ export function segmentsOf(points: readonly Point[]): Segment[] {
 }
 
 /** The axis along which a segment runs. Undefined for a diagonal. */
-export function axisOf([from, to]: Segment): Axis | undefined {
-  return from[1] === to[1] ? 0 : from[0] === to[0] ? 1 : undefined;
+export function axisOf(segment: Segment): Axis | undefined {
+  return segment[0][1] === segment[1][1] ? 0 : segment[0][0] === segment[1][0] ? 1 : undefined;
 }
 
 /** True if any point of the segment is inside a rectangle, or inside its ellipse. */

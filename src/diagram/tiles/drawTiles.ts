@@ -23,8 +23,6 @@ export interface LaidOutTiles {
   readonly diagram: SectionedDiagram;
   readonly tiles: readonly Tile[];
   readonly rankings: Rankings;
-  /** Stand-ins for layouts that are not ready. */
-  readonly drafts?: ReadonlyMap<Tile, Layout> | undefined;
 }
 
 const itemLists = createKeyedCache<PlacedTile, readonly DrawingItem[]>();
@@ -32,12 +30,12 @@ const legends = createKeyedCache<DiagramSection, ReturnType<typeof legendOf>>();
 
 /** Puts the tiles together. This costs a few operations per tile; a tile's items are drawn when they are first read. */
 export function drawTiles(
-  { diagram, tiles, rankings, drafts }: LaidOutTiles,
+  { diagram, tiles, rankings }: LaidOutTiles,
   findings: readonly Finding[],
   { style, theme, contrast }: DiagramAppearance,
 ): TiledDrawing {
   const palette = paletteOf(style, theme, contrast);
-  const layoutOf = (tile: Tile): Layout => drafts?.get(tile) ?? layOutGraph(tile.graph, rankings);
+  const layoutOf = (tile: Tile): Layout => layOutGraph(tile.graph, rankings);
   const layouts = tiles.map(layoutOf);
   const size = packParts(layouts, tiles, tiles[0]?.graph.maxWidth);
   let [boxCount, sumOfX] = [0, 0];

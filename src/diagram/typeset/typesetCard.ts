@@ -2,7 +2,6 @@ import { isCallout } from '#core/model/appearance.ts';
 import { singleLine } from '#formats/dot/dotText.ts';
 import type { Card, Row } from '../model/cardDiagram.ts';
 import { measureText, wrapText, type Font } from '#formats/measureText.ts';
-import { memoizeText, memoize } from '#core/lazy.ts';
 
 /** The fonts of the workbench style. */
 export const FONTS = {
@@ -39,12 +38,9 @@ export interface TextBlock {
 }
 
 export function widthOf(text: string, font: keyof typeof FONTS): number {
-  return measurerOf(FONTS[font])(text);
+  const { size, weight }: Font = FONTS[font];
+  return measureText(singleLine(text), size, weight);
 }
-
-const measurerOf = memoize(({ size, weight }: Font) =>
-  memoizeText((text) => measureText(singleLine(text), size, weight)),
-);
 
 /**
  * The width that a card needs. It grows in steps and includes room for any state, so that most changes move nothing. In a tight setting, details

@@ -12,29 +12,46 @@ import type { ViewportControls } from './useViewport.ts';
 
 const STYLES = ['workbench', 'docs', 'graphviz docs'] as const;
 
-interface Props extends Pick<ViewportControls, 'zoomBy' | 'fit'> {
+interface ViewProps {
   readonly style: DrawingStyle;
   readonly graphviz: boolean;
-  readonly scale: number;
   readonly extra: ComponentType | undefined;
   /** True while there are no tabs, which have their own button for it. */
   readonly canAddView: boolean;
 }
 
+type Props = ViewProps & Pick<ViewportControls, 'zoomBy' | 'fit'> & { readonly scale: number };
+
 /** The toolbar above the diagram: its style, the legend, zoom and full screen. */
-export const DiagramTools = memo(function DiagramTools({
-  style,
-  graphviz,
-  scale,
-  zoomBy,
-  fit,
-  extra: Extra,
-  canAddView,
-}: Props) {
+export const DiagramTools = memo(function DiagramTools({ scale, zoomBy, fit, ...rest }: Props) {
   const isFull = useFullScreen();
-  const hasLegend = useDiagramStyle((state) => state.hasLegend);
   return (
     <div className="@container flex min-h-10 shrink-0 flex-wrap items-center gap-x-1 border-b border-line bg-surface px-2">
+      <ViewTools {...rest} />
+      <span className="grow" />
+      <IconButton icon={ZoomOut} label="Zoom out" onClick={() => zoomBy(1 / ZOOM_STEP)} />
+      <output aria-label="Zoom" className="w-11 text-center text-xs tabular-nums text-muted max-sm:sr-only">
+        {Math.round(scale * 100)}%
+      </output>
+      <IconButton icon={ZoomIn} label="Zoom in" onClick={() => zoomBy(ZOOM_STEP)} />
+      <IconButton icon={Maximize} label="Fit diagram" onClick={() => fit()} />
+      {document.fullscreenEnabled && (
+        <IconButton
+          icon={isFull ? Shrink : Expand}
+          label={isFull ? 'Exit full screen' : 'Show diagram in full screen'}
+          className="max-sm:hidden"
+          onClick={() => void toggleFullScreen()}
+        />
+      )}
+    </div>
+  );
+});
+
+/** The tools that do not change with the scale, which many edits change. */
+const ViewTools = memo(function ViewTools({ style, graphviz, extra: Extra, canAddView }: ViewProps) {
+  const hasLegend = useDiagramStyle((state) => state.hasLegend);
+  return (
+    <>
       <div role="radiogroup" aria-label="Diagram style" className="flex rounded-md bg-sunken p-0.5 text-xs">
         {STYLES.map((value) => (
           <label
@@ -80,21 +97,6 @@ export const DiagramTools = memo(function DiagramTools({
           onClick={() => openDialog({ name: 'view', isNew: true })}
         />
       )}
-      <span className="grow" />
-      <IconButton icon={ZoomOut} label="Zoom out" onClick={() => zoomBy(1 / ZOOM_STEP)} />
-      <output aria-label="Zoom" className="w-11 text-center text-xs tabular-nums text-muted max-sm:sr-only">
-        {Math.round(scale * 100)}%
-      </output>
-      <IconButton icon={ZoomIn} label="Zoom in" onClick={() => zoomBy(ZOOM_STEP)} />
-      <IconButton icon={Maximize} label="Fit diagram" onClick={() => fit()} />
-      {document.fullscreenEnabled && (
-        <IconButton
-          icon={isFull ? Shrink : Expand}
-          label={isFull ? 'Exit full screen' : 'Show diagram in full screen'}
-          className="max-sm:hidden"
-          onClick={() => void toggleFullScreen()}
-        />
-      )}
-    </div>
+    </>
   );
 });

@@ -1,4 +1,5 @@
 import {
+  startTransition,
   useDeferredValue,
   useEffect,
   useLayoutEffect,
@@ -119,7 +120,7 @@ export function DiagramView({
     const focused = itemAt(target);
     if (!focused) return;
     trail.current = [...(parts.current?.children ?? [])].slice(0, rendered.indexOf(focused) + 1).toReversed();
-    setStop(stopAt(focused));
+    startTransition(() => setStop(stopAt(focused)));
     const frame = frameOf(focused);
     // Scroll only on keyboard focus: a clicked item is already visible and must not move from under the pointer.
     if (frame && target.matches(':focus-visible')) show(frame);

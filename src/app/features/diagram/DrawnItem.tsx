@@ -6,7 +6,7 @@ import type { DrawingItem } from '#diagram/drawing/drawing.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { lineOf } from '../../state/selectedLine.ts';
 import { localShapes } from './localShapes.ts';
-import { sameItem } from './sameItem.ts';
+import { sameItem, sameShapes } from './sameItem.ts';
 import { Shapes } from '../../ui/Shapes.tsx';
 
 interface Props {
@@ -31,7 +31,7 @@ export const DrawnItem = memo(
     if (item.isCaption) {
       return (
         <g transform={transform} className="pointer-events-none" aria-hidden="true">
-          <Shapes shapes={localShapes(item)} examples={examples} />
+          <LocalShapes shapes={localShapes(item)} examples={examples} />
         </g>
       );
     }
@@ -51,7 +51,7 @@ export const DrawnItem = memo(
       >
         {description !== undefined && <desc>{description}</desc>}
         <ItemFrame item={item} isSelected={isSelected} />
-        <Shapes shapes={localShapes(item)} examples={examples} />
+        <LocalShapes shapes={localShapes(item)} examples={examples} />
       </g>
     );
   },
@@ -65,6 +65,9 @@ export const DrawnItem = memo(
     before.item.alsoIds?.join() === after.item.alsoIds?.join() &&
     sameItem(before.item, after.item),
 );
+
+/** An item that only moves keeps its local shapes. */
+const LocalShapes = memo(Shapes, (a, b) => a.examples === b.examples && sameShapes(a.shapes, b.shapes));
 
 /** The highlight of a selected, hovered or focused element: a ring around a box, or a band along an arrow. */
 function ItemFrame({ item, isSelected }: { readonly item: DrawingItem; readonly isSelected: boolean }) {

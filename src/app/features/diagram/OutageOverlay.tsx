@@ -14,7 +14,7 @@ const MAX_MARKED = 100;
 
 /** Names the services that are down, whatever layers are shown, and marks them and dead storage in the diagram. */
 export function OutageOverlay({ drawing, viewport }: { readonly drawing: TiledDrawing; readonly viewport: Viewport }) {
-  const { services, storageIds } = outagesOf(useShownState('diagram', 'details').analysis);
+  const { services, storageIds } = outagesOf(useShownState().analysis);
   const ids = [...new Set([...services.map(({ id }) => id), ...storageIds])].slice(0, MAX_MARKED);
   if (ids.length === 0) return null;
   // The loss of a member is an outage only if it takes the tier down.

@@ -1,16 +1,17 @@
-import type { DrawingItem } from '#diagram/drawing/drawing.ts';
+import type { DrawingItem, Shape } from '#diagram/drawing/drawing.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
 /** True if two items render identically, so that React can skip the update. */
 export function sameItem(a: DrawingItem, b: DrawingItem): boolean {
-  if (a === b) return true;
   return (
-    a.key === b.key &&
-    a.elementId === b.elementId &&
-    a.label === b.label &&
-    a.shapes.length === b.shapes.length &&
-    a.shapes.every((shape, at) => sameShape(shape as unknown as Fields, b.shapes[at] as Fields | undefined))
+    a === b || (a.key === b.key && a.elementId === b.elementId && a.label === b.label && sameShapes(a.shapes, b.shapes))
+  );
+}
+
+export function sameShapes(a: readonly Shape[], b: readonly Shape[]): boolean {
+  return (
+    a.length === b.length && a.every((shape, at) => sameShape(shape as unknown as Fields, b[at] as Fields | undefined))
   );
 }
 

@@ -8,7 +8,7 @@ import { engine } from '#engine/engine.ts';
 import { figureIn, type Figure, type FigureChoice } from '#figures/figure.ts';
 import { layOutFigure, type LaidOutFigure, type LayOut } from '#figures/layOutFigure.ts';
 import { layoutService } from '#platform/layout/layoutService.ts';
-import { needsWorker } from '#diagram/tiles/planLayouts.ts';
+import { needsWorker } from '#diagram/layout/layOutGraph.ts';
 
 const SUPERSEDED = 'Rendering was superseded by a newer diagram.';
 
@@ -50,7 +50,7 @@ export function layOutInWorker(asker?: string): LayOut {
     arrange: async (diagram, style) => {
       const parts = partsOf(diagram, style);
       const ranked = await layoutService.rank(dotsFor(parts), asker);
-      const large = parts.map(({ graph }) => graph).filter(needsWorker);
+      const large = parts.map(({ graph }) => graph).filter((graph) => needsWorker(graph));
       const rankings = ranked.ok ? await layoutService.place(large, ranked.value, asker) : ranked;
       return rankings.ok ? succeed(layOutParts(parts, rankings.value)) : fail(rankings.error ?? SUPERSEDED);
     },

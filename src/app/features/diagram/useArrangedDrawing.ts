@@ -1,19 +1,18 @@
-import { useCallback, useDeferredValue, useEffect, useMemo, useState } from 'react';
+import { useCallback, useDeferredValue, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import type { Design, View } from '#core/model/design.ts';
 import type { Result } from '#core/result.ts';
 import { dotsFor } from '#diagram/drawing/parts.ts';
 import type { Rankings } from '#diagram/layout/layout.ts';
+import { needsWorker } from '#diagram/layout/layOutGraph.ts';
 import type { DiagramAppearance, DrawingStyle } from '#diagram/model/theme.ts';
 import { drawTiles, type LaidOutTiles } from '#diagram/tiles/drawTiles.ts';
 import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
-import { tilesOf } from '#diagram/tiles/tilesOf.ts';
+import { tilesOf, type Tile } from '#diagram/tiles/tilesOf.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { layoutService, saveLayouts } from '#platform/layout/layoutService.ts';
+import { isTypingEdit } from '../../state/afterTyping.ts';
 import { useFindings } from '../../state/findings/checkedAnalysis.ts';
-import type { Tile } from '#diagram/tiles/tilesOf.ts';
-import { planLayouts } from '#diagram/tiles/planLayouts.ts';
-import { afterDiagram } from '#app/state/afterDiagram.ts';
 
 /** The diagram of the design on the screen. */
 export interface LiveDrawing {
@@ -22,8 +21,6 @@ export interface LiveDrawing {
   readonly design: Design | undefined;
   /** True while the drawing shows an older state of the design. */
   readonly isStale: boolean;
-  /** True while the drawing shows the current state, but not yet in its final layout. */
-  readonly isDraft: boolean;
   /** Why the current state cannot be drawn. */
   readonly problem: string | undefined;
   /** Asks for the layout once more after a problem. */
@@ -47,7 +44,7 @@ export const LARGE_SECTION = 200;
 /** Layouts are saved when the diagram has been unchanged for this many milliseconds. */
 const SAVE_DELAY = 300;
 
-/** Arranges a view, unless it is undefined. While a worker computes the layout, it gives a draft or else the old drawing. */
+/** Arranges a view, unless it is undefined. While a worker computes the layout, it gives the old drawing. */
 export function useArrangedDrawing(
   wanted: Wanted | undefined,
   { style, theme, contrast = 'normal' }: DiagramAppearance,
@@ -66,31 +63,28 @@ export function useArrangedDrawing(
   const dots = useMemo(() => dotsFor(tiles), [tiles]);
   const [answer, setAnswer] = useState<Answer>();
 
-  const [plan, setPlan] = useState(() => ({ tiles, ...planLayouts(tiles, undefined) }));
-  const planned =
-    plan.tiles === tiles ? plan : { tiles, ...planLayouts(tiles, last?.style === style ? last : undefined) };
-  if (planned !== plan) setPlan(planned);
-  const { pending } = planned;
-
   const answered = answer?.tiles === tiles ? answer.rankings : undefined;
-  const rankings = useMemo(() => (answered?.ok ? answered.value : layoutService.known(dots)), [dots, answered]);
-  const drafts = answered?.ok || pending.length === 0 ? undefined : planned.drafts;
-  const isWaiting = !answered && (!rankings || drafts !== undefined);
-  useEffect(() => {
+  const large = useMemo(() => {
+    const when = isTypingEdit() ? 'whileTyping' : 'usually';
+    return tiles.map(({ graph }) => graph).filter((graph) => needsWorker(graph, when));
+  }, [tiles]);
+  const rankings = useMemo(
+    () => (answered?.ok ? answered.value : large.length === 0 ? layoutService.known(dots) : undefined),
+    [dots, large, answered],
+  );
+  const isWaiting = !answered && !rankings;
+  // A layout effect, so that the worker starts before the page paints.
+  useLayoutEffect(() => {
     if (!isWaiting) return undefined;
     let isWanted = true;
-    const ask = async (): Promise<void> => {
-      const ranked = await layoutService.rank(dots, 'figure');
-      const placed = ranked.ok && isWanted ? await layoutService.place(pending, ranked.value, 'figure') : ranked;
+    void layoutService.rank(dots, 'figure').then(async (ranked) => {
+      const placed = ranked.ok && isWanted ? await layoutService.place(large, ranked.value, 'figure') : ranked;
       if (isWanted) setAnswer({ tiles, rankings: placed });
-    };
-    // A draft is painted first.
-    const cancel = drafts?.size ? afterDiagram(() => void ask()) : void ask();
+    });
     return () => {
       isWanted = false;
-      cancel?.();
     };
-  }, [tiles, dots, pending, drafts, isWaiting]);
+  }, [tiles, dots, large, isWaiting]);
   useEffect(() => {
     // Only workbench rankings are saved, because that is the style of a design that has not chosen one.
     if (!savesLayouts || !diagram || !rankings || style !== 'workbench') return undefined;
@@ -99,11 +93,9 @@ export function useArrangedDrawing(
   }, [savesLayouts, diagram, style, rankings]);
 
   const design = drawn?.analysis.design;
-  const isComplete = !drafts || drafts.size === pending.length;
   const current = useMemo(
-    () =>
-      diagram && design && rankings && isComplete ? { diagram, tiles, rankings, drafts, style, design } : undefined,
-    [diagram, tiles, rankings, isComplete, drafts, style, design],
+    () => (diagram && design && rankings ? { diagram, tiles, rankings, style, design } : undefined),
+    [diagram, tiles, rankings, style, design],
   );
   if ((current !== undefined || !wanted) && current !== last) setLast(current);
   const shown = current ?? last;
@@ -115,7 +107,6 @@ export function useArrangedDrawing(
     drawing,
     design: shown?.design,
     isStale: current === undefined || drawn !== wanted,
-    isDraft: drafts !== undefined,
     problem: answered?.ok === false ? answered.error : undefined,
     retry: useCallback(() => setAnswer(undefined), []),
   };

@@ -8,19 +8,25 @@ import { LARGE_SECTION, useArrangedDrawing, type LiveDrawing, type Wanted } from
 import { dotSourceOf, useGraphviz } from './useGraphviz.ts';
 import { useTypedNames } from './useTypedNames.ts';
 
-/** Draws the view on the screen whenever it changes. `savesLayouts` stores the layouts for the next page load. */
-export function useDrawing(look: DiagramAppearance, savesLayouts: boolean): LiveDrawing {
+/**
+ * Draws the view on the screen whenever it changes. `savesLayouts` stores the layouts for the next page load. `isDraft` is true while a typed name
+ * is shown in its old box.
+ */
+export function useDrawing(
+  look: DiagramAppearance,
+  savesLayouts: boolean,
+): LiveDrawing & { readonly isDraft: boolean } {
   // The DOT is made from the whole design, which takes longer than the time between two keys.
   const { analysis, renames } = useTypedNames(look.graphviz === true);
   const view = useShownView();
   const wanted = useMemo(() => ({ analysis, view }), [analysis, view]);
   const arranged = useArrangedDrawing(look.graphviz ? undefined : wanted, look, savesLayouts);
   const byGraphviz = useGraphvizDrawing(look.graphviz ? wanted : undefined, look);
-  const { drawing, isDraft, ...live } = look.graphviz ? byGraphviz : arranged;
+  const { drawing, ...live } = look.graphviz ? byGraphviz : arranged;
   return {
     ...live,
     drawing: useMemo(() => (drawing && renames ? withRenames(drawing, renames) : drawing), [drawing, renames]),
-    isDraft: isDraft || renames !== undefined,
+    isDraft: renames !== undefined,
   };
 }
 
@@ -35,5 +41,5 @@ function useGraphvizDrawing(wanted: Wanted | undefined, { style, theme }: Diagra
   const { drawn, isStale, problem, retry } = useGraphviz(source);
   const findings = useFindings();
   const drawing = useMemo(() => drawn && graphvizTiles(drawn, findings), [drawn, findings]);
-  return { drawing, design: drawn?.index.design, isStale: isStale || asked !== wanted, isDraft: false, problem, retry };
+  return { drawing, design: drawn?.index.design, isStale: isStale || asked !== wanted, problem, retry };
 }

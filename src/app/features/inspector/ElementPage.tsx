@@ -17,6 +17,7 @@ import { isFailed, toggleFailure } from '../../state/scenario.ts';
 import { showTab } from '../../state/shellState.ts';
 import { patchShownView, shownView, useShownView } from '../../state/shownView.ts';
 import { commit, useEditor } from '../../state/store.ts';
+import { useAfterDiagram } from '../../state/useAfterDiagram.ts';
 import { useShownState } from '../../state/useShownState.ts';
 import { Button } from '../../ui/Button.tsx';
 import { lookOf } from '../../ui/severity.ts';
@@ -72,7 +73,7 @@ interface Props {
 /** Everything about one element: its fields, findings, relations, and what can be done with it. */
 export function ElementPage(props: Props) {
   // The sections around the form update only after the diagram has shown a keystroke.
-  return <Sections {...props} later={useShownState('diagram', 'outline', 'details').analysis} />;
+  return <Sections {...props} later={useShownState().analysis} />;
 }
 
 const Sections = memo(function Sections({ element, analysis, later }: Props & { readonly later: Analysis }) {
@@ -82,7 +83,7 @@ const Sections = memo(function Sections({ element, analysis, later }: Props & { 
   if (!type) return null;
   return (
     <div className="flex flex-col gap-4">
-      <header>
+      <header data-actions>
         {/* Delete has one place for all elements, so that no other button moves it under the pointer. */}
         <div className="flex items-start justify-between gap-2">
           <h2 className="text-sm font-semibold">{type.label}</h2>
@@ -115,7 +116,7 @@ function surroundingsOf(
   return {
     above: (
       <>
-        <div className="-mt-1.5 flex flex-col gap-1 empty:hidden">
+        <div data-actions className="-mt-1.5 flex flex-col gap-1 empty:hidden">
           {canFail && <FailureButton elementId={id} />}
           {canChangeStorage(design, id) && (
             <Button size="small" onClick={() => openStorageChange(id)}>
@@ -158,7 +159,7 @@ function NextStepButtons({
   const others = actions.filter((action) => !changes.includes(action));
   if (steps.length + actions.length === 0 && !hasMoreItems) return null;
   return (
-    <section aria-label="Next steps" className="-mt-1.5 flex flex-wrap gap-1">
+    <section data-actions aria-label="Next steps" className="-mt-1.5 flex flex-wrap gap-1">
       {steps.map((step) => (
         <Button key={step.id} size="small" className="py-0.5 text-left" onClick={() => applyNextStep(step)}>
           {step.label}
@@ -225,7 +226,7 @@ function ElementFindings({ elementId }: { readonly elementId: ElementId }) {
 }
 
 function FailureButton({ elementId }: { readonly elementId: ElementId }) {
-  const broken = useEditor((state) => isFailed(state.events, elementId));
+  const broken = useAfterDiagram(useEditor((state) => isFailed(state.events, elementId)));
   return (
     <Button size="small" onClick={() => toggleFailure(elementId)}>
       {broken ? <HeartPulse aria-hidden="true" size={14} /> : <Zap aria-hidden="true" size={14} />}

@@ -8,9 +8,12 @@ import { ElementPage } from './ElementPage.tsx';
 import { LinePage } from './LinePage.tsx';
 import { MultiSelection } from './MultiSelection.tsx';
 
+/** While one of these has the focus, the inspector does not wait for the diagram. The buttons of actions are not among them. */
+const CONTROLS = `[data-test="${testIds.inspector}"] :focus:not([data-actions] *)`;
+
 /** Shows what is selected: the design itself, one element, or several. */
 export function Inspector() {
-  const shown = useShownState('diagram', 'outline');
+  const shown = useShownState(CONTROLS);
   // Until the inspector has followed the selection, its controls are about to be replaced.
   const isOutdated = useEditor((state) => state.selection !== shown.selection);
   const page = useRef<HTMLDivElement>(null);

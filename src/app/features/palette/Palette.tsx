@@ -1,5 +1,5 @@
 import { Tooltip } from 'radix-ui';
-import { useRef, useState, type KeyboardEvent } from 'react';
+import { startTransition, useRef, useState, type KeyboardEvent } from 'react';
 import { createPortal } from 'react-dom';
 import type { PaletteItem } from '#core/edits/verdict.ts';
 import { engine } from '#engine/editorEngine.ts';
@@ -97,6 +97,7 @@ function PaletteButton({
   readonly isIcon: boolean;
   readonly roving: ReturnType<RovingFocus['item']>;
 }) {
+  const [isOpen, setOpen] = useState(false);
   const drag = usePaletteDrag(item);
   const isDragging = useGhost((state) => state.ghost !== undefined);
   const add = ({ detail }: { readonly detail: number }): void => {
@@ -106,7 +107,8 @@ function PaletteButton({
     if (isAdded && detail > 0) focusDropped();
   };
   return (
-    <Tooltip.Root>
+    // The tooltip closes on a click, and must not delay the diagram.
+<Tooltip.Root open={isOpen} onOpenChange={(open) => startTransition(() => setOpen(open))}>
       <Tooltip.Trigger asChild>
         <button
           type="button"

@@ -48,15 +48,15 @@ export function createTrackGrid(
   const columns = tracks[0].length;
   const zones = new Uint16Array(columns * tracks[1].length);
   const tolls = new Uint8Array(2 * zones.length);
-  const within = (axis: Axis, [start, end]: Range): Range => [
-    countBelow(tracks[axis], start),
-    countBelow(tracks[axis], end + 0.001),
+  const within = (axis: Axis, range: Range): Range => [
+    countBelow(tracks[axis], range[0]),
+    countBelow(tracks[axis], range[1] + 0.001),
   ];
 
-  const charge = ([left, right]: Range, [top, bottom]: Range, axis: Axis, toll: number): void => {
-    for (let row = top; row < bottom; row += 1) {
-      const end = 2 * (row * columns + right);
-      for (let state = 2 * (row * columns + left) + axis; state < end; state += 2)
+  const charge = (inColumns: Range, inRows: Range, axis: Axis, toll: number): void => {
+    for (let row = inRows[0]; row < inRows[1]; row += 1) {
+      const end = 2 * (row * columns + inColumns[1]);
+      for (let state = 2 * (row * columns + inColumns[0]) + axis; state < end; state += 2)
         if ((tolls[state] ?? 0) < toll) tolls[state] = toll;
     }
   };

@@ -1,10 +1,9 @@
 import { renamesBetween, withRenames } from '#diagram/tiles/withRenames.ts';
 import { expect, test } from 'vitest';
 import { patchElement } from '#core/edits/edit.ts';
-import { cacheEntryOf, layOutGraph } from '#diagram/layout/layOutGraph.ts';
-import { axisOf, boundsAround, gapBetween, grow, segmentHits, segmentsOf } from '#diagram/layout/rects.ts';
+import { layOutGraph, needsWorker } from '#diagram/layout/layOutGraph.ts';
+import { axisOf, grow, segmentHits, segmentsOf } from '#diagram/layout/rects.ts';
 import { drawTiles } from '#diagram/tiles/drawTiles.ts';
-import { needsWorker, planLayouts } from '#diagram/tiles/planLayouts.ts';
 import { tilesOf } from '#diagram/tiles/tilesOf.ts';
 import { engine } from '#engine/engine.ts';
 import { MAX_RANKED_EDGES, rankGraph } from '#platform/layout/graphviz.ts';
@@ -36,35 +35,22 @@ async function ranked(design, style = 'workbench') {
 }
 
 test.each(['workbench', 'docs'])(
-  'a draft in the %s style has the new sizes, and gives way to the exact layout',
+  'a sketch in the %s style is laid out on the page, but in the worker while a text is typed',
   async (style) => {
-    const layoutOf = (tiles) => drawTiles(tiles, [], { style, theme: 'light' }).layout();
-    const design = sketch(style, 9);
-    const before = await ranked(design, style);
-    const old = layoutOf(before);
-    const id = `${style}-2`;
-    const after = await ranked(
-      patchElement(design, id, { name: 'A system with a much longer name than before' }),
-      style,
-    );
-    const {
-      pending: [graph],
-      drafts,
-    } = planLayouts(after.tiles, before);
-    const draft = layoutOf({ ...after, drafts });
-    expect(draft.rects.get(id).width).toBeGreaterThan(old.rects.get(id).width);
-    for (const edge of graph.edges)
-      expect(
-        gapBetween(boundsAround(draft.routes.get(edge.id).points.slice(0, 1)), draft.rects.get(edge.ends[0])),
-      ).toBeLessThan(1);
-    expect(cacheEntryOf(graph).layout).toBeUndefined();
-
-    expect(layoutOf(after)).toBe(layOutGraph(structuredClone(graph), after.rankings));
-    expect(planLayouts(after.tiles, before).pending).toEqual([]);
-    const smaller = await ranked(engine.remove(design, [`${style}-8`]), style);
-    expect(planLayouts(smaller.tiles, before).drafts.size).toBe(0);
+    const { tiles, rankings } = await ranked(sketch(style, 9), style);
+    const [{ graph }] = tiles;
+    expect([needsWorker(graph), needsWorker(graph, 'whileTyping')]).toEqual([false, true]);
+    layOutGraph(structuredClone(graph), rankings);
+    expect(needsWorker(graph, 'whileTyping')).toBe(false);
   },
 );
+
+test.each(['groupware', 'web-application'])('%s needs no worker for its layout, even while typing', (id) => {
+  const tiles = tilesOf(engine.drawSections(engine.analyze(engine.fromTemplate(id))), 'workbench');
+  // The unique setting keeps the graph out of the cache.
+  const graphs = tiles.map(({ graph }) => ({ ...graph, maxWidth: 1_234 }));
+  expect(graphs.map((graph) => needsWorker(graph, 'whileTyping'))).toEqual([false]);
+});
 
 test('the long lines of a large sketch run beside it, through no box', async () => {
   const {

@@ -39,7 +39,11 @@ const NEXT_KEY = 'wait of the next key';
 
 const editing: Workload = async (page, design) => {
   const editRound = await startEditing(page, design);
-  return async () => (await editRound()).map(({ name, finished }) => ({ name, time: finished }));
+  return async () => {
+    const timings: Timing[] = [];
+    for await (const { name, finished } of editRound()) timings.push({ name, time: finished });
+    return timings;
+  };
 };
 
 const typing: Workload = (page) => Promise.resolve(async () => [{ name: NEXT_KEY, time: await nextKeyWait(page) }]);

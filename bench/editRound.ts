@@ -37,7 +37,7 @@ export async function openDesign(browser: Browser, url: string, design: Design):
  * Returns a function that makes each edit once with the keyboard, and the same edit to the design. One server gets a disk in every round, so
  * only an undo can find its layout in a cache. The other servers in view are deleted in turn, and restored.
  */
-export async function startEditing(page: Page, start: Design): Promise<() => Promise<TimedEdit[]>> {
+export async function startEditing(page: Page, start: Design): Promise<() => AsyncGenerator<TimedEdit>> {
   const [id = '', ...otherIds] = await serversInView(page, start);
   const server = boxOf(id);
   const knownIds = new Set(
@@ -47,7 +47,7 @@ export async function startEditing(page: Page, start: Design): Promise<() => Pro
       .map((disk) => disk.id),
   );
   let [design, count] = [start, 0];
-  return async () => {
+  return async function* () {
     // Other disks may come into view, so the new one is recognized by its id, which is random.
     const added = `${DIAGRAM} [aria-label^="Data Disk"]:not(${[...knownIds].map((one) => `[data-element="${one}"]`).join(', ')})`;
     await select(page, id);
@@ -55,18 +55,21 @@ export async function startEditing(page: Page, start: Design): Promise<() => Pro
     const diskId = (await page.locator(added).getAttribute('data-element')) ?? '';
     knownIds.add(diskId);
     const withDisk = apply(design, engine.dropVerdict(design, { new: 'disk-data' }, id), diskId);
+    yield { name: 'add disk', ...add, design: withDisk };
 
     const otherId = otherIds[count++ % otherIds.length] ?? '';
     const other = boxOf(otherId);
     await select(page, otherId);
     await page.locator(other).focus();
     const remove = await timeKey(page, 'Delete', { selector: other, change: -1 });
-    const undo = await timeKey(page, 'Control+z', { selector: other, change: 1 });
+    yield { name: 'delete server', ...remove, design: apply(withDisk, engine.removeVerdict(withDisk, [otherId]), '') };
+    yield { name: 'undo', ...(await timeKey(page, 'Control+z', { selector: other, change: 1 })), design: withDisk };
 
     await select(page, id);
     const down = `${server}:is([aria-label*=", failed"], [aria-label*=", fenced"])`;
     const button = `[data-test="${testIds.inspector}"] button:text-is("Simulate failure")`;
     const fail = await press(page, button, { selector: down, change: 1 });
+    yield { name: 'fail server', ...fail, design: withDisk, events: [{ type: 'fail', elementId: id }] };
     await findCommand(page, 'Reset simulation');
     await timeKey(page, 'Enter', { selector: down, change: -1 });
 
@@ -74,18 +77,12 @@ export async function startEditing(page: Page, start: Design): Promise<() => Pro
     await page.locator(`[id="${id}-name"]`).focus();
     await page.keyboard.press('End');
     const rename = await timeKey(page, 'x', { selector: `${server}[aria-label^="${name},"]`, change: 1 });
-    await page.locator(`[id="${id}-name"]`).blur();
-    await page.locator(server).focus();
-    const move = await timeKey(page, 'ArrowDown', { selector: `${server}[aria-pressed="true"]`, change: -1 });
     design = engine.rename(id, name)(withDisk, () => '');
-    return [
-      { name: 'add disk', ...add, design: withDisk },
-      { name: 'delete server', ...remove, design: apply(withDisk, engine.removeVerdict(withDisk, [otherId]), '') },
-      { name: 'undo', ...undo, design: withDisk },
-      { name: 'fail server', ...fail, design: withDisk, events: [{ type: 'fail', elementId: id }] },
-      { name: 'rename', ...rename, design },
-      { name: 'select', ...move },
-    ];
+    yield { name: 'rename', ...rename, design };
+
+    await page.locator(server).focus();
+    const selected = `${server}[aria-pressed="true"]`;
+    yield { name: 'select', ...(await timeKey(page, 'ArrowDown', { selector: selected, change: -1 })) };
   };
 }
 

@@ -3,7 +3,7 @@ import { patchView } from '../src/core/edits/patchView.ts';
 import type { Design } from '../src/core/model/design.ts';
 import { printDiagramDot } from '../src/diagram/dot/printDiagramDot.ts';
 import { engine } from '../src/engine/engine.ts';
-import { openBaseline, type Baseline } from './baseline.ts';
+import { openBaseline } from './baseline.ts';
 import {
   designOfDependencies,
   designOfGlusterPool,
@@ -18,14 +18,15 @@ import { percentile, round } from './statistics.ts';
 
 /** The rounds on one page. More would make a small design large. */
 const ROUNDS = { warmUp: 2, counted: 5 };
-/** The pages for a design that has a target. */
-const PAGES = 3;
+/** The pages for a small design. Its times vary by half, because a frame waits for the display. */
+const PAGES = 5;
 const TARGET_EDITS = ['add disk', 'delete server', 'fail server'] as const;
 
 interface Subject {
   readonly design: Design;
   /** The least speed of the finished picture, as a multiple of the baseline's. */
   readonly target?: number;
+  readonly pages?: number;
   readonly hasBaseline?: false;
 }
 
@@ -41,19 +42,17 @@ export async function benchEdits(browser: Browser, url: string): Promise<string[
     design: { ...patchView(design, { graphviz: true }), title: `${design.title}, Graphviz style` },
   });
   const subjects: Subject[] = [
-    ...smallDesigns().map((design) => ({ design, target: 0.5 })),
+    ...smallDesigns().map((design) => ({ design, target: 0.5, pages: PAGES })),
     { design: withNetworks(designOfPairs(100)), target: 3 },
     { design: designOfDependencies(100), target: 1 },
     ...[designOfPairs(100), designOfGlusterPool(), designOfSanCluster()].map((design) => ({ design })),
     { design: designOfPairs(1_000), hasBaseline: false },
     ...[designOfPairs(100), designOfDependencies(100)].map(inGraphviz),
   ];
-  const baseline = await openBaseline(browser, url);
   const [targets, times] = [[] as string[][], [] as string[][]];
   for (const subject of subjects) {
     const samples: Sample[] = [];
-    for (let page = 0; page < (subject.target ? PAGES : 1); page += 1)
-      samples.push(...(await measure(browser, url, baseline, subject)));
+    for (let page = 0; page < (subject.pages ?? 1); page += 1) samples.push(...(await measure(browser, url, subject)));
     const median: Median = (name, time) =>
       percentile(
         samples.filter((sample) => sample.name === name).map((sample) => sample[time]),
@@ -63,7 +62,6 @@ export async function benchEdits(browser: Browser, url: string): Promise<string[
     times.push(...timeRows(subject.design.title, median));
     console.log(`  ${times.at(-2)?.slice(2).join(' | ')} | ${subject.design.title}`);
   }
-  await baseline.close();
   return [
     '## Targets',
     'The speed of the finished picture after an edit, as a multiple of the baseline’s. Below 1, the baseline is faster. The first three designs have fewer than ten servers; in the others, the servers are DRBD pairs.',
@@ -73,21 +71,23 @@ export async function benchEdits(browser: Browser, url: string): Promise<string[
     table([['design', 'measured', ...EDITS], ...times]),
     'The **baseline** is what an online DOT editor does: Graphviz lays out the exported DOT, and `innerHTML` shows it. The **finished picture** is the last frame in which a shape changes. The badges of findings follow it, and so do the inspector and the outline.',
     'The **first frame** differs only for a name that is typed in a large design. It shows the name in its old box, and the layout follows after a pause of 200 ms. An undo finds its layout in a cache. After a click or a drop, boxes also glide to their places for 240 ms.',
-    `Times are medians of ${ROUNDS.counted} rounds on a new page, after ${ROUNDS.warmUp} that are not counted. A design with a target gets ${PAGES} pages. Each round leaves one more disk in the design, so that its layout is new.`,
+    `Quorate and the baseline take turns after each edit. Times are medians of ${ROUNDS.counted} rounds on new pages, after ${ROUNDS.warmUp} that are not counted. Each small design gets ${PAGES} such pairs of pages. Each round leaves one more disk in the design, so that its layout is new.`,
   ];
 }
 
-async function measure(browser: Browser, url: string, baseline: Baseline, subject: Subject): Promise<Sample[]> {
+async function measure(browser: Browser, url: string, subject: Subject): Promise<Sample[]> {
   const page = await openDesign(browser, url, subject.design);
+  const baseline = await openBaseline(browser, url);
   const editRound = await startEditing(page, subject.design);
   const samples: Sample[] = [];
   for (let count = -ROUNDS.warmUp; count < ROUNDS.counted; count += 1) {
-    for (const { design, events, ...times } of await editRound()) {
+    for await (const { design, events, ...times } of editRound()) {
       const other = design && subject.hasBaseline !== false ? await baseline.show(dotOf(design, events)) : NaN;
       if (count >= 0) samples.push({ ...times, baseline: other });
     }
   }
   await page.context().close();
+  await baseline.close();
   return samples;
 }
 

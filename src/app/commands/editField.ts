@@ -1,7 +1,7 @@
 import type { ElementId } from '#core/model/element.ts';
 import { showTab } from '../state/shellState.ts';
 import { select } from '../state/store.ts';
-import { showCurrentState } from '../state/useAfterDiagram.ts';
+import { showCurrentState } from '../state/useShownState.ts';
 
 /** The number of frames to wait for the inspector, which may still have to load. */
 const MAX_FRAMES = 120;

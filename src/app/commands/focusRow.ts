@@ -1,5 +1,5 @@
 import type { ElementId } from '#core/model/element.ts';
-import { showCurrentState } from '../state/useAfterDiagram.ts';
+import { showCurrentState } from '../state/useShownState.ts';
 import { isMenuFocused } from '../ui/isTyping.ts';
 import { moveFocus } from '../ui/moveFocus.ts';
 import { outlineTestId } from '../ui/testIds.ts';

@@ -11,8 +11,8 @@ import { StorageLimit } from './StorageLimit.tsx';
 
 /** The design's part of the status bar: its findings, the change plan of an import, a simulated failure, and the offer of a file. */
 export function DesignStatus() {
-  const events = useAfterDiagram(useEditor((state) => state.events));
-  const isImported = useEditor((state) => state.history.present.imported !== undefined && state.readOnly !== 'viewer');
+  const { events, history, readOnly } = useAfterDiagram(useEditor);
+  const isImported = history.present.imported !== undefined && readOnly !== 'viewer';
   return (
     <>
       <FindingsCount />

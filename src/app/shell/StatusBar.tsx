@@ -14,7 +14,7 @@ const DesignStatus = lazyWithPreload(() => import('./DesignStatus.tsx').then((mo
 
 /** The line at the bottom: findings, scenario and save state, always in view. */
 export function StatusBar() {
-  const size = useAfterDiagram(useEditor((state) => elementCount(state.history.present)));
+  const size = elementCount(useAfterDiagram(useEditor).history.present);
   return (
     <footer className="flex min-h-7 items-center gap-3 border-t border-line bg-surface px-3 text-xs whitespace-nowrap text-muted max-lg:min-h-9">
       {size === 0 ? <EmptyDesignStatus /> : <DesignStatus />}
@@ -56,7 +56,7 @@ function FileState() {
 }
 
 function SaveState() {
-  const { phase, at } = useAfterDiagram(useSaving());
+  const { phase, at } = useAfterDiagram(useSaving);
   const readOnly = useEditor((state) => state.readOnly);
   const {
     icon: Icon,

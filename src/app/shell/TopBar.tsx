@@ -112,8 +112,8 @@ function DesignsButton() {
 }
 
 function UndoButtons() {
-  const undo = useAfterDiagram(useEditor((state) => state.history.past.at(-1)?.label));
-  const redo = useAfterDiagram(useEditor((state) => state.history.future[0]?.label));
+  const { past, future } = useAfterDiagram(useEditor).history;
+  const [undo, redo] = [past.at(-1)?.label, future[0]?.label];
   return (
     <>
       <IconButton

@@ -1,44 +1,22 @@
 import { startTransition, useEffect, useState } from 'react';
-import { flushSync } from 'react-dom';
-import { createStore } from '../ui/createStore.ts';
+import type { StoreApi } from 'zustand';
 import { afterDiagram } from './afterDiagram.ts';
 
-/** The number of calls of `showCurrentState`. */
-const useCatchUps = createStore<number>(() => 0);
-
-/**
- * Updates the panes that still wait for the diagram. Call it before moving the focus into a pane: its controls may belong to
- * the previous selection, and would be replaced under the focus.
- */
-export function showCurrentState(): void {
-  flushSync(() => useCatchUps.setState((count) => count + 1, true));
-}
-
-/** A value that changes after the frame of the diagram, and skips outdated values. It changes at once while the focus is within the selector `leader`. */
-export function useAfterDiagram<T>(current: T, leader?: string): T {
-  const [shown, setShown] = useState(current);
-  const catchUps = useCatchUps();
-  const [seenCatchUps, setSeenCatchUps] = useState(catchUps);
-  if (seenCatchUps !== catchUps) setSeenCatchUps(catchUps);
-  const follows = seenCatchUps === catchUps && !(leader && document.activeElement?.closest(leader));
-  if (!follows && shown !== current) setShown(current);
+/** The state of a store, for a part of the page that must not delay the diagram. It changes after the diagram's frame. */
+export function useAfterDiagram<State>(store: StoreApi<State>): State {
+  const [shown, setShown] = useState(store.getState);
   useEffect(() => {
-    if (shown === current) return undefined;
-    const cancel = afterDiagram(() => startTransition(() => setShown(current)));
-    const catchUpOnTab = ({ key }: KeyboardEvent): void => {
-      if (key === 'Tab') showCurrentState();
+    let cancel: (() => void) | undefined;
+    const show = (): void => {
+      cancel = undefined;
+      startTransition(() => setShown(store.getState()));
     };
-    // Otherwise a field could start an edit from an outdated value, which Esc would restore.
-    const catchUpOnEntry = ({ target }: FocusEvent): void => {
-      if (leader && target instanceof Element && target.closest(leader)) showCurrentState();
-    };
-    addEventListener('keydown', catchUpOnTab, { capture: true });
-    addEventListener('focusin', catchUpOnEntry, { capture: true });
+    show();
+    const unsubscribe = store.subscribe(() => (cancel ??= afterDiagram(show)));
     return () => {
-      cancel();
-      removeEventListener('keydown', catchUpOnTab, { capture: true });
-      removeEventListener('focusin', catchUpOnEntry, { capture: true });
+      unsubscribe();
+      cancel?.();
     };
-  }, [shown, current, leader]);
-  return follows ? shown : current;
+  }, [store]);
+  return shown;
 }

@@ -1,9 +1,11 @@
-import { useMemo } from 'react';
+import { startTransition, useEffect, useMemo, useState } from 'react';
+import { flushSync } from 'react-dom';
 import type { ElementId } from '#core/model/element.ts';
 import type { Analysis } from '#engine/createEngine.ts';
+import { afterDiagram } from './afterDiagram.ts';
 import { useEditor } from './store.ts';
-import { useAfterDiagram } from './useAfterDiagram.ts';
 import { useAnalysis } from './useAnalysis.ts';
+import { createStore } from '../ui/createStore.ts';
 
 /** The design and the selection that a pane shows. They always belong together. */
 export interface ShownState {
@@ -11,10 +13,48 @@ export interface ShownState {
   readonly selection: readonly ElementId[];
 }
 
-/** The design and selection for a pane that follows the diagram, unless the focus is within `leader`. Pass the result to a memoized component. */
+/** The number of calls of `showCurrentState`. */
+const useCatchUps = createStore<number>(() => 0);
+
+/**
+ * Updates the panes that still wait for the diagram. Call it before moving the focus into a pane: its controls may belong to
+ * the previous selection, and would be replaced under the focus.
+ */
+export function showCurrentState(): void {
+  flushSync(() => useCatchUps.setState((count) => count + 1, true));
+}
+
+/**
+ * The design and selection for a pane. Updates wait for the diagram and skip outdated states, unless the focus is within the selector `leader`.
+ * Pass the result to a memoized component.
+ */
 export function useShownState(leader?: string): ShownState {
   const analysis = useAnalysis();
   const selection = useEditor((state) => state.selection);
   const current = useMemo(() => ({ analysis, selection }), [analysis, selection]);
-  return useAfterDiagram(current, leader);
+  const [shown, setShown] = useState(current);
+  const catchUps = useCatchUps();
+  const [seenCatchUps, setSeenCatchUps] = useState(catchUps);
+  if (seenCatchUps !== catchUps) setSeenCatchUps(catchUps);
+  const follows = seenCatchUps === catchUps && !(leader && document.activeElement?.closest(leader));
+  if (!follows && shown !== current) setShown(current);
+  useEffect(() => {
+    if (shown === current) return undefined;
+    const cancel = afterDiagram(() => startTransition(() => setShown(current)));
+    const catchUpOnTab = ({ key }: KeyboardEvent): void => {
+      if (key === 'Tab') showCurrentState();
+    };
+    // Otherwise a field could start an edit from an outdated value, which Esc would restore.
+    const catchUpOnEntry = ({ target }: FocusEvent): void => {
+      if (leader && target instanceof Element && target.closest(leader)) showCurrentState();
+    };
+    addEventListener('keydown', catchUpOnTab, { capture: true });
+    addEventListener('focusin', catchUpOnEntry, { capture: true });
+    return () => {
+      cancel();
+      removeEventListener('keydown', catchUpOnTab, { capture: true });
+      removeEventListener('focusin', catchUpOnEntry, { capture: true });
+    };
+  }, [shown, current, leader]);
+  return follows ? shown : current;
 }

@@ -24,6 +24,8 @@ export function useRovingFocus(ids: readonly string[]): RovingFocus {
       },
       onKeyDown: (event) => {
         if (event.altKey || event.ctrlKey || event.metaKey || !(event.target instanceof Element)) return;
+        // Measuring the buttons would delay the action of the focused one.
+        if (event.key === 'Enter') return;
         const items = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-roving]')];
         const at = items.findIndex((item) => item === event.target);
         const boxes = items.map((item) => item.getBoundingClientRect());

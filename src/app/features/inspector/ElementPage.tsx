@@ -226,7 +226,7 @@ function ElementFindings({ elementId }: { readonly elementId: ElementId }) {
 }
 
 function FailureButton({ elementId }: { readonly elementId: ElementId }) {
-  const broken = useAfterDiagram(useEditor((state) => isFailed(state.events, elementId)));
+  const broken = isFailed(useAfterDiagram(useEditor).events, elementId);
   return (
     <Button size="small" onClick={() => toggleFailure(elementId)}>
       {broken ? <HeartPulse aria-hidden="true" size={14} /> : <Zap aria-hidden="true" size={14} />}

@@ -108,7 +108,7 @@ function PaletteButton({
   };
   return (
     // The tooltip closes on a click, and must not delay the diagram.
-<Tooltip.Root open={isOpen} onOpenChange={(open) => startTransition(() => setOpen(open))}>
+    <Tooltip.Root open={isOpen} onOpenChange={(open) => startTransition(() => setOpen(open))}>
       <Tooltip.Trigger asChild>
         <button
           type="button"

@@ -17,7 +17,7 @@ import {
 } from '../../state/shellState.ts';
 import { useEditor } from '../../state/store.ts';
 import { setTool } from '../../state/tool.ts';
-import { showCurrentState } from '../../state/useAfterDiagram.ts';
+import { showCurrentState } from '../../state/useShownState.ts';
 import { activeView } from '../../ui/imageView.ts';
 import { testIds } from '../../ui/testIds.ts';
 import { isWide } from '../../ui/useWide.ts';

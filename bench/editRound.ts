@@ -34,12 +34,11 @@ export async function openDesign(browser: Browser, url: string, design: Design):
 }
 
 /**
- * Returns a function that makes each edit once with the keyboard, and the same edit to the design. One server gets a disk in every round, so
- * only an undo can find its layout in a cache. The other servers in view are deleted in turn, and restored.
+ * Returns a function that makes each edit once with the keyboard, and the same edit to the design. The servers in view take turns. The added disk
+ * stays, so that no round repeats the layouts of another.
  */
 export async function startEditing(page: Page, start: Design): Promise<() => AsyncGenerator<TimedEdit>> {
-  const [id = '', ...otherIds] = await serversInView(page, start);
-  const server = boxOf(id);
+  const ids = await serversInView(page, start);
   const knownIds = new Set(
     engine
       .analyze(start)
@@ -48,6 +47,8 @@ export async function startEditing(page: Page, start: Design): Promise<() => Asy
   );
   let [design, count] = [start, 0];
   return async function* () {
+    const [id = '', otherId = ''] = [ids[count % ids.length], ids[(count += 1) % ids.length]];
+    const [server, other] = [boxOf(id), boxOf(otherId)];
     // Other disks may come into view, so the new one is recognized by its id, which is random.
     const added = `${DIAGRAM} [aria-label^="Data Disk"]:not(${[...knownIds].map((one) => `[data-element="${one}"]`).join(', ')})`;
     await select(page, id);
@@ -57,8 +58,6 @@ export async function startEditing(page: Page, start: Design): Promise<() => Asy
     const withDisk = apply(design, engine.dropVerdict(design, { new: 'disk-data' }, id), diskId);
     yield { name: 'add disk', ...add, design: withDisk };
 
-    const otherId = otherIds[count++ % otherIds.length] ?? '';
-    const other = boxOf(otherId);
     await select(page, otherId);
     await page.locator(other).focus();
     const remove = await timeKey(page, 'Delete', { selector: other, change: -1 });
@@ -107,7 +106,7 @@ function apply(design: Design, verdict: Verdict, newId: string): Design {
   return verdict.edit(design, () => newId);
 }
 
-/** The servers in view, those with data disks first. */
+/** The servers in view, by name. */
 async function serversInView(page: Page, design: Design): Promise<string[]> {
   const inView = await page.locator(DIAGRAM).evaluate((svg) => {
     const pane = svg.getBoundingClientRect();
@@ -118,9 +117,11 @@ async function serversInView(page: Page, design: Design): Promise<string[]> {
       })
       .map((card) => card.dataset['element']);
   });
-  const { index } = engine.analyze(design);
-  const withData = index.all(Disk).flatMap(({ purpose, serverId }) => (purpose === 'os' ? [] : serverId));
-  return [...new Set([...withData, ...index.all(Server).map(({ id }) => id)])].filter((id) => inView.includes(id));
+  const servers = engine
+    .analyze(design)
+    .index.all(Server)
+    .filter(({ id }) => inView.includes(id));
+  return servers.toSorted((a, b) => a.name.localeCompare(b.name)).map(({ id }) => id);
 }
 
 /** Searches the command palette; Enter then runs the command. */

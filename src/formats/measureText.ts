@@ -16,7 +16,11 @@ const BOLD = 1.06;
 /** Width of a line of text in points, in Helvetica at `size` points. Wide scripts and emoji count as one em. */
 export function measureText(text: string, size: number, weight: 'normal' | 'bold' = 'normal'): number {
   let units = 0;
-  for (const character of text) units += widthOf(character.codePointAt(0) ?? 0);
+  for (let at = 0; at < text.length; at += 1) {
+    const code = text.codePointAt(at) ?? 0;
+    units += widthOf(code);
+    if (code > 0xff_ff) at += 1;
+  }
   return (units * size * (weight === 'bold' ? BOLD : 1)) / 1000;
 }
 

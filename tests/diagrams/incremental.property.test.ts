@@ -227,21 +227,21 @@ describe.each(STYLES)('in the %s style', (style) => {
   });
 });
 
-test.each(['networks', 'sites'])('with %s shown, a rename draws no card of another group again', async (layer) => {
+test.each(['networks', 'sites'])('with %s shown, a rename typesets no card of another group again', (layer) => {
   const pair = templateNamed('drbd-two-sites');
   const start = withView(sideBySide([pair, pair, pair], true), {
     hiddenLayers: SHARED_LAYERS.filter((one) => one !== layer),
   });
-  const cardsOf = async (design: Design) => {
-    const { tiles } = await tiledDrawingOf(engine.drawSections(engine.analyze(design)));
-    return tiles.flatMap((tile) => tile.items()).filter(({ key }) => key.startsWith('group server-'));
-  };
-  const before = await cardsOf(start);
-  const after = await cardsOf(patchElement(start, 'server-alice-copy1', { name: 'ALICE' }));
+  const cardsOf = (design: Design) =>
+    tilesOf(engine.drawSections(engine.analyze(design)), 'workbench')
+      .flatMap(({ cards }) => cards)
+      .filter(({ card }) => card.role === 'server');
+  const before = cardsOf(start);
+  const after = cardsOf(patchElement(start, 'server-alice-copy1', { name: 'ALICE' }));
   expect(after).toHaveLength(9);
-  const redrawn = after.filter((item) => !before.includes(item)).map(({ elementId }) => elementId);
-  expect(redrawn).toContain('server-alice-copy1');
-  expect(redrawn.filter((id) => !id.endsWith('-copy1'))).toEqual([]);
+  const typeset = after.filter((one) => !before.includes(one)).map(({ card }) => card.elementId);
+  expect(typeset).toContain('server-alice-copy1');
+  expect(typeset.filter((id) => !id.endsWith('-copy1'))).toEqual([]);
 });
 
 test('a power feed of two groups has a row in each, and no card; an unused rack and feed are cards', () => {

@@ -7,6 +7,7 @@ import { drawTiles } from '#diagram/tiles/drawTiles.ts';
 import { tilesOf } from '#diagram/tiles/tilesOf.ts';
 import { engine } from '#engine/engine.ts';
 import { MAX_RANKED_EDGES, rankGraph } from '#platform/layout/graphviz.ts';
+import { productionExamples } from '#templates/production/index.ts';
 import { rankingsFor } from './tiledDrawingOf.ts';
 
 /** Layouts are cached by their ids, so each test has a prefix of its own. */
@@ -46,7 +47,8 @@ test.each(['workbench', 'docs'])(
 );
 
 test.each(['groupware', 'web-application'])('%s needs no worker for its layout, even while typing', (id) => {
-  const tiles = tilesOf(engine.drawSections(engine.analyze(engine.fromTemplate(id))), 'workbench');
+  const design = engine.startFrom(productionExamples.find((example) => example.id === id));
+  const tiles = tilesOf(engine.drawSections(engine.analyze(design)), 'workbench');
   // The unique setting keeps the graph out of the cache.
   const graphs = tiles.map(({ graph }) => ({ ...graph, maxWidth: 1_234 }));
   expect(graphs.map((graph) => needsWorker(graph, 'whileTyping'))).toEqual([false]);

@@ -1,7 +1,7 @@
 import { CircleAlert, CircleCheck, Undo2, X } from 'lucide-react';
 import { useEffect, useRef, useState, type RefObject } from 'react';
-import { undoStep, useEditor, type Notice } from '../state/store.ts';
-import { useAfterDiagram } from '../state/useAfterDiagram.ts';
+import { useShownEditor } from '../state/shownEditor.ts';
+import { undoStep, type Notice } from '../state/store.ts';
 import { Button } from '../ui/Button.tsx';
 import { focusLocation, returnFocus, type FocusLocation } from '../ui/focusLocation.ts';
 import { IconButton } from '../ui/IconButton.tsx';
@@ -28,7 +28,7 @@ type Place = 'status bar' | 'page' | 'dialog' | 'figure';
  * themselves.
  */
 export function Notices({ place = 'page' }: { readonly place?: Place }) {
-  const { notice, history, readOnly } = useAfterDiagram(useEditor);
+  const notice = useShownEditor((state) => state.notice);
   const gone = useGone((state) => state.serial);
   const isReady = useIsReady(place);
   const shown = isReady && notice !== undefined && gone !== notice.serial ? notice : undefined;
@@ -42,13 +42,7 @@ export function Notices({ place = 'page' }: { readonly place?: Place }) {
       data-test={testIds.status}
       className={`pointer-events-none fixed inset-x-0 z-40 flex justify-center px-3 whitespace-normal text-ink max-sm:px-0 ${position}`}
     >
-      <NoticeCard
-        card={card}
-        notice={shown}
-        lastStep={readOnly ? undefined : history.past.at(-1)?.label}
-        isInDialog={place === 'dialog'}
-        isAtTop={isAtTop}
-      />
+      <NoticeCard card={card} notice={shown} isInDialog={place === 'dialog'} isAtTop={isAtTop} />
     </div>
   );
 }
@@ -77,14 +71,11 @@ function useIsReady(place: Place): boolean {
 function NoticeCard({
   card,
   notice,
-  lastStep,
   isInDialog,
   isAtTop,
 }: {
   readonly card: RefObject<HTMLDivElement | null>;
   readonly notice: Notice | undefined;
-  /** The label of the edit that can be undone. */
-  readonly lastStep: string | undefined;
   readonly isInDialog: boolean;
   readonly isAtTop: boolean;
 }) {
@@ -93,7 +84,10 @@ function NoticeCard({
   const [hasFocus, setHasFocus] = useState(false);
   const [expandedSerial, setExpandedSerial] = useState<number>();
   const before = useRef<FocusLocation>(undefined);
-  const isLastStep = lastStep !== undefined && notice?.text.startsWith(toPastTense(lastStep)) === true;
+  const isLastStep = useShownEditor(({ history, readOnly }) => {
+    const last = history.past.at(-1);
+    return !readOnly && last !== undefined && notice?.text.startsWith(toPastTense(last.label)) === true;
+  });
   const { serial, mood = 'good' } = notice ?? {};
   const details = notice?.details ?? [];
   const isExpanded = serial !== undefined && serial === expandedSerial;

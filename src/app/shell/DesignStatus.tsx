@@ -3,16 +3,17 @@ import { isToDo } from '#core/model/unknownFields.ts';
 import { useCheckedAnalysis } from '../state/findings/checkedAnalysis.ts';
 import { countFindings } from '../state/findings/countFindings.ts';
 import { openDialog, showTab } from '../state/shellState.ts';
-import { useEditor } from '../state/store.ts';
-import { useAfterDiagram } from '../state/useAfterDiagram.ts';
+import { useShownEditor } from '../state/shownEditor.ts';
 import { SEVERITIES, SEVERITY } from '../ui/severity.ts';
 import { testIds } from '../ui/testIds.ts';
 import { StorageLimit } from './StorageLimit.tsx';
 
 /** The design's part of the status bar: its findings, the change plan of an import, a simulated failure, and the offer of a file. */
 export function DesignStatus() {
-  const { events, history, readOnly } = useAfterDiagram(useEditor);
-  const isImported = history.present.imported !== undefined && readOnly !== 'viewer';
+  const events = useShownEditor((state) => state.events);
+  const isImported = useShownEditor(
+    (state) => state.history.present.imported !== undefined && state.readOnly !== 'viewer',
+  );
   return (
     <>
       <FindingsCount />

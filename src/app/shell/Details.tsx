@@ -32,7 +32,6 @@ export function Details({
         if (chosen) showTab(chosen.id);
       }}
       data-test={testIds.details}
-      data-pane="details"
       className="flex h-full min-h-0 flex-col overflow-hidden bg-surface"
     >
       <div className="@container flex shrink-0 items-center border-b border-line pr-1">

@@ -5,8 +5,8 @@ import { lazyWithPreload } from '../components/lazyWithPreload.tsx';
 import { Notices } from '../components/Notices.tsx';
 import { elementCount } from '../state/elementCount.ts';
 import { useSaving } from '../state/saving.ts';
+import { useShownEditor } from '../state/shownEditor.ts';
 import { useEditor } from '../state/store.ts';
-import { useAfterDiagram } from '../state/useAfterDiagram.ts';
 import { useFileStatus } from '../state/useFileStatus.ts';
 import { testIds } from '../ui/testIds.ts';
 
@@ -14,7 +14,7 @@ const DesignStatus = lazyWithPreload(() => import('./DesignStatus.tsx').then((mo
 
 /** The line at the bottom: findings, scenario and save state, always in view. */
 export function StatusBar() {
-  const size = elementCount(useAfterDiagram(useEditor).history.present);
+  const size = useShownEditor((state) => elementCount(state.history.present));
   return (
     <footer className="flex min-h-7 items-center gap-3 border-t border-line bg-surface px-3 text-xs whitespace-nowrap text-muted max-lg:min-h-9">
       {size === 0 ? <EmptyDesignStatus /> : <DesignStatus />}
@@ -56,7 +56,7 @@ function FileState() {
 }
 
 function SaveState() {
-  const { phase, at } = useAfterDiagram(useSaving);
+  const { phase, at } = useSaving();
   const readOnly = useEditor((state) => state.readOnly);
   const {
     icon: Icon,

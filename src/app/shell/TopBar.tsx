@@ -16,8 +16,8 @@ import { fail, succeed } from '#core/result.ts';
 import { useDraft } from '../features/inspector/useDraft.ts';
 import { useSaving } from '../state/saving.ts';
 import { openDialog, showStart } from '../state/shellState.ts';
+import { useShownEditor } from '../state/shownEditor.ts';
 import { commit, currentDesign, redoStep, undoStep, useEditor } from '../state/store.ts';
-import { useAfterDiagram } from '../state/useAfterDiagram.ts';
 import { Button } from '../ui/Button.tsx';
 import { IconButton } from '../ui/IconButton.tsx';
 import { labelKeys } from '../ui/keyLabels.ts';
@@ -112,8 +112,8 @@ function DesignsButton() {
 }
 
 function UndoButtons() {
-  const { past, future } = useAfterDiagram(useEditor).history;
-  const [undo, redo] = [past.at(-1)?.label, future[0]?.label];
+  const undo = useShownEditor((state) => state.history.past.at(-1)?.label);
+  const redo = useShownEditor((state) => state.history.future[0]?.label);
   return (
     <>
       <IconButton

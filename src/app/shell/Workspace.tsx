@@ -79,7 +79,7 @@ export function Workspace() {
           minSize="15rem"
           groupResizeBehavior="preserve-pixel-size"
         >
-          <section aria-label="Inspector" data-pane="details" className="h-full overflow-y-auto pane-layer">
+          <section aria-label="Inspector" className="h-full overflow-y-auto pane-layer">
             <Inspector />
           </section>
         </Panel>

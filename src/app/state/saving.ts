@@ -40,6 +40,8 @@ const PAUSE_MS = 300;
 const OPENED = 'When opened';
 /** Designs with more elements get their synchronous backup ("parked" copy) only when the page closes, because the write is noticeably slow. */
 const MAX_PARKED = 4_000;
+/** For designs with more elements, the synchronous backup waits until the edit has been painted. */
+const MAX_PARKED_AT_ONCE = 300;
 
 /** The state of the saved copy of each design that this page has opened. */
 const copies = new Map<string, { readonly revision: number; readonly design: Design | undefined }>();
@@ -91,9 +93,7 @@ function watch(): void {
       );
   });
   document.addEventListener('visibilitychange', () => {
-    if (document.visibilityState !== 'hidden') return;
-    parkShown();
-    void saveNow();
+    if (document.visibilityState === 'hidden') void saveNow();
   });
   addEventListener('pagehide', parkShown);
   addEventListener('beforeunload', (event) => {
@@ -173,10 +173,15 @@ function follow(now: EditorState, before: EditorState): void {
     describePhase('saved');
     return;
   }
-  cancelParking();
-  if (elementCount(history.present) <= MAX_PARKED) cancelParking = afterEdit(parkShown);
+  parkSoon(elementCount(history.present));
   saveSoon();
   if (useSaving.getState().phase !== 'pending') describePhase('pending');
+}
+
+function parkSoon(size: number): void {
+  cancelParking();
+  if (size <= MAX_PARKED_AT_ONCE) parkShown();
+  else if (size <= MAX_PARKED) cancelParking = afterEdit(parkShown);
 }
 
 /** Schedules a save. Further edits do not postpone it, so continuous editing is still saved regularly. */

@@ -1,3 +1,4 @@
+import { createKeyedCache } from '#core/keyedCache.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { Card, ResolvedCards } from '../model/cardDiagram.ts';
 import { compareSortKeys } from '../model/sortKey.ts';
@@ -25,7 +26,9 @@ export function withoutShared({ cards, frames, links }: ResolvedCards, isShared:
   };
 }
 
-/** Joins the cards of all groups. Most cards of an unchanged group stay the same objects, so they are not typeset again. */
+const renamed = createKeyedCache<Card, Card>();
+
+/** Joins the cards of all groups. Cards of an unchanged group stay the same objects, so that later steps can cache by identity. */
 export function joinCards(shared: ResolvedCards, groups: readonly OwnCards[]): ResolvedCards {
   // Only one row in a diagram has the plain id of its element.
   const taken = new Set(shared.cards.flatMap((card) => card.rows.map((row) => row.id)));
@@ -42,8 +45,8 @@ export function joinCards(shared: ResolvedCards, groups: readonly OwnCards[]): R
 }
 
 function withOwnRowIds(card: Card, ids: readonly ElementId[]): Card {
-  return {
+  return renamed(card, ids, () => ({
     ...card,
     rows: card.rows.map((row) => (ids.includes(row.id) ? { ...row, id: `${row.id}~${card.elementId}` } : row)),
-  };
+  }));
 }

@@ -71,8 +71,8 @@ const LocalShapes = memo(Shapes, (a, b) => a.examples === b.examples && sameShap
 
 /** The highlight of a selected, hovered or focused element: a ring around a box, or a band along an arrow. */
 function ItemFrame({ item, isSelected }: { readonly item: DrawingItem; readonly isSelected: boolean }) {
-  const line = localShapes(item).find((shape) => shape.tag === 'path');
-  if (item.kind === 'arrow' && line?.tag === 'path') {
+  const line = item.kind === 'arrow' ? localShapes(item).find((shape) => shape.tag === 'path') : undefined;
+  if (line?.tag === 'path') {
     const look = isSelected
       ? 'stroke-accent/50'
       : 'stroke-transparent group-hover:stroke-accent/25 group-focus-visible:stroke-accent/60';
@@ -90,7 +90,7 @@ function ItemFrame({ item, isSelected }: { readonly item: DrawingItem; readonly 
   const { width, height } = item.frame;
   const look = isSelected
     ? 'stroke-accent'
-    : 'stroke-transparent group-hover:stroke-accent/40 group-focus-visible:stroke-accent group-focus-visible:[stroke-dasharray:3_3]';
+    : 'hidden stroke-accent/40 group-hover:inline group-focus-visible:inline group-focus-visible:stroke-accent group-focus-visible:[stroke-dasharray:3_3]';
   return (
     <rect
       x={-3}

@@ -16,8 +16,8 @@ import { useFindings } from '../../state/findings/checkedAnalysis.ts';
 import { isFailed, toggleFailure } from '../../state/scenario.ts';
 import { showTab } from '../../state/shellState.ts';
 import { patchShownView, shownView, useShownView } from '../../state/shownView.ts';
-import { commit, useEditor } from '../../state/store.ts';
-import { useAfterDiagram } from '../../state/useAfterDiagram.ts';
+import { useShownEditor } from '../../state/shownEditor.ts';
+import { commit } from '../../state/store.ts';
 import { useShownState } from '../../state/useShownState.ts';
 import { Button } from '../../ui/Button.tsx';
 import { lookOf } from '../../ui/severity.ts';
@@ -226,7 +226,7 @@ function ElementFindings({ elementId }: { readonly elementId: ElementId }) {
 }
 
 function FailureButton({ elementId }: { readonly elementId: ElementId }) {
-  const broken = isFailed(useAfterDiagram(useEditor).events, elementId);
+  const broken = useShownEditor((state) => isFailed(state.events, elementId));
   return (
     <Button size="small" onClick={() => toggleFailure(elementId)}>
       {broken ? <HeartPulse aria-hidden="true" size={14} /> : <Zap aria-hidden="true" size={14} />}

@@ -62,31 +62,34 @@ export function createRouteSearch(grid: TrackGrid, obstacles: Obstacles, count: 
   const foreignFrame = isRough ? 45 : COST.foreignFrame;
   let run = 0;
 
-  /** Queues a state at the point `x`, `y`, unless it has been reached at a lower cost. */
-  const reach = (task: Task, greed: number, state: number, from: number, cost: number, x: number, y: number): void => {
-    const toll = tolls[state] ?? TOLL.blocked;
-    if (toll === TOLL.blocked || marks[state] === run + 1) return;
-    const { aim, allowed, crossing } = task;
-    const zone = zones[state >> 1] ?? 0;
-    let total = cost + (toll === TOLL.label ? 8 * toll : toll <= TOLL.crossing ? Math.min(crossing, toll) : toll);
-    if (allowed[zone] === 0) total += foreignFrame;
-    if (from >= 0 && zones[from >> 1] !== zone) total += COST.border;
-    if (marks[state] === run && (costs[state] ?? 0) <= total) return;
-    marks[state] = run;
-    costs[state] = total;
-    previous[state] = from;
-    const dx = Math.max(0, aim.x - x, x - (aim.x + aim.width));
-    const dy = Math.max(0, aim.y - y, y - (aim.y + aim.height));
-    queue.push(state, total + greed * (dx + dy) + ((state & 1 ? dx : dy) > 0 ? COST.bend : 0));
-  };
-
-  const search = (task: Task, greed: number, limit: number): number | undefined => {
+  const search = (
+    { starts, goals, aim, allowed, crossing }: Task,
+    greed: number,
+    limit: number,
+  ): number | undefined => {
     run += 2;
     queue.clear();
-    task.goals.forEach((_gate, state) => (isGoal[state] = run));
-    task.starts.forEach(({ cost }, state) => reach(task, greed, state, -1, cost, ...grid.pointOf(state)));
-    let visited = 0;
-    let found: number | undefined;
+    for (const state of goals.keys()) isGoal[state] = run;
+    const [left, top, right, bottom] = [aim.x, aim.y, aim.x + aim.width, aim.y + aim.height];
+    const reach = (state: number, from: number, cost: number): void => {
+      const toll = tolls[state] ?? TOLL.blocked;
+      if (toll === TOLL.blocked || marks[state] === run + 1) return;
+      const zone = zones[state >> 1] ?? 0;
+      let total = cost + (toll === TOLL.label ? 8 * toll : toll <= TOLL.crossing ? Math.min(crossing, toll) : toll);
+      if (allowed[zone] === 0) total += foreignFrame;
+      if (from >= 0 && zones[from >> 1] !== zone) total += COST.border;
+      if (marks[state] === run && (costs[state] ?? 0) <= total) return;
+      marks[state] = run;
+      costs[state] = total;
+      previous[state] = from;
+      const x = xs[(state >> 1) % columns] ?? 0;
+      const y = ys[Math.floor((state >> 1) / columns)] ?? 0;
+      const dx = Math.max(0, left - x, x - right);
+      const dy = Math.max(0, top - y, y - bottom);
+      queue.push(state, total + greed * (dx + dy) + ((state & 1 ? dx : dy) > 0 ? COST.bend : 0));
+    };
+    for (const [state, { cost }] of starts) reach(state, -1, cost);
+    let [visited, found] = [0, undefined as number | undefined];
     for (let state = queue.pop(); state !== undefined; state = queue.pop()) {
       // A negative entry stands for leaving through a goal.
       if (state < 0) return ~state;
@@ -94,27 +97,20 @@ export function createRouteSearch(grid: TrackGrid, obstacles: Obstacles, count: 
       if ((visited += 1) > limit && (found !== undefined || greed < GREEDS[2])) break;
       marks[state] = run + 1;
       const cost = costs[state] ?? 0;
-      const goal = isGoal[state] === run ? task.goals.get(state) : undefined;
+      const goal = isGoal[state] === run ? goals.get(state) : undefined;
       if (goal) {
         queue.push(~state, cost + goal.cost);
         found ??= state;
       }
-      const column = (state >> 1) % columns;
-      const row = ((state >> 1) - column) / columns;
-      const x = xs[column] ?? 0;
-      const y = ys[row] ?? 0;
-      for (let step = -1; step <= 1; step += 2) {
-        const isVertical = (state & 1) === 1;
-        const at = (isVertical ? row : column) + step;
-        if (at < 0 || at >= (isVertical ? rows : columns)) continue;
-        const next = (isVertical ? ys[at] : xs[at]) ?? 0;
-        const total = cost + Math.max(next, isVertical ? y : x) - Math.min(next, isVertical ? y : x);
-        if (isVertical) reach(task, greed, state + 2 * step * columns, state, total, x, next);
-        else reach(task, greed, state + 2 * step, state, total, next, y);
-      }
+      const isVertical = (state & 1) === 1;
+      const line = isVertical ? ys : xs;
+      const at = isVertical ? Math.floor((state >> 1) / columns) : (state >> 1) % columns;
+      const step = isVertical ? 2 * columns : 2;
+      const here = line[at] ?? 0;
+      if (at > 0) reach(state - step, state, cost + here - (line[at - 1] ?? 0));
+      if (at + 1 < (isVertical ? rows : columns)) reach(state + step, state, cost + (line[at + 1] ?? 0) - here);
       // A bend near a box leaves no room for an arrowhead.
-      const bend = cost + COST.bend + 2 * ((tolls[state] ?? 0) + (tolls[state ^ 1] ?? 0));
-      reach(task, greed, state ^ 1, state, bend, x, y);
+      reach(state ^ 1, state, cost + COST.bend + 2 * ((tolls[state] ?? 0) + (tolls[state ^ 1] ?? 0)));
     }
     return found;
   };

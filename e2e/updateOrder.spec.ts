@@ -1,0 +1,47 @@
+import { testIds } from '../src/app/ui/testIds.ts';
+import { expect, test } from './workbench.ts';
+
+/** Clicks a button, and notes what the page shows in the next frame and in each later one that differs. */
+function framesAfterClick(button, ids) {
+  const textOf = (id) => document.querySelector(`[data-test="${id}"]`).textContent;
+  const shapes = () =>
+    [...document.querySelectorAll('svg[role="group"] [data-element]')]
+      .map((item) => `${item.getAttribute('transform')} ${item.querySelector('path')?.getAttribute('d')}`)
+      .join();
+  const look = () => ({ shapes: shapes(), inspector: textOf(ids.inspector), outline: textOf(ids.outline) });
+  const frames = [look()];
+  button.focus();
+  button.click();
+  return new Promise((resolve) => {
+    const note = () => {
+      frames.push(look());
+      const isChecked = document.querySelector(`[data-test="${ids.findingsBadge}"]`) !== null;
+      if (isChecked && frames.at(-1).inspector !== frames[0].inspector) resolve(frames);
+      else requestAnimationFrame(note);
+    };
+    requestAnimationFrame(note);
+  });
+}
+
+test('the first frame after an edit has the finished picture, and the panes and the findings follow', async ({
+  workbench,
+}) => {
+  await workbench.startWithAllLayers('DRBD, single-primary');
+  await workbench.clickCard(/^alice/);
+  await expect(workbench.part(testIds.inspector).getByRole('heading', { name: 'Server', exact: true })).toBeVisible();
+  await expect(workbench.part(testIds.findingsBadge)).toHaveCount(0);
+  const [before, first, ...later] = await workbench.palette('disk-data').evaluate(framesAfterClick, testIds);
+  expect(first.shapes).not.toBe(before.shapes);
+  expect([first.inspector, first.outline]).toEqual([before.inspector, before.outline]);
+  expect([...new Set(later.map(({ shapes }) => shapes))]).toEqual([first.shapes]);
+  await expect(workbench.part(testIds.outline)).not.toHaveText(before.outline);
+});
+
+test('keys that are typed at once after an edit reach the new element', async ({ workbench, page }) => {
+  await workbench.startFrom('DRBD, single-primary');
+  await workbench.clickCard(/^alice/);
+  await workbench.palette('disk-data').click();
+  await page.keyboard.press('F2');
+  await page.keyboard.type('Archive\n');
+  await expect(workbench.box(/^Archive, Disk in alice/)).toBeVisible();
+});

@@ -1,22 +1,21 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './workbench.ts';
 
-/** Clicks a button, and notes what the page shows in the next frame and in each later one that differs. */
+/** Clicks a button, and notes what the page shows before that and in each frame, until all panes have changed. */
 function framesAfterClick(button, ids) {
   const textOf = (id) => document.querySelector(`[data-test="${id}"]`).textContent;
   const shapes = () =>
     [...document.querySelectorAll('svg[role="group"] [data-element]')]
       .map((item) => `${item.getAttribute('transform')} ${item.querySelector('path')?.getAttribute('d')}`)
       .join();
-  const look = () => ({ shapes: shapes(), inspector: textOf(ids.inspector), outline: textOf(ids.outline) });
+  const look = () => ({ shapes: shapes(), panes: [ids.inspector, ids.outline, ids.findingsCount].map(textOf) });
   const frames = [look()];
   button.focus();
   button.click();
   return new Promise((resolve) => {
     const note = () => {
       frames.push(look());
-      const isChecked = document.querySelector(`[data-test="${ids.findingsBadge}"]`) !== null;
-      if (isChecked && frames.at(-1).inspector !== frames[0].inspector) resolve(frames);
+      if (frames.at(-1).panes.every((text, at) => text !== frames[0].panes[at])) resolve(frames);
       else requestAnimationFrame(note);
     };
     requestAnimationFrame(note);
@@ -29,12 +28,10 @@ test('the first frame after an edit has the finished picture, and the panes and 
   await workbench.startWithAllLayers('DRBD, single-primary');
   await workbench.clickCard(/^alice/);
   await expect(workbench.part(testIds.inspector).getByRole('heading', { name: 'Server', exact: true })).toBeVisible();
-  await expect(workbench.part(testIds.findingsBadge)).toHaveCount(0);
   const [before, first, ...later] = await workbench.palette('disk-data').evaluate(framesAfterClick, testIds);
   expect(first.shapes).not.toBe(before.shapes);
-  expect([first.inspector, first.outline]).toEqual([before.inspector, before.outline]);
+  expect(first.panes).toEqual(before.panes);
   expect([...new Set(later.map(({ shapes }) => shapes))]).toEqual([first.shapes]);
-  await expect(workbench.part(testIds.outline)).not.toHaveText(before.outline);
 });
 
 test('keys that are typed at once after an edit reach the new element', async ({ workbench, page }) => {

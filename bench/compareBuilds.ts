@@ -33,12 +33,12 @@ interface Timing {
 type PagePair = Record<keyof Builds, Timing[]>;
 
 /** Returns a function that runs one round of measurements on a page with the design. */
-type Workload = (page: Page, design: Design) => Promise<() => Promise<readonly Timing[]>>;
+type Workload = (page: Page, design: Design) => () => Promise<readonly Timing[]>;
 
 const NEXT_KEY = 'wait of the next key';
 
-const editing: Workload = async (page, design) => {
-  const editRound = await startEditing(page, design);
+const editing: Workload = (page, design) => {
+  const editRound = startEditing(page, design);
   return async () => {
     const timings: Timing[] = [];
     for await (const { name, finished } of editRound()) timings.push({ name, time: finished });
@@ -46,7 +46,7 @@ const editing: Workload = async (page, design) => {
   };
 };
 
-const typing: Workload = (page) => Promise.resolve(async () => [{ name: NEXT_KEY, time: await nextKeyWait(page) }]);
+const typing: Workload = (page) => async () => [{ name: NEXT_KEY, time: await nextKeyWait(page) }];
 
 /** The edit latency of this build relative to another one, from one run in one browser. `word` selects designs by their titles. */
 export async function compareBuilds(browser: Browser, builds: Builds, word = ''): Promise<string[]> {
@@ -87,7 +87,7 @@ async function measure(browser: Browser, builds: Builds, design: Design, workloa
     const sessions = [];
     for (const build of order) {
       const page = await openDesign(browser, builds[build], design);
-      sessions.push({ build, page, runRound: await workload(page, design) });
+      sessions.push({ build, page, runRound: workload(page, design) });
     }
     const pair: PagePair = { own: [], other: [] };
     for (let count = 0; count < WARM_UP + ROUNDS; count += 1) {

@@ -37,8 +37,7 @@ export async function openDesign(browser: Browser, url: string, design: Design):
  * Returns a function that makes each edit once with the keyboard, and the same edit to the design. The servers in view take turns. The added disk
  * stays, so that no round repeats the layouts of another.
  */
-export async function startEditing(page: Page, start: Design): Promise<() => AsyncGenerator<TimedEdit>> {
-  const ids = await serversInView(page, start);
+export function startEditing(page: Page, start: Design): () => AsyncGenerator<TimedEdit> {
   const knownIds = new Set(
     engine
       .analyze(start)
@@ -46,25 +45,32 @@ export async function startEditing(page: Page, start: Design): Promise<() => Asy
       .map((disk) => disk.id),
   );
   let [design, count] = [start, 0];
+  // An edit can move the servers of a large design out of view.
+  const selectServer = async (turn: number): Promise<string> => {
+    const ids = await serversInView(page, start);
+    const id = ids[turn % ids.length] ?? '';
+    await select(page, id);
+    return id;
+  };
   return async function* () {
-    const [id = '', otherId = ''] = [ids[count % ids.length], ids[(count += 1) % ids.length]];
-    const [server, other] = [boxOf(id), boxOf(otherId)];
+    const hostId = await selectServer(count);
     // Other disks may come into view, so the new one is recognized by its id, which is random.
     const added = `${DIAGRAM} [aria-label^="Data Disk"]:not(${[...knownIds].map((one) => `[data-element="${one}"]`).join(', ')})`;
-    await select(page, id);
     const add = await press(page, `[data-test="${paletteTestId('disk-data')}"]`, { selector: added, change: 1 });
     const diskId = (await page.locator(added).getAttribute('data-element')) ?? '';
     knownIds.add(diskId);
-    const withDisk = apply(design, engine.dropVerdict(design, { new: 'disk-data' }, id), diskId);
+    const withDisk = apply(design, engine.dropVerdict(design, { new: 'disk-data' }, hostId), diskId);
     yield { name: 'add disk', ...add, design: withDisk };
 
-    await select(page, otherId);
+    const otherId = await selectServer(count + 1);
+    const other = boxOf(otherId);
     await page.locator(other).focus();
     const remove = await timeKey(page, 'Delete', { selector: other, change: -1 });
     yield { name: 'delete server', ...remove, design: apply(withDisk, engine.removeVerdict(withDisk, [otherId]), '') };
     yield { name: 'undo', ...(await timeKey(page, 'Control+z', { selector: other, change: 1 })), design: withDisk };
 
-    await select(page, id);
+    const id = await selectServer(count);
+    const server = boxOf(id);
     const down = `${server}:is([aria-label*=", failed"], [aria-label*=", fenced"])`;
     const button = `[data-test="${testIds.inspector}"] button:text-is("Simulate failure")`;
     const fail = await press(page, button, { selector: down, change: 1 });
@@ -82,6 +88,7 @@ export async function startEditing(page: Page, start: Design): Promise<() => Asy
     await page.locator(server).focus();
     const selected = `${server}[aria-pressed="true"]`;
     yield { name: 'select', ...(await timeKey(page, 'ArrowDown', { selector: selected, change: -1 })) };
+    count += 1;
   };
 }
 

@@ -19,7 +19,7 @@ import { percentile, round } from './statistics.ts';
 /** The rounds on one page. More would make a small design large. */
 const ROUNDS = { warmUp: 2, counted: 5 };
 /** The pages for a small design. Its times vary by half, because a frame waits for the display. */
-const PAGES = 5;
+const PAGES = 3;
 const TARGET_EDITS = ['add disk', 'delete server', 'fail server'] as const;
 
 interface Subject {
@@ -78,7 +78,7 @@ export async function benchEdits(browser: Browser, url: string): Promise<string[
 async function measure(browser: Browser, url: string, subject: Subject): Promise<Sample[]> {
   const page = await openDesign(browser, url, subject.design);
   const baseline = await openBaseline(browser, url);
-  const editRound = await startEditing(page, subject.design);
+  const editRound = startEditing(page, subject.design);
   const samples: Sample[] = [];
   for (let count = -ROUNDS.warmUp; count < ROUNDS.counted; count += 1) {
     for await (const { design, events, ...times } of editRound()) {

@@ -33,7 +33,7 @@ export async function timeKey(page: Page, key: string, evidence: Evidence): Prom
 /** Runs in the page. Waits until earlier work is done, and then observes. */
 async function watch({ selector, change }: Evidence): Promise<void> {
   /** The picture is finished when the page is not busy, and no shape has changed for this many milliseconds. */
-  const QUIET = 400;
+  const QUIET = 300;
   await new Promise((resolve) => requestAnimationFrame(() => requestIdleCallback(resolve, { timeout: 1000 })));
   const count = (): number => document.querySelectorAll(selector).length;
   const expected = count() + change;

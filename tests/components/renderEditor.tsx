@@ -8,6 +8,7 @@ import { withAppDefaults } from '#app/state/appDefaults.ts';
 import { startChecking, withFindings } from '#app/state/findings/checkedAnalysis.ts';
 import { reportFirstDiagram } from '#app/state/firstDiagram.ts';
 import { currentDesign, openDesign, select, setEditDescriber } from '#app/state/store.ts';
+import { showCurrentState } from '#app/state/useShownState.ts';
 import { resetState } from '#app/ui/createStore.ts';
 import type { Design } from '#core/model/design.ts';
 import { engine } from '#engine/editorEngine.ts';
@@ -45,6 +46,8 @@ export const currentFindings = () => new Promise((resolve) => withFindings(({ fi
 export function selectElements(...wanted: string[]): void {
   const elements = Object.values(currentDesign().elements);
   act(() => select(wanted.map((word) => elements.find(({ type, name }) => type === word || name === word)!.id)));
+  // The panes would wait for the next frame.
+  act(showCurrentState);
 }
 
 export const field = (label: string) => screen.getByLabelText<HTMLInputElement>(label);

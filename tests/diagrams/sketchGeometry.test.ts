@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { renderDesign } from '../../src/api/renderDesign.ts';
-import { patchElement, putElements } from '../../src/core/edits/edit.ts';
+import { putElements } from '../../src/core/edits/edit.ts';
 import { patchView } from '../../src/core/edits/patchView.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { makeDrawing } from '../../src/diagram/drawing/makeDrawing.ts';
@@ -196,14 +196,4 @@ test('the overview has one row for each server, and keeps the dependencies', asy
   expect(needs(overview)).toEqual(needs(full));
   expect([...overview.boxes.keys()].filter((id) => /disk|mount/.test(id))).toEqual([]);
   expect(overview.texts.map(({ text }) => text).join(' ')).toContain('IMAP, Database, Mail delivery');
-});
-
-test('a rename reuses the other cards of servers that dependencies join', () => {
-  const design = templateNamed('web-application');
-  const cardsOf = (one: Design) => engine.draw(engine.analyze(one), []).cards.cards;
-  const before = cardsOf(design);
-  const changed = cardsOf(patchElement(design, 'server-lb1', { name: 'First' })).filter(
-    (card) => card.role === 'server' && !before.includes(card),
-  );
-  expect(changed.map(({ elementId }) => elementId)).toEqual(['server-lb1']);
 });

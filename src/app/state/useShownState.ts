@@ -25,7 +25,7 @@ export function showCurrentState(): void {
 }
 
 /**
- * The design and selection for a pane. Updates wait for the diagram and skip outdated states, unless the focus is within the selector `leader`.
+ * The design and selection for a pane. Updates wait for the diagram and skip outdated states, unless the focused element matches `leader`.
  * Pass the result to a memoized component.
  */
 export function useShownState(leader?: string): ShownState {
@@ -36,7 +36,7 @@ export function useShownState(leader?: string): ShownState {
   const catchUps = useCatchUps();
   const [seenCatchUps, setSeenCatchUps] = useState(catchUps);
   if (seenCatchUps !== catchUps) setSeenCatchUps(catchUps);
-  const follows = seenCatchUps === catchUps && !(leader && document.activeElement?.closest(leader));
+  const follows = seenCatchUps === catchUps && !(leader && document.activeElement?.matches(leader));
   if (!follows && shown !== current) setShown(current);
   useEffect(() => {
     if (shown === current) return undefined;
@@ -46,7 +46,7 @@ export function useShownState(leader?: string): ShownState {
     };
     // Otherwise a field could start an edit from an outdated value, which Esc would restore.
     const catchUpOnEntry = ({ target }: FocusEvent): void => {
-      if (leader && target instanceof Element && target.closest(leader)) showCurrentState();
+      if (leader && target instanceof Element && target.matches(leader)) showCurrentState();
     };
     addEventListener('keydown', catchUpOnTab, { capture: true });
     addEventListener('focusin', catchUpOnEntry, { capture: true });

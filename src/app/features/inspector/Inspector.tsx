@@ -1,7 +1,7 @@
 import { memo, useLayoutEffect, useRef } from 'react';
 import { selectedLine } from '../../state/selectedLine.ts';
 import { useEditor } from '../../state/store.ts';
-import { useShownState, type ShownState } from '../../state/useShownState.ts';
+import { showCurrentState, useShownState, type ShownState } from '../../state/useShownState.ts';
 import { testIds } from '../../ui/testIds.ts';
 import { DesignSettings } from './DesignSettings.tsx';
 import { ElementPage } from './ElementPage.tsx';
@@ -9,7 +9,7 @@ import { LinePage } from './LinePage.tsx';
 import { MultiSelection } from './MultiSelection.tsx';
 
 /** While one of these has the focus, the inspector does not wait for the diagram. The buttons of actions are not among them. */
-const CONTROLS = `[data-test="${testIds.inspector}"] :focus:not([data-actions] *)`;
+const CONTROLS = `[data-test="${testIds.inspector}"] :not([data-actions] *)`;
 
 /** Shows what is selected: the design itself, one element, or several. */
 export function Inspector() {
@@ -27,6 +27,8 @@ export function Inspector() {
       ref={page}
       aria-disabled={isOutdated || undefined}
       data-test={testIds.inspector}
+      // Safari does not focus a clicked checkbox, which would show its old value until the inspector follows.
+      onChange={({ target }) => target === document.activeElement || showCurrentState()}
       className="@container max-w-4xl p-3"
     >
       <InspectorPage {...shown} />

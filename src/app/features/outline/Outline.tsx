@@ -42,7 +42,7 @@ const ROW_HEIGHT = 28;
 
 /** The design as a tree. It is a table of contents, and a complete editor for keyboard and screen reader users. */
 export function Outline() {
-  return <OutlineTree {...useShownState('[data-pane="outline"]')} />;
+  return <OutlineTree {...useShownState('[data-pane="outline"] *')} />;
 }
 
 const OutlineTree = memo(function OutlineTree({ analysis, selection }: ShownState) {

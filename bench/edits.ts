@@ -70,7 +70,7 @@ export async function benchEdits(browser: Browser, url: string): Promise<string[
     'Milliseconds from the key to the end of a frame, and the speed as a multiple of the baseline’s.',
     table([['design', 'measured', ...EDITS], ...times]),
     'The **baseline** is what an online DOT editor does: Graphviz lays out the exported DOT, and `innerHTML` shows it. The **finished picture** is the last frame in which a shape changes. The badges of findings follow it, and so do the inspector and the outline.',
-    'The **first frame** differs only for a name that is typed in a large design. It shows the name in its old box, and the layout follows after a pause of 200 ms. An undo finds its layout in a cache. After a click or a drop, boxes also glide to their places for 240 ms.',
+    'The **first frame** is the first that shows the edit. It comes earlier if the view then pans to the selection, and for a name that is typed in a large design: the name appears in its old box, and the layout follows after a pause of 200 ms. An undo finds its layout in a cache. After a click or a drop, boxes also glide to their places for 240 ms.',
     `Quorate and the baseline take turns after each edit. Times are medians of ${ROUNDS.counted} rounds on new pages, after ${ROUNDS.warmUp} that are not counted. Each small design gets ${PAGES} such pairs of pages. Each round edits the next server in view, and leaves its new disk in the design.`,
   ];
 }

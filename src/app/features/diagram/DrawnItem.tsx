@@ -90,7 +90,7 @@ function ItemFrame({ item, isSelected }: { readonly item: DrawingItem; readonly 
   const { width, height } = item.frame;
   const look = isSelected
     ? 'stroke-accent'
-    : 'hidden stroke-accent/40 group-hover:inline group-focus-visible:inline group-focus-visible:stroke-accent group-focus-visible:[stroke-dasharray:3_3]';
+    : 'stroke-transparent group-hover:stroke-accent/40 group-focus-visible:stroke-accent group-focus-visible:[stroke-dasharray:3_3]';
   return (
     <rect
       x={-3}

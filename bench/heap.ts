@@ -45,7 +45,13 @@ async function heapAfter(page: Page, session: CDPSession, [from, to]: readonly [
   const withHistory = await usedHeap(page, session);
   const undo = page.locator(`[data-test="${testIds.undo}"]`);
   // One step further would close the design.
-  while (/^Undo: (?!Open)/.test((await undo.getAttribute('aria-label')) ?? '')) await undo.dispatchEvent('click');
+  while (/^Undo: (?!Open)/.test((await undo.getAttribute('aria-label')) ?? '')) {
+    await undo.dispatchEvent('click');
+    // The label follows the diagram.
+    await page.evaluate(
+      () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(() => requestAnimationFrame(resolve)))),
+    );
+  }
   await rename(page, 0, `after${to}`);
   // That text box keeps the earlier history, so that Esc can restore it. Go on to another server.
   await rename(page, 1, `last${to}`);

@@ -78,11 +78,12 @@ async function runParts(parts: readonly (readonly [name: string, run: Part])[]):
     ];
     for (const [name, run] of parts) {
       console.log(`Measuring ${name} ...`);
-      blocks.push(...(await withServer('dist', (url) => run(browser, url))));
+      const own = await withServer('dist', (url) => run(browser, url));
+      // Printed at once, so that a later failure loses nothing.
+      console.log(`\n${own.join('\n\n')}\n`);
+      blocks.push(...own);
     }
-    const text = `${blocks.join('\n\n')}\n`;
-    console.log(`\n${text}`);
-    return text;
+    return `${blocks.join('\n\n')}\n`;
   } finally {
     await browser.close();
   }

@@ -1,15 +1,8 @@
 import type { Browser, Page } from '@playwright/test';
 import type { Design } from '../src/core/model/design.ts';
-import {
-  designOfDependencies,
-  designOfGlusterPool,
-  designOfPairs,
-  designOfSanCluster,
-  smallDesigns,
-  withNetworks,
-} from './designs.ts';
 import { EDITS, openDesign, startEditing } from './editRound.ts';
 import { nextKeyWait } from './nextKeyWait.ts';
+import { timedSubjects } from './subjects.ts';
 import { table } from './table.ts';
 import { percentile, round } from './statistics.ts';
 
@@ -50,24 +43,13 @@ const typing: Workload = (page) => async () => [{ name: NEXT_KEY, time: await ne
 
 /** The edit latency of this build relative to another one, from one run in one browser. `word` selects designs by their titles. */
 export async function compareBuilds(browser: Browser, builds: Builds, word = ''): Promise<string[]> {
-  const isWanted = ({ title }: Design): boolean => title.includes(word);
-  const [small, large] = [smallDesigns(), designOfPairs(1_000)];
   const rows: string[][] = [];
   const addRow = (...cells: string[]): void => {
     rows.push(cells);
     console.log(`  ${cells.join(' | ')}`);
   };
-  for (const design of [large, ...small].filter(isWanted)) {
+  for (const { design } of timedSubjects().filter((subject) => subject.design.title.includes(word))) {
     addRow(design.title, NEXT_KEY, ...summarize(await measure(browser, builds, design, typing), [NEXT_KEY]));
-  }
-  for (const design of [
-    ...small,
-    withNetworks(designOfPairs(100)),
-    large,
-    designOfDependencies(100),
-    designOfGlusterPool(),
-    designOfSanCluster(),
-  ].filter(isWanted)) {
     const pairs = await measure(browser, builds, design, editing);
     for (const name of EDITS) addRow(design.title, name, ...summarize(pairs, [name]));
     addRow(design.title, 'all edits', ...summarize(pairs, EDITS));

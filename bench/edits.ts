@@ -1,34 +1,18 @@
 import type { Browser } from '@playwright/test';
-import { patchView } from '../src/core/edits/patchView.ts';
 import type { Design } from '../src/core/model/design.ts';
 import { printDiagramDot } from '../src/diagram/dot/printDiagramDot.ts';
 import { engine } from '../src/engine/engine.ts';
 import { openBaseline } from './baseline.ts';
-import {
-  designOfDependencies,
-  designOfGlusterPool,
-  designOfPairs,
-  designOfSanCluster,
-  smallDesigns,
-  withNetworks,
-} from './designs.ts';
 import { EDITS, openDesign, startEditing, type TimedEdit } from './editRound.ts';
+import { timedSubjects, type Subject } from './subjects.ts';
 import { table } from './table.ts';
 import { percentile, round } from './statistics.ts';
 
 /** The rounds on one page. More would make a small design large. */
 const ROUNDS = { warmUp: 2, counted: 5 };
-/** The pages for a small design. Its times vary by half, because a frame waits for the display. */
+/** The pages for a small design. */
 const PAGES = 3;
 const TARGET_EDITS = ['add disk', 'delete server', 'fail server'] as const;
-
-interface Subject {
-  readonly design: Design;
-  /** The least speed of the finished picture, as a multiple of the baseline's. */
-  readonly target?: number;
-  readonly pages?: number;
-  readonly hasBaseline?: false;
-}
 
 /** Milliseconds for one edit. */
 type Sample = Pick<TimedEdit, 'name' | 'first' | 'finished'> & { readonly baseline: number };
@@ -38,21 +22,11 @@ type Median = (name: TimedEdit['name'], time: 'first' | 'finished' | 'baseline')
 
 /** Times edits in turn with the baseline, and returns the sections with the targets and with all times. */
 export async function benchEdits(browser: Browser, url: string): Promise<string[]> {
-  const inGraphviz = (design: Design): Subject => ({
-    design: { ...patchView(design, { graphviz: true }), title: `${design.title}, Graphviz style` },
-  });
-  const subjects: Subject[] = [
-    ...smallDesigns().map((design) => ({ design, target: 0.5, pages: PAGES })),
-    { design: withNetworks(designOfPairs(100)), target: 3 },
-    { design: designOfDependencies(100), target: 1 },
-    ...[designOfPairs(100), designOfGlusterPool(), designOfSanCluster()].map((design) => ({ design })),
-    { design: designOfPairs(1_000), hasBaseline: false },
-    ...[designOfPairs(100), designOfDependencies(100)].map(inGraphviz),
-  ];
   const [targets, times] = [[] as string[][], [] as string[][]];
-  for (const subject of subjects) {
+  for (const subject of timedSubjects()) {
     const samples: Sample[] = [];
-    for (let page = 0; page < (subject.pages ?? 1); page += 1) samples.push(...(await measure(browser, url, subject)));
+    for (let page = 0; page < (subject.isSmall ? PAGES : 1); page += 1)
+      samples.push(...(await measure(browser, url, subject)));
     const median: Median = (name, time) =>
       percentile(
         samples.filter((sample) => sample.name === name).map((sample) => sample[time]),
@@ -67,11 +41,11 @@ export async function benchEdits(browser: Browser, url: string): Promise<string[
     'The speed of the finished picture after an edit, as a multiple of the baseline’s. Below 1, the baseline is faster. The first three designs have fewer than ten servers; in the others, the servers are DRBD pairs.',
     table([['design', 'target', ...TARGET_EDITS, 'result'], ...targets]),
     '## Edits',
-    'Milliseconds from the key to the end of a frame, and the speed as a multiple of the baseline’s.',
+    'Milliseconds from the key to the end of a frame, and the speed as a multiple of the baseline’s. A 60 Hz display shows a frame at its next refresh, on average 8 ms later; that wait is in neither time.',
     table([['design', 'measured', ...EDITS], ...times]),
     'The **baseline** is what an online DOT editor does: Graphviz lays out the exported DOT, and `innerHTML` shows it. The **finished picture** is the last frame in which a shape changes. The badges of findings follow it, and so do the inspector and the outline.',
     'The **first frame** is the first that shows the edit. It comes earlier if the view then pans to the selection, and for a name that is typed in a large design: the name appears in its old box, and the layout follows after a pause of 200 ms. An undo finds its layout in a cache. After a click or a drop, boxes also glide to their places for 240 ms.',
-    `Quorate and the baseline take turns after each edit. Times are medians of ${ROUNDS.counted} rounds on new pages, after ${ROUNDS.warmUp} that are not counted. Each small design gets ${PAGES} such pairs of pages. Each round edits the next server in view, and leaves its new disk in the design.`,
+    `Quorate and the baseline take turns after each edit. Each key is pressed when the page is at rest, at a random moment between two refreshes. Times are medians of ${ROUNDS.counted} rounds on new pages, after ${ROUNDS.warmUp} that are not counted. Each small design gets ${PAGES} such pairs of pages. Each round edits the next server in view, and leaves its new disk in the design.`,
   ];
 }
 

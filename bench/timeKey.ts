@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
 
 /** How a page shows that an edit happened: the number of elements that match a selector changes by `change`. */
@@ -19,9 +20,14 @@ interface WatchedWindow {
   settled: Promise<Wait>;
 }
 
+/** Milliseconds at 60 Hz. */
+const FRAME = 1000 / 60;
+
 /** Times a key, such as `Control+z`. */
 export async function timeKey(page: Page, key: string, evidence: Evidence): Promise<Wait> {
   await page.evaluate(watch, evidence);
+  // The browser goes on with frames for a while, and a key that comes among them waits for the next. A user's key finds the page at rest.
+  await sleep(FRAME * (6 + Math.random()));
   // The keys are released afterwards, because the browser handles input before the task that ends the measurement.
   const keys = key.split('+');
   for (const one of keys) await page.keyboard.down(one);
@@ -35,6 +41,9 @@ async function watch({ selector, change }: Evidence): Promise<void> {
   /** The picture is finished when the page is not busy, and no shape has changed for this many milliseconds. */
   const QUIET = 300;
   await new Promise((resolve) => requestAnimationFrame(() => requestIdleCallback(resolve, { timeout: 1000 })));
+  // The control that has just got the focus is still fading to its new colors.
+  const transitions = document.getAnimations().filter((animation) => animation instanceof CSSTransition);
+  await Promise.allSettled(transitions.map(({ finished }) => finished));
   const count = (): number => document.querySelectorAll(selector).length;
   const expected = count() + change;
   const listening = new AbortController();

@@ -42,3 +42,15 @@ test('keys that are typed at once after an edit reach the new element', async ({
   await page.keyboard.type('Archive\n');
   await expect(workbench.box(/^Archive, Disk in alice/)).toBeVisible();
 });
+
+test('a checkbox that a click does not focus, as in Safari, shows its new value at once', async ({ workbench }) => {
+  await workbench.startWithAllLayers('DRBD, single-primary');
+  await workbench.clickCard(/^IMAP/);
+  const checkbox = workbench.part(testIds.inspector).locator('input[type="checkbox"][id$="isTentative"]');
+  const [before, after] = await checkbox.evaluate((box) => {
+    const { checked } = box;
+    box.click();
+    return [checked, box.checked];
+  });
+  expect(after).toBe(!before);
+});

@@ -1,14 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { sharedPath, sharedSuite } from '../tests/support/shared.ts';
 import { dragTo, restOf } from './gestures.ts';
 import { expect, exportButton, test } from './workbench.ts';
 
-const RECOVERY = 'cases/trial/recovery.quorate.json';
-const { title, isSkipped } = sharedSuite('a design with a recovery site', [RECOVERY]);
+const RECOVERY = 'tests/fixtures/cases/trial/recovery.quorate.json';
 
-(isSkipped ? test.describe.skip : test.describe)(title, () => {
-  test.beforeEach(({ workbench }) => workbench.openDesign(JSON.parse(readFileSync(sharedPath(RECOVERY), 'utf8'))));
+test.describe('a design with a recovery site', () => {
+  test.beforeEach(({ workbench }) => workbench.openDesign(JSON.parse(readFileSync(RECOVERY, 'utf8'))));
 
   test('is finished with the mouse in 14 actions, and each export shows it', async ({ workbench, page }) => {
     const [inspector, status] = [workbench.part(testIds.inspector), workbench.part(testIds.status)];

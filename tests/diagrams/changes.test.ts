@@ -13,11 +13,10 @@ import { describeChanges } from '../../src/figures/describeChanges.ts';
 import { comparisonSections } from '../../src/formats/resilience/comparisonSections.ts';
 import { translateIds } from '../../src/plan/translateIds.ts';
 import { CONVERSIONS, converted } from '../support/converted.ts';
-import { describeShared } from '../support/describeShared.ts';
+import { TRIAL_NAMES, trialDesign } from '../support/caseDesigns.ts';
 import { everyNth, sample, sampleRuns } from '../support/full.ts';
 import { GESTURE_SORTS, offeredGestures } from '../support/offeredGestures.ts';
 import { sideBySide } from '../support/sideBySide.ts';
-import { TRIAL, TRIAL_NAMES, trialDesign } from '../support/trialDesigns.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
 import { defects, readPicture } from './svgGeometry.ts';
 
@@ -223,7 +222,7 @@ describe('the change in downtime', () => {
   });
 });
 
-describeShared('the trial designs', [TRIAL], () => {
+describe('the trial designs', () => {
   test.each(['grommunio-san', 'recovery'])('grommunio against %s fits A4 in both directions', async (name) => {
     const designs = [trialDesign('grommunio'), trialDesign(name)];
     for (const [earlier, later] of [designs, designs.toReversed()]) {

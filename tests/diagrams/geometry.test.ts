@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { renderDesign } from '../../src/api/renderDesign.ts';
 import { putElements } from '../../src/core/edits/edit.ts';
@@ -12,9 +11,8 @@ import { Member } from '../../src/kinds/cluster/index.ts';
 import { Mount, Server } from '../../src/kinds/common/index.ts';
 import { GlusterVolume, Peer } from '../../src/kinds/gluster/index.ts';
 import { Export } from '../../src/kinds/nas/index.ts';
-import { describeShared } from '../support/describeShared.ts';
+import { caseDesign } from '../support/caseDesigns.ts';
 import { everyNth, sample } from '../support/full.ts';
-import { sharedPath } from '../support/shared.ts';
 import { defectsOf } from './defectsOf.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
 import { DRAWN } from './drawnDesigns.ts';
@@ -174,16 +172,13 @@ describe('the docs style', () => {
   );
 });
 
-const EDITOR_CASES = ['gluster', 'kolab-multi', 'nextcloud', 'san-fibre-channel'].map(
-  (name) => `cases/editor/${name}.quorate.json`,
-);
+const EDITOR_CASES = ['gluster', 'kolab-multi', 'nextcloud', 'san-fibre-channel'];
 
-describeShared('designs drawn in the editor', EDITOR_CASES, () => {
-  test.each(EDITOR_CASES)('%s has no defect in the docs style, as stored and with the defaults', async (path) => {
-    const loaded = engine.load(readFileSync(sharedPath(path), 'utf8'));
-    if (!loaded.ok) throw new Error(`${path} cannot be loaded`);
-    expect(await defectsInDocs(loaded.value)).toEqual([]);
-    expect(await defectsInDocs({ ...loaded.value, view: engine.newDesign('').view })).toEqual([]);
+describe('designs drawn in the editor', () => {
+  test.each(EDITOR_CASES)('%s has no defect in the docs style, as stored and with the defaults', async (name) => {
+    const design = caseDesign(`editor/${name}`);
+    expect(await defectsInDocs(design)).toEqual([]);
+    expect(await defectsInDocs({ ...design, view: engine.newDesign('').view })).toEqual([]);
   });
 });
 

@@ -1,23 +1,21 @@
-import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Design } from '../../src/core/model/design.ts';
 import { isA } from '../../src/core/model/element.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Box } from '../../src/kinds/common/index.ts';
-import { describeShared } from '../support/describeShared.ts';
-import { sharedPath } from '../support/shared.ts';
+import { caseText } from '../support/caseDesigns.ts';
 import { loadValid } from '../support/annotatedDesign.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
 import { exportDot, importedDot, topologyOf } from './importedDot.ts';
 
 async function imported(file: string) {
-  const { design, problems } = await importedDot(readFileSync(sharedPath('cases', 'files', file), 'utf8'));
+  const { design, problems } = await importedDot(caseText(`files/${file}`));
   expect(problems.filter((problem) => /^(node|edge|subgraph)/.test(problem))).toEqual([]);
   expect(engine.analyze(design).findings.filter(({ severity }) => severity === 'error')).toEqual([]);
   return { problems: problems.join('\n'), ...topologyOf(design) };
 }
 
-describeShared('exports of version 0.1.0', ['cases/files/groupware.docs.dot'], () => {
+describe('exports of version 0.1.0', () => {
   test('two replica sets of three, with a note that arbiters are not shown', async () => {
     const { gluster, mounts, problems } = await imported('gluster-arbiters.docs.dot');
     const set = (disk: number): string =>

@@ -1,9 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { renderDesign } from '../../src/api/renderDesign.ts';
 import { patchView } from '../../src/core/edits/patchView.ts';
-import { describeShared } from '../support/describeShared.ts';
+import { DRAWING_NAMES, drawnDesign } from '../support/caseDesigns.ts';
 import { defectsOf } from './defectsOf.ts';
-import { CASE_PATHS, caseNamed, CASES } from './drawingCases.ts';
 import { drawingOf, templateNamed, TEMPLATES } from './drawingOf.ts';
 
 const MM = 96 / 25.4;
@@ -21,13 +20,13 @@ async function expectOnPage(design, style) {
 describe.each(['workbench', 'docs'])('at 170 mm in the %s style', (style) => {
   test.each(TEMPLATES)('%s fits A4 with readable text', (_id, design) => expectOnPage(design, style));
 
-  describeShared('drawn designs', CASE_PATHS, () => {
+  describe('drawn designs', () => {
     const itemsOf = async (name, view) =>
-      (await drawingOf(patchView(caseNamed(name), { pageWidth: 170, ...view }), [], style)).items;
+      (await drawingOf(patchView(drawnDesign(name), { pageWidth: 170, ...view }), [], style)).items;
     const framesOf = (items, type) =>
       items.filter(({ key }) => key.startsWith(`group ${type}-`)).map(({ frame }) => frame);
 
-    test.each(CASES)('%s fits A4 with readable text', (name) => expectOnPage(caseNamed(name), style));
+    test.each(DRAWING_NAMES)('%s fits A4 with readable text', (name) => expectOnPage(drawnDesign(name), style));
 
     test('three racks are drawn once, with the replica sets as rows across them', async () => {
       const items = await itemsOf('gluster', { shownLayers: ['sites'] });

@@ -5,8 +5,7 @@ import { isOutlined } from '../../src/app/features/diagram/isOutlined.ts';
 import { putElements } from '../../src/core/edits/edit.ts';
 import { patchView } from '../../src/core/edits/patchView.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { describeShared } from '../support/describeShared.ts';
-import { TRIAL, TRIAL_NAMES, trialDesign } from '../support/trialDesigns.ts';
+import { TRIAL_NAMES, trialDesign } from '../support/caseDesigns.ts';
 import { defectsOf } from './defectsOf.ts';
 import { drawingOf, templateNamed } from './drawingOf.ts';
 import { readPicture } from './svgGeometry.ts';
@@ -29,7 +28,7 @@ async function printedSize(design, style, options = {}) {
   return (0.75 * smallest * width) / units;
 }
 
-describeShared('the trial designs', [TRIAL], () => {
+describe('the trial designs', () => {
   describe.each(TRIAL_NAMES)('%s', (name) => {
     test.each(['workbench', 'docs'])('has at least 7 pt on A4 in the %s style', async (style) => {
       expect(await printedSize(trialDesign(name), style)).toBeGreaterThanOrEqual(7);

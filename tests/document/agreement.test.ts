@@ -16,12 +16,11 @@ import { textAreaOf, type Document } from '../../src/formats/document.ts';
 import { figuresOf } from '../../src/formats/printers/parts.ts';
 import { productionExamples } from '../../src/templates/production/index.ts';
 import { change } from '../rules/designs.ts';
-import { describeShared } from '../support/describeShared.ts';
+import { TRIAL_NAMES, trialDesign } from '../support/caseDesigns.ts';
 import { designOf } from '../support/designOf.ts';
 import { documentOf, rowsOf, textOf } from '../support/documentOf.ts';
 import { everyNth, sample } from '../support/full.ts';
 import { sideBySide } from '../support/sideBySide.ts';
-import { TRIAL, TRIAL_NAMES, trialDesign } from '../support/trialDesigns.ts';
 
 /** Each figure fits the page, and its smallest text has at least 6 pt. */
 function expectReadable(document: Document) {
@@ -86,7 +85,7 @@ describe('the document is readable, marks its examples and agrees with the simul
   test('on US Letter', () => expectTrue({ ...designOf('web-application'), document: { paper: 'letter' } }));
 });
 
-describeShared('so is the document of a design that was drawn in the app', [TRIAL], () => {
+describe('so is the document of a design that was drawn in the app', () => {
   test.each(sample(TRIAL_NAMES, (name) => name === 'recovery'))('%s', (name) => expectTrue(trialDesign(name)));
 });
 

@@ -1,15 +1,14 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { changeStorage } from '#convert/changeStorage.ts';
 import { patchElement } from '#core/edits/edit.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { engine } from '#engine/engine.ts';
 import { storageTypes } from '#templates/wizards/index.ts';
-import { CASE_PATHS, caseNamed } from '../diagrams/drawingCases.ts';
 import { elementsOf } from '../import/findingsOf.ts';
 import { bundleFiles } from '../integration/offline/validateBundle.ts';
 import { converted, CONVERSIONS } from '../support/converted.ts';
-import { describeShared } from '../support/describeShared.ts';
+import { drawnDesign } from '../support/caseDesigns.ts';
 import { designOf } from '../support/designOf.ts';
 import { startEditor } from '../support/editor.ts';
 
@@ -72,20 +71,20 @@ test('a conversion keeps the mount options that every filesystem has, and drops 
   expect(elementsOf(converted(design, 'san'), 'mount').map(({ options }) => options)).toEqual([['ro', 'nosuid']]);
 });
 
-describeShared('a drawn design', CASE_PATHS, () => {
+describe('a drawn design', () => {
   test.each(storageTypes.slice(1))('becomes $id and back', ({ id }) =>
-    expectConverts(caseNamed('pair'), 'drbd-single-primary', id),
+    expectConverts(drawnDesign('pair'), 'drbd-single-primary', id),
   );
 
   test('keeps its disks and its resource between the modes of DRBD', () => {
-    const design = caseNamed('pair');
+    const design = drawnDesign('pair');
     const after = converted(design, 'drbd-dual-primary');
     expect(elementsOf(after, 'disk')).toEqual(elementsOf(design, 'disk'));
     expect(elementsOf(after, 'drbd-resource')[0].id).toBe(elementsOf(design, 'drbd-resource')[0].id);
   });
 
   test('says why a type does not apply', () => {
-    const design = caseNamed('linode');
+    const design = drawnDesign('linode');
     const [{ id: elementId }] = elementsOf(design, 'mount');
     const errors = storageTypes
       .slice(0, 2)

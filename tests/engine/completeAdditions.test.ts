@@ -1,14 +1,13 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { sequentialIds } from '../../src/core/edits/sequentialIds.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { completeFix } from '../../src/core/rules/fixDesign.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { planEntry } from '../../src/hosts/planEntry.ts';
-import { describeShared } from '../support/describeShared.ts';
+import { trialDesign } from '../support/caseDesigns.ts';
 import { startEditor } from '../support/editor.ts';
 import { sampleRuns } from '../support/full.ts';
 import { applied, offeredGestures } from '../support/offeredGestures.ts';
-import { TRIAL, trialDesign } from '../support/trialDesigns.ts';
 
 const errorsOf = (design: Design) => engine.analyze(design).findings.filter(({ severity }) => severity === 'error');
 const networksOf = (design: Design) => startEditor(design).all('network');
@@ -117,7 +116,7 @@ test.each([
   );
 });
 
-describeShared('drops on the pool of a hyperconverged design', [TRIAL], () => {
+describe('drops on the pool of a hyperconverged design', () => {
   test('a volume gets a brick on each server', () => {
     const editor = startEditor(trialDesign('ovirt'));
     editor.drop('gluster-volume', 'GlusterFS');

@@ -1,14 +1,13 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import type { Allowed } from '../../src/core/edits/verdict.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { metadataOf } from '../../src/core/model/field.ts';
 import { printSize } from '../../src/core/model/size.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { productionExamples } from '../../src/templates/production/index.ts';
-import { describeShared } from '../support/describeShared.ts';
+import { TRIAL_NAMES, trialDesign } from '../support/caseDesigns.ts';
 import { isFull, sampleRuns } from '../support/full.ts';
 import { GESTURE_SORTS, applied, offeredGestures } from '../support/offeredGestures.ts';
-import { TRIAL, TRIAL_NAMES, trialDesign } from '../support/trialDesigns.ts';
 
 const ORIGINS = ['entered', 'imported'] as const;
 type Origin = (typeof ORIGINS)[number];
@@ -103,7 +102,7 @@ test.each(casesOf([...engine.templates, ...productionExamples], ({ id }) => id))
   expectNamedChanges(engine.startFrom(item), origin, sampleRuns(600, 12)),
 );
 
-describeShared('the trial designs', [TRIAL], () => {
+describe('the trial designs', () => {
   test.each(casesOf(TRIAL_NAMES, String))(TITLE, ({ item, origin }) =>
     expectNamedChanges(trialDesign(item), origin, sampleRuns(2_000, 30)),
   );

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { diff, importDot, plan, render } from '../../src/api/index.ts';
 import { textOf } from '../../src/bundle/files/configFragment.ts';
@@ -13,8 +12,7 @@ import { generator } from '../../src/engine/generator.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
 import { activeHosts, FloatingAddress, hostOfAddress, isAvailable, Service } from '../../src/kinds/common/index.ts';
 import { change } from '../rules/designs.ts';
-import { describeShared } from '../support/describeShared.ts';
-import { sharedPath } from '../support/shared.ts';
+import { caseDesign } from '../support/caseDesigns.ts';
 
 const fail = (elementId: string) => ({ type: 'fail', elementId }) as const;
 const problemsOf = (design: Design) =>
@@ -134,12 +132,9 @@ test('only software that changes routes can move an address outside its subnet',
   expect(outside('cloud')).not.toContain('cluster/floating-address-outside-subnet');
 });
 
-const [OVIRT, AWS, AWS_ADDRESS] = ['trial/ovirt', 'agreement/other-aws', 'agreement/other-aws-virtual-ip'].map(
-  (name) => `cases/${name}.quorate.json`,
-);
+const [OVIRT, AWS, AWS_ADDRESS] = ['trial/ovirt', 'agreement/other-aws', 'agreement/other-aws-virtual-ip'];
 
-describeShared('valid designs with other failover software', [OVIRT, AWS, AWS_ADDRESS], () => {
-  const open = (path: string) => engine.load(readFileSync(sharedPath(path), 'utf8')).value;
+describe('valid designs with other failover software', () => {
   const marked = (design: Design, ruleId: string) =>
     applied(
       design,
@@ -151,20 +146,20 @@ describeShared('valid designs with other failover software', [OVIRT, AWS, AWS_AD
   const FAIR = ['cluster/single-ring', 'drbd/replication-on-client-network'];
 
   test('oVirt restarts its hosted engine', () => {
-    const design = marked(open(OVIRT), 'cluster/managed-server-outside-cluster');
+    const design = marked(caseDesign(OVIRT), 'cluster/managed-server-outside-cluster');
     expect(problemsOf(design)).toEqual([]);
     const service = reportOf(design).services.find(({ name }) => name === 'Hosted Engine');
     expect(service).toMatchObject({ status: 'available', rtoSeconds: expect.any(Number) });
   });
 
   test('a cloud moves an address between subnets, and its clients pass the firewall', () => {
-    const design = marked(open(AWS_ADDRESS), 'cluster/floating-address-across-subnets');
+    const design = marked(caseDesign(AWS_ADDRESS), 'cluster/floating-address-across-subnets');
     expect(problemsOf(design)).toEqual(FAIR);
     expect(fileOf(design, /cib\.xml/)).not.toContain('IPaddr2');
     expect(fileOf(design, /firewall/)).toMatch(/5432.*192\.0\.2\.0\/24|192\.0\.2\.0\/24.*5432/);
   });
 
   test('an agent that moves an address counts as one', () => {
-    expect(problemsOf(open(AWS))).toEqual(FAIR);
+    expect(problemsOf(caseDesign(AWS))).toEqual(FAIR);
   });
 });

@@ -1,15 +1,13 @@
 // What the installed and the bundled Graphviz make of placed DOT, measured against the SVG of the same view.
 import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { load, renderViews } from '../../src/api/index.ts';
+import { renderViews } from '../../src/api/index.ts';
 import { loadGraphviz } from '../../src/platform/layout/graphviz.ts';
 import { TEMPLATES } from '../diagrams/drawingOf.ts';
 import { withRandomSketch } from '../diagrams/generatedSketches.ts';
 import { readPicture } from '../diagrams/svgGeometry.ts';
 import { everyNth, sample } from '../support/full.ts';
-import { describeShared } from '../support/describeShared.ts';
-import { sharedPath } from '../support/shared.ts';
+import { DRAWING_NAMES, drawnDesign } from '../support/caseDesigns.ts';
 import { hasTools } from './hasTools.ts';
 
 const TOLERANCE = 2;
@@ -78,10 +76,6 @@ async function expectPlaced(design) {
   }
 }
 
-const CASES = ['gluster', 'linode', 'pair', 'seafile', 'two-sites', 'two-sites-linked'].map(
-  (name) => `cases/drawing/${name}.quorate.json`,
-);
-
 describe.skipIf(!hasTools('dot'))('Graphviz draws the boxes and routes of every view as the SVG has them', () => {
   test.each(sample(TEMPLATES, ([id]) => id === 'web-application'))('%s', (_id, design) => expectPlaced(design));
 
@@ -89,7 +83,5 @@ describe.skipIf(!hasTools('dot'))('Graphviz draws the boxes and routes of every 
     expectPlaced(withRandomSketch(TEMPLATES[seed][1], { boxes: 5, frames: 3, arrows: 9, dependencies: 4 }, seed)),
   );
 
-  describeShared('drawn designs', CASES, () => {
-    test.each(sample(CASES, everyNth(6, 2)))('%s', (path) => expectPlaced(load(readFileSync(sharedPath(path)))));
-  });
+  test.each(sample(DRAWING_NAMES, everyNth(6, 2)))('drawn design %s', (name) => expectPlaced(drawnDesign(name)));
 });

@@ -1,20 +1,18 @@
-import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { loadInput } from '#api/loadInput.ts';
 import { isToDo } from '#core/model/unknownFields.ts';
 import { isBlocking } from '#core/rules/runRules.ts';
 import { hasBadge } from '#diagram/model/badges.ts';
 import { engine } from '#engine/engine.ts';
-import { describeShared } from '../support/describeShared.ts';
+import { caseText } from '../support/caseDesigns.ts';
 import { startEditor } from '../support/editor.ts';
-import { sharedPath } from '../support/shared.ts';
 
-const read = (name: string) => loadInput(readFileSync(sharedPath('cases', `${name}.quorate.json`), 'utf8'));
+const read = (name: string) => loadInput(caseText(`${name}.quorate.json`));
 
 const findingsOf = (name: string) =>
   engine.analyze(read(name)).findings.filter(({ severity, waived }) => severity !== 'info' && waived === undefined);
 
-describeShared('combined parts', ['cases/invalid', 'cases/drawing'], () => {
+describe('combined parts', () => {
   test.each([
     ['bmc-address-twice', 'error cluster/bmc-used-twice'],
     ['one-bmc-two-nodes', 'error cluster/bmc-used-twice'],

@@ -1,4 +1,4 @@
-// Changes that the planners cover only in part. The numbers are those of the faults in shared/cases/change.
+// Changes that the planners cover only in part.
 import { describe, expect, test } from 'vitest';
 import { printPlanText } from '../../src/bundle/plan/printPlanText.ts';
 import { readDesignOrConfig } from '../../src/cli/io/givenFiles.ts';
@@ -24,15 +24,15 @@ const [STOP, COPY, SWITCH, START] = ['Stop resources', 'Copy the data', 'Change 
 
 describe('data that gets other storage', () => {
   test.each([
-    ['2: a filesystem on another LUN', AIMED.otherLun, ['Add by hand: LUN', STOP, COPY, SWITCH, START]],
-    ['2: a filesystem on another DRBD volume', AIMED.otherVolume, [/^Create xfs/, STOP, COPY, SWITCH, START]],
+    ['a filesystem on another LUN', AIMED.otherLun, ['Add by hand: LUN', STOP, COPY, SWITCH, START]],
+    ['a filesystem on another DRBD volume', AIMED.otherVolume, [/^Create xfs/, STOP, COPY, SWITCH, START]],
     [
-      '10: an export on another filer',
+      'an export on another filer',
       AIMED.otherFiler,
       ['Add by hand', STOP, 'Unmount', COPY, 'Mount /', START, 'Change the exports'],
     ],
     [
-      '10: an iSCSI LUN on another volume',
+      'an iSCSI LUN on another volume',
       AIMED.iscsiVolume,
       [/initiators .* out/, STOP, COPY, SWITCH, START, /initiators .* in/],
     ],
@@ -40,7 +40,7 @@ describe('data that gets other storage', () => {
     expect(handedOver(change(), titles)).toHaveLength(titles.length);
   });
 
-  test('17: the copy names the device and the commands, and is tested', () => {
+  test('the copy names the device and the commands, and is tested', () => {
     const [copy, release] = handedOver(AIMED.otherFilesystem(), [COPY, 'Unmount the copy']);
     expect(copy.explanation).toMatch(/drbdadm primary pgdata9.*mount -t xfs \/dev\/drbd20.*rsync/);
     expect(copy.check).toContain('has_copy');
@@ -48,30 +48,30 @@ describe('data that gets other storage', () => {
   });
 });
 
-test('4: a SAN node leaves its cluster before it loses its LUN', () => {
+test('a SAN node leaves its cluster before it loses its LUN', () => {
   const [leave] = handedOver(AIMED.sanNode(), ['Remove kvm3 from the cluster', 'Change by hand: LUN', SWITCH]);
   expect(leave.check).toContain('corosync_need_absent 3');
 });
 
 test.each([
-  ['6: another resource name', AIMED.resourceName, /take it down on all hosts/],
-  ['9: two new disks at once', AIMED.bothDisks, /one disk or server per plan/],
+  ['another resource name', AIMED.resourceName, /take it down on all hosts/],
+  ['two new disks at once', AIMED.bothDisks, /one disk or server per plan/],
 ])('%s is refused with the way around it', (_, change, message) => {
   expect(refusalOf(...change())).toMatch(message);
 });
 
-test('7: the clients unmount for another fsid', () => {
+test('the clients unmount for another fsid', () => {
   const [, , push] = handedOver(AIMED.fsid(), ['Stop Web', 'Unmount', SWITCH, 'Mount /srv/files', 'Start Web']);
   expect(push.diff).toMatch(/^-.*name="fsid" value="1".*\n\+.*name="fsid" value="7"/m);
 });
 
-test('11: new replication addresses get their ports first, and a procedure', () => {
+test('new replication addresses get their ports first, and a procedure', () => {
   const [, step] = handedOver(AIMED.renumber(), ['Open the ports', 'Change by hand']);
   expect(step.explanation).toMatch(/Corosync link.*interrupts all services.*fence handler.*drbdadm adjust/);
   expect(step.check).toContain('need_addresses 10.9.9.2');
 });
 
-describe('12: files for a manual step', () => {
+describe('files for a manual step', () => {
   test('are whole, and a third replica gets its metadata', () => {
     const plan = planOf(...AIMED.thirdReplica());
     const [step] = inOrder(plan, ['Add by hand', 'Start carol as a node']);
@@ -92,7 +92,7 @@ describe('12: files for a manual step', () => {
   });
 });
 
-test('13: growth by hand lists each layer', () => {
+test('growth by hand lists each layer', () => {
   expect(planOf(...AIMED.growLun()).steps[0].explanation).toMatch(
     /rescan.*multipathd resize.*pvresize.*lvextend.*xfs_growfs/,
   );
@@ -100,12 +100,12 @@ test('13: growth by hand lists each layer', () => {
   expect(grow.manualCommands.join()).toMatch(/lvextend.*drbdadm resize.*grow_filesystem/);
 });
 
-test('14: a client is tested for mounts that the import lacks, before anything stops', () => {
+test('a client is tested for mounts that the import lacks, before anything stops', () => {
   const [check] = inOrder(planOf(...AIMED.nfsAddress()), ['/srv/files has no other mounts', 'Unmount']);
   expect(check.commands).toEqual(['need_no_other_mounts /srv/files']);
 });
 
-test('15: imported GlusterFS peers open their own range of brick ports', () => {
+test('imported GlusterFS peers open their own range of brick ports', () => {
   const current = collected('/bricks/mail/data', '/dev/vdb /bricks/mail xfs defaults 0 0');
   const [open] = inOrder(planOf(current, replacing(current, 'ash', 'elm', '10.5.0.9')), [
     'brick ports',
@@ -125,7 +125,7 @@ test('a copy under root_squash asks for root access', () => {
   expect(handedOver(sides, [COPY])[0].explanation).toContain('no_root_squash');
 });
 
-test('16: another preferred node says how to move there', () => {
+test('another preferred node says how to move there', () => {
   expect(planOf(...AIMED.preferredNode()).caveats).toEqual([
     expect.stringContaining('--resource p_fs_pgdata --node bob'),
   ]);
@@ -139,7 +139,7 @@ describeShared('the cases', ['cases/change'], () => {
       ),
     );
 
-  test('1: an NFS pair exports no empty volume', async () => {
+  test('an NFS pair exports no empty volume', async () => {
     const titles = [
       'Create xfs',
       'Stop Web',
@@ -154,20 +154,20 @@ describeShared('the cases', ['cases/change'], () => {
     expect(handedOver(await sidesOf('exports-empty-volume'), titles)[2].hosts).toEqual(['web1']);
   });
 
-  test('3: a LUN is prepared and tested before its resources', async () => {
+  test('a LUN is prepared and tested before its resources', async () => {
     const [add] = handedOver(await sidesOf('starts-lun-before-it-exists'), ['Add by hand', SWITCH]);
     expect(add.explanation).toMatch(/multipath\.conf.*vg_archive.*xfs/);
     expect(add.check).toMatch(/has_edits \/etc\/multipath\.conf.*blkid/);
   });
 
-  test('5: an imported database gets no bind mount', async () => {
+  test('an imported database gets no bind mount', async () => {
     const plan = planOf(...(await sidesOf('binds-missing-directory', 'collected')));
     expect(plan.steps.filter(({ impact }) => impact === 'manual')).toEqual([]);
     expect(commandsOf(plan)).toContain('pgdata=/srv/pg/data');
     expect(commandsOf(plan)).not.toContain('/srv/pg/data/var');
   });
 
-  test('8: the script asks the leaving node what it runs', async () => {
+  test('the script asks the leaving node what it runs', async () => {
     const script = fileOf(planOf(...(await sidesOf('stops-active-node-unasked', 'collected'))), 'steps/run.sh');
     expect(script).toMatch(/_preview\(\) \{\ncib_predict_leaving (?!.*db-server)/);
   });

@@ -1,4 +1,3 @@
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { compareResilience } from '#api/compareResilience.ts';
 import { simulateDesign } from '#api/simulateDesign.ts';
@@ -12,9 +11,8 @@ import { improvementBlocks } from '#formats/resilience/improvementBlocks.ts';
 import { improveDesign } from '#improve/improveDesign.ts';
 import { change } from '../rules/designs.ts';
 import { RECOVERY } from '../sites/designs.ts';
-import { describeShared } from '../support/describeShared.ts';
+import { caseDesign } from '../support/caseDesigns.ts';
 import { documentOf, textOf as textIn } from '../support/documentOf.ts';
-import { sharedPath } from '../support/shared.ts';
 
 const FILESYSTEM = 'filesystem-drbd-data-volume-0';
 const reportOf = (design) => analyzeResilience(engine.simulate(design), 1);
@@ -89,9 +87,7 @@ test('a takeover shortens an outage to its stated time, unless it fails', () => 
   expect(minutes(unavailability - unavailabilityWithTakeover)).toBe(minutes(gainOf('site') + gainOf('link')));
 });
 
-describeShared('the cases of agreement', ['cases/agreement', 'cases/trial'], () => {
-  const load = (path) => engine.load(readFileSync(sharedPath('cases', `${path}.quorate.json`), 'utf8')).value;
-
+describe('the cases of agreement', () => {
   test.each([
     ['log-without-copy', 'Production', 'stops', null, null, /also needs fs-wal, which has no standby/],
     ['standby-needs-production', 'production', 'stops', null, null, /cannot work without ldap/],
@@ -101,15 +97,15 @@ describeShared('the cases of agreement', ['cases/agreement', 'cases/trial'], () 
     ['unfenced-site', 'North', 'stops', null, 0, /may still be running/],
     ['unfenced-site', 'South', 'continues', 102.5, 0, /^$/],
   ])('%s after the loss of %s', (name, siteName, outcome, rtoSeconds, rpoSeconds, why) => {
-    const row = reportOf(load(`agreement/other-${name}`)).siteLosses.find((one) => one.siteName === siteName);
+    const row = reportOf(caseDesign(`agreement/other-${name}`)).siteLosses.find((one) => one.siteName === siteName);
     expect(row).toMatchObject({ outcome, rtoSeconds, rpoSeconds });
     expect(Object.values(row.reasons).join(' ')).toMatch(why);
   });
 
   test('a recovery site adds no downtime, and the verdict gives its gain', async () => {
-    const [plain, own] = compareResilience([load('trial/grommunio'), load('trial/recovery')], 1);
+    const [plain, own] = compareResilience([caseDesign('trial/grommunio'), caseDesign('trial/recovery')], 1);
     expect(minutes(own.services[0].unavailability)).toBe(minutes(plain.services[0].unavailability));
-    const document = await documentOf(load('trial/recovery'), { report: own });
+    const document = await documentOf(caseDesign('trial/recovery'), { report: own });
     expect(textIn(document, 'Summary')).toMatch(/switches to the standby.* 59 min per year instead of 200 min/);
     expect(textIn(document)).not.toContain('Spread the nodes');
   });

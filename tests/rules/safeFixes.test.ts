@@ -1,13 +1,11 @@
-import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { sequentialIds } from '../../src/core/edits/sequentialIds.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { addedProblems } from '../../src/core/rules/diffFindings.ts';
 import { completeFix } from '../../src/core/rules/fixDesign.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { spreadTemplates } from '../laws/spreadTemplates.ts';
-import { describeShared } from '../support/describeShared.ts';
-import { sharedPath } from '../support/shared.ts';
+import { caseDesign } from '../support/caseDesigns.ts';
 import { change } from './designs.ts';
 
 const runChecks = (design: Design) => engine.analyze(design).findings;
@@ -41,11 +39,9 @@ test('a fix that makes the loss of a site fatal is withheld, with the reason', (
   );
 });
 
-const TWO_SITES = 'cases/agreement/safe-fix-makes-second-site-fatal/design.json';
-
-describeShared('server quorum at two sites', [TWO_SITES], () => {
+describe('server quorum at two sites', () => {
   test('is a decision, and its preview names the site that becomes fatal', () => {
-    const design = engine.load(readFileSync(sharedPath(TWO_SITES), 'utf8')).value;
+    const design = caseDesign('agreement/safe-fix-makes-second-site-fatal');
     const { fix, alternatives, remedy } = findingOf(design, 'gluster/server-quorum-off');
     expect(fix).toBeUndefined();
     expect(remedy).toMatch(/first add a peer at a third site/);

@@ -11,9 +11,8 @@ import { engine } from '#engine/engine.ts';
 import { generator } from '#engine/generator.ts';
 import { drawingOf, TEMPLATES } from '../../../../tests/diagrams/drawingOf.ts';
 import { tiledDrawingOf } from '../../../../tests/diagrams/tiledDrawingOf.ts';
-import { describeShared } from '../../../../tests/support/describeShared.ts';
+import { TRIAL_NAMES, trialDesign } from '../../../../tests/support/caseDesigns.ts';
 import { sampleRuns } from '../../../../tests/support/full.ts';
-import { TRIAL, TRIAL_NAMES, trialDesign } from '../../../../tests/support/trialDesigns.ts';
 import { appearanceTarget, appearanceVerdict } from '../../state/appearance.ts';
 import { lineOf, selectLine } from '../../state/selectedLine.ts';
 import { setShownDrawing } from '../../state/shownDrawing.ts';
@@ -141,7 +140,7 @@ describe.each(['workbench', 'docs'])('in the %s style, appearance and placement 
     expectTidyingToChangeNoHost(design, style, seed + at),
   );
 
-  describeShared('trial designs', [TRIAL], () => {
+  describe('trial designs', () => {
     test.each(TRIAL_NAMES)('%s', (name) =>
       expectTidyingToChangeNoHost(trialDesign(name), style, seed + TRIAL_NAMES.indexOf(name)),
     );

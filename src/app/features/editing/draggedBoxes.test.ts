@@ -1,11 +1,10 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { boxesAround, boxesOf, findBox } from '#diagram/tiles/boxes.ts';
 import { engine } from '#engine/engine.ts';
 import { newId } from '#platform/newId.ts';
 import { tiledDrawingOf } from '#tests/diagrams/tiledDrawingOf.ts';
-import { describeShared } from '#tests/support/describeShared.ts';
+import { trialDesign } from '#tests/support/caseDesigns.ts';
 import { startEditor } from '#tests/support/editor.ts';
-import { TRIAL, trialDesign } from '#tests/support/trialDesigns.ts';
 import { moveTogether } from '../../commands/moveTogether.ts';
 import { draggedBoxes } from './draggedBoxes.ts';
 import { boxesWithin } from './hitBoxes.ts';
@@ -88,7 +87,7 @@ test('a container that is moved into another one keeps its selected contents', (
   expect([after.elements[rack.id].siteId, after.elements[alice.id].siteId]).toEqual([site.id, rack.id]);
 });
 
-describeShared('a recovery site', [TRIAL], () => {
+describe('a recovery site', () => {
   test.each([
     ['with its site', 'site-2'],
     ['without its site', 'dr1'],

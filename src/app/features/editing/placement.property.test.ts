@@ -6,10 +6,9 @@ import { siblingsIn, siblingsOf } from '#diagram/placement/siblings.ts';
 import { boxesOf, nodeIdOf } from '#diagram/tiles/boxes.ts';
 import { engine } from '#engine/engine.ts';
 import { defectsOf } from '../../../../tests/diagrams/defectsOf.ts';
-import { CASE_PATHS, caseNamed, CASES } from '../../../../tests/diagrams/drawingCases.ts';
 import { TEMPLATES } from '../../../../tests/diagrams/drawingOf.ts';
 import { tiledDrawingOf } from '../../../../tests/diagrams/tiledDrawingOf.ts';
-import { describeShared } from '../../../../tests/support/describeShared.ts';
+import { DRAWING_NAMES, drawnDesign } from '../../../../tests/support/caseDesigns.ts';
 import { sampleRuns } from '../../../../tests/support/full.ts';
 import { planMove } from './planGesture.ts';
 
@@ -88,8 +87,8 @@ describe.each(['workbench', 'docs'])(
       expectDropsToLand(design, style, SEED + at),
     );
 
-    describeShared('drawn designs', CASE_PATHS, () => {
-      test.each(CASES)('%s', (name) => expectDropsToLand(caseNamed(name), style, SEED + name.length));
+    describe('drawn designs', () => {
+      test.each(DRAWING_NAMES)('%s', (name) => expectDropsToLand(drawnDesign(name), style, SEED + name.length));
     });
   },
 );

@@ -18,6 +18,9 @@ import { fileURLToPath } from 'node:url';
 
 const wanted = process.argv.slice(2);
 const project = join(dirname(fileURLToPath(import.meta.url)), '..');
+/** The first words in the titles of a rule's incorrect and correct examples. */
+const EXAMPLE_WORDS = ['reports', 'accepts'];
+const EXAMPLES = `(^| )(${EXAMPLE_WORDS.join('|')}):? `;
 const GUARD = /\bif \((.*)\) return \[\];|return (.*) \? \[\] : |return (.*) \? (?=\[\{)/g;
 const SWAPS = {
   ' && ': ' || ',
@@ -60,26 +63,57 @@ function listRules(folder) {
     });
 }
 
-/** Which of the mutants their own examples do not notice; one that hangs leaves rules without an answer. */
-function survivorsOf(copy, mutants, cases) {
-  if (mutants.length === 0) return [];
+/**
+ * Runs the tests in the folders of some rules, and returns the titles of those that passed and failed, by folder.
+ * @param {string} [titles] a pattern that selects tests
+ */
+function runTests(copy, rules, titles = '.') {
   const report = join(copy, 'report.json');
-  const folders = mutants.map(({ path }) => `${relative(copy, dirname(path))}/`);
-  const args = ['vitest', 'run', '--project', 'unit', ...folders, '-t', cases, '--reporter', 'json'];
+  const folders = rules.map(({ path }) => `${relative(copy, dirname(path))}/`);
+  const args = ['vitest', 'run', '--project', 'unit', ...folders, '-t', titles, '--reporter', 'json'];
   rmSync(report, { force: true });
-  spawnSync('npx', [...args, `--outputFile.json=${report}`], { cwd: copy, stdio: 'ignore', timeout: 600_000 });
+  spawnSync('npx', [...args, `--outputFile.json=${report}`], { cwd: copy, stdio: 'ignore', timeout: 1_800_000 });
   const { testResults } = JSON.parse(readFileSync(report, 'utf8'));
-  const failed = new Set(testResults.flatMap(({ name, status }) => (status === 'failed' ? [dirname(name)] : [])));
-  return mutants.filter(({ path }) => !failed.has(dirname(path)));
+  return new Map(
+    testResults.map(({ name, message, assertionResults }) => {
+      const titlesOf = (status) => assertionResults.flatMap((test) => (test.status === status ? [test.title] : []));
+      const [passed, failed] = [titlesOf('passed'), titlesOf('failed')];
+      // A file that does not load, or in which the pattern selects nothing, says nothing about a mutant.
+      if (passed.length + failed.length === 0) throw new Error(`No test ran in ${relative(copy, name)}. ${message}`);
+      return [dirname(name), { passed, failed }];
+    }),
+  );
+}
+
+/** Fails unless each rule passes its examples as it is, and the pattern selects both incorrect and correct ones. */
+function checkExamples(copy, rules) {
+  const results = runTests(copy, rules, EXAMPLES);
+  for (const { path } of rules) {
+    const { passed = [], failed = [] } = results.get(dirname(path)) ?? {};
+    const missing = EXAMPLE_WORDS.filter((word) => !passed.some((title) => title.startsWith(word)));
+    if (failed.length > 0) throw new Error(`${relative(copy, path)} fails without a mutation: ${failed.join('; ')}`);
+    if (missing.length > 0) throw new Error(`No test of ${relative(copy, path)} begins with "${missing[0]}".`);
+  }
+}
+
+/** Applies the mutants together, one for each rule, and returns those that the tests of their rule do not notice. */
+function survivorsOf(copy, mutated, titles) {
+  if (mutated.length === 0) return [];
+  for (const { path, mutant } of mutated) writeFileSync(path, mutant.text);
+  const results = runTests(copy, mutated, titles);
+  for (const { path, text } of mutated) writeFileSync(path, text);
+  return mutated.filter(({ path }) => results.get(dirname(path)).failed.length === 0);
 }
 
 const copy = mkdtempSync(join(tmpdir(), 'rules-'));
 try {
-  for (const part of ['src', 'tests', 'package.json', 'vitest.config.ts']) {
+  for (const part of ['src', 'tests', 'scripts', 'package.json', 'vitest.config.ts']) {
     cpSync(join(project, part), join(copy, part), { recursive: true });
   }
   symlinkSync(join(project, 'node_modules'), join(copy, 'node_modules'));
   const rules = listRules(copy).map((path) => ({ path, text: readFileSync(path, 'utf8') }));
+  if (rules.length === 0) throw new Error(`No rule id begins with ${wanted.join(' or ')}.`);
+  checkExamples(copy, rules);
   const mutants = rules.map(({ path, text }) => ({ path, text, list: mutantsOf(text) }));
   const rounds = Math.max(...mutants.map(({ list }) => list.length));
   const survivors = [];
@@ -87,16 +121,11 @@ try {
     const mutated = mutants.flatMap(({ path, text, list }) =>
       list[round] ? [{ path, text, mutant: list[round] }] : [],
     );
-    for (const { path, mutant } of mutated) writeFileSync(path, mutant.text);
-    const left = survivorsOf(copy, mutated, 'reports:|accepts:');
-    // What a fix does is judged by all rules: only the mutants that are left may stand beside each other here.
-    for (const { path, text } of mutated) writeFileSync(path, text);
-    for (const { path, mutant } of left) writeFileSync(path, mutant.text);
-    for (const { path, text, mutant } of survivorsOf(copy, left, 'is safely fixed')) {
+    // The other tests, such as that of the fixes, ask all rules. So they run with as few mutants as possible.
+    for (const { path, text, mutant } of survivorsOf(copy, survivorsOf(copy, mutated, EXAMPLES))) {
       const line = text.slice(0, mutant.start).split('\n').length;
       survivors.push(`${relative(copy, path)}:${line} ${mutant.text.split('\n')[line - 1].trim()}`);
     }
-    for (const { path, text } of left) writeFileSync(path, text);
   }
   const count = mutants.reduce((sum, { list }) => sum + list.length, 0);
   console.log(`${count} mutants of ${rules.length} rules, ${survivors.length} unnoticed.`);

@@ -17,17 +17,29 @@ export function template(templateId: string): MakeDesign {
   return () => drbd9Design(templateId);
 }
 
-/** A template, or another design, with some fields changed and some elements deleted. An unknown id is a test error. */
+/** A template, or another design, with some fields changed and some elements deleted. An unknown id or field is a test error. */
 export function change(base: string | MakeDesign, changes: Changes): MakeDesign {
   return () => {
     const design = start(base);
     for (const id of Object.keys(changes)) if (!design.elements[id]) throw new Error(`There is no element "${id}".`);
     const doomed = Object.keys(changes).filter((id) => changes[id] === null);
     const changed = Object.entries(changes).flatMap(([id, fields]) =>
-      fields ? [{ ...design.elements[id], ...fields } as ElementBase] : [],
+      fields ? [withFields(design.elements[id]!, fields)] : [],
     );
     return engine.remove(putElements(design, changed), doomed);
   };
+}
+
+/** With a misspelled field or value, a correct example would test nothing. `undefined` clears a field. */
+function withFields(element: ElementBase, fields: Readonly<Record<string, unknown>>): ElementBase {
+  const changed = { ...element, ...fields };
+  const { shape } = engine.catalog.get(changed.type)!.schema;
+  for (const [name, value] of Object.entries(fields)) {
+    if (!Object.hasOwn(shape, name)) throw new Error(`${element.id} has no field "${name}".`);
+    if (value !== undefined && !shape[name].safeParse(value).success)
+      throw new Error(`${element.id} cannot have the ${name} ${JSON.stringify(value)}.`);
+  }
+  return changed;
 }
 
 /** A template, or another design, with further elements. */

@@ -49,12 +49,15 @@ export function ruleCases(rule: Rule, { bad, good }: RuleTable): void {
       expect(Object.keys(bad).length).toBeGreaterThan(0);
       expect(Object.keys(good).length).toBeGreaterThan(0);
     });
-    test.each(Object.entries(bad))('reports, and any fix is safe: %s', (_, example) => {
+    // scripts/mutateRules.mjs selects the next two by the first word of their titles.
+    test.each(Object.entries(bad))('reports: %s', (_, example) => {
       expectFindings(rule, designOf(example.design), example);
-      expectSafeFixes(rule, designOf(example.design));
     });
     test.each(Object.entries(good))('accepts: %s', (_, make) => {
       expect(findingsOf(rule, designOf(make)).map(({ message }) => message)).toEqual([]);
+    });
+    test('has only safe fixes', () => {
+      for (const { design } of Object.values(bad)) expectSafeFixes(rule, designOf(design));
     });
     const named = [
       ...Object.entries(bad).map(([name, { design }]) => [name, design] as const),
@@ -92,7 +95,9 @@ function expectFindings(rule: Rule, design: Design, { reports, message: pattern,
 }
 
 function expectSafeFixes(rule: Rule, design: Design): void {
-  for (const finding of findingsOf(rule, design)) {
+  const findings = findingsOf(rule, design);
+  expect(findings).not.toEqual([]);
+  for (const finding of findings) {
     for (const { edit } of finding.suggestions ?? [])
       expect(engine.load(printDesign(edit(design, sequentialIds(design))))).toMatchObject({ ok: true });
     if (!finding.fix) continue;

@@ -11,7 +11,7 @@ ruleCases(rule, {
   bad: {
     'a misspelled agent': { design: alice({ agentName: 'fence_redfsh' }), reports, message: /not among/ },
     'an unknown parameter of an imported device': {
-      design: alice({ parameters: named('ssl_insecur'), imported: {} }),
+      design: alice({ parameters: named('ssl_insecur'), imported: { file: 'cib.xml', line: 1, text: '' } }),
       reports,
       message: /does not have/,
     },

@@ -23,7 +23,7 @@ ruleCases(rule, {
     Redfish: redfishDesign,
     'a parameter of Pacemaker': alice({ parameters: named('pcmk_off_retries') }),
     'a deprecated name': alice({ userName: undefined, parameters: named('login') }),
-    'an imported device': alice({ parameters: named('ssl_insecur'), imported: {} }),
+    'an imported device': alice({ parameters: named('ssl_insecur'), imported: { file: 'cib.xml', line: 1, text: '' } }),
   },
 });
 

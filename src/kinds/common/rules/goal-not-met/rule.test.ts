@@ -15,11 +15,11 @@ test.each<[Goal, RegExp]>([
   ],
   [{ survives: ['server', 'switch'] }, /^PostgreSQL does not survive the loss of client network\.$/],
   [{ survives: ['site'] }, /no site/],
-])('the goal %j gives one warning', (goal, message) => {
+])('reports the goal %j with one warning', (goal, message) => {
   expect(findingsWith(goal)).toMatchObject([{ severity: 'warning', message: expect.stringMatching(message) }]);
 });
 
-test('a goal that is met gives no finding', () => {
+test('accepts a goal that is met', () => {
   expect(findingsWith({ maxDowntimeMinutes: 70, maxRtoSeconds: 120, maxRpoSeconds: 0, survives: ['server'] })).toEqual(
     [],
   );

@@ -14,7 +14,10 @@ ruleCases(rule, {
       reports: ['filesystem-drbd-kolab-volume-0', 'filesystem-projects'],
     },
     'a name that is too long with that of its group': {
-      design: change(twoVolumesOnDrbd, { 'filesystem-projects': { logicalVolume: 'a'.repeat(124) } }),
+      design: change(twoVolumesOnDrbd, {
+        'drbd-kolab-volume-0': { volumeGroup: 'g'.repeat(25) },
+        'filesystem-projects': { logicalVolume: 'a'.repeat(100) },
+      }),
       reports: ['filesystem-projects'],
     },
     'a name that is too long with its hyphens doubled': {
@@ -28,7 +31,10 @@ ruleCases(rule, {
   },
   good: {
     'different names': guestsOnSan,
-    'a long name': change(twoVolumesOnDrbd, { 'filesystem-projects': { logicalVolume: 'a'.repeat(100) } }),
+    'a long name': change(twoVolumesOnDrbd, {
+      'drbd-kolab-volume-0': { volumeGroup: 'g'.repeat(24) },
+      'filesystem-projects': { logicalVolume: 'a'.repeat(100) },
+    }),
     'default names': change(twoVolumesOnDrbd, { 'filesystem-projects': { logicalVolume: undefined } }),
   },
 });

@@ -30,10 +30,6 @@ ruleCases(rule, {
       design: change('san', { 'san-array': { targetName: 'iqn.2024-05.-org.example:a' } }),
       reports: ['san-array'],
     },
-    '224 bytes': {
-      design: change('san', { 'san-array': { targetName: `iqn.2024-05.org.example:${'a'.repeat(200)}` } }),
-      reports: ['san-array'],
-    },
   },
   good: {
     '223 bytes': change('san', { 'san-array': { targetName: `iqn.2024-05.org.example:${'a'.repeat(199)}` } }),

@@ -11,8 +11,15 @@ const INTEGRATION = 'tests/integration/**/*.test.ts';
 /** Tests that mock or reload modules. Each file gets its own worker, so that no other file sees its mocks. */
 const ISOLATED = '{src,lab,tests}/**/*.isolated.test.ts';
 
-/** The unit tests of `npm test`. The other folders of `tests` are the project `engine`. */
-const UNIT = ['{src,lab}/**/*.test.ts', 'tests/{browsers,compatibility}/*.test.ts', 'tests/engine/golden.test.ts'];
+/**
+ * The unit tests of `npm test`, with the checks that name a forgotten step of a new rule or field. The other files of `tests` are the project `engine`.
+ */
+const UNIT = [
+  '{src,lab}/**/*.test.ts',
+  'tests/{browsers,compatibility,docs}/*.test.ts',
+  'tests/engine/{golden,kindContract}.test.ts',
+  'tests/rules/{catalogue,facts.property}.test.ts',
+];
 
 /** Integration tests that start daemons on several hosts and mostly wait for them. They run beside the others. */
 const DAEMONS = [

@@ -29,7 +29,7 @@ test.describe('S-31: an edit that could not be saved because the storage was ful
     await expect(titles).toHaveText(['Precious (this tab)', 'By another']);
   });
 
-  test('is there when the design is opened again after another one @full', async ({ workbench, page }) => {
+  test('is there when the design is opened again after another one', async ({ workbench, page }) => {
     await page.getByRole('button', { name: 'Templates' }).click();
     await page.getByRole('menuitem', { name: /^NAS/ }).click();
     await expect(page.getByLabel(NAME)).toHaveValue(/^NAS/);

@@ -4,32 +4,27 @@ import { patchElement } from '../../src/core/edits/edit.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { nearDesign } from '../arbitraries/nearDesign.ts';
 import { deepFreeze } from '../support/deepFreeze.ts';
-import { isFull, sampleRuns } from '../support/full.ts';
+import { sampleRuns } from '../support/full.ts';
 import { template } from './designs.ts';
 import { factsOf, rewrittenFacts } from './rewrittenFacts.ts';
 
 const RUNS = { numRuns: sampleRuns(3_000, 50) };
-const SLOW = isFull ? 1_800_000 : 60_000;
 
-test(
-  'a fix never changes a field that describes existing hardware or data',
-  () => {
-    fc.assert(
-      fc.property(nearDesign, (design) => {
-        for (const { ruleId, fix } of engine.analyze(deepFreeze(design)).findings) {
-          if (!fix) continue;
-          let count = Object.keys(design.elements).length;
-          const fixed = fix.edit(design, (type) => `${type}-new-${(count += 1)}`);
-          expect({ ruleId, facts: rewrittenFacts(design, fixed) }).toEqual({ ruleId, facts: [] });
-        }
-      }),
-      RUNS,
-    );
-  },
-  SLOW,
-);
+test('a fix never changes a field that describes existing hardware or data', () => {
+  fc.assert(
+    fc.property(nearDesign, (design) => {
+      for (const { ruleId, fix } of engine.analyze(deepFreeze(design)).findings) {
+        if (!fix) continue;
+        let count = Object.keys(design.elements).length;
+        const fixed = fix.edit(design, (type) => `${type}-new-${(count += 1)}`);
+        expect({ ruleId, facts: rewrittenFacts(design, fixed) }).toEqual({ ruleId, facts: [] });
+      }
+    }),
+    RUNS,
+  );
+});
 
-test('fields that describe existing hardware or data are marked as facts', () => {
+test('fields that describe existing hardware or data are marked as facts, and listed here', () => {
   expect(Object.fromEntries([...factsOf].filter(([, facts]) => facts.length > 0))).toEqual({
     server: ['memory', 'timeSync', 'nameSource', 'monitoring'],
     network: ['speed', 'roundTrip', 'mtu', 'trust'],

@@ -1,4 +1,5 @@
 // The plans for the edits of the schema, with every push to the CIB run through Pacemaker's scheduler.
+// With QUORATE_SWEEP=all, the single edits take about 50 minutes of CPU time.
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -2,9 +2,9 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { editedFiles } from '../tests/import/editedFiles.ts';
 import { dropFiles } from './dropFile.ts';
-import { example } from './examples.ts';
+import { example, template } from './examples.ts';
 import { restOf } from './gestures.ts';
-import { screenshot } from './pictures.ts';
+import { screenshot, screenshotOfSummary } from './pictures.ts';
 import { sketcher } from './sketcher.ts';
 import { expect, test } from './workbench.ts';
 
@@ -141,6 +141,15 @@ test('import.md, changes.md and saving.md @full', async ({ workbench, page }) =>
   await chooseFromFileMenu(page, 'Version history…');
   await page.getByRole('dialog').getByText('As imported').first().click();
   await screenshot(workbench, 'history');
+});
+
+test('document.md @full', async ({ workbench, page }) => {
+  await workbench.openDesign(JSON.parse(template('drbd-two-sites')));
+  await chooseFromFileMenu(page, /^Design document/);
+  await page.getByLabel('Customer').fill('Example Ltd');
+  const html = (await workbench.download(() => press(page, 'Download HTML'))).bytes.toString();
+  expect(html).toContain('Example Ltd');
+  await screenshotOfSummary(page, html);
 });
 
 test('upgrading.md @full', async ({ workbench }) => {

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, readdirSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, type Page } from '@playwright/test';
@@ -48,6 +48,15 @@ for (const [source, install] of Object.entries(SOURCES)) {
       $q import page.txt -o all.json; $q render all.json -o all.png
       $q import page.txt --graph 2 -o one.json; $q check one.json all.png`);
     expect(run.out).toMatch(/one\.json: 0 errors[^]*all\.png: 1 error/);
+
+    expect(
+      folder.sh(`set -e; q=node_modules/.bin/quorate
+        $q render one.json --graphviz -o one.svg; $q document one.json -o one.docx; $q bundle one.json -o one.zip`),
+    ).toMatchObject({ status: 0 });
+    const entriesOf = (name) => Object.keys(unzipSync(readFileSync(folder.path(name))));
+    expect(readFileSync(folder.path('one.svg'), 'utf8')).toMatch(/<ellipse .*\n<text .*>Mailboxes</);
+    expect(entriesOf('one.docx')).toContain('word/document.xml');
+    expect(entriesOf('one.zip')).toContainEqual(expect.stringMatching(/MANIFEST\.sha256$/));
 
     folder.write('program.mts', PROGRAM);
     const types = `--strict --module nodenext --types node --typeRoots "${PROJECT}/node_modules/@types"`;

@@ -28,6 +28,18 @@ export async function screenshot(workbench: Workbench, name: string): Promise<vo
   write(`guide/images/${name}.png`, [await page.screenshot()]);
 }
 
+/** The summary of a design document, as a sheet with margins. */
+export async function screenshotOfSummary(page: Page, html: string): Promise<void> {
+  if (!isWriting()) return;
+  const sheet = await page.context().newPage();
+  await sheet.setContent(html);
+  const boxOf = async (name: string) => (await sheet.getByRole('heading', { name, exact: true }).boundingBox())!;
+  const [top, next, margin] = [await boxOf('Summary'), await boxOf('How it works'), 20];
+  const clip = { x: top.x - margin, y: top.y - margin, width: top.width + 2 * margin, height: next.y - top.y + margin };
+  write('guide/images/document.png', [await sheet.screenshot({ fullPage: true, clip })]);
+  await sheet.close();
+}
+
 /** Records frame by frame, so that the speed of the machine does not show. Screenshots lack the pointer, so it draws one. */
 export function createAnimation(page: Page) {
   const frames: Buffer[] = [];

@@ -1,7 +1,8 @@
 // Does a test notice when the condition of a rule flips? In a copy of the project, one condition of every rule is changed
 // at a time; those that the rule's own examples do not notice are listed. Not part of npm test, it takes minutes.
 // `node scripts/mutateRules.mjs san/ nas/soft-mount` mutates only the rules whose ids begin so.
-import { spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import {
   existsSync,
   cpSync,
@@ -65,29 +66,39 @@ function listRules(folder) {
 
 /**
  * Runs the tests in the folders of some rules, and returns the titles of those that passed and failed, by folder.
+ * A test that hangs or crashes leaves its folder out, and maybe others.
  * @param {string} [titles] a pattern that selects tests
  */
-function runTests(copy, rules, titles = '.') {
+async function runTests(copy, rules, titles = '.') {
   const report = join(copy, 'report.json');
   const folders = rules.map(({ path }) => `${relative(copy, dirname(path))}/`);
   const args = ['vitest', 'run', '--project', 'unit', ...folders, '-t', titles, '--reporter', 'json'];
   rmSync(report, { force: true });
-  spawnSync('npx', [...args, `--outputFile.json=${report}`], { cwd: copy, stdio: 'ignore', timeout: 1_800_000 });
-  const { testResults } = JSON.parse(readFileSync(report, 'utf8'));
+  // In a process group of its own, so that the time limit also ends the workers.
+  const run = spawn('npx', [...args, `--outputFile.json=${report}`], { cwd: copy, stdio: 'ignore', detached: true });
+  const stop = () => process.kill(-run.pid, 'SIGKILL');
+  const timer = setTimeout(stop, 60_000 + 500 * rules.length);
+  const interrupt = () => {
+    stop();
+    process.exit(130);
+  };
+  process.once('SIGINT', interrupt);
+  await once(run, 'exit');
+  clearTimeout(timer);
+  process.off('SIGINT', interrupt);
+  const { testResults } = existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')) : { testResults: [] };
   return new Map(
-    testResults.map(({ name, message, assertionResults }) => {
+    testResults.flatMap(({ name, assertionResults }) => {
       const titlesOf = (status) => assertionResults.flatMap((test) => (test.status === status ? [test.title] : []));
       const [passed, failed] = [titlesOf('passed'), titlesOf('failed')];
-      // A file that does not load, or in which the pattern selects nothing, says nothing about a mutant.
-      if (passed.length + failed.length === 0) throw new Error(`No test ran in ${relative(copy, name)}. ${message}`);
-      return [dirname(name), { passed, failed }];
+      return passed.length + failed.length === 0 ? [] : [[dirname(name), { passed, failed }]];
     }),
   );
 }
 
 /** Fails unless each rule passes its examples as it is, and the pattern selects both incorrect and correct ones. */
-function checkExamples(copy, rules) {
-  const results = runTests(copy, rules, EXAMPLES);
+async function checkExamples(copy, rules) {
+  const results = await runTests(copy, rules, EXAMPLES);
   for (const { path } of rules) {
     const { passed = [], failed = [] } = results.get(dirname(path)) ?? {};
     const missing = EXAMPLE_WORDS.filter((word) => !passed.some((title) => title.startsWith(word)));
@@ -97,12 +108,17 @@ function checkExamples(copy, rules) {
 }
 
 /** Applies the mutants together, one for each rule, and returns those that the tests of their rule do not notice. */
-function survivorsOf(copy, mutated, titles) {
+async function survivorsOf(copy, mutated, titles) {
   if (mutated.length === 0) return [];
   for (const { path, mutant } of mutated) writeFileSync(path, mutant.text);
-  const results = runTests(copy, mutated, titles);
+  const results = await runTests(copy, mutated, titles);
   for (const { path, text } of mutated) writeFileSync(path, text);
-  return mutated.filter(({ path }) => results.get(dirname(path)).failed.length === 0);
+  const survivors = mutated.filter(({ path }) => results.get(dirname(path))?.failed.length === 0);
+  // A mutant that hangs or crashes is noticed. Halving finds it among those without a result.
+  const open = mutated.length === 1 ? [] : mutated.filter(({ path }) => !results.has(dirname(path)));
+  for (const half of [open.slice(0, open.length / 2), open.slice(open.length / 2)])
+    survivors.push(...(await survivorsOf(copy, half, titles)));
+  return survivors;
 }
 
 const copy = mkdtempSync(join(tmpdir(), 'rules-'));
@@ -113,24 +129,24 @@ try {
   symlinkSync(join(project, 'node_modules'), join(copy, 'node_modules'));
   const rules = listRules(copy).map((path) => ({ path, text: readFileSync(path, 'utf8') }));
   if (rules.length === 0) throw new Error(`No rule id begins with ${wanted.join(' or ')}.`);
-  checkExamples(copy, rules);
+  await checkExamples(copy, rules);
   const mutants = rules.map(({ path, text }) => ({ path, text, list: mutantsOf(text) }));
   const rounds = Math.max(...mutants.map(({ list }) => list.length));
-  const survivors = [];
+  let unnoticed = 0;
   for (let round = 0; round < rounds; round += 1) {
     const mutated = mutants.flatMap(({ path, text, list }) =>
       list[round] ? [{ path, text, mutant: list[round] }] : [],
     );
     // The other tests, such as that of the fixes, ask all rules. So they run with as few mutants as possible.
-    for (const { path, text, mutant } of survivorsOf(copy, survivorsOf(copy, mutated, EXAMPLES))) {
+    for (const { path, text, mutant } of await survivorsOf(copy, await survivorsOf(copy, mutated, EXAMPLES))) {
       const line = text.slice(0, mutant.start).split('\n').length;
-      survivors.push(`${relative(copy, path)}:${line} ${mutant.text.split('\n')[line - 1].trim()}`);
+      console.log(`${relative(copy, path)}:${line} ${mutant.text.split('\n')[line - 1].trim()}`);
+      unnoticed += 1;
     }
   }
   const count = mutants.reduce((sum, { list }) => sum + list.length, 0);
-  console.log(`${count} mutants of ${rules.length} rules, ${survivors.length} unnoticed.`);
-  for (const survivor of survivors) console.log(`  ${survivor}`);
-  process.exitCode = survivors.length > 0 ? 1 : 0;
+  console.log(`${count} mutants of ${rules.length} rules, ${unnoticed} unnoticed.`);
+  process.exitCode = unnoticed > 0 ? 1 : 0;
 } finally {
   rmSync(copy, { recursive: true, force: true });
 }

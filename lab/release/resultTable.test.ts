@@ -21,13 +21,13 @@ test('a row has the longest outage of each stage, and counts each record once', 
     { name: 'Update of alice', seconds: 120, groups: [group(99, 10), group(9, 500)] },
     { name: 'Fault: kill alice', seconds: 300, groups: [group(99, 10), group(31, 100), group(2, 234)] },
   ];
-  expect(printRow('drbd-single-primary', results, 'abc12345')).toBe(
-    '| `drbd-single-primary` | Debian 13 | `--update` | 31 s | – | – | – | 9 s | 0 of 1,234 | 10 | abc12345 |',
+  expect(printRow('drbd-single-primary', results, '1.0.0')).toBe(
+    '| `drbd-single-primary` | Debian 13 | `--update` | 31 s | – | – | – | 9 s | 0 of 1,234 | 10 | 1.0.0 |',
   );
 });
 
 test('a new row replaces that of its template, and leaves the rest of the page alone', () => {
-  const [old, next] = ['aaaa', 'bbbb'].map((commit) => printRow('nas', [], commit));
+  const [old, next] = ['1.0.0', '1.1.0'].map((release) => printRow('nas', [], release));
   const without = withRow(page, 'nas', old).replace(`${old}\n`, '');
   expect(releaseRowOf(without, 'nas')).toBeUndefined();
   const once = withRow(without, 'nas', old);

@@ -5,7 +5,7 @@ import { faultStageName, UPDATE_STAGE } from '../stages/stagesOf.ts';
 import { LabError } from '../support/system.ts';
 import { RELEASE_OS, RELEASE_RUNS } from './releaseRuns.ts';
 
-const HEADER = `| Design | System | Options | Kill | Stop | Storage fault | Drill | Update | Lost records | Minutes | Commit |
+const HEADER = `| Design | System | Options | Kill | Stop | Storage fault | Drill | Update | Lost records | Minutes | Release |
 |---|---|---|--:|--:|--:|--:|--:|---|--:|---|
 `;
 
@@ -20,7 +20,7 @@ export interface ResultRow {
 }
 
 /** The row of a run that has passed. */
-export function printRow(template: string, results: readonly StageResult[], commit: string): string {
+export function printRow(template: string, results: readonly StageResult[], release: string): string {
   const eventsOf = (prefix: string): readonly CheckGroup[] =>
     results.filter(({ name }) => name.startsWith(prefix)).flatMap(({ groups }) => groups.slice(1));
   const outage = (prefix: string): string => {
@@ -39,7 +39,7 @@ export function printRow(template: string, results: readonly StageResult[], comm
     ...[...(['kill', 'stop', 'storage', 'drill'] as const).map(faultStageName), UPDATE_STAGE].map(outage),
     `0 of ${sum(records).toLocaleString('en-US')}`,
     Math.round(sum(results.map(({ seconds }) => seconds)) / 60),
-    commit,
+    release,
   ];
   return `| ${cells.join(' | ')} |`;
 }

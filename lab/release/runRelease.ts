@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { bundleDesign } from '../../src/api/bundleDesign.ts';
+import { VERSION } from '../../src/core/model/version.ts';
 import { savedManifest } from '../checkpoint.ts';
 import { labDesign } from '../plan/labDesign.ts';
 import { RESULTS_FILE, type StageResult } from '../report.ts';
@@ -21,8 +22,7 @@ export async function runRelease(names: readonly string[]): Promise<number> {
   const git = async (...args: string[]): Promise<string> =>
     (await run(['git', '-C', join(process.argv[1] ?? '', '..'), ...args])).trim();
   if ((await git('status', '--porcelain', '--', ':/src', ':/lab')) !== '')
-    throw new LabError('Commit the changes in src and lab first, because each row names the commit that it tested.');
-  const commit = await git('rev-parse', '--short=8', 'HEAD');
+    throw new LabError('Commit the changes in src and lab first, because each row vouches for a release.');
   const page = join(await git('rev-parse', '--show-toplevel'), 'docs/reference/lab.md');
   const recorded = await readFile(page, 'utf8');
   for (const template of names.length > 0 ? names : known.filter((name) => !releaseRowOf(recorded, name))) {
@@ -32,7 +32,7 @@ export async function runRelease(names: readonly string[]): Promise<number> {
     const code = await runAgain([...args, ...((await canResume(options)) ? ['--resume'] : [])]);
     if (code !== EXIT.passed) return code;
     const results = JSON.parse(await readFile(join(options.runFolder, RESULTS_FILE), 'utf8')) as StageResult[];
-    await writeFile(page, withRow(await readFile(page, 'utf8'), template, printRow(template, results, commit)));
+    await writeFile(page, withRow(await readFile(page, 'utf8'), template, printRow(template, results, VERSION)));
   }
   console.log(`The results are in ${page}.`);
   return EXIT.passed;

@@ -9,6 +9,7 @@ import { groupBy } from '../../src/core/model/groupBy.ts';
 import { joinNames } from '../../src/core/rules/formatNames.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
+import { TEMPLATES } from '../diagrams/drawingOf.ts';
 import { expectGeneratedPart } from './manual.ts';
 
 const runs = readRows(readFileSync('docs/reference/lab.md', 'utf8')).map((row) => {
@@ -39,9 +40,10 @@ test('the README counts the templates that have failed over; npm run docs update
   const counts = [...groupBy(templates, ({ system }) => system)].map(
     ([system, own]) => `${new Set(own.map(({ design }) => design)).size} on ${system}`,
   );
+  const [booted, total] = [new Set(templates.map(({ design }) => design)).size, TEMPLATES.length];
   await expectGeneratedPart(
     '../README.md',
-    `- Of the templates, ${joinNames(counts)} [have failed over on booted hosts](docs/reference/lab.md#results). The rest, and SELinux, are checked offline.`,
+    `- Of the ${total} templates, ${booted} [have been deployed on virtual machines and failed over](docs/reference/lab.md#results): ${joinNames(counts)}. The files for the other templates and systems, and for SELinux, have only been checked offline.`,
   );
 });
 

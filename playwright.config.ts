@@ -1,6 +1,6 @@
 import { setFlagsFromString } from 'node:v8';
 import { defineConfig } from '@playwright/test';
-import { findFreePort } from './e2e/freePort.ts';
+import { findFreePort } from './e2e/support/freePort.ts';
 import { findBrowser } from './scripts/findBrowser.mjs';
 import { isFull } from './tests/support/full.ts';
 import { OPTIMIZE_LESS } from './tests/support/v8Flags.ts';

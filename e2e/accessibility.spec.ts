@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { everyNth, sample } from '../tests/support/full.ts';
-import { at, expect, test } from './workbench.ts';
+import { at, expect, test } from './support/workbench.ts';
 
 const TABS = ['Findings', 'DOT', 'Files'] as const;
 const TEMPLATES = ['Kolab on all of them', 'DRBD, single-primary', 'DRBD, dual-primary', 'SAN', 'NAS', 'GlusterFS'];

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { dragTo, restOf } from './gestures.ts';
-import { expect, exportButton, test } from './workbench.ts';
+import { dragTo, restOf } from './support/gestures.ts';
+import { expect, exportButton, test } from './support/workbench.ts';
 
 const RECOVERY = 'tests/fixtures/cases/trial/recovery.quorate.json';
 

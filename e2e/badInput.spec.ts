@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { dropFile } from './dropFile.ts';
-import { expect, test, type Workbench } from './workbench.ts';
+import { dropFile } from './support/dropFile.ts';
+import { expect, test, type Workbench } from './support/workbench.ts';
 import { everyNth, sample } from '../tests/support/full.ts';
 
 const ELSEWHERE = 'https://elsewhere.example';

@@ -1,6 +1,6 @@
 import { outlineTestId, testIds } from '../src/app/ui/testIds.ts';
-import { dragTo, handleOf, reachInToolbar, restOf, tabTo } from './gestures.ts';
-import { expect, test, type Workbench } from './workbench.ts';
+import { dragTo, handleOf, reachInToolbar, restOf, tabTo } from './support/gestures.ts';
+import { expect, test, type Workbench } from './support/workbench.ts';
 
 /** Builds a cluster of alice and bob with a data disk each, all by dragging from the palette. */
 async function dragTwoServers(workbench: Workbench): Promise<void> {

@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test } from './workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('several disks get one size as one step, by keyboard; what differs is said, what must differ is not offered', async ({
   workbench,

@@ -1,8 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { example } from './examples.ts';
-import { at, expect, test } from './workbench.ts';
+import { example } from './support/examples.ts';
+import { at, expect, test } from './support/workbench.ts';
 
 const RESOURCE = 'hosts/alice/etc/drbd.d/kolab.res';
 

@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { at, expect, test } from './workbench.ts';
+import { at, expect, test } from './support/workbench.ts';
 
 test('axe reports no violation in any state of the bundle view, in any theme @fresh @full', async ({
   workbench,

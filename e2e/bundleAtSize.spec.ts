@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { example, manyPairs } from './examples.ts';
-import { expect, test, type Workbench } from './workbench.ts';
+import { example, manyPairs } from './support/examples.ts';
+import { expect, test, type Workbench } from './support/workbench.ts';
 
 test('the page stays responsive while a worker builds the bundle of a hundred servers @fresh @full', async ({
   workbench,

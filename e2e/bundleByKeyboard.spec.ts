@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { tabTo } from './gestures.ts';
-import { expect, test } from './workbench.ts';
+import { tabTo } from './support/gestures.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('the keyboard alone leads through the bundle', async ({ workbench, page }) => {
   await workbench.startFrom('GlusterFS');

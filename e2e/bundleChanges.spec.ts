@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { example } from './examples.ts';
-import { expect, test } from './workbench.ts';
+import { example } from './support/examples.ts';
+import { expect, test } from './support/workbench.ts';
 
 const RESOURCE = 'hosts/alice/etc/drbd.d/kolab.res';
 

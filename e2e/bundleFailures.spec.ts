@@ -1,7 +1,7 @@
 import { test as base } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { example } from './examples.ts';
-import { expect, test, Workbench } from './workbench.ts';
+import { example } from './support/examples.ts';
+import { expect, test, Workbench } from './support/workbench.ts';
 
 test('a name that cannot be written to a file is reported with a link to its field', async ({ workbench, page }) => {
   const design = example('drbd-single-primary', { 'server-alice': { hostName: 'alice.' } });

@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { waitForFrames } from './frames.ts';
-import { expect, test, type Workbench } from './workbench.ts';
+import { waitForFrames } from './support/frames.ts';
+import { expect, test, type Workbench } from './support/workbench.ts';
 
 /** Runs a command of the list by what it is called. */
 async function run({ page }: Workbench, words: string): Promise<void> {

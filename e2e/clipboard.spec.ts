@@ -1,7 +1,7 @@
 import type { Locator } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { restOf } from './gestures.ts';
-import { expect, test, Workbench } from './workbench.ts';
+import { restOf } from './support/gestures.ts';
+import { expect, test, Workbench } from './support/workbench.ts';
 
 /** The outline's row of an element. */
 function row(workbench: Workbench, name: RegExp): Locator {

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { restOf } from './gestures.ts';
-import { PHONE, startFrom } from './phone.ts';
-import { expect, test } from './workbench.ts';
+import { restOf } from './support/gestures.ts';
+import { PHONE, startFrom } from './support/phone.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('Ctrl+K shows a tab with the focus in it, adds elements, and finds the bundle by its words', async ({
   workbench,

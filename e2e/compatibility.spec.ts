@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import type { BrowserContextOptions } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { contentOf, LINKED_DESIGN, releasesWith, releasesWithExports } from './releases.ts';
-import { expect, test, Workbench } from './workbench.ts';
+import { contentOf, LINKED_DESIGN, releasesWith, releasesWithExports } from './support/releases.ts';
+import { expect, test, Workbench } from './support/workbench.ts';
 
 const NAME = 'Design name';
 

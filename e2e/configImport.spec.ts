@@ -4,8 +4,8 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { FORMAT_SAMPLES } from '../tests/import/formatSamples.ts';
 import { CARRIERS, MARK } from '../tests/import/plantedSecrets.ts';
 import { editedFiles } from '../tests/import/editedFiles.ts';
-import { dropFile, dropFiles } from './dropFile.ts';
-import { expect, exportButton, test } from './workbench.ts';
+import { dropFile, dropFiles } from './support/dropFile.ts';
+import { expect, exportButton, test } from './support/workbench.ts';
 
 const FILES = {
   'r0.res': FORMAT_SAMPLES.drbd,

@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { tabTo } from './gestures.ts';
-import { expect, exportButton, test } from './workbench.ts';
+import { tabTo } from './support/gestures.ts';
+import { expect, exportButton, test } from './support/workbench.ts';
 
 test.use({ hasTouch: true, permissions: ['clipboard-read', 'clipboard-write'] });
 

@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { corruptSavedDesign, fillStore, makeRoom } from './browserStore.ts';
-import { expect, test, Workbench } from './workbench.ts';
+import { corruptSavedDesign, fillStore, makeRoom } from './support/browserStore.ts';
+import { expect, test, Workbench } from './support/workbench.ts';
 
 const NAME = 'Design name';
 

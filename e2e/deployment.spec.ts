@@ -1,7 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { countActions } from './countActions.ts';
-import { sketcher } from './sketcher.ts';
-import { expect, test } from './workbench.ts';
+import { countActions } from './support/countActions.ts';
+import { sketcher } from './support/sketcher.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('a whole deployment goes from an empty page to SVG in at most 40 actions, and shows what the users lose @full', async ({
   workbench,

@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { restOf } from './gestures.ts';
-import { expect, test } from './workbench.ts';
+import { restOf } from './support/gestures.ts';
+import { expect, test } from './support/workbench.ts';
 
 const NAME = 'Design name';
 

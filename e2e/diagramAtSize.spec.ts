@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { example, manyPairs } from './examples.ts';
-import { expect, test, Workbench } from './workbench.ts';
+import { example, manyPairs } from './support/examples.ts';
+import { expect, test, Workbench } from './support/workbench.ts';
 
 test('a large diagram has DOM only for what is in view, and the keyboard reaches all of it', async ({
   workbench,

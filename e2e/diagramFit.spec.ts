@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { dragTo, restOf, titleOf } from './gestures.ts';
-import { expect, test, type Workbench } from './workbench.ts';
+import { dragTo, restOf, titleOf } from './support/gestures.ts';
+import { expect, test, type Workbench } from './support/workbench.ts';
 
 /** The empty canvas between the drawing and the nearest edge of its pane, in pixels. Negative if the drawing is cut off. */
 function marginOf(workbench: Workbench): Promise<number> {

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { example, template } from './examples.ts';
-import { restOf } from './gestures.ts';
-import { expect, test } from './workbench.ts';
+import { example, template } from './support/examples.ts';
+import { restOf } from './support/gestures.ts';
+import { expect, test } from './support/workbench.ts';
 
 /** The ground of the figure in light colours. */
 const PAPER = '#ffffff';

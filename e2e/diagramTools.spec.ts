@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { dragTo, emptyCorner, handleOf, restOf } from './gestures.ts';
-import { expect, test } from './workbench.ts';
+import { dragTo, emptyCorner, handleOf, restOf } from './support/gestures.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('a marquee highlights elements during the drag, and selects them on release', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('DRBD, single-primary');

@@ -1,7 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { waitForFrames } from './frames.ts';
-import { dragTo, emptyCorner, restOf } from './gestures.ts';
-import { expect, test } from './workbench.ts';
+import { waitForFrames } from './support/frames.ts';
+import { dragTo, emptyCorner, restOf } from './support/gestures.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('the pan tool moves the view from any point, and the wheel follows the preference', async ({
   workbench,

@@ -1,4 +1,4 @@
-import { expect, test } from './workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 for (const [list, keys] of [
   ['commands', 'Control+k'],

@@ -1,9 +1,9 @@
 import type { Locator, Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { waitForFrames } from './frames.ts';
-import { restOf, type Point } from './gestures.ts';
-import { Fingers } from './touchInput.ts';
-import { expect, test, type Workbench } from './workbench.ts';
+import { waitForFrames } from './support/frames.ts';
+import { restOf, type Point } from './support/gestures.ts';
+import { Fingers } from './support/touchInput.ts';
+import { expect, test, type Workbench } from './support/workbench.ts';
 
 const BOB = /^bob, Server/;
 

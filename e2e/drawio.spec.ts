@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test } from './workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 /** The graph library on which draw.io is built. */
 const MXGRAPH = fileURLToPath(import.meta.resolve('mxgraph/javascript/mxClient.min.js'));

@@ -1,7 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { example, manyPairs } from './examples.ts';
-import { dragTo, restOf } from './gestures.ts';
-import { at, expect, test } from './workbench.ts';
+import { example, manyPairs } from './support/examples.ts';
+import { dragTo, restOf } from './support/gestures.ts';
+import { at, expect, test } from './support/workbench.ts';
 
 function withClusters(design) {
   const hiddenLayers = design.view.hiddenLayers.filter((layer) => layer !== 'clusters');

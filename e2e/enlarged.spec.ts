@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test } from './workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('every width has a top bar of one or two rows, with room for the name of the design', async ({
   workbench,

@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { everyNth, sample } from '../tests/support/full.ts';
-import { expect, exportButton, test } from './workbench.ts';
+import { expect, exportButton, test } from './support/workbench.ts';
 
 test.use({ hasTouch: true, permissions: ['clipboard-read', 'clipboard-write'] });
 

@@ -1,7 +1,7 @@
 import type { Locator } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { everyNth, sample } from '../tests/support/full.ts';
-import { expect, test, type Workbench } from './workbench.ts';
+import { expect, test, type Workbench } from './support/workbench.ts';
 
 /** Opens something, from a workbench with a pair. Gives what has the focus again when Esc has closed it. */
 type Open = (workbench: Workbench) => Promise<Locator>;

@@ -1,9 +1,9 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { isFull } from '../tests/support/full.ts';
-import { corruptSavedDesign } from './browserStore.ts';
-import { example } from './examples.ts';
-import { BROKEN, openFindings } from './findings.ts';
-import { at, expect, exportButton, test, Workbench } from './workbench.ts';
+import { corruptSavedDesign } from './support/browserStore.ts';
+import { example } from './support/examples.ts';
+import { BROKEN, openFindings } from './support/findings.ts';
+import { at, expect, exportButton, test, Workbench } from './support/workbench.ts';
 
 test('axe reports no violation on any screen, in any theme @fresh @full', async ({ workbench, page, context }) => {
   test.slow();

@@ -1,7 +1,7 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { dropFile } from './dropFile.ts';
-import { expect, test } from './workbench.ts';
+import { dropFile } from './support/dropFile.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('an architect exports the diagram as DOT, SVG and PNG', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, cross-link');

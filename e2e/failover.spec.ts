@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test } from './workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('the master of a cross-link fails: the other server takes its volume, and the colors swap @full', async ({
   workbench,

@@ -1,6 +1,6 @@
 // Input that arrives before the page has caught up with the previous input, as it does on a slow machine.
 import { testIds } from '../src/app/ui/testIds.ts';
-import { at, expect, test } from './workbench.ts';
+import { at, expect, test } from './support/workbench.ts';
 
 test('a shortcut works as soon as the page is shown @fresh', async ({ workbench, page }) => {
   await page.addInitScript((status) => {

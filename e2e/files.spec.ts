@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { CHOOSE, PICK, READ } from './pickers.ts';
-import { expect, test } from './workbench.ts';
+import { CHOOSE, PICK, READ } from './support/pickers.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('an engineer saves repeatedly to one file, and sees when there are unsaved changes', async ({
   workbench,

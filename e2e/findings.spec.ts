@@ -1,6 +1,6 @@
 import { outlineTestId, testIds } from '../src/app/ui/testIds.ts';
-import { BROKEN, dialog, group, groupBy, openFindings, PORT, PROTOCOL, SAME_PORT } from './findings.ts';
-import { expect, exportButton, test } from './workbench.ts';
+import { BROKEN, dialog, group, groupBy, openFindings, PORT, PROTOCOL, SAME_PORT } from './support/findings.ts';
+import { expect, exportButton, test } from './support/workbench.ts';
 
 test('a finding is found, explained and fixed, and the fix is undone', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);

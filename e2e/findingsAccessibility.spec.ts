@@ -1,7 +1,7 @@
 import { outlineTestId, testIds } from '../src/app/ui/testIds.ts';
-import { manyServers } from './examples.ts';
-import { BROKEN, dialog, group, groupBy, openFindings, PROTOCOL, SAME_PORT } from './findings.ts';
-import { at, expect, test } from './workbench.ts';
+import { manyServers } from './support/examples.ts';
+import { BROKEN, dialog, group, groupBy, openFindings, PROTOCOL, SAME_PORT } from './support/findings.ts';
+import { at, expect, test } from './support/workbench.ts';
 
 test.describe('axe reports no violation in any theme', () => {
   test('without design, without findings @full', async ({ workbench }) => {

@@ -1,8 +1,8 @@
 import type { Locator } from '@playwright/test';
 import { outlineTestId, testIds } from '../src/app/ui/testIds.ts';
-import { example } from './examples.ts';
-import { BROKEN, dialog, openFindings, PROTOCOL, rows } from './findings.ts';
-import { expect, test } from './workbench.ts';
+import { example } from './support/examples.ts';
+import { BROKEN, dialog, openFindings, PROTOCOL, rows } from './support/findings.ts';
+import { expect, test } from './support/workbench.ts';
 
 /** How many findings a badge stands for: "2+3" are five. */
 async function inBadge(badge: Locator): Promise<number> {

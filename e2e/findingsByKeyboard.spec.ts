@@ -1,8 +1,8 @@
 import { outlineTestId, testIds } from '../src/app/ui/testIds.ts';
-import { example, manyServers } from './examples.ts';
-import { BROKEN, dialog, group, groupBy, openFindings, PROTOCOL, rows } from './findings.ts';
-import { tabTo } from './gestures.ts';
-import { expect, test } from './workbench.ts';
+import { example, manyServers } from './support/examples.ts';
+import { BROKEN, dialog, group, groupBy, openFindings, PROTOCOL, rows } from './support/findings.ts';
+import { tabTo } from './support/gestures.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('F on a finding without an automatic fix shows a message', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);

@@ -6,7 +6,7 @@ import { unzipSync } from 'fflate';
 import { launch, type ElementHandle, type Page } from 'puppeteer-core';
 import { findFirefox } from '../scripts/findBrowser.mjs';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { at } from './workbench.ts';
+import { at } from './support/workbench.ts';
 
 /** Firefox resolves no names and starts no background services, so it only connects to the test server. */
 const OFFLINE_PREFS = {

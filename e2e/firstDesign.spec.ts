@@ -1,10 +1,10 @@
 import type { Locator, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { countActions } from './countActions.ts';
-import { restOf } from './gestures.ts';
-import { PHONE } from './phone.ts';
-import { expect, test, type Workbench } from './workbench.ts';
+import { countActions } from './support/countActions.ts';
+import { restOf } from './support/gestures.ts';
+import { PHONE } from './support/phone.ts';
+import { expect, test, type Workbench } from './support/workbench.ts';
 
 test.use({ viewport: { width: 1280, height: 720 }, permissions: ['clipboard-read', 'clipboard-write'] });
 

@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { restOf } from './gestures.ts';
-import { expect, test } from './workbench.ts';
+import { restOf } from './support/gestures.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('the focus stays near a removed finding, box or editor', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');

@@ -1,10 +1,10 @@
 import type { Locator } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { countActions } from './countActions.ts';
-import { titleOf } from './gestures.ts';
-import { sketcher } from './sketcher.ts';
-import { expect, test, type Workbench } from './workbench.ts';
+import { countActions } from './support/countActions.ts';
+import { titleOf } from './support/gestures.ts';
+import { sketcher } from './support/sketcher.ts';
+import { expect, test, type Workbench } from './support/workbench.ts';
 
 /** Starts an empty design in the docs style, and counts the actions from the choice of the style on. */
 async function startInDocs(workbench: Workbench): Promise<() => Promise<number>> {

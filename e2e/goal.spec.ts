@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test } from './workbench.ts';
+import { expect, test } from './support/workbench.ts';
 import { isFull } from '../tests/support/full.ts';
 
 test('a missed goal gives a warning, and its improvements are one undo step', async ({ workbench, page }) => {

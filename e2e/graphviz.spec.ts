@@ -2,10 +2,10 @@ import { Graphviz } from '@hpcc-js/wasm/graphviz';
 import { strFromU8, unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { isFull } from '../tests/support/full.ts';
-import { template, templateIds } from './examples.ts';
-import { dragTo, emptyCorner, restOf } from './gestures.ts';
-import { sketcher } from './sketcher.ts';
-import { expect, exportButton, test, Workbench } from './workbench.ts';
+import { template, templateIds } from './support/examples.ts';
+import { dragTo, emptyCorner, restOf } from './support/gestures.ts';
+import { sketcher } from './support/sketcher.ts';
+import { expect, exportButton, test, Workbench } from './support/workbench.ts';
 
 /** The ellipses of an SVG that Graphviz wrote or that Quorate exported, relative to the first, in reading order. */
 function ellipsesIn(svg) {

@@ -1,12 +1,12 @@
 // The numbered steps of the pages in docs/guide, and their pictures.
 import { testIds } from '../src/app/ui/testIds.ts';
 import { editedFiles } from '../tests/import/editedFiles.ts';
-import { dropFiles } from './dropFile.ts';
-import { example, template } from './examples.ts';
-import { restOf } from './gestures.ts';
-import { screenshot, screenshotOfSummary } from './pictures.ts';
-import { sketcher } from './sketcher.ts';
-import { expect, test } from './workbench.ts';
+import { dropFiles } from './support/dropFile.ts';
+import { example, template } from './support/examples.ts';
+import { restOf } from './support/gestures.ts';
+import { screenshot, screenshotOfSummary } from './support/pictures.ts';
+import { sketcher } from './support/sketcher.ts';
+import { expect, test } from './support/workbench.ts';
 
 test.use({ actionTimeout: 30_000 });
 

@@ -1,9 +1,9 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { countActions } from './countActions.ts';
-import { dragTo, restOf } from './gestures.ts';
-import { sketcher } from './sketcher.ts';
-import { expect, test } from './workbench.ts';
+import { countActions } from './support/countActions.ts';
+import { dragTo, restOf } from './support/gestures.ts';
+import { sketcher } from './support/sketcher.ts';
+import { expect, test } from './support/workbench.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 

@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test } from './workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('inaccessible storage is more prominent in high contrast', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, cross-link');

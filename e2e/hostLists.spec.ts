@@ -1,7 +1,7 @@
 import { writeXlsx } from 'hucre/xlsx';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { dropFile } from './dropFile.ts';
-import { expect, test } from './workbench.ts';
+import { dropFile } from './support/dropFile.ts';
+import { expect, test } from './support/workbench.ts';
 
 const EXTRA = Array.from({ length: 23 }, (_, at) => `Extra ${at}`);
 const ROWS = [

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test } from './workbench.ts';
-import { template } from './examples.ts';
+import { expect, test } from './support/workbench.ts';
+import { template } from './support/examples.ts';
 import { everyNth, sample } from '../tests/support/full.ts';
 
 const PAGE = readFileSync('tests/fixtures/three-graphs.txt', 'utf8');

@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { isFull } from '../tests/support/full.ts';
-import { restOf, tabTo } from './gestures.ts';
-import { expect, exportButton, test, type Workbench } from './workbench.ts';
+import { restOf, tabTo } from './support/gestures.ts';
+import { expect, exportButton, test, type Workbench } from './support/workbench.ts';
 
 // Nothing here uses a pointer.
 

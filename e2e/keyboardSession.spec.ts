@@ -1,8 +1,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { restOf, tabTo } from './gestures.ts';
-import { CHOOSE } from './pickers.ts';
-import { expect, exportButton, test, Workbench } from './workbench.ts';
+import { restOf, tabTo } from './support/gestures.ts';
+import { CHOOSE } from './support/pickers.ts';
+import { expect, exportButton, test, Workbench } from './support/workbench.ts';
 
 /** Types the first letters of an entry of the menu that opens, as soon as it has the focus. */
 async function pickEntry(page: Page, words: string): Promise<void> {

@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test } from './workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('a preset view is chosen in the settings or by a command, and undone', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');

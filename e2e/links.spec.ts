@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, exportButton, test, Workbench } from './workbench.ts';
+import { expect, exportButton, test, Workbench } from './support/workbench.ts';
 import { everyNth, sample } from '../tests/support/full.ts';
 
 const NAME = 'Design name';

@@ -1,7 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { dragTo, restOf } from './gestures.ts';
-import { CHOOSE, READ } from './pickers.ts';
-import { expect, test, type Workbench } from './workbench.ts';
+import { dragTo, restOf } from './support/gestures.ts';
+import { CHOOSE, READ } from './support/pickers.ts';
+import { expect, test, type Workbench } from './support/workbench.ts';
 
 /** Takes an entry of the menu that a right click opens on a box. */
 async function choose(workbench: Workbench, box: RegExp, entry: string): Promise<void> {

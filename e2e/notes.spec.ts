@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test } from './workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('notes are edited in the inspector, marked in the diagram and exported as text', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');

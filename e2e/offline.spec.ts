@@ -3,8 +3,8 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { fillStore, makeRoom } from './browserStore.ts';
-import { expect, test as base, Workbench } from './workbench.ts';
+import { fillStore, makeRoom } from './support/browserStore.ts';
+import { expect, test as base, Workbench } from './support/workbench.ts';
 
 /** The built page as a server gives it that can be switched off and can carry a newer build. */
 class Site {

@@ -1,8 +1,8 @@
 import { unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { everyNth, sample } from '../tests/support/full.ts';
-import { dragTo, handleOf, reachInToolbar, restOf, tabTo, titleOf } from './gestures.ts';
-import { expect, test, Workbench } from './workbench.ts';
+import { dragTo, handleOf, reachInToolbar, restOf, tabTo, titleOf } from './support/gestures.ts';
+import { expect, test, Workbench } from './support/workbench.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 

@@ -1,7 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { dragTo, restOf } from './gestures.ts';
-import { Fingers } from './touchInput.ts';
-import { expect, test, type Workbench } from './workbench.ts';
+import { dragTo, restOf } from './support/gestures.ts';
+import { Fingers } from './support/touchInput.ts';
+import { expect, test, type Workbench } from './support/workbench.ts';
 
 const SERVERS = /^(alice|bob), Server/;
 

@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { manyPairs } from './examples.ts';
-import { expect, test } from './workbench.ts';
+import { manyPairs } from './support/examples.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('an unfolded outline of 500 elements has only the rows near the view on the page, and the keys reach all', async ({
   workbench,

@@ -7,7 +7,7 @@ import { expect, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import type { Folder } from '../tests/support/folder.ts';
 import { isFull } from '../tests/support/full.ts';
-import { test, Workbench } from './workbench.ts';
+import { test, Workbench } from './support/workbench.ts';
 
 const PROJECT = resolve('.');
 const INSTALL = 'npm init -y > /dev/null && npm install --prefer-offline --no-audit --no-fund';

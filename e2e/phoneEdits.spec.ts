@@ -1,8 +1,8 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { restOf } from './gestures.ts';
-import { expectToFit, PHONE, show, startFrom, tapOutline } from './phone.ts';
-import { Fingers } from './touchInput.ts';
-import { expect, test, Workbench } from './workbench.ts';
+import { restOf } from './support/gestures.ts';
+import { expectToFit, PHONE, show, startFrom, tapOutline } from './support/phone.ts';
+import { Fingers } from './support/touchInput.ts';
+import { expect, test, Workbench } from './support/workbench.ts';
 
 test.use(PHONE);
 

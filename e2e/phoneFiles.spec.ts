@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expectToFit, PHONE, startFrom } from './phone.ts';
-import { expect, exportButton, test } from './workbench.ts';
+import { expectToFit, PHONE, startFrom } from './support/phone.ts';
+import { expect, exportButton, test } from './support/workbench.ts';
 
 test.use(PHONE);
 

@@ -3,12 +3,12 @@ import type { Locator, Page } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { editedFiles } from '../tests/import/editedFiles.ts';
-import { countActions } from './countActions.ts';
-import { dropFiles } from './dropFile.ts';
-import { example } from './examples.ts';
-import { tabTo } from './gestures.ts';
-import { PHONE, smallTargets } from './phone.ts';
-import { expect, test, type Workbench } from './workbench.ts';
+import { countActions } from './support/countActions.ts';
+import { dropFiles } from './support/dropFile.ts';
+import { example } from './support/examples.ts';
+import { tabTo } from './support/gestures.ts';
+import { PHONE, smallTargets } from './support/phone.ts';
+import { expect, test, type Workbench } from './support/workbench.ts';
 import { isFull } from '../tests/support/full.ts';
 
 /** A running cluster whose DRBD resource has no fencing. */

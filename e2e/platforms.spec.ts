@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test } from './workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 const NAME = 'Design name';
 const WARNING = 'Only a file is safe.';

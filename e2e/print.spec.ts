@@ -1,5 +1,5 @@
 import { strFromU8, unzipSync } from 'fflate';
-import { expect, test, Workbench } from './workbench.ts';
+import { expect, test, Workbench } from './support/workbench.ts';
 
 const SECTIONS = [
   'Summary',

@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test } from './workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('a production example opens from the start page by keyboard, with nothing to fix', async ({ workbench, page }) => {
   const gallery = workbench.part(testIds.start).getByRole('region', { name: 'Production examples' });

@@ -1,8 +1,8 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { restOf } from './gestures.ts';
-import { createAnimation } from './pictures.ts';
-import { sketcher } from './sketcher.ts';
-import { expect, test } from './workbench.ts';
+import { restOf } from './support/gestures.ts';
+import { createAnimation } from './support/pictures.ts';
+import { sketcher } from './support/sketcher.ts';
+import { expect, test } from './support/workbench.ts';
 
 test.use({ viewport: { width: 1280, height: 800 }, actionTimeout: 30_000 });
 

@@ -1,9 +1,9 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { FORMAT_SAMPLES } from '../tests/import/formatSamples.ts';
-import { dropFiles } from './dropFile.ts';
-import { example } from './examples.ts';
-import { expect, test } from './workbench.ts';
+import { dropFiles } from './support/dropFile.ts';
+import { example } from './support/examples.ts';
+import { expect, test } from './support/workbench.ts';
 
 async function openList(page) {
   await page.getByRole('button', { name: 'Download bundle…' }).click();

@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test, type Workbench } from './workbench.ts';
+import { expect, test, type Workbench } from './support/workbench.ts';
 
 async function downtimeOf(workbench: Workbench): Promise<number> {
   await expect(workbench.part(testIds.resilience)).toHaveAttribute('aria-busy', 'false');

@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { example } from './examples.ts';
-import { expect, exportButton, test } from './workbench.ts';
+import { example } from './support/examples.ts';
+import { expect, exportButton, test } from './support/workbench.ts';
 
 test('the findings of an earlier design do not enable the download of a bundle @fresh', async ({ workbench, page }) => {
   await page.clock.install();

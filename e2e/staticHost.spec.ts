@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { extname, join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
-import { sketcher } from './sketcher.ts';
-import { expect, test } from './workbench.ts';
+import { sketcher } from './support/sketcher.ts';
+import { expect, test } from './support/workbench.ts';
 
 const FOLDER = '/tools/quorate/';
 /** A browser needs only these types. Everything else is sent as bytes. */

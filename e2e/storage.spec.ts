@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { corruptSavedDesign, fillStore, makeRoom, waitUntilRefused } from './browserStore.ts';
-import { expect, test, Workbench } from './workbench.ts';
+import { corruptSavedDesign, fillStore, makeRoom, waitUntilRefused } from './support/browserStore.ts';
+import { expect, test, Workbench } from './support/workbench.ts';
 import { everyNth, sample } from '../tests/support/full.ts';
 
 const NAME = 'Design name';

@@ -1,6 +1,6 @@
 import type { Route } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test, Workbench } from './workbench.ts';
+import { expect, test, Workbench } from './support/workbench.ts';
 
 const NAME = 'Design name';
 

@@ -1,7 +1,7 @@
 import type { Locator } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { PHONE, show, smallTargets, startFrom } from './phone.ts';
-import { expect, test } from './workbench.ts';
+import { PHONE, show, smallTargets, startFrom } from './support/phone.ts';
+import { expect, test } from './support/workbench.ts';
 
 test.use(PHONE);
 

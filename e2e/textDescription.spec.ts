@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test } from './workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('the text description opens by keyboard and reflects a simulated failure', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');

@@ -1,10 +1,10 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { example } from './examples.ts';
-import { waitForFrames } from './frames.ts';
-import { restOf } from './gestures.ts';
-import { PHONE, show, smallTargets } from './phone.ts';
-import { Fingers } from './touchInput.ts';
-import { expect, exportButton, test, type Workbench } from './workbench.ts';
+import { example } from './support/examples.ts';
+import { waitForFrames } from './support/frames.ts';
+import { restOf } from './support/gestures.ts';
+import { PHONE, show, smallTargets } from './support/phone.ts';
+import { Fingers } from './support/touchInput.ts';
+import { expect, exportButton, test, type Workbench } from './support/workbench.ts';
 
 test.use({ hasTouch: true, isMobile: true, viewport: { width: 1180, height: 820 } });
 

@@ -1,9 +1,9 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { restOf } from './gestures.ts';
-import { expectToFit, PHONE, show, startFrom, tapOutline } from './phone.ts';
-import { CHOOSE } from './pickers.ts';
-import { Fingers } from './touchInput.ts';
-import { expect, exportButton, test } from './workbench.ts';
+import { restOf } from './support/gestures.ts';
+import { expectToFit, PHONE, show, startFrom, tapOutline } from './support/phone.ts';
+import { CHOOSE } from './support/pickers.ts';
+import { Fingers } from './support/touchInput.ts';
+import { expect, exportButton, test } from './support/workbench.ts';
 
 test.describe('on a tablet @full', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 1180, height: 820 } });

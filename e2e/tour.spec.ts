@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { at, expect, test } from './workbench.ts';
+import { at, expect, test } from './support/workbench.ts';
 
 const TITLES = ['Build', 'Draw', 'Connect', 'Edit', 'Check', 'Simulate', 'Generate'];
 

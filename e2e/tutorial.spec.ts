@@ -1,8 +1,8 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { restOf } from './gestures.ts';
-import { screenshot } from './pictures.ts';
-import { expect, test } from './workbench.ts';
+import { restOf } from './support/gestures.ts';
+import { screenshot } from './support/pictures.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('the steps of docs/guide/first-design.md @fresh @core', async ({ workbench, page }) => {
   const inspector = workbench.part(testIds.inspector);

@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test } from './workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 /** Clicks a button, and notes what the page shows before that and in each frame, until all panes have changed. */
 function framesAfterClick(button, ids) {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { tabTo } from './gestures.ts';
-import { expect, test } from './workbench.ts';
+import { tabTo } from './support/gestures.ts';
+import { expect, test } from './support/workbench.ts';
 
 const NAME = 'Design name';
 

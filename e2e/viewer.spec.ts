@@ -1,9 +1,9 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { example } from './examples.ts';
-import { restOf } from './gestures.ts';
-import { expect, exportButton, test, Workbench } from './workbench.ts';
+import { example } from './support/examples.ts';
+import { restOf } from './support/gestures.ts';
+import { expect, exportButton, test, Workbench } from './support/workbench.ts';
 import { isFull } from '../tests/support/full.ts';
 
 /** What the export dialog puts on the clipboard under this name. */

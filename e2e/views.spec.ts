@@ -2,8 +2,8 @@ import { unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
 import type { Folder } from '../tests/support/folder.ts';
 import { isFull } from '../tests/support/full.ts';
-import { template } from './examples.ts';
-import { expect, exportButton, test, Workbench } from './workbench.ts';
+import { template } from './support/examples.ts';
+import { expect, exportButton, test, Workbench } from './support/workbench.ts';
 
 const tabsOf = ({ page }: Workbench) => page.getByRole('tablist', { name: 'Views' }).getByRole('tab');
 const tab = (workbench: Workbench, name: string) => tabsOf(workbench).filter({ hasText: name });

@@ -4,8 +4,8 @@ import { expect, test } from '@playwright/test';
 import { strFromU8, unzipSync } from 'fflate';
 import { findWebKit } from '../scripts/findBrowser.mjs';
 import { paletteTestId, testIds } from '../src/app/ui/testIds.ts';
-import { KEYS, withWebKit } from './webKit.ts';
-import { at } from './workbench.ts';
+import { KEYS, withWebKit } from './support/webKit.ts';
+import { at } from './support/workbench.ts';
 
 const ITEM = `${at(testIds.diagram)} [data-kind]`;
 

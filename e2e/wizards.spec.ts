@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, test } from './workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('a wizard adds a GlusterFS volume to an open design by keyboard, as one undo step', async ({
   workbench,

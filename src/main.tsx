@@ -31,7 +31,7 @@ startTransition(() => page.render(<App />));
 if (import.meta.env.PROD) watchForUpdates();
 if (navigator.webdriver) Object.assign(window, { restartApp });
 
-/** Lets the browser tests share one load of the app; see e2e/sharedPage.ts. They empty the storage in `whileStopped`. */
+/** Lets the browser tests share one load of the app; see e2e/support/sharedPage.ts. They empty the storage in `whileStopped`. */
 async function restartApp(whileStopped: () => Promise<void>): Promise<void> {
   flushSync(() => page.render(null));
   resetState();

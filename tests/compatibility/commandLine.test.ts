@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { releasesWith, type Release } from '../../e2e/releases.ts';
+import { releasesWith, type Release } from '../../e2e/support/releases.ts';
 import { callsFor, type Call } from './commands.ts';
 import { observe, type Observation } from './observe.ts';
 import { runIn } from '../cli/quorate.ts';

@@ -1,4 +1,4 @@
-import type { Release } from '../../e2e/releases.ts';
+import type { Release } from '../../e2e/support/releases.ts';
 
 /**
  * One call of the command line, in a folder with the release's files and with these: `broken.json` (an error that has a fix)

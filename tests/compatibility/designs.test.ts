@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { contentOf, LINKED_DESIGN, releases, releasesWith } from '../../e2e/releases.ts';
+import { contentOf, LINKED_DESIGN, releases, releasesWith } from '../../e2e/support/releases.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { printDesign } from '../../src/core/model/printDesign.ts';
 import { isBlocking } from '../../src/core/rules/runRules.ts';

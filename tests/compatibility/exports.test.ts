@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect } from 'vitest';
-import { contentOf, releasesWith, releasesWithExports } from '../../e2e/releases.ts';
+import { contentOf, releasesWith, releasesWithExports } from '../../e2e/support/releases.ts';
 import { load } from '../../src/api/index.ts';
 import { printDesign } from '../../src/core/model/printDesign.ts';
 import { importedDot, topologyOf } from '../diagrams/importedDot.ts';

@@ -2,7 +2,7 @@ import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, stat
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { unzipSync } from 'fflate';
-import type { Release } from '../../e2e/releases.ts';
+import type { Release } from '../../e2e/support/releases.ts';
 import type { runIn } from '../cli/quorate.ts';
 import type { Call } from './commands.ts';
 

@@ -7,7 +7,7 @@ import { isBlocking } from '../../src/core/rules/runRules.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { generator } from '../../src/engine/generator.ts';
 import { designNear, SOUND_VOLUMES } from '../arbitraries/nearDesign.ts';
-import { openLab, type Lab } from '../lab/lab.ts';
+import { openLab, type Lab } from '../hosts/lab.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';
 import { hasTools } from './hasTools.ts';
 

@@ -10,7 +10,7 @@ import { findPartitions } from '../../src/kinds/cluster/simulation/partitions.ts
 import { countPartitions, sumVotes, votesOfDevice } from '../../src/kinds/cluster/simulation/quorum.ts';
 import { Address } from '../../src/kinds/common/index.ts';
 import { emptyBuilder } from '../support/builder.ts';
-import { openCorosyncCluster, type CorosyncCluster, type QuorumStatus } from '../lab/corosyncCluster.ts';
+import { openCorosyncCluster, type CorosyncCluster, type QuorumStatus } from '../hosts/corosyncCluster.ts';
 import { everyNth, isFull, sample } from '../support/full.ts';
 import { hasTools } from './hasTools.ts';
 

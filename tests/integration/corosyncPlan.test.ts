@@ -7,7 +7,7 @@ import { patchElement, putElements, removeElements } from '../../src/core/edits/
 import { engine } from '../../src/engine/engine.ts';
 import { QuorumDevice } from '../../src/kinds/cluster/index.ts';
 import { planChange } from '../../src/plan/planChange.ts';
-import { openCorosyncCluster } from '../lab/corosyncCluster.ts';
+import { openCorosyncCluster } from '../hosts/corosyncCluster.ts';
 import { emptyBuilder } from '../support/builder.ts';
 import { writeTextsTo } from '../support/writeBundle.ts';
 import { hasTools } from './hasTools.ts';

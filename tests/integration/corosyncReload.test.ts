@@ -6,8 +6,8 @@ import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { deploy } from '../../src/kinds/cluster/generate/runbook/index.ts';
 import { emptyBuilder } from '../support/builder.ts';
-import { openCorosyncCluster, type CorosyncCluster } from '../lab/corosyncCluster.ts';
-import { until } from '../lab/lab.ts';
+import { openCorosyncCluster, type CorosyncCluster } from '../hosts/corosyncCluster.ts';
+import { until } from '../hosts/lab.ts';
 import { hasTools } from './hasTools.ts';
 
 const MEMBERS = ['server-alice', 'server-bob'] as const;

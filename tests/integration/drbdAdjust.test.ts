@@ -12,7 +12,7 @@ import { removeFolder, writeConfigs } from './bundleFolder.ts';
 import { hasTools } from './hasTools.ts';
 import { asHost } from './offline/asHost.ts';
 
-const lab = (file: string): string => readFileSync(fileURLToPath(new URL(`../lab/${file}`, import.meta.url)), 'utf8');
+const lab = (file: string): string => readFileSync(fileURLToPath(new URL(`../hosts/${file}`, import.meta.url)), 'utf8');
 
 /** What drbdsetup(8), show, says of the pair as it runs on alice, in either generation. */
 const RUNNING = { '9': lab('drbdShow.txt'), '8.4': lab('drbdShow84.txt') };

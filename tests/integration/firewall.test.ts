@@ -4,12 +4,12 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { RUNBOOK_LIBRARY } from '../../src/bundle/runbook/library/index.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { generator } from '../../src/engine/generator.ts';
-import { openLab, type Lab } from '../lab/lab.ts';
+import { openLab, type Lab } from '../hosts/lab.ts';
 import { templateDesign } from '../support/drbdVariants.ts';
 import { hasTools } from './hasTools.ts';
 
 const standby = (file: string): string =>
-  readFileSync(fileURLToPath(new URL(`../lab/${file}`, import.meta.url)), 'utf8');
+  readFileSync(fileURLToPath(new URL(`../hosts/${file}`, import.meta.url)), 'utf8');
 
 /** Two networks, of which one is in a zone of its own; packets of some sources belong to further zones. */
 const START_FIREWALLD = `

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { readConfig } from '../../src/import/config/readConfig.ts';
-import { succeed } from '../lab/glusterEvents.ts';
-import { openLab, until } from '../lab/lab.ts';
+import { succeed } from '../hosts/glusterEvents.ts';
+import { openLab, until } from '../hosts/lab.ts';
 import { hasTools } from './hasTools.ts';
 
 const bricks = (names: string): string => names.replace(/\w+/g, 'n1:/data/$&');

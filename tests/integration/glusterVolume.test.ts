@@ -16,8 +16,8 @@ import {
   switchCachesOff,
   THIN_ARBITER_CLEARED,
   THIN_ARBITER_FAILS,
-} from '../lab/glusterEvents.ts';
-import { openLab, type Lab } from '../lab/lab.ts';
+} from '../hosts/glusterEvents.ts';
+import { openLab, type Lab } from '../hosts/lab.ts';
 import { everyNth, isFull, sample } from '../support/full.ts';
 import { glusterDesign, type GlusterDesign } from '../support/glusterDesign.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { openLab, type Lab } from '../lab/lab.ts';
+import { openLab, type Lab } from '../hosts/lab.ts';
 import { glusterDesign } from '../support/glusterDesign.ts';
 import { filesBelow, removeFolder, writeConfigs } from './bundleFolder.ts';
 import { hasTools } from './hasTools.ts';

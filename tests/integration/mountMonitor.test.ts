@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { quoteShell } from '../../src/formats/shell.ts';
-import { openLab, type Lab } from '../lab/lab.ts';
+import { openLab, type Lab } from '../hosts/lab.ts';
 import { templateDesign } from '../support/drbdVariants.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';
 import { hasTools } from './hasTools.ts';

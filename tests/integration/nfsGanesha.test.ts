@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { patchElement } from '../../src/core/edits/edit.ts';
-import { until } from '../lab/lab.ts';
+import { until } from '../hosts/lab.ts';
 import { ganeshaOnDrbd } from '../support/nfsDesigns.ts';
 import { hasTools } from './hasTools.ts';
 import { inNfsLab, type NfsLab } from './nfsLab.ts';
 
 const CONF = 'etc/ganesha/ganesha.conf';
-const PROBE = readFileSync(new URL('../lab/nfsProbe.py', import.meta.url), 'utf8');
+const PROBE = readFileSync(new URL('../hosts/nfsProbe.py', import.meta.url), 'utf8');
 
 /** Complaints of Ganesha about parts of it that are not installed, and about Kerberos, which nobody asked for. */
 const NOISE = /load_rados_config|find_keytab_entry|gssd_refresh_krb5|init_ccache/;

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { Design } from '../../src/core/model/design.ts';
-import { openLab, type Lab } from '../lab/lab.ts';
+import { openLab, type Lab } from '../hosts/lab.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';
 
 /** Machines of a design's hosts, which know the names of its bundle. */

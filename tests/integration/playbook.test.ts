@@ -3,13 +3,13 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { openLab, type Lab } from '../lab/lab.ts';
-import { addRunbookHost } from '../lab/runbookHost.ts';
+import { openLab, type Lab } from '../hosts/lab.ts';
+import { addRunbookHost } from '../hosts/runbookHost.ts';
 import { drbd9Design } from '../support/drbdVariants.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';
 import { ENVIRONMENT, hasTools } from './hasTools.ts';
 
-const SSH = fileURLToPath(new URL('../lab/fakeSsh.sh', import.meta.url));
+const SSH = fileURLToPath(new URL('../hosts/fakeSsh.sh', import.meta.url));
 const ADDRESSES: Readonly<Record<string, readonly string[]>> = {
   alice: ['192.0.2.31', '10.1.1.31', '10.2.1.31'],
   bob: ['192.0.2.32', '10.1.1.32', '10.2.1.32'],

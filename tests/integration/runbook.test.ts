@@ -3,8 +3,8 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
-import { openLab, type Lab } from '../lab/lab.ts';
-import { addRunbookHost, runScript } from '../lab/runbookHost.ts';
+import { openLab, type Lab } from '../hosts/lab.ts';
+import { addRunbookHost, runScript } from '../hosts/runbookHost.ts';
 import { drbd9Design } from '../support/drbdVariants.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';
 import { hasTools } from './hasTools.ts';
@@ -14,7 +14,7 @@ const DISK = '/dev/vg0/kolab';
 const MEBIBYTES = 400;
 const ADDRESSES = { alice: ['10.1.1.31', '10.2.1.31'], bob: ['10.1.1.32', '10.2.1.32'] };
 const UNITS = 'apache2 cyrus-imapd dirsrv@kolab mariadb postfix';
-const DRBDADM = readFileSync(fileURLToPath(new URL('../lab/drbdadm.sh', import.meta.url)), 'utf8');
+const DRBDADM = readFileSync(fileURLToPath(new URL('../hosts/drbdadm.sh', import.meta.url)), 'utf8');
 
 /** Programs that want the kernel or the network of a real host. */
 const STAND_INS: Readonly<Record<string, string>> = {

@@ -5,8 +5,8 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { patchElement, removeElements } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { openLab, until, type Lab } from '../lab/lab.ts';
-import { addRunbookHost, runScript } from '../lab/runbookHost.ts';
+import { openLab, until, type Lab } from '../hosts/lab.ts';
+import { addRunbookHost, runScript } from '../hosts/runbookHost.ts';
 import { drbd9Design } from '../support/drbdVariants.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';
 import { hasTools } from './hasTools.ts';
@@ -27,7 +27,7 @@ const BEFORE = [
 const MISLEADING = /Stack: unknown|Multiple attributes match/;
 
 const labFile = (name: string): string =>
-  readFileSync(fileURLToPath(new URL(`../lab/${name}`, import.meta.url)), 'utf8');
+  readFileSync(fileURLToPath(new URL(`../hosts/${name}`, import.meta.url)), 'utf8');
 
 /** Agents of the lab keep a state in a file where the real ones want a device. */
 const PREPARE = [

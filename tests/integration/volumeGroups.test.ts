@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { generator } from '../../src/engine/generator.ts';
-import { openLab, until, type Lab, type Outcome } from '../lab/lab.ts';
+import { openLab, until, type Lab, type Outcome } from '../hosts/lab.ts';
 import { drbdHaLvmDesign, drbdSharedGfs2Design } from '../support/sharedVolumeDesigns.ts';
 import { change, extend } from '../rules/designs.ts';
 import { twoVolumesOnDrbd } from '../variants/volumeVariants.ts';

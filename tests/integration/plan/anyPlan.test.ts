@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { describe, test } from 'vitest';
 import { engine } from '../../../src/engine/engine.ts';
 import { describeDifference, findDifferences } from '../../../src/engine/findDifferences.ts';
-import { PLAN_LAB_TOOLS } from '../../lab/planLab.ts';
+import { PLAN_LAB_TOOLS } from '../../hosts/planLab.ts';
 import { everyNth, isFull, sample } from '../../support/full.ts';
 import { hasTools } from '../hasTools.ts';
 import { CIB, configurationOf, deployedFiles, importDeployed, SECRET } from './deployedFiles.ts';

@@ -4,7 +4,7 @@ import { patchElement, removeElements } from '../../../src/core/edits/edit.ts';
 import { engine } from '../../../src/engine/engine.ts';
 import { planChange } from '../../../src/plan/planChange.ts';
 import { elementsOf } from '../../import/findingsOf.ts';
-import { PLAN_LAB_TOOLS } from '../../lab/planLab.ts';
+import { PLAN_LAB_TOOLS } from '../../hosts/planLab.ts';
 import { withSecondResource } from '../../plan/withSecondResource.ts';
 import { designOf } from '../../support/designOf.ts';
 import { hasTools } from '../hasTools.ts';

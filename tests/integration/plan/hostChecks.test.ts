@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
 import planFunctions from '../../../src/bundle/plan/library/plan.sh?raw';
 import commonFunctions from '../../../src/bundle/runbook/library/common.sh?raw';
-import { PLAN_LAB_TOOLS } from '../../lab/planLab.ts';
+import { PLAN_LAB_TOOLS } from '../../hosts/planLab.ts';
 import { hasTools } from '../hasTools.ts';
 
 /** Runs a script in an empty /mnt of its own. `tell` prints whether a command succeeds. */

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { patchElement, putElements, removeElements } from '../../../src/core/edits/edit.ts';
 import { engine } from '../../../src/engine/engine.ts';
-import { PLAN_LAB_TOOLS } from '../../lab/planLab.ts';
+import { PLAN_LAB_TOOLS } from '../../hosts/planLab.ts';
 import { collectedFrom, pair as withService, planOf, withCarolFor, withThirdNode } from '../../plan/repairs.ts';
 import { hasTools } from '../hasTools.ts';
 import { CIB, deployedFiles, SECRET } from './deployedFiles.ts';

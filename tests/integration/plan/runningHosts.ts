@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
 import { elementsOf } from '../../import/findingsOf.ts';
-import { withPlanLab } from '../../lab/planLab.ts';
+import { withPlanLab } from '../../hosts/planLab.ts';
 import { writeTextsTo } from '../../support/writeBundle.ts';
 import { CIB, HOST_FILE, OS_RELEASES, SECRET } from './deployedFiles.ts';
 

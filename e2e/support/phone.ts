@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { testIds } from '../src/app/ui/testIds.ts';
+import { testIds } from '../../src/app/ui/testIds.ts';
 import { expect, type Workbench } from './workbench.ts';
 
 /** A telephone, held upright. */

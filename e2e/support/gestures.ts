@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { testIds } from '../src/app/ui/testIds.ts';
+import { testIds } from '../../src/app/ui/testIds.ts';
 
 /** A point of the page in CSS pixels. */
 export interface Point {

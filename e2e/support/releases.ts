@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-const RELEASED = join(import.meta.dirname, '../tests/fixtures/released');
+const RELEASED = join(import.meta.dirname, '../../tests/fixtures/released');
 
 /** The design from which each release's links and images were made. */
 export const LINKED_DESIGN = 'templates/glusterfs.quorate.json';

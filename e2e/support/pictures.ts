@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test';
 import { restOf } from './gestures.ts';
 import { expect, test, type Workbench } from './workbench.ts';
 
-const DOCS = join(import.meta.dirname, '../docs');
+const DOCS = join(import.meta.dirname, '../../docs');
 const FRAMES_PER_SECOND = 10;
 
 const isWriting = (): boolean => test.info().config.updateSnapshots === 'changed';

@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { testIds } from '../src/app/ui/testIds.ts';
+import { testIds } from '../../src/app/ui/testIds.ts';
 import { example } from './examples.ts';
 import { expect, type Workbench } from './workbench.ts';
 

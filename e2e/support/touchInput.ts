@@ -1,5 +1,5 @@
 import { expect, type CDPSession, type Locator, type Page } from '@playwright/test';
-import { testIds } from '../src/app/ui/testIds.ts';
+import { testIds } from '../../src/app/ui/testIds.ts';
 import { waitForFrames } from './frames.ts';
 import type { Point } from './gestures.ts';
 

@@ -1,5 +1,5 @@
 import type { Locator } from '@playwright/test';
-import { testIds } from '../src/app/ui/testIds.ts';
+import { testIds } from '../../src/app/ui/testIds.ts';
 import { dragTo, handleOf, restOf, titleOf, type Point } from './gestures.ts';
 import type { Workbench } from './workbench.ts';
 

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { CLI } from '../tests/support/folder.ts';
+import { CLI } from '../../tests/support/folder.ts';
 
 /** What the stories need of a design file. */
 export interface DesignFile {
@@ -9,7 +9,7 @@ export interface DesignFile {
 
 /** The design of an example, with some fields of some elements changed. */
 export function example(name: string, changes: DesignFile['elements'] = {}): DesignFile {
-  const url = new URL(`../tests/golden/${name}/design.quorate.json`, import.meta.url);
+  const url = new URL(`../../tests/golden/${name}/design.quorate.json`, import.meta.url);
   const design = JSON.parse(readFileSync(url, 'utf8')) as DesignFile;
   const changed = Object.entries(changes).map(([id, fields]) => [id, { ...design.elements[id], ...fields }] as const);
   return { ...design, elements: { ...design.elements, ...Object.fromEntries(changed) } };

@@ -9,12 +9,12 @@ import {
   type Locator,
   type Page,
 } from '@playwright/test';
-import { paletteTestId, testIds } from '../src/app/ui/testIds.ts';
+import { paletteTestId, testIds } from '../../src/app/ui/testIds.ts';
 import { restOf } from './gestures.ts';
 import { addJitter, hasJitter } from './jitter.ts';
-import { everyNth, isFull, sample } from '../tests/support/full.ts';
+import { everyNth, isFull, sample } from '../../tests/support/full.ts';
 import { describePage, openSharedPage, resetPage } from './sharedPage.ts';
-import { type Folder, withFolder } from '../tests/support/folder.ts';
+import { type Folder, withFolder } from '../../tests/support/folder.ts';
 
 const AXE_TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
 

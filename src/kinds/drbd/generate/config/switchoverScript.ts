@@ -2,9 +2,7 @@ import { linesOf, type ConfigLine } from '#bundle/files/configFragment.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { quoteShell } from '#formats/shell.ts';
 import { needsAgent, type Program, type Switchover } from './planSwitchovers.ts';
-
-/** Matches all DRBD connection states that mean connected. DRBD 8.4 also reports resynchronization here (drbdadm(8), cstate). */
-const CONNECTED = '^(Connected|(WFBitMap|Sync|PausedSync|Verify).*)$';
+import guards from './switchover.sh?raw';
 
 /** The shell commands that start and stop a resource. They can be repeated safely. */
 interface Action {
@@ -47,19 +45,7 @@ export function switchoverScript(
 # Starts or stops ${names.join(', ')} on this host, with all mounts and services. See runbook/92-manual-switchover.md.
 set -euo pipefail
 
-require_peers() {
-  local states
-  states=$(drbdadm cstate "$1")
-  grep -Evq '${CONNECTED}' <<<"$states" || return 0
-  echo "$1 is not connected to all peers. Make sure that they are powered off or secondary, then add --peer-is-down." >&2
-  exit 1
-}
-
-if [[ " $* " == *' --dry-run '* && $1 =~ ^(start|stop)$ ]]; then
-  echo 'would run:'
-  exec sed -n "/^  $1)/,/;;/{//!p}" "$0"
-fi
-
+${guards}
 case "\${1:-}" in
   start)
 ${names.map((name) => `    [ "\${2:-}" = --peer-is-down ] || require_peers ${name}`).join('\n')}`,

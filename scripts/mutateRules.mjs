@@ -76,7 +76,7 @@ async function runTests(copy, rules, titles = '.') {
   rmSync(report, { force: true });
   // In a process group of its own, so that the time limit also ends the workers.
   const run = spawn('npx', [...args, `--outputFile.json=${report}`], { cwd: copy, stdio: 'ignore', detached: true });
-  const stop = () => process.kill(-run.pid, 'SIGKILL');
+  const stop = () => process.kill(-Number(run.pid), 'SIGKILL');
   const timer = setTimeout(stop, 60_000 + 500 * rules.length);
   const interrupt = () => {
     stop();

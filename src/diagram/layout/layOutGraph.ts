@@ -32,8 +32,12 @@ export function needsWorker(graph: LayoutGraph, when: keyof typeof MOST_ON_PAGE 
   return work > MOST_ON_PAGE[when] && !cacheEntryOf(graph).layout;
 }
 
-/** The number of edges that are routed in all attempts at a graph, and the limits on the attempts. */
-const ATTEMPTS = { edges: 400, most: 10 };
+/** A graph gets at most `most` attempts, and all of them together route at most `edges` edges. A rough attempt counts as several. */
+const ATTEMPTS = { edges: 400, most: 10, ofRough: 4 };
+/** The room, in points, that each further arrangement of a graph that is too wide leaves for its lines. */
+const RESERVES = [40, 100, 180];
+/** The best attempt has the fewest faults. Text without room is far worse than a crowded line. */
+const FAULTS = { text: 100, line: 1 };
 
 /** Arranges, places and routes a graph. `rankings` must answer all of its DOT texts. */
 export function layOutGraph(graph: LayoutGraph, rankings: Rankings): Layout {
@@ -43,7 +47,7 @@ export function layOutGraph(graph: LayoutGraph, rankings: Rankings): Layout {
 function narrowestLayout(graph: LayoutGraph, rankings: Rankings): Layout {
   const { maxWidth = Infinity } = graph;
   let best = layOutContents(graph, arrangeContents(graph, rankings, 0));
-  for (const reserve of [40, 100, 180]) {
+  for (const reserve of RESERVES) {
     if (best.width <= maxWidth || graph.edges.length > ATTEMPTS.edges / ATTEMPTS.most) break;
     const contents = arrangeContents(graph, rankings, reserve);
     if (JSON.stringify(contents.get(PAGE)) === JSON.stringify(best.contents.get(PAGE))) continue;
@@ -62,9 +66,9 @@ function layOutContents(graph: LayoutGraph, contents: Layout['contents']): Layou
     const root = createMeasurer(graph, contents, extras).ofGrid(PAGE, contents.get(PAGE)?.grid ?? EMPTY_GRID);
     const { rects, gaps } = placeCells(root, graph);
     const { routes, shortages, isRough } = routeEdges(graph, rects, urgent);
-    const faults = shortages.reduce((sum, { isText }) => sum + (isText ? 100 : 1), 0);
+    const faults = shortages.reduce((sum, { isText }) => sum + (isText ? FAULTS.text : FAULTS.line), 0);
     if (!best || faults < best.faults) best = { rects, routes, faults };
-    attempts -= isRough ? 4 : 1;
+    attempts -= isRough ? ATTEMPTS.ofRough : 1;
     if (attempts < 1) break;
     // A label first gets the chance to be placed before the other lines.
     const pressing = shortages.filter(({ labelOf }) => labelOf === undefined || urgent.has(labelOf));

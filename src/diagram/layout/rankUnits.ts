@@ -25,6 +25,10 @@ export interface RankTask {
 
 /** More peers than this get a row for each replica set. */
 const MOST_IN_ONE_ROW = 4;
+/** With more edges than this, Graphviz spends less time on reducing crossings. */
+const MANY_EDGES = 200;
+/** Mean positions are compared to a hundredth, so that rounding errors decide no order. */
+const AIM_PRECISION = 100;
 
 /** The task of each container. */
 export const rankTasks = memoize((graph: LayoutGraph): ReadonlyMap<string, RankTask> => {
@@ -53,8 +57,9 @@ export const rankTasks = memoize((graph: LayoutGraph): ReadonlyMap<string, RankT
       const ids = nodes.map((node) => node.id);
       if (ids.some((one) => stacked.has(one))) return { nodes, rows: ids.map((one) => [one]) };
       const rows = [...groupBy(ids, sets)].sort(([a], [b]) => a - b).map(([, row]) => row);
-      const hasSets = new Set(groups.get(nodes[0].peers)?.map((node) => sets(node.id))).add(Infinity).size > 2;
-      return { nodes, rows: hasSets && (isPartial || ids.length > MOST_IN_ONE_ROW) ? rows : [ids] };
+      const setNumbers = groups.get(nodes[0].peers)?.map((node) => sets(node.id));
+      const hasSeveralSets = new Set(setNumbers?.filter(Number.isFinite)).size > 1;
+      return { nodes, rows: hasSeveralSets && (isPartial || ids.length > MOST_IN_ONE_ROW) ? rows : [ids] };
     });
     const unitOf = new Map(units.flatMap((unit) => unit.nodes.map((node) => [node.id, unit] as const)));
     const pairs = (tree.nodeOf(id).frame?.content ? [] : tree.edgesIn(id)).flatMap(({ edge, children: ends }) => {
@@ -85,7 +90,7 @@ function writeTask(units: readonly Unit[], pairs: readonly (readonly Unit[])[]):
   const numbers = new Map(linked.map((unit, at) => [unit, at]));
   const edges = new Set(pairs.map((pair) => pair.map((unit) => numbers.get(unit)).join('->')));
   // Only ranks and orders are read, so Graphviz spends no time on coordinates and curves.
-  const limits = `splines=none;nslimit=0;${edges.size > 200 ? 'mclimit=0.1;' : ''}`;
+  const limits = `splines=none;nslimit=0;${edges.size > MANY_EDGES ? 'mclimit=0.1;' : ''}`;
   return { linked, dot: `digraph{${limits}node[shape=point];${[...linked.keys(), ...edges].join(';')}}` };
 }
 
@@ -96,12 +101,23 @@ export const dotsOf = memoize((graph: LayoutGraph): readonly string[] =>
 
 /** The units of a container, rank by rank. Those without edges join the first rank. */
 export function rankUnits(graph: LayoutGraph, id: string, rankings: Rankings): Unit[][] {
-  const [tree, task] = [graphTree(graph), rankTasks(graph).get(id)];
+  const task = rankTasks(graph).get(id);
   if (!task) return [];
   const { units, unitOf, linked, dot = '' } = task;
   const [first = [], ...rest] =
     rankings.get(dot)?.map((rank) => rank.flatMap((at) => linked[at] ?? [])) ?? linked.map((unit) => [unit]);
   const ranked = new Set(linked);
+  const unranked = units.filter((unit) => !ranked.has(unit));
+  return [[...first, ...unranked], ...rest].map(createRankOrder(graph, id, unitOf));
+}
+
+/** Returns a function that corrects the order of a rank. Graphviz does not see where in a unit an edge ends, or which units keep their order. */
+function createRankOrder(
+  graph: LayoutGraph,
+  id: string,
+  unitOf: RankTask['unitOf'],
+): (rank: readonly Unit[]) => Unit[] {
+  const tree = graphTree(graph);
   const ties = groupBy(
     tree
       .edgesIn(id)
@@ -117,24 +133,18 @@ export function rankUnits(graph: LayoutGraph, id: string, rankings: Rankings): U
     ties.get(unit)?.every(({ other }) => other?.nodes[0].keepsOrder)
       ? 'fixed'
       : [...new Set(ties.get(unit)?.map(({ other }) => other?.nodes[0].id ?? PAGE))].sort().join();
+  /** The mean position of the far ends of a unit's edges: by their unit, and then within it. */
   const aimOf = memoize((unit: Unit) => ({
     at: (ties.get(unit) ?? [])
       .map(({ end, other = unit }) => indexOf(other) * graph.nodes.length + tree.indexOf(end))
       .reduce((sum, at, _, all) => sum + at / all.length, 0),
   }));
-  return [[...first, ...units.filter((unit) => !ranked.has(unit))], ...rest].map((rank) => {
-    // Graphviz does not see where in a unit an edge ends, or which units keep their order.
-    const aimed = sortAmong(
-      rank,
-      neighborsOf,
-      (a, b) => Math.round(100 * (aimOf(a).at - aimOf(b).at)) || indexOf(a) - indexOf(b),
-    );
-    return sortAmong(
-      aimed,
-      (unit) => unit.nodes[0].keepsOrder || unit,
-      (a, b) => indexOf(a) - indexOf(b),
-    );
-  });
+  const byIndex = (a: Unit, b: Unit): number => indexOf(a) - indexOf(b);
+  const byAim = (a: Unit, b: Unit): number => Math.round(AIM_PRECISION * (aimOf(a).at - aimOf(b).at)) || byIndex(a, b);
+  return (rank) => {
+    const aimed = sortAmong(rank, neighborsOf, byAim);
+    return sortAmong(aimed, (unit) => unit.nodes[0].keepsOrder || unit, byIndex);
+  };
 }
 
 /** Sorts the items that have the same key among their own places. */

@@ -35,7 +35,7 @@ export async function screenshotOfSummary(page: Page, html: string): Promise<voi
   await sheet.setContent(html);
   const boxOf = async (name: string) => (await sheet.getByRole('heading', { name, exact: true }).boundingBox())!;
   const [top, next, margin] = [await boxOf('Summary'), await boxOf('How it works'), 20];
-  const clip = { x: top.x - margin, y: top.y - margin, width: top.width + 2 * margin, height: next.y - top.y + margin };
+  const clip = { x: top.x - margin, y: top.y + 1, width: top.width + 2 * margin, height: next.y - top.y };
   write('guide/images/document.png', [await sheet.screenshot({ fullPage: true, clip })]);
   await sheet.close();
 }

@@ -167,7 +167,7 @@ function follow(now: EditorState, before: EditorState): void {
   if (history.present === before.history.present || readOnly) return;
   if (isKept(designId, history.present)) {
     // An older backup ("parked") copy or failed write would otherwise look newer than the saved copy.
-    dropParked(designId, Date.now());
+    dropParked(designId);
     pendingWrites.delete(designId);
     if (copies.has(designId)) rememberOpen(designId);
     describePhase('saved');
@@ -264,7 +264,7 @@ function saveAsConflictCopy(id: string, design: Design): void {
       'bad',
     );
   }
-  dropParked(id, Date.now());
+  dropParked(id);
 }
 
 async function catchUp(): Promise<void> {

@@ -10,7 +10,7 @@ export function park(design: SavedDesign): void {
   try {
     localStorage.setItem(KEY + design.id, JSON.stringify(design));
   } catch {
-    dropParked(design.id, design.at);
+    dropParked(design.id);
   }
 }
 
@@ -32,8 +32,8 @@ export function parkedIds(): string[] {
   }
 }
 
-/** Deletes the local storage copy once the database has a copy from time `at` (ms since 1970) or later. */
-export function dropParked(id: string, at: number): void {
+/** Deletes the local storage copy, unless it is from after `at` (ms since 1970). */
+export function dropParked(id: string, at = Number.POSITIVE_INFINITY): void {
   try {
     if ((readParked(id)?.at ?? 0) <= at) localStorage.removeItem(KEY + id);
   } catch {

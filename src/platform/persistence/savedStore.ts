@@ -80,5 +80,5 @@ export async function hasSaved(): Promise<boolean> {
 /** Deletes a design. `dropOrphans` deletes its versions and baseline. Throws if storage is denied. */
 export async function removeSaved(id: string): Promise<void> {
   await (await savedDatabase()).delete(TABLES.kept, id);
-  dropParked(id, Number.POSITIVE_INFINITY);
+  dropParked(id);
 }

@@ -1,13 +1,16 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Design } from '#core/model/design.ts';
+import { printDesign } from '#core/model/printDesign.ts';
 import { blankDesign } from '#engine/blankDesign.ts';
 import { engine } from '#engine/engine.ts';
+import { park, readParked } from '#platform/persistence/parked.ts';
 
 /** A fake of the parts of IndexedDB that saving and loading use. Reads wait until `opened` resolves. */
 function fakeDatabase(opened: Promise<void> = Promise.resolve()) {
   const rows = new Map<string, unknown>();
   const disk = { isFull: false };
-  const get = async (_: string, id: string): Promise<unknown> => (await opened, rows.get(id));
+  const bases = new Map<string, unknown>();
+  const get = async (table: string, id: string) => (await opened, (table === 'bases' ? bases : rows).get(id));
   const put = async (value: unknown, id: string): Promise<void> => {
     if (disk.isFull) throw new DOMException('There is no room.', 'QuotaExceededError');
     rows.set(id, value);
@@ -15,10 +18,11 @@ function fakeDatabase(opened: Promise<void> = Promise.resolve()) {
   const store = { get: async (id: string) => rows.get(id), put };
   return {
     rows,
+    bases,
     disk,
     database: {
       get,
-      put: async () => undefined,
+      put: async (_: string, base: unknown, id: string) => bases.set(id, base),
       delete: async (_: string, id: string) => rows.delete(id),
       transaction: () => ({ store, done: Promise.resolve() }),
     },
@@ -41,14 +45,25 @@ async function visit(database: unknown) {
     TABLES: { kept: 'kept', bases: 'bases', versions: 'versions' },
     savedDatabase: async () => database,
   }));
-  vi.doMock('#platform/persistence/versions.ts', () => ({
-    dropOrphans: async () => undefined,
-    addVersion: async () => undefined,
-  }));
+  const versions = { dropOrphans: vi.fn(async () => undefined), addVersion: vi.fn(async () => undefined) };
+  vi.doMock('#platform/persistence/versions.ts', () => versions);
+  const [window, channel] = [new EventTarget(), Object.assign(new EventTarget(), { postMessage: vi.fn() })];
+  vi.stubGlobal('addEventListener', window.addEventListener.bind(window));
+  vi.stubGlobal('document', new EventTarget());
+  vi.stubGlobal('BroadcastChannel', function () {
+    return channel;
+  });
   vi.doMock('./loadEngine.ts', () => ({ loadEngine: async () => ({ engine }) }));
   // Import in sequence, so that both modules share the same store.
   const saving = await import('./saving.ts');
-  return { ...saving, ...(await import('./store.ts')) };
+  return {
+    ...saving,
+    ...(await import('./store.ts')),
+    ...(await import('./lastSave.ts')),
+    ...versions,
+    window,
+    channel,
+  };
 }
 
 /** Simulates a first visit in which a design is started and saved. */
@@ -60,17 +75,35 @@ async function begin(database: unknown) {
   return page;
 }
 
+/** Simulates a later visit. The timers of the earlier page end with it. */
+async function revisit(database: unknown, onBroken = () => undefined) {
+  vi.clearAllTimers();
+  const page = await visit(database);
+  await page.startAutosave(onBroken);
+  return page;
+}
+
+/** A visit with one saved design. */
+async function savedPage() {
+  const storage = fakeDatabase();
+  const page = await begin(storage.database);
+  return { ...storage, page, id: page.useEditor.getState().designId };
+}
+
 const nas = engine.fromTemplate('nas') as Design;
 const titled = (title: string) => (design: Design) => ({ ...design, title });
 const SAVED = 400;
+const settle = () => vi.advanceTimersByTimeAsync(SAVED);
+const titlesIn = (rows) => [...rows.values()].map(({ title }) => title);
+const copyOf = (id, title, revision) => ({ id, title, text: printDesign(titled(title)(nas)), revision, at: 7 });
 
 beforeEach(() => {
   vi.useFakeTimers();
   vi.stubGlobal('localStorage', fakeStorage());
   vi.stubGlobal('sessionStorage', fakeStorage());
   vi.stubGlobal('navigator', {});
-  vi.stubGlobal('document', new EventTarget());
-  vi.stubGlobal('addEventListener', () => undefined);
+  vi.stubGlobal('requestAnimationFrame', (run) => setTimeout(run, 16));
+  vi.stubGlobal('cancelAnimationFrame', clearTimeout);
 });
 afterEach(() => {
   vi.useRealTimers();
@@ -175,7 +208,7 @@ async function leaveUnsavedEdit() {
 
 test('a design opens again with the edit that could not be saved', async () => {
   const { page, designId } = await leaveUnsavedEdit();
-  await page.reopen(designId, () => undefined);
+  expect(await page.reopen(designId, () => undefined)).toBe(true);
   expect(page.currentDesign().title).toBe('Precious');
 });
 
@@ -193,14 +226,13 @@ test('with full storage, an update waits until the design is saved to a file', a
   const { disk, database } = fakeDatabase();
   const page = await begin(database);
   const { updateNow, useUpdate } = await import('./updating.ts');
-  const { rememberSave } = await import('./lastSave.ts');
   const activate = vi.fn();
   useUpdate.setState({ activate });
   disk.isFull = true;
   page.commit('Rename', titled('Precious'));
   await updateNow();
   expect(activate).not.toHaveBeenCalled();
-  rememberSave(page.currentDesign(), 'it was saved');
+  page.rememberSave(page.currentDesign(), 'it was saved');
   await updateNow();
   expect(activate).toHaveBeenCalledOnce();
 });
@@ -210,4 +242,270 @@ test('an empty design does not stay in the saving state', async () => {
   page.replaceDesign('New design', blankDesign());
   await vi.advanceTimersByTimeAsync(SAVED);
   expect(page.useSaving.getState().phase).toBe('saved');
+});
+
+test('an edit is pending until it is written, and then has a version and is announced to other tabs', async () => {
+  const { page, rows, id } = await savedPage();
+  page.channel.postMessage.mockClear();
+  page.commit('Rename', titled('Edited'));
+  expect(page.useSaving.getState().phase).toBe('pending');
+  await settle();
+  const { text, at, revision } = rows.get(id);
+  expect([revision, readParked(id)]).toEqual([2, undefined]);
+  expect(page.useSaving.getState()).toEqual({ phase: 'saved', at });
+  expect(page.addVersion).toHaveBeenLastCalledWith(id, { text, at, label: 'Rename' }, 60_000);
+  expect(page.channel.postMessage.mock.calls).toEqual([[{ what: 'saved', id }]]);
+});
+
+test('a visit without an edit writes nothing, and keeps the design as a version', async () => {
+  const { rows, database, id } = await savedPage();
+  const { text, at } = rows.get(id);
+  const next = await revisit(database);
+  expect(next.useSaving.getState()).toEqual({ phase: 'saved', at });
+  await next.saveNow();
+  expect(rows).toEqual(new Map([[id, expect.objectContaining({ revision: 1 })]]));
+  expect(next.addVersion.mock.calls).toEqual([[id, { text, at, label: 'When opened' }, 0]]);
+  expect(next.dropOrphans).toHaveBeenCalledOnce();
+});
+
+test('an edit just before a crash is restored, and saved without a conflict', async () => {
+  const { page, rows, database, id } = await savedPage();
+  page.commit('Rename', titled('Edited'));
+  await revisit(database);
+  await settle();
+  expect([...rows.values()]).toMatchObject([{ id, title: 'Edited', revision: 2 }]);
+});
+
+test('a design that was never written is restored after a crash', async () => {
+  const { rows, database } = fakeDatabase();
+  (await revisit(database)).replaceDesign('Start', nas);
+  await revisit(database);
+  await settle();
+  expect([...rows.values()]).toMatchObject([{ title: nas.title, revision: 1 }]);
+});
+
+test('an undone edit does not return after a crash, although the clock was set back', async () => {
+  const { page, database } = await savedPage();
+  page.commit('Rename', titled('Undone'));
+  vi.setSystemTime(Date.now() - 3_600_000);
+  page.undoStep();
+  expect((await revisit(database)).currentDesign().title).toBe(nas.title);
+});
+
+test.each([
+  [300, 'at once', ['Large', 'Large', 'Large']],
+  [4_000, 'after the paint', [undefined, 'Large', 'Large']],
+  [4_001, 'when the page closes', [undefined, undefined, 'Large']],
+])('a design of %i elements is parked %s', async (length, _when, expected) => {
+  const { page, id } = await savedPage();
+  const network = Object.values(nas.elements).find(({ type }) => type === 'network');
+  const elements = Object.fromEntries(Array.from({ length }, (_, at) => [`n${at}`, { ...network, id: `n${at}` }]));
+  page.commit('Grow', (design) => ({ ...design, title: 'Large', elements }));
+  const atOnce = readParked(id)?.title;
+  await vi.advanceTimersByTimeAsync(100);
+  const painted = readParked(id)?.title;
+  page.window.dispatchEvent(new Event('pagehide'));
+  expect([atOnce, painted, readParked(id)?.title]).toEqual(expected);
+});
+
+test.each([
+  ['hidden', 'Edited'],
+  ['visible', nas.title],
+])('when the page becomes %s, the saved title is %s', async (visibilityState, title) => {
+  const { page, rows } = await savedPage();
+  page.commit('Rename', titled('Edited'));
+  Object.assign(document, { visibilityState }).dispatchEvent(new Event('visibilitychange'));
+  await vi.advanceTimersByTimeAsync(0);
+  expect(titlesIn(rows)).toEqual([title]);
+});
+
+test('closing the page needs a confirmation only while a write has failed', async () => {
+  const { page, disk } = await savedPage();
+  const mayClose = () => page.window.dispatchEvent(new Event('beforeunload', { cancelable: true }));
+  disk.isFull = true;
+  page.commit('Rename', titled('Edited'));
+  await settle();
+  page.commit('Rename', titled('Edited again'));
+  expect([mayClose(), page.useSaving.getState().phase]).toEqual([false, 'failed']);
+  disk.isFull = false;
+  await settle();
+  expect([mayClose(), page.useSaving.getState().phase]).toEqual([true, 'saved']);
+});
+
+test('the last edit of a design is saved when another is started, which the next visit opens', async () => {
+  const { page, rows, database } = await savedPage();
+  page.commit('Rename', titled('Edited'));
+  page.replaceDesign('Start', titled('Another')(nas));
+  await settle();
+  expect(titlesIn(rows)).toEqual(['Edited', 'Another']);
+  expect((await revisit(database)).currentDesign().title).toBe('Another');
+});
+
+test('a design that is opened again has its baseline, and the next visit opens it', async () => {
+  const { page, database, id } = await savedPage();
+  page.commit('Rename', titled('Edited'));
+  page.replaceDesign('Start', titled('Another')(nas));
+  await settle();
+  expect(await page.reopen(id, () => undefined)).toBe(true);
+  await settle();
+  for (const one of [page, await revisit(database)]) {
+    expect(one.currentDesign().title).toBe('Edited');
+    expect(one.useLastSave.getState().save).toMatchObject({ design: { title: nas.title }, since: '“Start”' });
+  }
+});
+
+test('a damaged baseline is replaced by the design as it was opened', async () => {
+  const { bases, database, id } = await savedPage();
+  bases.set(id, { text: '{', since: 'it was saved' });
+  expect((await revisit(database)).useLastSave.getState().save.since).toBe('the page was opened');
+});
+
+test('the next visit shows the same view', async () => {
+  const { page, database } = await savedPage();
+  page.commit('Add view', (design) => ({ ...design, views: [{ ...design.view, name: 'Other' }] }));
+  page.showView(1);
+  await settle();
+  expect((await revisit(database)).shownPosition()).toBe(1);
+});
+
+test.each([
+  ['text', (id) => ({ ...copyOf(id, '', 1), text: '{' }), '{'],
+  ['record', () => ({ text: 5 }), '{"text":5}'],
+])('a damaged %s is reported and stays in storage', async (_what, damaged, text) => {
+  const { rows, database, id } = await savedPage();
+  rows.set(id, damaged(id));
+  const onBroken = vi.fn();
+  const next = await revisit(database, onBroken);
+  await settle();
+  expect(onBroken.mock.calls).toEqual([[text, id]]);
+  expect([...rows.values()]).toEqual([damaged(id)]);
+  expect([await next.reopen(id, onBroken), await next.reopen('unknown', onBroken)]).toEqual([false, false]);
+});
+
+test('storage that is refused at the start is reported, and used once it works', async () => {
+  const { rows, database } = await savedPage();
+  vi.spyOn(database, 'get').mockRejectedValueOnce(new Error('Refused.'));
+  const next = await revisit(database);
+  expect(next.useSaving.getState()).toEqual({ phase: 'failed', failure: 'refused' });
+  next.replaceDesign('Start', titled('Another')(nas));
+  await settle();
+  expect(titlesIn(rows)).toEqual([nas.title, 'Another']);
+});
+
+test.each([new DOMException('No.', 'SecurityError'), new Error('No.')])('%s is not full storage', async (error) => {
+  const { page, database } = await savedPage();
+  vi.spyOn(database, 'transaction').mockRejectedValue(error);
+  page.commit('Rename', titled('Edited'));
+  await settle();
+  expect(page.useSaving.getState()).toMatchObject({ phase: 'failed', failure: 'refused' });
+});
+
+test('an undo during a write is saved too', async () => {
+  const { page, rows } = await savedPage();
+  page.commit('Rename', titled('Edited'));
+  const written = page.saveNow();
+  page.undoStep();
+  await written;
+  expect(page.useSaving.getState().phase).toBe('pending');
+  await settle();
+  expect(titlesIn(rows)).toEqual([nas.title]);
+});
+
+test('an edit that conflicts with another tab continues as one separate design', async () => {
+  const { page, rows, id } = await savedPage();
+  rows.set(id, copyOf(id, 'Theirs', 2));
+  page.commit('Rename', titled('Mine'));
+  await settle();
+  expect(titlesIn(rows)).toEqual(['Theirs', 'Mine (this tab)']);
+  expect([page.currentDesign().title, readParked(id)]).toEqual(['Mine (this tab)', undefined]);
+  expect(page.useEditor.getState().notice.text).toContain('continue as “Mine (this tab)”');
+});
+
+test('a conflict of a design that is no longer open leaves the open one alone', async () => {
+  const { page, rows, id } = await savedPage();
+  rows.set(id, copyOf(id, 'Theirs', 2));
+  page.commit('Rename', titled('Mine'));
+  page.replaceDesign('Start', titled('Another')(nas));
+  await settle();
+  expect(page.currentDesign().title).toBe('Another');
+  expect(page.useEditor.getState().notice.text).toContain('were saved as “Mine (this tab)”');
+});
+
+test('a design that comes back by undo shows what another tab has saved meanwhile', async () => {
+  const { page, rows, id } = await savedPage();
+  page.replaceDesign('Start', titled('Another')(nas));
+  await settle();
+  rows.set(id, copyOf(id, 'Theirs', 2));
+  page.undoStep();
+  await settle();
+  expect([page.currentDesign().title, page.useSaving.getState().at]).toEqual(['Theirs', 7]);
+  expect([...rows.values()]).toMatchObject([{ title: 'Theirs', revision: 2 }, { title: 'Another' }]);
+});
+
+/** Another tab edits the design, and says that it has saved it. */
+function hearOfSave(page, id) {
+  page.setReadOnly('other tab');
+  page.channel.dispatchEvent(new MessageEvent('message', { data: { what: 'saved', id } }));
+  return settle();
+}
+
+test('a tab that follows another one shows its parked edit, and never writes it', async () => {
+  const { page, rows, id } = await savedPage();
+  park(copyOf(id, 'Theirs', 2));
+  await hearOfSave(page, id);
+  expect(page.currentDesign().title).toBe('Theirs');
+  await page.saveNow();
+  page.window.dispatchEvent(new Event('pagehide'));
+  page.replaceDesign('Start', titled('Another')(nas));
+  await settle();
+  expect([titlesIn(rows), readParked(id)]).toEqual([[nas.title, 'Another'], copyOf(id, 'Theirs', 2)]);
+});
+
+test('a tab does not follow a text that it cannot open', async () => {
+  const { page, rows, id } = await savedPage();
+  rows.set(id, { ...copyOf(id, '', 2), text: '{' });
+  await hearOfSave(page, id);
+  expect(page.currentDesign().title).toBe(nas.title);
+});
+
+test.each([
+  ['Theirs', 'Mine (this tab)'],
+  ['Mine', 'Mine'],
+])('if another tab saves “%s” after the write of “Mine” failed, this one shows “%s”', async (theirs, shown) => {
+  const { page, rows, disk, id } = await savedPage();
+  disk.isFull = true;
+  page.commit('Rename', titled('Mine'));
+  await settle();
+  disk.isFull = false;
+  rows.set(id, copyOf(id, theirs, 2));
+  await hearOfSave(page, id);
+  expect([page.currentDesign().title, page.useSaving.getState().phase]).toEqual([shown, 'saved']);
+});
+
+test('a copy that this page has restored is no conflict', async () => {
+  const { page, rows, id } = await savedPage();
+  rows.set(id, copyOf(id, 'Restored', 2));
+  page.trackSavedCopy(rows.get(id));
+  page.commit('Rename', titled('Edited'));
+  await settle();
+  expect(titlesIn(rows)).toEqual(['Edited']);
+});
+
+test('the failed write of a deleted design is not retried', async () => {
+  const { rows, disk, page, designId } = await leaveUnsavedEdit();
+  rows.delete(designId);
+  page.untrackSavedCopy(designId);
+  disk.isFull = false;
+  await page.saveNow();
+  expect(titlesIn(rows)).toEqual(['Another']);
+});
+
+test.each([
+  ['elements but no title', { ...nas, title: blankDesign().title }],
+  ['a title but no elements', titled('Named')(blankDesign())],
+])('a design with %s is saved', async (_what, design) => {
+  const { rows, database } = fakeDatabase();
+  (await revisit(database)).replaceDesign('Start', design);
+  await settle();
+  expect(rows.size).toBe(1);
 });

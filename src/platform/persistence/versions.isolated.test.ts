@@ -1,6 +1,8 @@
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
-import { addVersion, IMPORTED_LABEL, listVersions } from './versions.ts';
+import { savedDatabase, TABLES } from './database.ts';
+import { readBase, saveBase, writeSaved } from './savedStore.ts';
+import { addVersion, dropOrphans, IMPORTED_LABEL, listVersions } from './versions.ts';
 
 const add = (id, at, label = 'Edit', text = `text ${at}`) => addVersion(id, { text, at, label }, 10);
 const timesOf = async (id) => (await listVersions(id)).map(({ at }) => at);
@@ -19,4 +21,21 @@ test('a version that is too early or unchanged is not added, and each design has
   await add('b', 200, 'Edit', 'text 100');
   await add('c', 101);
   expect([await timesOf('b'), await timesOf('c')]).toEqual([[100], [101]]);
+});
+
+test('an import relabels only the import before it', async () => {
+  await add('d', 0, IMPORTED_LABEL);
+  await add('d', 10);
+  await add('d', 11, IMPORTED_LABEL);
+  expect((await listVersions('d')).map(({ label }) => label)).toEqual([IMPORTED_LABEL, 'Edit', 'Earlier import']);
+});
+
+test('only the versions and baselines of deleted designs are dropped', async () => {
+  await writeSaved({ id: 'kept', title: '', text: '', at: 1 }, 0);
+  const base = { text: '', since: '' };
+  for (const id of ['kept', 'deleted']) await Promise.all([add(id, 1), saveBase(id, base)]);
+  await (await savedDatabase()).put(TABLES.versions, 'damaged', ['kept', 2]);
+  await dropOrphans();
+  expect([await timesOf('kept'), await readBase('kept')]).toEqual([[1], base]);
+  expect([await timesOf('deleted'), await readBase('deleted')]).toEqual([[], undefined]);
 });

@@ -58,3 +58,20 @@ test.each([
   expect(read).toMatchObject({ ok: false, error: expect.stringContaining('not a Quorate backup') as unknown });
   expect(({} as Record<string, unknown>)['polluted']).toBeUndefined();
 });
+
+test('no limit is exceeded, and designs that fit exactly are written', () => {
+  const designs = [design('ü', 3)];
+  const sizeAt = (limit) => Buffer.byteLength(serializeBackup(designs, limit) ?? '');
+  const bare = Buffer.byteLength(serializeBackup([design('ü', 0)], PLENTY));
+  expect([sizeAt(bare - 1), sizeAt(bare)]).toEqual([0, bare]);
+  expect(sizeAt(sizeAt(PLENTY) - 1)).toBeLessThan(sizeAt(PLENTY));
+});
+
+test.each([
+  ['hello', /damaged\.$/],
+  ['{"format":', /damaged, at line 1/],
+  ['[]', /damaged \(whole file: /],
+  ['{"format":"quorate-backup","version":1,"designs":[5]}', /damaged \(designs\/0: /],
+])('the error for %s names the place, if it has one', (file, place) => {
+  expect(readBackup(file).error).toMatch(place);
+});

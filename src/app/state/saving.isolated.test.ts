@@ -102,7 +102,7 @@ beforeEach(() => {
   vi.stubGlobal('localStorage', fakeStorage());
   vi.stubGlobal('sessionStorage', fakeStorage());
   vi.stubGlobal('navigator', {});
-  vi.stubGlobal('requestAnimationFrame', (run) => setTimeout(run, 16));
+  vi.stubGlobal('requestAnimationFrame', (run: () => void) => setTimeout(run, 16));
   vi.stubGlobal('cancelAnimationFrame', clearTimeout);
 });
 afterEach(() => {
@@ -263,6 +263,8 @@ test('a visit without an edit writes nothing, and keeps the design as a version'
   const next = await revisit(database);
   expect(next.useSaving.getState()).toEqual({ phase: 'saved', at });
   await next.saveNow();
+  next.window.dispatchEvent(new Event('pagehide'));
+  expect(readParked(id)).toBeUndefined();
   expect(rows).toEqual(new Map([[id, expect.objectContaining({ revision: 1 })]]));
   expect(next.addVersion.mock.calls).toEqual([[id, { text, at, label: 'When opened' }, 0]]);
   expect(next.dropOrphans).toHaveBeenCalledOnce();
@@ -394,7 +396,9 @@ test('storage that is refused at the start is reported, and used once it works',
 
 test.each([new DOMException('No.', 'SecurityError'), new Error('No.')])('%s is not full storage', async (error) => {
   const { page, database } = await savedPage();
-  vi.spyOn(database, 'transaction').mockRejectedValue(error);
+  vi.spyOn(database, 'transaction').mockImplementation(() => {
+    throw error;
+  });
   page.commit('Rename', titled('Edited'));
   await settle();
   expect(page.useSaving.getState()).toMatchObject({ phase: 'failed', failure: 'refused' });
@@ -453,7 +457,7 @@ test('a tab that follows another one shows its parked edit, and never writes it'
   const { page, rows, id } = await savedPage();
   park(copyOf(id, 'Theirs', 2));
   await hearOfSave(page, id);
-  expect(page.currentDesign().title).toBe('Theirs');
+  expect([page.currentDesign().title, page.useSaving.getState().phase]).toEqual(['Theirs', 'saved']);
   await page.saveNow();
   page.window.dispatchEvent(new Event('pagehide'));
   page.replaceDesign('Start', titled('Another')(nas));
@@ -482,6 +486,18 @@ test.each([
   expect([page.currentDesign().title, page.useSaving.getState().phase]).toEqual([shown, 'saved']);
 });
 
+test('an edit that could not be saved still needs a confirmation when its design, without a baseline, is opened again', async () => {
+  const { page, bases, disk, id } = await savedPage();
+  disk.isFull = true;
+  page.commit('Rename', titled('Precious'));
+  page.replaceDesign('Start', titled('Another')(nas));
+  await settle();
+  bases.delete(id);
+  await page.reopen(id, () => undefined);
+  await settle();
+  expect(page.window.dispatchEvent(new Event('beforeunload', { cancelable: true }))).toBe(false);
+});
+
 test('a copy that this page has restored is no conflict', async () => {
   const { page, rows, id } = await savedPage();
   rows.set(id, copyOf(id, 'Restored', 2));
@@ -508,4 +524,45 @@ test.each([
   (await revisit(database)).replaceDesign('Start', design);
   await settle();
   expect(rows.size).toBe(1);
+});
+
+test('the write of a design that was left does not make it the one that the next visit opens', async () => {
+  const { page, database, id } = await savedPage();
+  page.replaceDesign('Start', titled('Another')(nas));
+  await settle();
+  page.commit('Rename', titled('Edited'));
+  await page.reopen(id, () => undefined);
+  await settle();
+  expect((await revisit(database)).currentDesign().title).toBe(nas.title);
+});
+
+test('a saved design that comes back by undo keeps its steps', async () => {
+  const { page } = await savedPage();
+  page.replaceDesign('Start', titled('Another')(nas));
+  await settle();
+  page.undoStep();
+  await settle();
+  page.redoStep();
+  expect(page.currentDesign().title).toBe('Another');
+});
+
+test('what is read for one design is not applied to the next', async () => {
+  const { page, rows, id } = await savedPage();
+  page.replaceDesign('Second', titled('Another')(nas));
+  await settle();
+  rows.set(id, copyOf(id, 'Theirs', 2));
+  page.undoStep();
+  page.replaceDesign('Third', titled('Latest')(nas));
+  await settle();
+  expect([page.currentDesign().title, page.useLastSave.getState().save.since]).toEqual(['Latest', '“Third”']);
+});
+
+test('a conflict keeps the edits that were made during the write', async () => {
+  const { page, rows, id } = await savedPage();
+  rows.set(id, copyOf(id, 'Theirs', 2));
+  page.commit('Rename', titled('Mine'));
+  void page.saveNow();
+  page.commit('Rename', titled('Later'));
+  await settle();
+  expect(titlesIn(rows)).toEqual(['Theirs', 'Later (this tab)']);
 });

@@ -74,7 +74,7 @@ test('the list has stored and parked designs once each, the newest first and the
 
 test.each([
   ['stored', (design) => writeSaved(design, 0)],
-  ['parked', park],
+  ['parked', async (design) => park(design)],
 ])('a %s design counts as saved until it is removed', async (_where, save) => {
   rememberOpen('a');
   await save(copy('a', 1));

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { changeStorage } from '#convert/changeStorage.ts';
+import { mountedStorageAt } from '#convert/mountedStorageAt.ts';
 import { patchElement } from '#core/edits/edit.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import { printDesign } from '#core/model/printDesign.ts';
@@ -7,10 +8,12 @@ import { engine } from '#engine/engine.ts';
 import { storageTypes } from '#templates/wizards/index.ts';
 import { elementsOf } from '../import/findingsOf.ts';
 import { bundleFiles } from '../integration/offline/validateBundle.ts';
+import { change, draw, extend } from '../rules/designs.ts';
 import { converted, CONVERSIONS } from '../support/converted.ts';
 import { drawnDesign } from '../support/caseDesigns.ts';
 import { designOf } from '../support/designOf.ts';
 import { startEditor } from '../support/editor.ts';
+import { twoVolumes } from '../support/twoVolumes.ts';
 
 const typesIn = (design) =>
   Object.values(design.elements)
@@ -69,6 +72,262 @@ test('a conversion keeps the mount options that every filesystem has, and drops 
     designOf('nas'),
   );
   expect(elementsOf(converted(design, 'san'), 'mount').map(({ options }) => options)).toEqual([['ro', 'nosuid']]);
+});
+
+const GIB = 1024 ** 3;
+const [KOLAB1, KOLAB2] = ['server-kolab1', 'server-kolab2'];
+const changed = (id, changes) => change(() => designOf(id), changes)();
+const extended = (id, add) => extend(() => designOf(id), add);
+const fieldsOf = (design, type, ...keys) => elementsOf(design, type).map((one) => keys.map((key) => one[key]));
+
+function convertAt(design, elementId, typeId) {
+  const type = storageTypes.find(({ id }) => id === typeId);
+  return changeStorage(engine, design, { elementId, type }, sequentialIds(design.elements));
+}
+
+/** Two servers of a cluster. Only the first has data, on a disk of its own. */
+const withLocalData = (isClustered = true) =>
+  draw((build) => {
+    const lan = build.network('lan', '192.0.2.0/24', 'client');
+    const serverIds = ['a', 'b'].map((name, at) => build.server(name, { [lan]: `192.0.2.${at + 1}` }));
+    if (isClustered)
+      build.cluster({ clusterName: 'pair', serverIds, ringNetworkIds: [lan], fenceIps: ['10.0.0.1', '10.0.0.2'] });
+    build.mount('/srv', build.filesystem(build.dataDisk('server-a', '/dev/sdb', 80 * GIB), 'ext4'), ['server-a']);
+    build.service('imap', '/srv/imap', ['server-a']);
+  })();
+
+const [LDAP, IMAP] = ['ldap', 'imap'].map((name) => `filesystem-drbd-${name}-volume-0`);
+
+test.each([
+  ['cluster-kolab', [IMAP, LDAP]],
+  ['mount-bob-srv-imap', [IMAP]],
+  ['service-database', [LDAP]],
+  ['drbd-ldap', [LDAP]],
+  ['drbd-imap-alice', [IMAP]],
+  ['disk-bob-ldap', [LDAP]],
+  ['tier', [IMAP]],
+  ['server-alice', []],
+  ['network-client', []],
+  ['unknown', []],
+])('%s stands for the storage %j', (id, storageIds) => {
+  const design = extend('drbd-cross-link', (build) =>
+    build.add({ type: 'tier' }, 'tier', 'Mail', { memberIds: ['service-smtp'], needs: 'count', count: 1 }),
+  )();
+  expect(mountedStorageAt(engine.analyze(design), id).toSorted()).toEqual(storageIds);
+});
+
+test('a cluster stands neither for the mounts of its clients nor for local disks', () => {
+  expect(mountedStorageAt(engine.analyze(designOf('ha-nfs')), 'cluster-nfs')).toEqual(['filesystem-drbd-nfs-volume-0']);
+  expect(mountedStorageAt(engine.analyze(withLocalData()), 'cluster-pair')).toEqual([]);
+});
+
+test('a conversion of one mount keeps its size, and leaves the other mount and its services', () => {
+  const design = designOf('drbd-cross-link');
+  const after = convertAt(design, 'mount-bob-srv-imap', 'san').value;
+  expect(fieldsOf(after, 'lun', 'size')).toEqual([[500 * GIB]]);
+  expect(elementsOf(after, 'service')).toEqual(elementsOf(design, 'service'));
+  expect(elementsOf(after, 'mount').map(({ serverId, standbyIds }) => [serverId, ...standbyIds])).toEqual([
+    ['server-alice', 'server-bob'],
+    ['server-bob', 'server-alice'],
+  ]);
+  expect(elementsOf(after, 'drbd-resource')).toEqual([design.elements['drbd-ldap']]);
+});
+
+test('on shared storage, an address follows a service, and each server has a mount with the same options', () => {
+  const design = changed('drbd-cross-link', { 'mount-bob-srv-imap': { options: ['ro', 'logbufs=8', 'nosuid'] } });
+  const after = convertAt(design, 'mount-bob-srv-imap', 'nas').value;
+  const { followsId } = after.elements['floating-address-192-0-2-12'];
+  expect(after.elements[followsId]).toMatchObject({ type: 'service', serverId: 'server-bob' });
+  expect(elementsOf(after, 'mount').filter(({ path }) => path === '/srv/imap')).toMatchObject([
+    { serverId: 'server-bob', standbyIds: [], options: ['ro', 'nosuid'] },
+    { serverId: 'server-alice', standbyIds: [], options: ['ro', 'nosuid'] },
+  ]);
+});
+
+test('of several mounts, that of the services stays, and takes over the address, the arrow and the backup', () => {
+  const onSecond = { serverId: KOLAB2, standbyIds: [KOLAB1] };
+  const editor = startEditor(
+    changed('nas', {
+      ...Object.fromEntries(elementsOf(designOf('nas'), 'service').map(({ id }) => [id, onSecond])),
+      'floating-address-192-0-2-10': { followsId: 'mount-kolab1-srv-kolab' },
+      'mount-kolab1-srv-kolab': { name: 'First', backup: 'other-site' },
+    }),
+  );
+  const box = editor.drop('box-backup');
+  const arrows = [
+    ['to-first', box.id, 'mount-kolab1-srv-kolab'],
+    ['between', 'mount-kolab1-srv-kolab', 'mount-kolab2-srv-kolab'],
+  ];
+  const design = extend(
+    () => editor.design,
+    (build) => arrows.forEach(([id, fromId, toId]) => build.add({ type: 'arrow' }, id, '', { fromId, toId })),
+  )();
+  const appearance = { 'to-first': { color: '#800080' } };
+  const after = converted({ ...design, view: { ...design.view, appearance } }, 'san');
+  const id = 'mount-kolab2-srv-kolab';
+  expect(elementsOf(after, 'mount')).toMatchObject([{ id, ...onSecond, name: '/srv/kolab', backup: 'other-site' }]);
+  expect(after.elements['floating-address-192-0-2-10'].followsId).toBe(id);
+  expect(fieldsOf(after, 'arrow', 'fromId', 'toId')).toEqual([[box.id, id]]);
+  expect(after.view.appearance).toEqual(appearance);
+});
+
+test('between shared storages, mounts keep their own name and backup, and services their servers', () => {
+  const design = changed('nas', {
+    'mount-kolab1-srv-kolab': { name: 'Mail', backup: 'other-site' },
+    'mount-kolab2-srv-kolab': { backup: 'none' },
+    'service-web': { serverId: KOLAB2, standbyIds: [KOLAB1] },
+  });
+  const after = converted(design, 'glusterfs');
+  expect(fieldsOf(after, 'mount', 'name', 'backup')).toEqual([
+    ['Mail', 'other-site'],
+    ['/srv/kolab', 'none'],
+  ]);
+  expect(elementsOf(after, 'service')).toEqual(elementsOf(design, 'service'));
+  expect(after.elements['network-storage']).toEqual(design.elements['network-storage']);
+  expect(elementsOf(after, 'address')).toEqual(expect.arrayContaining(elementsOf(design, 'address')));
+});
+
+test.each([
+  ['a service runs on all nodes', { 'service-web': { runsOn: 'all' } }],
+  ['a service runs only on the other node', { 'service-web': { serverId: KOLAB2, standbyIds: [] } }],
+  ['the paths differ', { 'mount-kolab2-srv-kolab': { path: '/srv/other' } }],
+])('data needs a cluster filesystem if %s', (_why, changes) => {
+  const design = changed('nas', changes);
+  expect(convertAt(design, 'cluster-kolab', 'drbd-single-primary').error).toContain('at the same time');
+});
+
+test('data that several servers use at once gets GFS2 on a SAN, and a cluster if it has none', () => {
+  const after = convertAt(designOf('ha-nfs'), 'mount-web1-srv-files', 'san').value;
+  const { sourceId } = after.elements['mount-web3-srv-files'];
+  expect([after.elements[sourceId].fsType, elementsOf(after, 'member').length]).toEqual(['gfs2', 2 + 3]);
+});
+
+test('network storage needs no cluster', () => {
+  const after = convertAt(designOf('ha-nfs'), 'mount-web1-srv-files', 'glusterfs').value;
+  expect(elementsOf(after, 'cluster')).toHaveLength(1);
+});
+
+test('a pair without a cluster gets one for a SAN', () => {
+  const after = convertAt(changed('nas', { 'cluster-kolab': null }), 'export-kolab', 'san').value;
+  expect(fieldsOf(after, 'member', 'serverId')).toEqual([[KOLAB1], [KOLAB2]]);
+});
+
+test('data that nodes of two clusters mount cannot move to a SAN', () => {
+  const design = extended('ha-nfs', (build) => {
+    for (const name of ['web1', 'web2'])
+      build.cluster({ clusterName: name, serverIds: [`server-${name}`], ringNetworkIds: ['network-client'] });
+  })();
+  expect(convertAt(design, 'mount-web1-srv-files', 'san').error).toContain('needs one cluster');
+});
+
+test.each(['drbd-single-primary', 'nas'])('on %s, a service with local data gets its peer as a standby', (to) => {
+  const after = convertAt(withLocalData(), 'service-imap', to).value;
+  expect(fieldsOf(after, 'service', 'serverId', 'standbyIds')).toEqual([['server-a', ['server-b']]]);
+});
+
+test('local data keeps its disk and its type of filesystem under DRBD', () => {
+  const design = withLocalData();
+  const after = convertAt(design, 'service-imap', 'drbd-single-primary').value;
+  expect(after.elements['disk-a-sdb']).toEqual(design.elements['disk-a-sdb']);
+  expect(fieldsOf(after, 'filesystem', 'fsType')).toEqual([['ext4']]);
+});
+
+test('a single server can use a SAN without a cluster, but not DRBD', () => {
+  const design = withLocalData(false);
+  expect(convertAt(design, 'service-imap', 'drbd-single-primary').error).toContain('Only one server');
+  expect(elementsOf(convertAt(design, 'service-imap', 'san').value, 'cluster')).toEqual([]);
+});
+
+test('a change of the DRBD mode keeps the resource, and changes all its volumes', () => {
+  const after = convertAt(twoVolumes(), 'mount-alice-srv-ldap', 'drbd-dual-primary').value;
+  expect(fieldsOf(after, 'drbd-resource', 'id', 'mode')).toEqual([['drbd-ldap', 'dual-primary']]);
+  expect(fieldsOf(after, 'filesystem', 'fsType')).toEqual([['gfs2'], ['gfs2']]);
+  expect(fieldsOf(after, 'mount', 'standbyIds')).toEqual([[[]], [[]], [[]], [[]]]);
+  const { value: back, error } = convertAt(after, 'mount-alice-srv-ldap', 'drbd-single-primary');
+  expect(error).toBeUndefined();
+  expect(fieldsOf(back, 'filesystem', 'fsType')).toEqual([['xfs'], ['xfs']]);
+});
+
+test('new storage is in the site of the former, or else in that of the preferred server', () => {
+  const onNas = converted(designOf('drbd-two-sites'), 'nas');
+  const [filer] = elementsOf(onNas, 'filer');
+  expect(filer.siteId).toBe('site-north');
+  const onSan = converted(patchElement(onNas, filer.id, { siteId: 'site-east' }), 'san');
+  expect(fieldsOf(onSan, 'san-array', 'siteId')).toEqual([['site-east']]);
+});
+
+test('a filer that is used again stays where it is, and unrelated hardware stays too', () => {
+  const design = extended('drbd-two-sites', (build) => {
+    const networkId = build.network('storage', '10.10.1.0/24', 'storage');
+    const fields = { heads: 'pair', hostName: 'nas', ip: '10.10.1.41', networkId, siteId: 'site-east' };
+    build.add({ type: 'filer' }, 'filer', 'NAS', fields);
+    build.dataDisk('server-witness', '/dev/sdz');
+  })();
+  const after = converted(design, 'nas');
+  expect([after.elements['filer'].siteId, after.elements['disk-witness-sdz']?.device]).toEqual([
+    'site-east',
+    '/dev/sdz',
+  ]);
+});
+
+test('a server that no longer mounts network storage loses its address in the storage network', () => {
+  const design = extend('nas', (build) => {
+    build.mount('/srv/other', 'export-other', [build.server('other', { 'network-storage': '10.10.1.99' })]);
+    const fields = {
+      ...designOf('nas').elements['export-kolab'],
+      path: '/other',
+      fsid: 2,
+      clientIds: ['server-other'],
+    };
+    const { id: _id, order: _order, ...own } = fields;
+    build.add({ type: 'export' }, 'export-other', '/other', own);
+  })();
+  const addresses = elementsOf(converted(design, 'drbd-single-primary'), 'address');
+  expect(addresses.filter(({ networkId }) => networkId === 'network-storage')).toMatchObject([{ ip: '10.10.1.99' }]);
+});
+
+test('new storage is in the frame of the former', () => {
+  const design = extended('nas', (build) => build.add({ type: 'frame' }, 'frame', 'Storage', {}))();
+  const after = converted(patchElement(design, 'filer-nas1', { frameId: 'frame' }), 'san');
+  expect(fieldsOf(after, 'san-array', 'frameId')).toEqual([['frame']]);
+});
+
+test('the fabrics of a SAN do not serve the new storage', () => {
+  const { elements } = converted(designOf('san'), 'nas');
+  expect([elements['network-san-a'], elements['network-san-b']]).toEqual([undefined, undefined]);
+});
+
+test('new storage has the size of an export, and not that of the disks below it', () => {
+  const after = convertAt(designOf('ha-nfs'), 'mount-web1-srv-files', 'glusterfs').value;
+  expect(elementsOf(after, 'brick').map(({ backingId }) => after.elements[backingId].size / GIB)).toEqual([
+    512, 512, 512,
+  ]);
+});
+
+test('a new mount looks like the former one at its path, and not like another', () => {
+  const design = designOf('drbd-cross-link');
+  const appearance = { 'mount-bob-srv-imap': { color: '#800080' } };
+  const after = converted({ ...design, view: { ...design.view, appearance } }, 'nas');
+  expect(Object.keys(after.view.appearance).map((id) => after.elements[id].path)).toEqual(['/srv/imap', '/srv/imap']);
+});
+
+test('a network for clients stays, although only the former storage used it', () => {
+  const after = converted(changed('nas', { 'network-storage': { purpose: 'client' } }), 'drbd-single-primary');
+  expect(elementsOf(after, 'address').filter(({ networkId }) => networkId === 'network-storage')).toHaveLength(2);
+});
+
+test('a conversion that would cause an error is refused', () => {
+  const design = designOf('nas');
+  const finding = { ruleId: 'test/no-lun', elementId: 'lun', severity: 'error', message: 'No LUNs.', fixes: [] };
+  const analyze = (one) => (elementsOf(one, 'lun').length === 0 ? engine.analyze(one) : { findings: [finding] });
+  const type = storageTypes.find(({ id }) => id === 'san');
+  const result = changeStorage(
+    { ...engine, analyze },
+    design,
+    { elementId: 'cluster-kolab', type },
+    sequentialIds(design.elements),
+  );
+  expect(result.error).toBe('This would cause an error: No LUNs.');
 });
 
 describe('a drawn design', () => {

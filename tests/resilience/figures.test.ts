@@ -195,7 +195,7 @@ describe('the RTO', () => {
     ['xfs', 0],
   ])('of %s on a SAN, if the other node fails, is %d s', (fsType, seconds) => {
     const [{ standbyIds }] = Object.values(designOf('san').elements).filter(({ type }) => type === 'mount');
-    const shared = { mount: { runsOn: 'all' }, cluster: { noQuorumPolicy: 'freeze' } };
+    const shared = { cluster: { noQuorumPolicy: 'freeze' } };
     const design = changed('san', { filesystem: { fsType, clusterStack: 'pcmk' }, ...(fsType !== 'xfs' && shared) });
     expect(comeback(design, standbyIds[0]).rto).toBeCloseTo(seconds);
   });

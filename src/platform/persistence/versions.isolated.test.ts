@@ -23,6 +23,15 @@ test('a version that is too early or unchanged is not added, and each design has
   expect([await timesOf('b'), await timesOf('c')]).toEqual([[100], [101]]);
 });
 
+test('versions are still saved, at the usual intervals, after the clock was set back', async () => {
+  await add('e', 5_000);
+  for (const at of [100, 105, 110]) await add('e', at);
+  expect(await timesOf('e')).toEqual([5_000, 110, 100]);
+  for (let at = 5_100; at <= 8_000; at += 100) await add('e', at);
+  await add('e', 200);
+  expect((await timesOf('e')).slice(28)).toEqual([5_200, 200]);
+});
+
 test('an import relabels only the import before it', async () => {
   await add('d', 0, IMPORTED_LABEL);
   await add('d', 10);

@@ -29,7 +29,8 @@ export async function listVersions(id: string): Promise<SavedVersion[]> {
 export async function addVersion(id: string, added: SavedVersion, gapMs: number): Promise<void> {
   const transaction = (await savedDatabase()).transaction(TABLES.versions, 'readwrite');
   const { store } = transaction;
-  const newest = asVersion((await store.openCursor(versionsOf(id), 'prev'))?.value);
+  // After the clock was set back, some versions are dated in the future. They must not hold up new ones.
+  const newest = asVersion((await store.openCursor(versionsOf(id, added.at), 'prev'))?.value);
   const isImport = added.label === IMPORTED_LABEL;
   if (isImport) {
     for (const earlier of (await store.getAll(versionsOf(id))).map(asVersion))
@@ -41,7 +42,8 @@ export async function addVersion(id: string, added: SavedVersion, gapMs: number)
     let excess = keys.length - MAX_VERSIONS;
     for (const key of keys) {
       if (excess <= 0) break;
-      if (asVersion(await store.get(key))?.label === IMPORTED_LABEL) continue;
+      const version = asVersion(await store.get(key));
+      if (version?.label === IMPORTED_LABEL || version?.at === added.at) continue;
       await store.delete(key);
       excess -= 1;
     }
@@ -60,8 +62,8 @@ export async function dropOrphans(): Promise<void> {
   await transaction.done;
 }
 
-function versionsOf(id: string): IDBKeyRange {
-  return IDBKeyRange.bound([id, 0], [id, Number.POSITIVE_INFINITY]);
+function versionsOf(id: string, until = Number.POSITIVE_INFINITY): IDBKeyRange {
+  return IDBKeyRange.bound([id, 0], [id, until]);
 }
 
 function asVersion(value: unknown): SavedVersion | undefined {

@@ -208,7 +208,7 @@ describe('the RTO', () => {
   test('of a SAN is the failover of a path, or the takeover of a controller', () => {
     const design = changed('san', { 'san-array': { transport: 'fc', fastIoFail: 7, failoverSeconds: 40 } });
     const controller = Object.values(design.elements).find(({ type }) => type === 'san-controller');
-    expect(['san-switch-a', controller.id].map((id) => comeback(design, id).rto)).toEqual([7, 2 * 40]);
+    expect(['san-switch-a', controller.id].map((id) => comeback(design, id).rto)).toEqual([7, 40]);
   });
 
   test.each([

@@ -7,7 +7,6 @@ import { ANY_CLIENT, wiringOf, isSeparated } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import type { KindResilience, Recovery, ServedStorage } from '#kinds/contract/kindResilience.ts';
 import { Lun, SanArray, SanController, SanPath, SanSwitch } from '../model/elements.ts';
-import { takeoverSeconds } from '../model/pathSettings.ts';
 import { arraysUsedBy, isAlive, pathsTo } from '../model/sanPaths.ts';
 import { pathStall } from '../simulation/pathLoss.ts';
 
@@ -73,7 +72,7 @@ function recoveryPhases({ subject, before, after, serverId }: Recovery): readonl
     const lost = lostPaths(lun, serverId, after);
     if (lost.length <= lostPaths(lun, serverId, before).length) return [];
     const stall = pathStall(array, arraysUsedBy(index, serverId));
-    const takeover = lost.some(({ controllerId }) => simulation.broken.has(controllerId)) ? takeoverSeconds(array) : 0;
+    const takeover = lost.some(({ controllerId }) => simulation.broken.has(controllerId)) ? array.failoverSeconds : 0;
     return takeover > stall
       ? [{ phase: 'stall', seconds: takeover, basis: 'controller takeover' }]
       : [{ phase: 'stall', seconds: stall, basis: 'multipath failover' }];

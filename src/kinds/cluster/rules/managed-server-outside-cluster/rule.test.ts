@@ -1,7 +1,15 @@
-import { change, extend, template } from '#tests/rules/designs.ts';
+import { expect, test } from 'vitest';
+import { change, draw, extend, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
 import { tieBreakerDesign } from '#tests/support/drbdVariants.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
+
+const onlyServices = draw((build) => {
+  const servers = [build.server('alice', {}), build.server('bob', {})] as const;
+  for (const role of ['haproxy', 'nginx', 'web'] as const) build.service(role, '', servers);
+});
 
 ruleCases(rule, {
   bad: {
@@ -22,6 +30,20 @@ ruleCases(rule, {
       design: change(tieBreakerDesign, { 'member-bob': null }),
       reports: ['server-bob'],
     },
+    'three services are all named': {
+      design: onlyServices,
+      reports: ['server-alice', 'server-bob'],
+      message: /to run [^,]+, [^,]+, \w+ but is not/,
+    },
+    'a service on all of its servers': {
+      design: change(onlyServices, {
+        'service-haproxy': { runsOn: 'all' },
+        'service-nginx': null,
+        'service-web': null,
+      }),
+      reports: ['server-alice', 'server-bob'],
+      message: /to run HAProxy but/,
+    },
   },
   good: {
     'a tie-breaker without a disk needs no cluster manager': change(tieBreakerDesign, { 'member-charlie': null }),
@@ -29,5 +51,20 @@ ruleCases(rule, {
     'a server that runs nothing': extend('drbd-single-primary', (build) => {
       build.server('charlie', {});
     }),
+    'only shared storage, which has its own rule': change('drbd-dual-primary', {
+      'member-bob': null,
+      ...Object.fromEntries(['ldap', 'database', 'imap', 'smtp', 'web'].map((role) => [`service-${role}`, null])),
+    }),
   },
+});
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test('other software is suggested for services, but not for storage', () => {
+  const labelsOf = (design: Design) =>
+    findingOf(design)
+      .suggestions?.map(({ label }) => label)
+      .join() ?? '';
+  expect(labelsOf(onlyServices())).toContain('as failed over by other software');
+  expect(labelsOf(change('drbd-single-primary', { 'member-bob': null })())).not.toContain('other software');
 });

@@ -8,6 +8,7 @@ import { isSharedWriter } from '../../model/isSharedWriter.ts';
 import { managedOn } from '../managedOn.ts';
 import { isA } from '#core/model/element.ts';
 import { byName } from '#core/rules/formatNames.ts';
+import { servesSharedStorage } from '../shared-writer-outside-cluster/servesSharedStorage.ts';
 
 export const rule = defineRule({
   id: 'cluster/managed-server-outside-cluster',
@@ -25,8 +26,12 @@ export const rule = defineRule({
   appliesTo: [Server],
   check(server, { index, managed, simulation }) {
     if (index.by(Member, 'serverId', server.id).length > 0) return [];
-    const waiting = managedOn(server.id, managed).filter(
-      (resource) => !isSharedWriter(resource) && !isOnlyWitness(resource, server.id, { index, simulation }),
+    const here = managedOn(server.id, managed);
+    // On a server that writes to shared storage, cluster/shared-writer-outside-cluster stands for all clones.
+    const isWriter = here.some(servesSharedStorage);
+    const waiting = here.filter(
+      (resource) =>
+        !(isWriter && isSharedWriter(resource)) && !isOnlyWitness(resource, server.id, { index, simulation }),
     );
     if (waiting.length === 0) return [];
     const partnerIds = [...new Set(waiting.flatMap(({ serverIds }) => serverIds))].sort();

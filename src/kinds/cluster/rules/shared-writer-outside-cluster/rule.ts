@@ -10,6 +10,7 @@ import { isReactor } from '../../model/managers.ts';
 import { isFilesystem } from '../../simulation/describePlacement.ts';
 import { isSharedWriter } from '../../model/isSharedWriter.ts';
 import { managedOn } from '../managedOn.ts';
+import { servesSharedStorage } from './servesSharedStorage.ts';
 
 export const rule = defineRule({
   id: 'cluster/shared-writer-outside-cluster',
@@ -26,7 +27,7 @@ export const rule = defineRule({
     if (index.by(Member, 'serverId', server.id).length > 0) return [];
     // Read only now, because `managed` is computed for the whole design on first use.
     const shared = managedOn(server.id, context.managed).filter(isSharedWriter);
-    if (shared.length === 0) return [];
+    if (!shared.some(servesSharedStorage)) return [];
     const stores = shared.filter((resource) => resource.form.type === 'promotable' || isFilesystem(resource));
     const titles = [...new Set(titlesOf(stores.length > 0 ? stores : shared))].sort();
     const writers = index.all(Server).filter(({ id }) => shared.some(({ serverIds }) => serverIds.includes(id)));

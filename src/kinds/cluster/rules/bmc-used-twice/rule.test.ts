@@ -14,6 +14,7 @@ ruleCases(rule, {
     'one device for two nodes': {
       design: bobAt({ ip: '10.3.1.32', targetIds: ['server-alice', 'server-bob'] }),
       reports: ['fence-bob'],
+      message: /^fence_bob uses the BMC/,
     },
   },
   good: {

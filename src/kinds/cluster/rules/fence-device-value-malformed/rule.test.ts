@@ -1,16 +1,25 @@
-import { change, template } from '#tests/rules/designs.ts';
+import { change, extend, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
-import { hypervisorDesign, sbdOnLunDesign, switchedPduDesign } from '#tests/support/fencingDesigns.ts';
+import { hypervisorDesign, redfishDesign, sbdOnLunDesign, switchedPduDesign } from '#tests/support/fencingDesigns.ts';
+import { Lun } from '#kinds/san/index.ts';
 import { rule } from './rule.ts';
 
 const plug = (text: string) => ({ plugs: [{ targetId: 'server-alice', plug: text }] });
+const sbdOn = (count: number) => {
+  const diskIds = Array.from({ length: count }, (_, at) => `lun-sbd-${at}`);
+  const luns = extend(sbdOnLunDesign, (build) => {
+    const lun = { arrayId: 'san-array', size: 1024 ** 2, wwid: '', volumeGroup: '', initiatorIds: [] };
+    for (const [at, id] of diskIds.entries()) build.add(Lun, id, id, { ...lun, number: at + 2, alias: `sbd${at}` });
+  });
+  return change(luns, { sbd: { diskIds } });
+};
 
 ruleCases(rule, {
   bad: {
     'outlets with a semicolon': {
       design: change(switchedPduDesign, { 'pdu-a': plug('1;2') }),
       reports: ['pdu-a'],
-      message: /The outlet of pdu_a is "1;2"/,
+      message: /The outlet of pdu_a is "1;2".*numbers from 1 to 999/,
       fixable: false,
     },
     'outlet 0': { design: change(switchedPduDesign, { 'pdu-a': plug('0') }), reports: ['pdu-a'] },
@@ -30,6 +39,12 @@ ruleCases(rule, {
       reports: ['sbd'],
       message: /watchdog/,
     },
+    'a package with a blank': {
+      design: change(redfishDesign, { 'fence-bob': { agentPackage: 'fence agents' } }),
+      reports: ['fence-bob'],
+      message: /agent package/,
+    },
+    'four SBD disks': { design: sbdOn(4), reports: ['sbd'], message: /has 4 disks/ },
   },
   good: {
     'outlets of two supplies': change(switchedPduDesign, { 'pdu-a': plug('1,2') }),
@@ -40,6 +55,11 @@ ruleCases(rule, {
     'IPMI has no outlets': change('drbd-single-primary', { 'fence-bob': plug('x y') }),
     'kdump asks for no login': change('drbd-single-primary', {
       'fence-bob': { agent: 'fence_kdump', userName: 'a b' },
+    }),
+    'three SBD disks': sbdOn(3),
+    'an agent by name with its package': redfishDesign,
+    'IPMI uses no package or watchdog': change('drbd-single-primary', {
+      'fence-bob': { agentPackage: 'a b', watchdogDevice: 'watchdog0' },
     }),
   },
 });

@@ -8,7 +8,7 @@ ruleCases(rule, {
     'no delay at all': {
       design: change('drbd-single-primary', { 'fence-alice': { delay: 0 } }),
       reports: ['cluster-kolab'],
-      message: /0 seconds/,
+      message: /^All fence devices of kolab have a delay of 0 seconds/,
       fixable: true,
     },
     'the same delay for both': {
@@ -33,7 +33,7 @@ ruleCases(rule, {
         { 'fence-alice': { delay: 0, level: 1 } },
       ),
       reports: ['cluster-kolab'],
-      message: /0 seconds/,
+      message: /in the first level of kolab have a delay of 0 seconds/,
     },
     'a head start for the busier one, and both are idle': {
       design: change('drbd-dual-primary', {

@@ -61,3 +61,11 @@ test('the simulation fences with one PDU only after the other feed has failed', 
   expect(log('server-alice')).toContain('alice cannot be fenced, so its resources do not fail over.');
   expect(log('feed-b', 'server-alice')).toContain('bob fences alice using pdu_a.');
 });
+
+test('the alternative needs a PDU on each feed, and a level of at most 9', () => {
+  const labelsOf = (design: Design) => findingsOf(design)[0]!.alternatives!.map(({ label }) => label);
+  const ipmiAt = (level: number) => change(afterIpmi, { 'fence-alice': { level }, 'fence-bob': { level } })();
+  expect(labelsOf(onePdu())).toEqual([]);
+  expect(labelsOf(ipmiAt(8))).toEqual(['Set the fencing level of pdu_a and pdu_b to 9']);
+  expect(labelsOf(ipmiAt(9))).toEqual([]);
+});

@@ -1,5 +1,8 @@
+import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -27,4 +30,18 @@ ruleCases(rule, {
     'not told, so that the file has it on': template('drbd-single-primary'),
     'switched on': change('drbd-single-primary', { 'cluster-kolab': { encryption: 'on' } }),
   },
+});
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test('the fix keeps the options that do not switch encryption off', () => {
+  const kept = [
+    { section: 'totem', name: 'crypto_model', value: 'openssl' },
+    { section: 'totem', name: 'knet_compression_model', value: 'none' },
+  ];
+  const extraCorosyncOptions = [...kept, { section: 'totem', name: 'crypto_hash', value: 'none' }];
+  const design = change('drbd-single-primary', { 'cluster-kolab': { extraCorosyncOptions } })();
+  expect(findingOf(design).fix!.edit(design, () => 'unused').elements['cluster-kolab']).toMatchObject({
+    extraCorosyncOptions: kept,
+  });
 });

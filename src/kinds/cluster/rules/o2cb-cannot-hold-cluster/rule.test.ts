@@ -26,6 +26,10 @@ ruleCases(rule, {
       reports: [CLUSTER],
       message: /IPv4 .* bob/,
     },
+    'a hyphen in a name of the greatest length': {
+      design: o2cb({ [CLUSTER]: { clusterName: 'sixteen-letters0' } }),
+      reports: [CLUSTER],
+    },
   },
   good: {
     plain: o2cb({}),
@@ -36,5 +40,6 @@ ruleCases(rule, {
       [CLUSTER]: { clusterName: 'my-kolab' },
     }),
     'no OCFS2': template('drbd-dual-primary'),
+    'node id 254': o2cb({ 'member-bob': { nodeId: 254 } }),
   },
 });

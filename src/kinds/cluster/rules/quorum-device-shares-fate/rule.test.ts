@@ -12,6 +12,14 @@ const witness = extend('drbd-single-primary', (build) => {
 });
 const inRack = (...ids: readonly string[]) =>
   change(witness, Object.fromEntries(ids.map((id) => [id, { siteId: 'rack-1' }])));
+/** The device and alice are in the first of two rooms, which are above the design's failure domain level. */
+const bobIn = (siteId: string | undefined) =>
+  change(
+    extend(witness, (build) => {
+      for (const id of ['room-1', 'room-2']) build.add(Site, id, id, { scale: 'room' });
+    }),
+    { 'server-alice': { siteId: 'room-1' }, 'server-witness': { siteId: 'room-1' }, 'server-bob': { siteId } },
+  );
 
 ruleCases(rule, {
   bad: {
@@ -25,6 +33,11 @@ ruleCases(rule, {
       design: change(witness, { 'server-bob': { domainIds: ['feed-a'] }, 'server-witness': { domainIds: ['feed-a'] } }),
       reports: ['qdevice'],
       message: /feed-a fails, bob/,
+    },
+    'in the room of one of two members': {
+      design: bobIn('room-2'),
+      reports: ['qdevice'],
+      message: /If room-1 fails, alice and/,
     },
   },
   good: {
@@ -41,5 +54,6 @@ ruleCases(rule, {
     'on a member, of which another rule speaks': change(inRack('server-alice', 'server-bob'), {
       qdevice: { serverId: 'server-alice' },
     }),
+    'only one room is known': bobIn(undefined),
   },
 });

@@ -31,7 +31,7 @@ export const rule = defineRule({
     const lists = startLists(units);
     const startable = new Set(lists.filter(({ serverIds }) => serverIds.length > 0).flatMap((list) => list.units));
     return units
-      .filter((unit) => unit.type !== 'promotable' && unit.serverIds.length > 0 && !startable.has(unit))
+      .filter((unit) => unit.type !== 'promotable' && !startable.has(unit))
       .map((unit) => ({ message: messageFor(unit, units), related: unit.resources.flatMap((one) => one.elementIds) }));
   },
 });

@@ -18,6 +18,11 @@ ruleCases(rule, {
       reports: ['fence-alice'],
       message: /bob cannot access/,
     },
+    'a LUN that is mapped to none': {
+      design: change(sbdOnLunDesign, { 'lun-sbd': { initiatorIds: [] } }),
+      reports: ['sbd'],
+      message: /Kolab Server 1 cannot access/,
+    },
   },
   good: {
     'a LUN of both': sbdOnLunDesign,

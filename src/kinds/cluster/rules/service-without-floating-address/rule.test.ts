@@ -1,7 +1,14 @@
+import { expect, test } from 'vitest';
 import { change, extend, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
 import { guestsOnSan } from '#tests/variants/volumeVariants.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
+
+const withoutAddress = change('drbd-cross-link', { 'floating-address-192-0-2-11': null });
+const alone = (fields: Readonly<Record<string, unknown>>) =>
+  change(withoutAddress, { 'service-database': null, 'service-ldap': fields });
 
 ruleCases(rule, {
   bad: {
@@ -66,6 +73,10 @@ ruleCases(rule, {
       reports: ['service-database', 'service-ldap'],
       fixable: false,
     },
+    'a custom service with a port': {
+      design: alone({ role: 'custom', unit: 'redis', ports: ['6379'] }),
+      reports: ['service-ldap'],
+    },
   },
   good: {
     'guests have their own addresses': guestsOnSan,
@@ -84,5 +95,20 @@ ruleCases(rule, {
       'service-smtp': { standbyIds: [] },
       'service-web': { standbyIds: [] },
     }),
+    'a custom service without ports': alone({ role: 'custom', unit: 'indexer', ports: [] }),
+    'other software fails it over': alone({ failoverBy: 'other' }),
+    'an agent in the group moves an address': change(withoutAddress, {
+      'service-database': { role: 'custom', agent: 'ocf:heartbeat:aws-vpc-move-ip' },
+    }),
   },
+});
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test('offers to drop an address only if there is no fix', () => {
+  expect(findingOf(withoutAddress()).gestures).toBeUndefined();
+  expect(findingOf(change(withoutAddress, { 'address-bob-client': null })()).gestures).toContainEqual({
+    drop: { new: 'floating-address' },
+    to: 'service-database',
+  });
 });

@@ -1,5 +1,6 @@
 import { change, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { importedCluster } from '#tests/import/runningCluster.ts';
 import { rule } from './rule.ts';
 
 const sticky = (stickiness: number) => change('drbd-single-primary', { 'cluster-kolab': { stickiness } });
@@ -21,5 +22,9 @@ ruleCases(rule, {
       'service-smtp': null,
       'service-web': null,
     }),
+    'an import in which no constraint prefers a server': change(
+      () => importedCluster({ 'crm.txt': [['location prefer_oak g_db 100: oak\n', '']] }),
+      { 'cluster-1': { stickiness: 0 } },
+    ),
   },
 });

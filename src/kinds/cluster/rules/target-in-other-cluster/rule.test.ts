@@ -19,5 +19,8 @@ ruleCases(rule, {
   good: {
     'two separate clusters': two,
     'a server in no cluster, which has its own rule': change('san', { 'member-kolab1': null }),
+    'an address that other software moves': change(two, {
+      'floating-address-192-0-2-10': { followsId: 'service-web-copy0', failoverBy: 'other' },
+    }),
   },
 });

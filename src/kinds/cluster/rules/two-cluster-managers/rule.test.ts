@@ -1,6 +1,9 @@
+import { expect, test } from 'vitest';
 import { change, extend, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
 import { sideBySide } from '#tests/support/sideBySide.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 const two = () => sideBySide([template('san')(), template('san')()], true);
@@ -40,4 +43,13 @@ ruleCases(rule, {
     }),
     'an SBD disk': foreignFence('fence_sbd'),
   },
+});
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test('suggests merging each cluster into the other', () => {
+  const design = split('drbd-single-primary', 'bob')();
+  const suggestions = findingOf(design).suggestions!;
+  expect(suggestions.map(({ label }) => label)).toEqual(['Merge other into kolab', 'Merge kolab into other']);
+  expect(suggestions[0]!.edit(design, (type) => type).elements['cluster-other']).toBeUndefined();
 });

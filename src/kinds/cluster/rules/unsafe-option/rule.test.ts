@@ -23,6 +23,9 @@ ruleCases(rule, {
     'the default': typed('cluster-kolab', 'extraProperties', 'startup-fencing=true').design,
     'off instead of reboot': typed('fence-alice', 'parameters', 'pcmk_reboot_action=off').design,
     'drbd-reactor': change(noStartupFencing.design, { 'cluster-kolab': { manager: 'drbd-reactor' } }),
+    'a meta attribute under drbd-reactor': change(typed('service-ldap', 'metaOptions', 'requires=quorum').design, {
+      'cluster-kolab': { manager: 'drbd-reactor' },
+    }),
   },
 });
 

@@ -25,6 +25,11 @@ ruleCases(rule, {
       reports: ['sbd'],
       fixable: false,
     },
+    'a failover that the longest timeout just covers': {
+      design: timed(30, { failoverSeconds: 590 }),
+      reports: ['sbd'],
+      fixable: true,
+    },
   },
   good: {
     'longer than the failover': timed(31, { failoverSeconds: 30 }),

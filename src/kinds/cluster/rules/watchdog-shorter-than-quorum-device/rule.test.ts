@@ -4,6 +4,13 @@ import { sbdDisklessDesign, sbdOnLunDesign, sbdWithQuorumDeviceDesign } from '#t
 import { rule } from './rule.ts';
 
 const waits = (watchdogTimeout: number) => ({ sbd: { watchdogTimeout } });
+const syncsIn = (seconds: number) =>
+  change(sbdWithQuorumDeviceDesign, {
+    ...waits(10),
+    'cluster-kolab': {
+      extraCorosyncOptions: [{ section: 'quorum.device', name: 'sync_timeout', value: `${seconds}000` }],
+    },
+  });
 
 ruleCases(rule, {
   bad: {
@@ -14,6 +21,8 @@ ruleCases(rule, {
       fixable: true,
     },
     'just as long': { design: change(sbdWithQuorumDeviceDesign, waits(30)), reports: ['sbd'] },
+    'a sync_timeout that the longest timeout just covers': { design: syncsIn(595), reports: ['sbd'], fixable: true },
+    'a longer sync_timeout': { design: syncsIn(596), reports: ['sbd'], fixable: false },
   },
   good: {
     'a little longer': change(sbdWithQuorumDeviceDesign, waits(31)),

@@ -1,15 +1,20 @@
+import { expect, test } from 'vitest';
 import { change, extend, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
 import { gfs2ExportOnLun } from '#tests/support/nfsDesigns.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
+
+const moving = change('drbd-dual-primary', {
+  'mount-bob-srv-data': null,
+  'mount-alice-srv-data': { standbyIds: ['server-bob'] },
+});
 
 ruleCases(rule, {
   bad: {
     'it moves to bob': {
-      design: change('drbd-dual-primary', {
-        'mount-bob-srv-data': null,
-        'mount-alice-srv-data': { standbyIds: ['server-bob'] },
-      }),
+      design: moving,
       reports: ['mount-alice-srv-data'],
       fixable: true,
     },
@@ -55,10 +60,21 @@ ruleCases(rule, {
       reports: ['mount-alice-srv-data'],
       fixable: false,
     },
+    'an address follows it': {
+      design: change(moving, { 'floating-address-192-0-2-21': { followsId: 'mount-alice-srv-data' } }),
+      reports: ['mount-alice-srv-data'],
+    },
   },
   good: {
     'both mount it': template('drbd-dual-primary'),
     'it moves with an NFS server': gfs2ExportOnLun,
     'XFS moves': template('drbd-single-primary'),
   },
+});
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test('the fix does nothing once the mount is deleted', () => {
+  const later = change(moving, { 'mount-alice-srv-data': null })();
+  expect(findingOf(moving()).fix!.edit(later, () => 'unused')).toEqual(later);
 });

@@ -7,7 +7,15 @@ ruleCases(rule, {
     'both are /dev/vg0/ldap': {
       design: change('drbd-cross-link', { 'disk-alice-imap': { device: '/dev/vg0/ldap' } }),
       reports: ['disk-alice-imap', 'disk-alice-ldap'],
-      message: /Data Disk of alice/,
+      message: /Data Disk of alice .* also the device of another disk/,
+    },
+    'a disk and its partition': {
+      design: change('drbd-cross-link', {
+        'disk-alice-imap': { device: '/dev/sdb' },
+        'disk-alice-ldap': { device: '/dev/sdb1' },
+      }),
+      reports: ['disk-alice-imap', 'disk-alice-ldap'],
+      message: /contains \/dev\/sdb1 of|is part of \/dev\/sdb of/,
     },
   },
   good: {

@@ -1,4 +1,4 @@
-import { extend, template } from '#tests/rules/designs.ts';
+import { change, extend, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
@@ -20,5 +20,8 @@ ruleCases(rule, {
   good: {
     'XFS on a volume': template('drbd-single-primary'),
     'XFS on a LUN': template('san'),
+    'a filesystem on itself, which has its own rule': change('san', {
+      'filesystem-lun-0': { backingId: 'filesystem-lun-0' },
+    }),
   },
 });

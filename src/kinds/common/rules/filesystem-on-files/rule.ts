@@ -10,9 +10,9 @@ export const rule = defineRule({
   sources: [{ title: 'nfs(5)' }, { title: 'mount.glusterfs(8)' }],
   field: 'backingId',
   appliesTo: [Filesystem],
-  check(filesystem, { index, onCycle, offerOf }) {
+  check(filesystem, { index, offerOf }) {
     const backing = index.get(filesystem.backingId);
-    if (!backing || onCycle.has(backing.id) || offerOf(backing.id, '').medium !== 'file') return [];
+    if (!backing || offerOf(backing.id, '').medium !== 'file') return [];
     return [
       {
         message: `${filesystem.name} is placed on ${backing.name}, which provides file storage instead of a block device.`,

@@ -1,6 +1,9 @@
+import { expect, test } from 'vitest';
 import { change } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
 import { RECOVERY } from '#tests/sites/designs.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 const PAIR = 'drbd-single-primary';
@@ -22,5 +25,12 @@ ruleCases(rule, {
     'one IPv6 network beside IPv4 networks': change(PAIR, { ...IPV6, 'address-bob-replication': { ip: 'fd00::32' } }),
     'another subnet of the same version': change(PAIR, { 'address-bob-replication': { ip: '10.9.9.9' } }),
     'the subnet cannot be read': change(PAIR, { ...IPV6, 'network-replication': { cidr: 'x' } }),
+    'a virtual IP address, which has its own rule': change(PAIR, { 'floating-address-192-0-2-10': { ip: 'fd00::10' } }),
   },
+});
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test('names the field that holds the address', () => {
+  expect(findingOf(change('nas', { 'filer-nas1': { ip: 'fd00::41' } })()).field).toBe('ip');
 });

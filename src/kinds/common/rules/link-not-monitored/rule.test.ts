@@ -20,5 +20,6 @@ ruleCases(rule, {
     'the only Corosync network': change(postgresqlDesign, {
       'cluster-postgres': { ringNetworkIds: ['network-client'] },
     }),
+    'other software moves the address': change(postgresqlDesign, { [VIP]: { failoverBy: 'other' } }),
   },
 });

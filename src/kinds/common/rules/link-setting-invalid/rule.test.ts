@@ -18,5 +18,11 @@ ruleCases(rule, {
       reports,
     },
   },
-  good: { 'no details': template('drbd-single-primary'), 'VLANs on a bond': bondedDesign },
+  good: {
+    'no details': template('drbd-single-primary'),
+    'VLANs on a bond': bondedDesign,
+    'one port on one switch': change(bondedDesign, {
+      'address-alice-client': { linkType: 'single', domainIds: ['switch-a'] },
+    }),
+  },
 });

@@ -1,3 +1,4 @@
+import { expect, test } from 'vitest';
 import { change } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
 import {
@@ -7,6 +8,8 @@ import {
   guestsOnSan,
   guestWithAddress,
 } from '#tests/variants/volumeVariants.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -29,6 +32,15 @@ ruleCases(rule, {
       message: /VirtualDomain/,
     },
     'no cluster': { design: change(guestOnRawDrbd, { 'cluster-kolab': null }), reports: ['guest-0'] },
+    'images on GFS2 that is mounted on one server at a time': {
+      design: change('drbd-dual-primary', {
+        'mount-bob-srv-data': null,
+        'mount-alice-srv-data': { standbyIds: ['server-bob'] },
+        'service-web': { role: 'guest', liveMigration: true },
+      }),
+      reports: ['service-web'],
+      message: /GFS2 Mount is not accessible on all/,
+    },
   },
   good: {
     'a start after another guest': guestAfterGuest(false),
@@ -36,5 +48,14 @@ ruleCases(rule, {
     'a shared volume group on two primaries': guestsOnDrbd,
     'a LUN': guestsOnSan,
     'no live migration': change('drbd-single-primary', { 'service-web': { role: 'guest' } }),
+    'together with another guest that migrates': change(guestAfterGuest(true), {
+      'guest-web': { runsWithIds: ['guest-mail'] },
+    }),
   },
+});
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test('lists the obstacle as related', () => {
+  expect(findingOf(guestWithAddress()).related).toEqual(['floating-address-192-0-2-50']);
 });

@@ -57,8 +57,8 @@ function clusterObstacles(guest: Service, { index, managed, managers }: RuleCont
     }));
 }
 
-/** True for an earlier member of the guest's group that cannot migrate. An order between groups does not prevent a migration. */
+/** True for an earlier member of the guest's group, which is never another guest. An order between groups does not prevent a migration. */
 function restartsGuest(other: ManagedResource, { form }: ManagedResource): boolean {
-  if (other.form.type !== 'member' || form.type !== 'member' || other.allowsMigration) return false;
+  if (other.form.type !== 'member' || form.type !== 'member') return false;
   return other.form.group === form.group && other.form.rank < form.rank;
 }

@@ -28,6 +28,10 @@ ruleCases(rule, {
       design: change(guestsOnSan, { 'guest-web': { rawVolumes: [{ storageId: 'lun-guests', logicalVolume: 'a b' }] } }),
       reports: ['guest-web'],
     },
+    'a device mapper name of 128 characters': {
+      design: change(twoVolumesOnDrbd, { 'filesystem-projects': { logicalVolume: `${'a-'.repeat(38)}aaaa` } }),
+      reports: ['filesystem-projects'],
+    },
   },
   good: {
     'different names': guestsOnSan,
@@ -36,5 +40,8 @@ ruleCases(rule, {
       'filesystem-projects': { logicalVolume: 'a'.repeat(100) },
     }),
     'default names': change(twoVolumesOnDrbd, { 'filesystem-projects': { logicalVolume: undefined } }),
+    'a device mapper name of 127 characters': change(twoVolumesOnDrbd, {
+      'filesystem-projects': { logicalVolume: `${'a-'.repeat(38)}aaa` },
+    }),
   },
 });

@@ -1,5 +1,8 @@
+import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -12,4 +15,11 @@ ruleCases(rule, {
   good: {
     'each mount has one': template('nas'),
   },
+});
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test('offers the data disk, but not the OS disk', () => {
+  const design = change('drbd-single-primary', { 'mount-alice-srv-kolab': { sourceId: undefined } })();
+  expect(findingOf(design).gestures).toEqual([{ link: 'mount-alice-srv-kolab', to: 'disk-alice-kolab' }]);
 });

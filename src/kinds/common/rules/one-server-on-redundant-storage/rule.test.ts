@@ -1,5 +1,8 @@
+import { expect, test } from 'vitest';
 import { change, draw, extend, inLab, template, type MakeDesign } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { Service } from '../../model/elements/index.ts';
 import { rule } from './rule.ts';
 
@@ -57,4 +60,11 @@ ruleCases(rule, {
     }),
     'the lab, as drawn': inLab(template('nas')),
   },
+});
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test('offers the other node as a standby', () => {
+  const design = change('nas', { 'service-imap': { standbyIds: [] } })();
+  expect(findingOf(design).gestures).toEqual([{ link: 'service-imap', to: 'server-kolab2' }]);
 });

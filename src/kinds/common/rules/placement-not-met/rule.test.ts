@@ -18,7 +18,7 @@ ruleCases(rule, {
     'both together and apart': {
       design: change(web({ runsWithIds: ['service-imap'] }), { 'service-imap': { apartFromIds: ['service-web'] } }),
       reports: ['service-imap', 'service-web'],
-      message: /are also set to/,
+      message: /together with .* are also set to stay apart|apart from .* are also set to run together/,
     },
     'no cluster': {
       design: change(web({ runsWithIds: ['service-imap'] }), { 'cluster-kolab': null }),

@@ -13,6 +13,19 @@ const linked = (needsStandby) =>
   });
 
 ruleCases(rule, {
-  bad: { 'a dependency on the standby site': { design: linked(true), reports: ['standby'] } },
-  good: { 'independent sites': linked(false) },
+  bad: {
+    'a dependency on the standby site': { design: linked(true), reports: ['standby'] },
+    'a service of production that can also run at the standby site': {
+      design: edited(linked(true), (builder) =>
+        builder.patch({ [builder.newest('service')]: { standbyIds: ['server-bob', 'server-charlie'] } }),
+      ),
+      reports: ['standby'],
+    },
+  },
+  good: {
+    'independent sites': linked(false),
+    'a service of the standby site': edited(linked(false), (builder) =>
+      builder.service('nginx', '', ['server-charlie']),
+    ),
+  },
 });

@@ -62,5 +62,10 @@ ruleCases(rule, {
       }),
       { 'service-imap': { users: 1000, quota: 2 * GIB, dataPath: '/srv/mail' } },
     ),
+    'disks of unknown size': change('drbd-single-primary', {
+      'disk-alice-kolab': { size: undefined },
+      'disk-bob-kolab': { size: undefined },
+      'service-imap': { users: 1000, quota: GIB },
+    }),
   },
 });

@@ -36,6 +36,10 @@ ruleCases(rule, {
       message: /contains the mount \/srv\/kolab/,
     },
     'a user with a group': { design: database({ user: 'a:b' }), reports },
+    'an LDAP unit with a space': {
+      design: change('drbd-single-primary', { 'service-ldap': { unit: 'my ldap' } }),
+      reports: ['service-ldap'],
+    },
   },
   good: {
     'the presets': template('drbd-single-primary'),
@@ -43,5 +47,8 @@ ruleCases(rule, {
     'directories of the software': database({ directories: ['/etc/mysql', '/var/lib/mysql', '/home'] }),
     'a custom agent': database({ role: 'custom', agent: 'ocf:heartbeat:redis' }),
     'a PostgreSQL cluster': database({ role: 'postgresql', instanceName: '16-billing' }),
+    'an LDAP instance name, which has its own rule': change('drbd-single-primary', {
+      'service-ldap': { instanceName: 'a b' },
+    }),
   },
 });

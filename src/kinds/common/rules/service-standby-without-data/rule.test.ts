@@ -3,6 +3,7 @@ import { change, extend, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
 import { engine } from '#engine/engine.ts';
 import { Export } from '#kinds/nas/index.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -68,6 +69,9 @@ ruleCases(rule, {
       'service-web': null,
       'service-imap': { standbyIds: [] },
     }),
+    'a log on the OS disk of its only server': change('drbd-single-primary', {
+      'service-database': { logPath: '/var/lib/mysql-log', standbyIds: [] },
+    }),
   },
 });
 
@@ -92,4 +96,32 @@ test('a fix leaves a mount alone that holds the data of another service', () => 
     const after = edit(design, (type) => type);
     expect(after.elements['mount-kolab2-srv-kolab']).toEqual(design.elements['mount-kolab2-srv-kolab']);
   }
+});
+
+const unmounted = change('glusterfs', { 'mount-kolab2-srv-kolab': null });
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test.each([
+  ['has no mount', unmounted, /^Also mount gv0/],
+  [
+    'has a mount without a source',
+    change('glusterfs', { 'mount-kolab2-srv-kolab': { sourceId: undefined } }),
+    /^Also mount gv0/,
+  ],
+  [
+    'has no replica',
+    change('drbd-single-primary', { 'drbd-kolab-bob': null, 'mount-alice-srv-kolab': { standbyIds: [] } }),
+    /^Remove bob/,
+  ],
+  [
+    'has a mount that would be hidden',
+    extend(unmounted, (build) => {
+      const sourceId = build.filesystem(build.dataDisk('server-kolab2', '/dev/sdx'), 'xfs');
+      build.mount('/srv/kolab/archive', sourceId, ['server-kolab2']);
+    }),
+    /^Remove Kolab Server 2/,
+  ],
+])('the fix for a standby server that %s', (_, make, label) => {
+  expect(findingOf(make()).fix?.label).toMatch(label);
 });

@@ -1,6 +1,9 @@
-import { change, template } from '#tests/rules/designs.ts';
+import { expect, test } from 'vitest';
+import { change, draw, extend, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
 import { designOf } from '#tests/support/designOf.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -31,4 +34,13 @@ ruleCases(rule, {
     'below the mount': template('drbd-single-primary'),
     'the mount itself': change('drbd-single-primary', { 'service-imap': { dataPath: '/srv/kolab' } }),
   },
+});
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test('offers a data disk of the server, or else a new one', () => {
+  const bare = draw((build) => void build.service('imap', '/var/spool/imap', [build.server('alice', {})]));
+  const withDisk = extend(bare, (build) => void build.dataDisk('server-alice', '/dev/sdb'));
+  expect(findingOf(withDisk()).gestures).toEqual([{ drop: { move: 'service-imap' }, to: 'disk-alice-sdb' }]);
+  expect(findingOf(bare()).suggestions).toMatchObject([{ label: 'Store the data of IMAP on a new disk' }]);
 });

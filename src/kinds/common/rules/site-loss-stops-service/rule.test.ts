@@ -28,7 +28,21 @@ ruleCases(rule, {
       reports: ['site-north'],
     },
     'only BMCs for fencing': { design: change(twoSites, { watchdog: null }), reports: ['site-north'] },
-    'the array at another site': { design: sanWith('site'), reports: ['site-b'] },
+    'the array at another site': {
+      design: sanWith('site'),
+      reports: ['site-b'],
+      message: /although they have servers at a/,
+    },
+    'a single service': {
+      design: change(sanWith('site'), {
+        'service-ldap': null,
+        'service-database': null,
+        'service-imap': null,
+        'service-smtp': null,
+      }),
+      reports: ['site-b'],
+      message: /although it has a server at a/,
+    },
   },
   good: {
     'a third site': twoSites,

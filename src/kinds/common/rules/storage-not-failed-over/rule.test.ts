@@ -17,7 +17,11 @@ ruleCases(rule, {
       reports,
       message: /promotes .* independently/,
     },
-    'a LUN that one server mounts at a time': { design: change('san', BY_OVIRT), reports, message: /independently/ },
+    'a LUN that one server mounts at a time': {
+      design: change('san', BY_OVIRT),
+      reports,
+      message: /activates the volume group vg_kolab independently/,
+    },
   },
   good: {
     'the cluster fails over both': template('drbd-single-primary'),

@@ -7,6 +7,7 @@ ruleCases(rule, {
     'both are one subnet': {
       design: change('drbd-single-primary', { 'network-ring': { cidr: '10.1.1.0/24' } }),
       reports: ['network-replication', 'network-ring'],
+      message: /shares the subnet 10\.1\.1\.0\/24 with/,
     },
   },
   good: {

@@ -1,6 +1,9 @@
+import { expect, test } from 'vitest';
 import { change } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
 import { designOf } from '#tests/support/designOf.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -8,14 +11,25 @@ ruleCases(rule, {
     'four of three': {
       design: change(() => designOf('web-application'), { 'tier-web': { needs: 'count', count: 4 } }),
       reports: ['tier-web'],
+      message: /has 3 of the 4 members/,
     },
     'no members': {
       design: change(() => designOf('web-application'), { 'tier-web': { memberIds: [] } }),
       reports: ['tier-web'],
+      message: /has no members/,
     },
   },
   good: {
     'one of three': () => designOf('web-application'),
     'three of three': change(() => designOf('web-application'), { 'tier-web': { needs: 'count', count: 3 } }),
   },
+});
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test.each([
+  { fields: { needs: 'count', count: 4 }, field: 'count' },
+  { fields: { memberIds: [] }, field: 'memberIds' },
+])('the field to change is $field', ({ fields, field }) => {
+  expect(findingOf(change(() => designOf('web-application'), { 'tier-web': fields })()).field).toBe(field);
 });

@@ -14,6 +14,20 @@ function doubled(templateId: string, role: Service['role'], path: string, server
 }
 
 const both = (role: Service['role']): string[] => [`service-${role}`, 'service-second'];
+/** Imported services on one directory. One prefers the second server, but is colocated with the others. */
+const colocated = (count: number) =>
+  extend(change('nas', { 'service-imap': null }), (build) => {
+    const imported = { file: 'crm.txt', line: 1, text: '' };
+    const imap = { role: 'imap', dataPath: '/srv/kolab/imap', imported } as const;
+    for (let at = 1; at < count; at += 1)
+      build.add(Service, `imap-${at}`, `IMAP ${at}`, { ...imap, serverId: 'server-kolab1', standbyIds: [] });
+    build.add(Service, 'imap-0', 'IMAP 0', {
+      ...imap,
+      serverId: 'server-kolab2',
+      standbyIds: ['server-kolab1'],
+      runsWithIds: ['imap-1'],
+    });
+  });
 
 ruleCases(rule, {
   bad: {
@@ -82,6 +96,7 @@ ruleCases(rule, {
     'a mount without source': change(doubled('nas', 'imap', '/srv/kolab/imap', 'server-kolab2'), {
       'export-kolab': null,
     }),
+    'nine imported services that constraints keep on one server': colocated(9),
   },
 });
 

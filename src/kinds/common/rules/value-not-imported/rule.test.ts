@@ -11,7 +11,7 @@ ruleCases(rule, {
     'networks without subnets': {
       design: withoutService,
       reports: ['network-1', 'network-2'],
-      message: /“Subnet”/,
+      message: /“Subnet”.* is unknown/,
       fixable: false,
     },
   },

@@ -31,5 +31,9 @@ ruleCases(rule, {
     'mounts with the same servers': twoVolumesOnDrbd,
     'guests with the same servers': guestsMovingTogether,
     'a shared group': guestsOnSan,
+    'a cluster filesystem in a shared group': extend(
+      guestsOnSan,
+      (build) => void build.mount('/srv/iso', build.filesystem('lun-guests', 'gfs2'), ['server-kvm1']),
+    ),
   },
 });

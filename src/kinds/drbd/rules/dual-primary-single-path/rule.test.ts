@@ -24,6 +24,13 @@ ruleCases(rule, {
       design: withSwitches('switch-1', 'switch-2'),
       reports: ['drbd-data'],
     },
+    'bonds to one switch': {
+      design: change(withSwitches('switch-1'), {
+        'address-alice-replication': { linkType: 'bond' },
+        'address-bob-replication': { linkType: 'bond' },
+      }),
+      reports: ['drbd-data'],
+    },
   },
   good: {
     'DRBD 8.4 with bonds to two switches': change(withSwitches('switch-1', 'switch-2'), {

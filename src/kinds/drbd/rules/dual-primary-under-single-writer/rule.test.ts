@@ -1,6 +1,7 @@
 import { extend, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
 import { addOneBrick } from '#tests/support/addOneBrick.ts';
+import { guestOnRawDrbd } from '#tests/variants/volumeVariants.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -18,5 +19,6 @@ ruleCases(rule, {
     'a brick lies on a single primary': extend('drbd-single-primary', (build) => {
       addOneBrick(build, { name: 'gv0', serverId: 'server-alice', backingId: 'drbd-kolab-volume-0' });
     }),
+    'a guest runs on one server at a time': guestOnRawDrbd,
   },
 });

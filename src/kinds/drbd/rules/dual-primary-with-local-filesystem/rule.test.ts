@@ -1,5 +1,8 @@
+import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -39,4 +42,19 @@ ruleCases(rule, {
     'OCFS2 on two primaries': change('drbd-dual-primary', { 'filesystem-drbd-data-volume-0': { fsType: 'ocfs2' } }),
     'XFS on a single primary': template('drbd-single-primary'),
   },
+});
+
+const mountedOnce = change('drbd-single-primary', { 'drbd-kolab': { mode: 'dual-primary' } });
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test('the fix says whether it also adds a cluster', () => {
+  expect(findingOf(mountedOnce()).fix?.label).toBe('Change xfs on kolab to GFS2');
+  expect(findingOf(change(mountedOnce, { 'cluster-kolab': null })()).fix?.label).toMatch(/with a cluster/);
+});
+
+test('single-primary is an alternative only while one server mounts it', () => {
+  const mountedTwice = change('drbd-dual-primary', { 'filesystem-drbd-data-volume-0': { fsType: 'xfs' } });
+  expect(findingOf(mountedOnce()).alternatives).toMatchObject([{ label: 'Go back to single-primary on kolab' }]);
+  expect(findingOf(mountedTwice()).alternatives).toEqual([]);
 });

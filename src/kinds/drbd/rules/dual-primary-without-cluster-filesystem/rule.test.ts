@@ -1,4 +1,4 @@
-import { change, template } from '#tests/rules/designs.ts';
+import { change, extend, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
 import { guestsOnDrbd } from '#tests/variants/volumeVariants.ts';
 import { rule } from './rule.ts';
@@ -25,6 +25,13 @@ ruleCases(rule, {
       }),
       reports: ['drbd-data-volume-0'],
       fixable: false,
+    },
+    'the only filesystem is on another disk': {
+      design: extend(change('drbd-dual-primary', { 'filesystem-drbd-data-volume-0': null }), (build) => {
+        build.filesystem(build.dataDisk('server-alice', '/dev/sdx'), 'xfs');
+      }),
+      reports: ['drbd-data-volume-0'],
+      fixable: true,
     },
   },
   good: {

@@ -40,6 +40,21 @@ ruleCases(rule, {
       message: /alice/,
       fixable: false,
     },
+    'it is alone in its volume group': {
+      design: change('drbd-single-primary', {
+        'drbd-kolab-bob': null,
+        'drbd-kolab-volume-0': { volumeGroup: 'vg_kolab' },
+      }),
+      reports: ['mount-alice-srv-kolab'],
+      fixable: true,
+    },
+    'another mount of its filesystem does not move': {
+      design: extend(change('drbd-single-primary', { 'drbd-kolab-bob': null }), (build) => {
+        build.mount('/srv/again', 'filesystem-drbd-kolab-volume-0', ['server-alice']);
+      }),
+      reports: ['mount-alice-srv-kolab'],
+      fixable: true,
+    },
   },
   good: {
     'it moves between the replicas': template('drbd-single-primary'),

@@ -16,6 +16,17 @@ ruleCases(rule, {
     'no disk': broken('drbd-remote-copy', { disks: [] }),
     'a small disk': broken('disk', { size: 1024 ** 3 }),
     'no address': { design: change(RECOVERY, { 'address-charlie-replication': null }), reports: ['remote-copy'] },
+    'only one of the pair is in the cluster': {
+      design: change(RECOVERY, { 'member-bob': null }),
+      reports: ['remote-copy'],
+      message: /only for a single-primary pair/,
+    },
   },
-  good: { 'the example': RECOVERY },
+  good: {
+    'the example': RECOVERY,
+    'replicas of unknown size': change(RECOVERY, {
+      'disk-alice-pgdata': { size: undefined },
+      'disk-bob-pgdata': { size: undefined },
+    }),
+  },
 });

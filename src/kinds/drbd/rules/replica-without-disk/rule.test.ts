@@ -1,5 +1,8 @@
+import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -17,4 +20,11 @@ ruleCases(rule, {
     'both have disks': template('drbd-single-primary'),
     'a tie-breaker has none': change('drbd-single-primary', { 'drbd-kolab-bob': { role: 'tie-breaker', disks: [] } }),
   },
+});
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test('suggests a new disk', () => {
+  const design = change('drbd-single-primary', { 'disk-bob-kolab': null })();
+  expect(findingOf(design).suggestions).toMatchObject([{ label: expect.stringContaining('a new disk on bob') }]);
 });

@@ -1,5 +1,8 @@
+import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -18,4 +21,15 @@ ruleCases(rule, {
     'two of two': template('glusterfs'),
     'two sets of one': change('glusterfs', { 'gluster-volume-gv0': { form: 'distribute' } }),
   },
+});
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test.each([
+  ['replicate', 'setSize'],
+  ['disperse', 'setSize'],
+  ['arbiter', 'form'],
+])('the field to change in a volume of the form %s is %s', (form, field) => {
+  const design = change('glusterfs', { 'gluster-volume-gv0': { form, setSize: 3 } })();
+  expect(findingOf(design).field).toBe(field);
 });

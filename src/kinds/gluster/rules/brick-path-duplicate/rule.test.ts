@@ -11,5 +11,9 @@ ruleCases(rule, {
   },
   good: {
     'the same directory on two servers': template('glusterfs'),
+    'one inside the other, which has its own rule': change('glusterfs', {
+      'brick-1': { path: '/data/brick' },
+      'brick-2': { serverId: 'server-gluster1', path: '/data/brick/inner' },
+    }),
   },
 });

@@ -1,5 +1,8 @@
+import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -28,4 +31,12 @@ ruleCases(rule, {
   good: {
     'each is a peer': template('glusterfs'),
   },
+});
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test('the fix does nothing once the pool is deleted', () => {
+  const unprobed = change('glusterfs', { 'gluster-peer-2': null });
+  const later = change(unprobed, { 'gluster-pool': null })();
+  expect(findingOf(unprobed()).fix!.edit(later, () => 'unused')).toEqual(later);
 });

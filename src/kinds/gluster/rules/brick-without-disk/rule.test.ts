@@ -1,5 +1,8 @@
+import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -9,4 +12,11 @@ ruleCases(rule, {
   good: {
     'a disk for each': template('glusterfs'),
   },
+});
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test('suggests a disk for the brick', () => {
+  const design = change('glusterfs', { 'brick-1': { backingId: undefined } })();
+  expect(findingOf(design).suggestions).toMatchObject([{ label: 'Give the brick of gv0 on GlusterFS Node 1 a disk' }]);
 });

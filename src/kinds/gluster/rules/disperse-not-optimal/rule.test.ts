@@ -34,5 +34,11 @@ ruleCases(rule, {
       }),
       { 'gluster-volume-gv0': { form: 'replicate', setSize: 3 } },
     ),
+    'no brick for data, which is invalid': change('glusterfs', {
+      'gluster-volume-gv0': { form: 'disperse', setSize: 3, redundancy: 3 },
+    }),
+    '17 + 2, which is invalid': change('glusterfs', {
+      'gluster-volume-gv0': { form: 'disperse', setSize: 19, redundancy: 2 },
+    }),
   },
 });

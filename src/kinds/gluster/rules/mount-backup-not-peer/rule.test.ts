@@ -1,5 +1,8 @@
+import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 const options = (...list: string[]) => change('glusterfs', { 'mount-kolab1-srv-kolab': { options: list } });
@@ -41,4 +44,16 @@ ruleCases(rule, {
     'an address that the design does not know': options('backup-volfile-servers=192.0.2.7'),
     'another filesystem': change('nas', { 'mount-kolab1-srv-kolab': { options: ['backupvolfile-server=x'] } }),
   },
+});
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test.each([
+  ['backup-volfile-servers=gluster2:kolab2', ['backup-volfile-servers=gluster2']],
+  ['backupvolfile-server=kolab2', []],
+])('the fix of %s keeps only peers', (option, left) => {
+  const design = options('noatime', option)();
+  expect(findingOf(design).fix!.edit(design, () => 'unused').elements['mount-kolab1-srv-kolab']).toMatchObject({
+    options: ['noatime', ...left],
+  });
 });

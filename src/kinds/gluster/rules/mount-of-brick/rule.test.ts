@@ -1,5 +1,8 @@
+import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -24,4 +27,11 @@ ruleCases(rule, {
     'a mount of nothing': change('glusterfs', { 'mount-kolab1-srv-kolab': { sourceId: undefined } }),
     'a mount of an export': template('nas'),
   },
+});
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test('the fix keeps a source that was changed since', () => {
+  const from = (sourceId: string | undefined) => change('glusterfs', { 'mount-kolab1-srv-kolab': { sourceId } })();
+  expect(findingOf(from('brick-1')).fix!.edit(from(undefined), () => 'unused')).toEqual(from(undefined));
 });

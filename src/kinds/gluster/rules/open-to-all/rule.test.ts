@@ -22,5 +22,6 @@ ruleCases(rule, {
     'a subnet': allow(['10.10.1.0/20']),
     'a pattern': allow(['10.10.1.*']),
     'a certificate is asked for': allow(['*'], { encryption: 'tls' }),
+    'no bricks, so that the volume is not created': change(unmounted, { 'brick-1': null, 'brick-2': null }),
   },
 });

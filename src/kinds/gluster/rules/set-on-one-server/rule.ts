@@ -59,7 +59,7 @@ function spreadBricks(bricks: readonly Brick[], size: number, limit: number): re
   while (order.length < bricks.length) {
     const set: Brick[] = [];
     for (let round = 0; round < limit; round += 1) {
-      const fullest = [...left.values()].filter((list) => list.length > 0).sort((a, b) => b.length - a.length);
+      const fullest = [...left.values()].sort((a, b) => b.length - a.length);
       for (const list of fullest.slice(0, size - set.length)) set.push(...list.splice(0, 1));
     }
     if (set.length < size) return undefined;

@@ -100,6 +100,14 @@ ruleCases(rule, {
       reports: ['gv0'],
       message: /^If Site 1/,
     },
+    'both bricks, but not the thin arbiter': {
+      design: placed(() => glusterDesign({ form: 'thin-arbiter', bricks: 2 }), {
+        'server-n1': rack('a'),
+        'server-n2': rack('a'),
+      }),
+      reports: ['gv0'],
+      message: /loses Brick 1 and Brick 2, which/,
+    },
   },
   good: {
     'a rack for each': placed(copies(3), { 'server-n1': rack('a'), 'server-n2': rack('b'), 'server-n3': rack('c') }),

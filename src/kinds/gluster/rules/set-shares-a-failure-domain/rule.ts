@@ -34,7 +34,7 @@ export const rule = defineRule({
         index,
       )) {
         const lost = takenWith(new Set(elements.map(({ id }) => id)), set);
-        const losesArbiter = lost.length > 0 && elements.some(({ id }) => id === thinArbiter?.id);
+        const losesArbiter = elements.some(({ id }) => id === thinArbiter?.id);
         if (!losesArbiter && !isTooMany(volume, set, lost)) continue;
         const sets = hits.get(domain);
         if (sets) sets.push(lost);

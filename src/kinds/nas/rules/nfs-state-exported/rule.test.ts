@@ -1,6 +1,6 @@
 import { change } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
-import { kernelNfsOnDrbd } from '#tests/support/nfsDesigns.ts';
+import { crosswiseNfs, kernelNfsOnDrbd } from '#tests/support/nfsDesigns.ts';
 import { rule } from './rule.ts';
 
 const reports = ['export-www'];
@@ -21,5 +21,6 @@ ruleCases(rule, {
     'side by side': kernelNfsOnDrbd,
     'names that begin alike': change(kernelNfsOnDrbd, { 'nfs-server': { stateDir: '/srv/nfs/www-state' } }),
     'no path yet': change(kernelNfsOnDrbd, { 'export-www': { path: '' } }),
+    'a cloned daemon keeps its state on each node': change(crosswiseNfs, { 'export-www': { path: '/srv/nfs' } }),
   },
 });

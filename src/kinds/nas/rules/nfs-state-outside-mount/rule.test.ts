@@ -1,6 +1,9 @@
+import { expect, test } from 'vitest';
 import { change } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
 import { ganeshaOnDrbd, kernelNfsOnDrbd } from '#tests/support/nfsDesigns.ts';
+import { engine } from '#engine/engine.ts';
+import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 const reports = ['nfs-server'];
@@ -25,4 +28,12 @@ ruleCases(rule, {
     'not told': kernelNfsOnDrbd,
     'in the mount': change(ganeshaOnDrbd, told('/srv/nfs/state')),
   },
+});
+
+const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+
+test('the fix keeps a directory that was changed since', () => {
+  const design = change(kernelNfsOnDrbd, told('/var/lib/nfs'))();
+  const later = change(kernelNfsOnDrbd, told('/srv/nfs/state'))();
+  expect(findingOf(design).fix!.edit(later, () => 'unused')).toEqual(later);
 });

@@ -22,6 +22,7 @@ ruleCases(rule, {
         { 'lun-1': { volumeGroup: 'vg_kolab', initiatorIds: ['san-initiator-1'] } },
       ),
       reports: ['lun-0', 'lun-1'],
+      message: /vg_kolab, as does LUN/,
     },
   },
   good: {

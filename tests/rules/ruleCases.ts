@@ -80,6 +80,11 @@ export function ruleCases(rule: Rule, { bad, good }: RuleTable): void {
   });
 }
 
+/** The first finding of a rule, for tests of its details. */
+export function findingOf(rule: Rule, design: Design): Finding {
+  return engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
+}
+
 function expectFindings(rule: Rule, design: Design, { reports, message: pattern, fixable }: BadCase): void {
   const findings = findingsOf(rule, design);
   expect(findings.map(({ elementId }) => elementId)).toEqual([...reports].sort());

@@ -4,7 +4,7 @@ import type { ViewContext } from '#kinds/contract/kind.ts';
 import { Address, Network, Server } from '#kinds/common/index.ts';
 import { BLANK_CLUSTER } from './blankCluster.ts';
 import { Cluster, Member, QuorumDevice } from './elements.ts';
-import { isSharedWriter } from './isSharedWriter.ts';
+import { servesSharedStorage } from './sharedWriters.ts';
 
 type Group = Pick<ViewContext, 'index' | 'managed'>;
 
@@ -34,7 +34,7 @@ function secondRing(cluster: Cluster, { index }: Group): readonly Unlisted[] {
 }
 
 function clusterOfWriters({ index, managed }: Group): readonly Unlisted[] {
-  const writers = managed.filter(isSharedWriter);
+  const writers = managed.filter(servesSharedStorage);
   const cause = index.elements.find((element) => ['role', 'journals'].some((field) => hasPlaceholder(element, field)));
   if (!cause || writers.length === 0) return [];
   const cluster = unlisted(Cluster, cause, { ...BLANK_CLUSTER, ringNetworkIds: [] });

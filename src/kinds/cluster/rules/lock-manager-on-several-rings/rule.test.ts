@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
 import { change, onTarget, type MakeDesign } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { guestsMovingTogether, guestsOnSan } from '#tests/variants/volumeVariants.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 const guests = onTarget('el-9', guestsOnSan);
@@ -30,11 +28,9 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('the fix keeps the bonded link', () => {
   const design = bonded('kvm1', 'kvm2', 'kvm3')();
-  expect(findingOf(design).fix!.edit(design, () => 'unused').elements['cluster-guests']).toMatchObject({
+  expect(findingOf(rule, design).fix!.edit(design, () => 'unused').elements['cluster-guests']).toMatchObject({
     ringNetworkIds: ['network-ring'],
   });
 });

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import { change, draw, extend, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { tieBreakerDesign } from '#tests/support/drbdVariants.ts';
-import { engine } from '#engine/engine.ts';
 import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
@@ -58,11 +57,9 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('other software is suggested for services, but not for storage', () => {
   const labelsOf = (design: Design) =>
-    findingOf(design)
+    findingOf(rule, design)
       .suggestions?.map(({ label }) => label)
       .join() ?? '';
   expect(labelsOf(onlyServices())).toContain('as failed over by other software');

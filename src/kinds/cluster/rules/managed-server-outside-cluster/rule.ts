@@ -4,11 +4,10 @@ import { defineRule, type RuleContext } from '#core/rules/rule.ts';
 import { noClusterCause, Server, FloatingAddress, leaveToOtherSoftware, Service } from '#kinds/common/index.ts';
 import { clusterOf } from '../../edits/members.ts';
 import { Member } from '../../model/elements.ts';
-import { isSharedWriter } from '../../model/isSharedWriter.ts';
+import { isActiveOnSeveral, servesSharedStorage } from '../../model/sharedWriters.ts';
 import { managedOn } from '../managedOn.ts';
 import { isA } from '#core/model/element.ts';
 import { byName } from '#core/rules/formatNames.ts';
-import { servesSharedStorage } from '../shared-writer-outside-cluster/servesSharedStorage.ts';
 
 export const rule = defineRule({
   id: 'cluster/managed-server-outside-cluster',
@@ -31,7 +30,7 @@ export const rule = defineRule({
     const isWriter = here.some(servesSharedStorage);
     const waiting = here.filter(
       (resource) =>
-        !(isWriter && isSharedWriter(resource)) && !isOnlyWitness(resource, server.id, { index, simulation }),
+        !(isWriter && isActiveOnSeveral(resource)) && !isOnlyWitness(resource, server.id, { index, simulation }),
     );
     if (waiting.length === 0) return [];
     const partnerIds = [...new Set(waiting.flatMap(({ serverIds }) => serverIds))].sort();

@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { change, extend, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -31,17 +29,15 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('nothing starts only if the cluster has no device at all', () => {
-  expect(findingOf(change('drbd-single-primary', { 'fence-alice': null, 'fence-bob': null })()).effect?.type).toBe(
-    'prevents-start',
-  );
-  expect(findingOf(change('drbd-single-primary', { 'fence-bob': null })()).effect).toBeUndefined();
+  expect(
+    findingOf(rule, change('drbd-single-primary', { 'fence-alice': null, 'fence-bob': null })()).effect?.type,
+  ).toBe('prevents-start');
+  expect(findingOf(rule, change('drbd-single-primary', { 'fence-bob': null })()).effect).toBeUndefined();
 });
 
 test('suggests a device for the node', () => {
-  expect(findingOf(change('drbd-single-primary', { 'fence-bob': null })()).suggestions).toMatchObject([
+  expect(findingOf(rule, change('drbd-single-primary', { 'fence-bob': null })()).suggestions).toMatchObject([
     { label: 'Add a fence device for bob' },
   ]);
 });

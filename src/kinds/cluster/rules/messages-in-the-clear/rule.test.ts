@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -32,8 +30,6 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('the fix keeps the options that do not switch encryption off', () => {
   const kept = [
     { section: 'totem', name: 'crypto_model', value: 'openssl' },
@@ -41,7 +37,7 @@ test('the fix keeps the options that do not switch encryption off', () => {
   ];
   const extraCorosyncOptions = [...kept, { section: 'totem', name: 'crypto_hash', value: 'none' }];
   const design = change('drbd-single-primary', { 'cluster-kolab': { extraCorosyncOptions } })();
-  expect(findingOf(design).fix!.edit(design, () => 'unused').elements['cluster-kolab']).toMatchObject({
+  expect(findingOf(rule, design).fix!.edit(design, () => 'unused').elements['cluster-kolab']).toMatchObject({
     extraCorosyncOptions: kept,
   });
 });

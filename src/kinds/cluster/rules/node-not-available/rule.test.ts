@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
 import { fileRuleCases } from '#tests/rules/fileRuleCases.ts';
+import { findingOf } from '#tests/rules/ruleCases.ts';
 import { importedCluster } from '#tests/import/runningCluster.ts';
 import { putElements } from '#core/edits/edit.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
 import { importedCibOf, withImportedCib } from '../../model/importedCib.ts';
 import { rule } from './rule.ts';
 
@@ -19,8 +18,6 @@ fileRuleCases(rule, {
   good: { 'a node that has left standby': withAttribute('standby=off') },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('the alternative keeps the other attributes in the status', () => {
   const imported = importedCluster();
   const cluster = Object.values(imported.elements).find(({ type }) => type === 'cluster')!;
@@ -30,6 +27,6 @@ test('the alternative keeps the other attributes in the status', () => {
   ];
   const status = { running: [], attributes: [...kept, { node: 'elm', name: 'standby', value: 'on' }] };
   const design = putElements(imported, [withImportedCib(cluster, { ...importedCibOf(cluster)!, status })]);
-  const after = findingOf(design).alternatives![0]!.edit(design, () => 'unused');
+  const after = findingOf(rule, design).alternatives![0]!.edit(design, () => 'unused');
   expect(importedCibOf(after.elements[cluster.id]!)?.status?.attributes).toEqual(kept);
 });

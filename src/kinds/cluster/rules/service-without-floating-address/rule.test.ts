@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
 import { change, extend, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { guestsOnSan } from '#tests/variants/volumeVariants.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 const withoutAddress = change('drbd-cross-link', { 'floating-address-192-0-2-11': null });
@@ -103,11 +101,9 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('offers to drop an address only if there is no fix', () => {
-  expect(findingOf(withoutAddress()).gestures).toBeUndefined();
-  expect(findingOf(change(withoutAddress, { 'address-bob-client': null })()).gestures).toContainEqual({
+  expect(findingOf(rule, withoutAddress()).gestures).toBeUndefined();
+  expect(findingOf(rule, change(withoutAddress, { 'address-bob-client': null })()).gestures).toContainEqual({
     drop: { new: 'floating-address' },
     to: 'service-database',
   });

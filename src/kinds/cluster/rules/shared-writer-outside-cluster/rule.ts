@@ -8,9 +8,8 @@ import { addCluster, clusterOf, joinCluster } from '../../edits/members.ts';
 import { Member } from '../../model/elements.ts';
 import { isReactor } from '../../model/managers.ts';
 import { isFilesystem } from '../../simulation/describePlacement.ts';
-import { isSharedWriter } from '../../model/isSharedWriter.ts';
+import { isActiveOnSeveral, servesSharedStorage } from '../../model/sharedWriters.ts';
 import { managedOn } from '../managedOn.ts';
-import { servesSharedStorage } from './servesSharedStorage.ts';
 
 export const rule = defineRule({
   id: 'cluster/shared-writer-outside-cluster',
@@ -26,7 +25,7 @@ export const rule = defineRule({
     const { index } = context;
     if (index.by(Member, 'serverId', server.id).length > 0) return [];
     // Read only now, because `managed` is computed for the whole design on first use.
-    const shared = managedOn(server.id, context.managed).filter(isSharedWriter);
+    const shared = managedOn(server.id, context.managed).filter(isActiveOnSeveral);
     if (!shared.some(servesSharedStorage)) return [];
     const stores = shared.filter((resource) => resource.form.type === 'promotable' || isFilesystem(resource));
     const titles = [...new Set(titlesOf(stores.length > 0 ? stores : shared))].sort();

@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
 import { change, extend, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { sideBySide } from '#tests/support/sideBySide.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 const two = () => sideBySide([template('san')(), template('san')()], true);
@@ -45,11 +43,9 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('suggests merging each cluster into the other', () => {
   const design = split('drbd-single-primary', 'bob')();
-  const suggestions = findingOf(design).suggestions!;
+  const suggestions = findingOf(rule, design).suggestions!;
   expect(suggestions.map(({ label }) => label)).toEqual(['Merge other into kolab', 'Merge kolab into other']);
   expect(suggestions[0]!.edit(design, (type) => type).elements['cluster-other']).toBeUndefined();
 });

@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
 import { change, extend, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { gfs2ExportOnLun } from '#tests/support/nfsDesigns.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 const moving = change('drbd-dual-primary', {
@@ -72,9 +70,7 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('the fix does nothing once the mount is deleted', () => {
   const later = change(moving, { 'mount-alice-srv-data': null })();
-  expect(findingOf(moving()).fix!.edit(later, () => 'unused')).toEqual(later);
+  expect(findingOf(rule, moving()).fix!.edit(later, () => 'unused')).toEqual(later);
 });

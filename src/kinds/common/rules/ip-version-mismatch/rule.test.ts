@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
 import { change } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { RECOVERY } from '#tests/sites/designs.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 const PAIR = 'drbd-single-primary';
@@ -29,8 +27,6 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('names the field that holds the address', () => {
-  expect(findingOf(change('nas', { 'filer-nas1': { ip: 'fd00::41' } })()).field).toBe('ip');
+  expect(findingOf(rule, change('nas', { 'filer-nas1': { ip: 'fd00::41' } })()).field).toBe('ip');
 });

@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { bondedDesign, pingDesign, VIP } from '#tests/variants/linkVariants.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 const reports = [VIP];
@@ -21,12 +19,10 @@ ruleCases(rule, {
   good: { 'no monitor': template('drbd-single-primary'), ping: pingDesign, ethmonitor: bondedDesign },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('interface names are to do only while none is entered', () => {
   const unnamed = change(pingDesign, { [VIP]: { monitor: 'ethmonitor' } });
-  expect(findingOf(unnamed()).isMissingValue).toBe(true);
+  expect(findingOf(rule, unnamed()).isMissingValue).toBe(true);
   expect(
-    findingOf(change(unnamed, { 'address-bob-client': { interfaceName: 'eno1' } })()).isMissingValue,
+    findingOf(rule, change(unnamed, { 'address-bob-client': { interfaceName: 'eno1' } })()).isMissingValue,
   ).toBeUndefined();
 });

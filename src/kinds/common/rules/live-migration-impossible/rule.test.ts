@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { change } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import {
   guestAfterGuest,
   guestOnRawDrbd,
@@ -8,8 +8,6 @@ import {
   guestsOnSan,
   guestWithAddress,
 } from '#tests/variants/volumeVariants.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -54,8 +52,6 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('lists the obstacle as related', () => {
-  expect(findingOf(guestWithAddress()).related).toEqual(['floating-address-192-0-2-50']);
+  expect(findingOf(rule, guestWithAddress()).related).toEqual(['floating-address-192-0-2-50']);
 });

@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -17,9 +15,7 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('offers the data disk, but not the OS disk', () => {
   const design = change('drbd-single-primary', { 'mount-alice-srv-kolab': { sourceId: undefined } })();
-  expect(findingOf(design).gestures).toEqual([{ link: 'mount-alice-srv-kolab', to: 'disk-alice-kolab' }]);
+  expect(findingOf(rule, design).gestures).toEqual([{ link: 'mount-alice-srv-kolab', to: 'disk-alice-kolab' }]);
 });

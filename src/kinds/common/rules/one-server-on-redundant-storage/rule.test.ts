@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { change, draw, extend, inLab, template, type MakeDesign } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { Service } from '../../model/elements/index.ts';
 import { rule } from './rule.ts';
 
@@ -62,9 +60,7 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('offers the other node as a standby', () => {
   const design = change('nas', { 'service-imap': { standbyIds: [] } })();
-  expect(findingOf(design).gestures).toEqual([{ link: 'service-imap', to: 'server-kolab2' }]);
+  expect(findingOf(rule, design).gestures).toEqual([{ link: 'service-imap', to: 'server-kolab2' }]);
 });

@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest';
 import { change, extend, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { engine } from '#engine/engine.ts';
 import { Export } from '#kinds/nas/index.ts';
-import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -100,8 +99,6 @@ test('a fix leaves a mount alone that holds the data of another service', () => 
 
 const unmounted = change('glusterfs', { 'mount-kolab2-srv-kolab': null });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test.each([
   ['has no mount', unmounted, /^Also mount gv0/],
   [
@@ -123,5 +120,5 @@ test.each([
     /^Remove Kolab Server 2/,
   ],
 ])('the fix for a standby server that %s', (_, make, label) => {
-  expect(findingOf(make()).fix?.label).toMatch(label);
+  expect(findingOf(rule, make()).fix?.label).toMatch(label);
 });

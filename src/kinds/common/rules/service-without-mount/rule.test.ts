@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
 import { change, draw, extend, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { designOf } from '#tests/support/designOf.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -36,11 +34,9 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('offers a data disk of the server, or else a new one', () => {
   const bare = draw((build) => void build.service('imap', '/var/spool/imap', [build.server('alice', {})]));
   const withDisk = extend(bare, (build) => void build.dataDisk('server-alice', '/dev/sdb'));
-  expect(findingOf(withDisk()).gestures).toEqual([{ drop: { move: 'service-imap' }, to: 'disk-alice-sdb' }]);
-  expect(findingOf(bare()).suggestions).toMatchObject([{ label: 'Store the data of IMAP on a new disk' }]);
+  expect(findingOf(rule, withDisk()).gestures).toEqual([{ drop: { move: 'service-imap' }, to: 'disk-alice-sdb' }]);
+  expect(findingOf(rule, bare()).suggestions).toMatchObject([{ label: 'Store the data of IMAP on a new disk' }]);
 });

@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
 import { change } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { designOf } from '#tests/support/designOf.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -25,11 +23,9 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test.each([
   { fields: { needs: 'count', count: 4 }, field: 'count' },
   { fields: { memberIds: [] }, field: 'memberIds' },
 ])('the field to change is $field', ({ fields, field }) => {
-  expect(findingOf(change(() => designOf('web-application'), { 'tier-web': fields })()).field).toBe(field);
+  expect(findingOf(rule, change(() => designOf('web-application'), { 'tier-web': fields })()).field).toBe(field);
 });

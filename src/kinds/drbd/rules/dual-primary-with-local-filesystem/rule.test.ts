@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -46,15 +44,13 @@ ruleCases(rule, {
 
 const mountedOnce = change('drbd-single-primary', { 'drbd-kolab': { mode: 'dual-primary' } });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('the fix says whether it also adds a cluster', () => {
-  expect(findingOf(mountedOnce()).fix?.label).toBe('Change xfs on kolab to GFS2');
-  expect(findingOf(change(mountedOnce, { 'cluster-kolab': null })()).fix?.label).toMatch(/with a cluster/);
+  expect(findingOf(rule, mountedOnce()).fix?.label).toBe('Change xfs on kolab to GFS2');
+  expect(findingOf(rule, change(mountedOnce, { 'cluster-kolab': null })()).fix?.label).toMatch(/with a cluster/);
 });
 
 test('single-primary is an alternative only while one server mounts it', () => {
   const mountedTwice = change('drbd-dual-primary', { 'filesystem-drbd-data-volume-0': { fsType: 'xfs' } });
-  expect(findingOf(mountedOnce()).alternatives).toMatchObject([{ label: 'Go back to single-primary on kolab' }]);
-  expect(findingOf(mountedTwice()).alternatives).toEqual([]);
+  expect(findingOf(rule, mountedOnce()).alternatives).toMatchObject([{ label: 'Go back to single-primary on kolab' }]);
+  expect(findingOf(rule, mountedTwice()).alternatives).toEqual([]);
 });

@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -22,9 +20,7 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('suggests a new disk', () => {
   const design = change('drbd-single-primary', { 'disk-bob-kolab': null })();
-  expect(findingOf(design).suggestions).toMatchObject([{ label: expect.stringContaining('a new disk on bob') }]);
+  expect(findingOf(rule, design).suggestions).toMatchObject([{ label: expect.stringContaining('a new disk on bob') }]);
 });

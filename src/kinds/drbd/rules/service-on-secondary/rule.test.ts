@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -30,13 +28,11 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('the fix swaps the preferred and the standby server', () => {
   const design = change('drbd-single-primary', {
     'service-imap': { serverId: 'server-bob', standbyIds: ['server-alice'] },
   })();
-  expect(findingOf(design).fix!.edit(design, () => 'unused').elements['service-imap']).toMatchObject({
+  expect(findingOf(rule, design).fix!.edit(design, () => 'unused').elements['service-imap']).toMatchObject({
     serverId: 'server-alice',
     standbyIds: ['server-bob'],
   });

@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -23,13 +21,11 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test.each([
   ['replicate', 'setSize'],
   ['disperse', 'setSize'],
   ['arbiter', 'form'],
 ])('the field to change in a volume of the form %s is %s', (form, field) => {
   const design = change('glusterfs', { 'gluster-volume-gv0': { form, setSize: 3 } })();
-  expect(findingOf(design).field).toBe(field);
+  expect(findingOf(rule, design).field).toBe(field);
 });

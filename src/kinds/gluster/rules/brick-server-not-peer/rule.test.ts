@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -33,10 +31,8 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('the fix does nothing once the pool is deleted', () => {
   const unprobed = change('glusterfs', { 'gluster-peer-2': null });
   const later = change(unprobed, { 'gluster-pool': null })();
-  expect(findingOf(unprobed()).fix!.edit(later, () => 'unused')).toEqual(later);
+  expect(findingOf(rule, unprobed()).fix!.edit(later, () => 'unused')).toEqual(later);
 });

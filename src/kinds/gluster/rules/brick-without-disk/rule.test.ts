@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -14,9 +12,9 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('suggests a disk for the brick', () => {
   const design = change('glusterfs', { 'brick-1': { backingId: undefined } })();
-  expect(findingOf(design).suggestions).toMatchObject([{ label: 'Give the brick of gv0 on GlusterFS Node 1 a disk' }]);
+  expect(findingOf(rule, design).suggestions).toMatchObject([
+    { label: 'Give the brick of gv0 on GlusterFS Node 1 a disk' },
+  ]);
 });

@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 const options = (...list: string[]) => change('glusterfs', { 'mount-kolab1-srv-kolab': { options: list } });
@@ -46,14 +44,12 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test.each([
   ['backup-volfile-servers=gluster2:kolab2', ['backup-volfile-servers=gluster2']],
   ['backupvolfile-server=kolab2', []],
 ])('the fix of %s keeps only peers', (option, left) => {
   const design = options('noatime', option)();
-  expect(findingOf(design).fix!.edit(design, () => 'unused').elements['mount-kolab1-srv-kolab']).toMatchObject({
+  expect(findingOf(rule, design).fix!.edit(design, () => 'unused').elements['mount-kolab1-srv-kolab']).toMatchObject({
     options: ['noatime', ...left],
   });
 });

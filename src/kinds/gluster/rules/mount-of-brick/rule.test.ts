@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { change, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { rule } from './rule.ts';
 
 ruleCases(rule, {
@@ -29,9 +27,7 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('the fix keeps a source that was changed since', () => {
   const from = (sourceId: string | undefined) => change('glusterfs', { 'mount-kolab1-srv-kolab': { sourceId } })();
-  expect(findingOf(from('brick-1')).fix!.edit(from(undefined), () => 'unused')).toEqual(from(undefined));
+  expect(findingOf(rule, from('brick-1')).fix!.edit(from(undefined), () => 'unused')).toEqual(from(undefined));
 });

@@ -1,10 +1,8 @@
 import { expect, test } from 'vitest';
 import { change, extend } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { kernelNfsOnDrbd } from '#tests/support/nfsDesigns.ts';
 import { FloatingAddress } from '#kinds/common/index.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 const ADDRESS = 'floating-address-10-20-1-10';
@@ -52,14 +50,15 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('offers to drop an address on its mount', () => {
   const design = change(kernelNfsOnDrbd, { [ADDRESS]: null })();
-  expect(findingOf(design).gestures).toContainEqual({ drop: { new: 'floating-address' }, to: 'mount-alice-srv-nfs' });
+  expect(findingOf(rule, design).gestures).toContainEqual({
+    drop: { new: 'floating-address' },
+    to: 'mount-alice-srv-nfs',
+  });
 });
 
 test('the fix keeps a choice that was changed since', () => {
   const design = change(second, { 'nfs-server': { addressId: 'floating-address-2' } })();
-  expect(findingOf(design).fix!.edit(second(), () => 'unused')).toEqual(second());
+  expect(findingOf(rule, design).fix!.edit(second(), () => 'unused')).toEqual(second());
 });

@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest';
 import { change } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { ganeshaOnDrbd, kernelNfsOnDrbd } from '#tests/support/nfsDesigns.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
 import { rule } from './rule.ts';
 
 const reports = ['nfs-server'];
@@ -30,10 +28,8 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('the fix keeps a directory that was changed since', () => {
   const design = change(kernelNfsOnDrbd, told('/var/lib/nfs'))();
   const later = change(kernelNfsOnDrbd, told('/srv/nfs/state'))();
-  expect(findingOf(design).fix!.edit(later, () => 'unused')).toEqual(later);
+  expect(findingOf(rule, design).fix!.edit(later, () => 'unused')).toEqual(later);
 });

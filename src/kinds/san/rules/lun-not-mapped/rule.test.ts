@@ -1,8 +1,6 @@
 import { expect, test } from 'vitest';
 import { change, extend, template } from '#tests/rules/designs.ts';
-import { ruleCases } from '#tests/rules/ruleCases.ts';
-import { engine } from '#engine/engine.ts';
-import type { Design } from '#core/model/design.ts';
+import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { Lun } from '../../model/elements.ts';
 import { rule } from './rule.ts';
 
@@ -46,11 +44,9 @@ ruleCases(rule, {
   },
 });
 
-const findingOf = (design: Design) => engine.analyze(design).findings.find(({ ruleId }) => ruleId === rule.id)!;
-
 test('mapping is a suggestion only if it needs new hardware', () => {
   const reached = change('san', { 'lun-0': { initiatorIds: ['san-initiator-1'] } })();
   const unreached = change('san', { 'san-initiator-2': null })();
-  expect(findingOf(reached).suggestions).toBeUndefined();
-  expect(findingOf(unreached).suggestions).toMatchObject([{ label: 'Map LUN 0 to Kolab Server 2' }]);
+  expect(findingOf(rule, reached).suggestions).toBeUndefined();
+  expect(findingOf(rule, unreached).suggestions).toMatchObject([{ label: 'Map LUN 0 to Kolab Server 2' }]);
 });

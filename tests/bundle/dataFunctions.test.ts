@@ -123,3 +123,29 @@ test('the test for root squashing leaves nothing behind where a new file cannot 
     stdout: '',
   });
 });
+
+test.each([
+  ['vol', 0],
+  ['vol/data', 0],
+  ['inward/data', 0],
+  ['vol2', 1],
+  ['vol2/data', 1],
+  ['vol/outward', 1],
+  ['vol/..', 1],
+])('only whole names decide whether %s is on the mount vol, after links are followed', (path, status) => {
+  const links = 'touch state.mounted; mkdir vol vol2; ln -s vol inward; ln -s ../vol2 vol/outward';
+  expect(shell(`${links}; resolve_to_mount "$vol" <<<"$PWD/${path}"`)).toMatchObject({
+    status,
+    stdout: status === 0 ? '' : expect.stringContaining('does not resolve to a path under'),
+  });
+});
+
+test.each([
+  ['/var/mail', '/srv/data/mail\n'],
+  ['/var/mail/new', '/srv/data/mail/new\n'],
+  ['/var/mailman', ''],
+  ['/var', ''],
+])('only whole names decide whether %s is in the bind mount /var/mail', (path, stdout) => {
+  const record = 'mkdir -p state/mail; echo /var/mail /srv/data/mail >state/mail/binds';
+  expect(shell(`${record}; bound_to ${path}`)).toMatchObject({ status: stdout === '' ? 1 : 0, stdout });
+});

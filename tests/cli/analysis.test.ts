@@ -27,6 +27,18 @@ test('quorate analyze prints one design in each format, and compares several', a
   }
 });
 
+test.for([
+  ['text', 'a.json', /More than one failure at once/],
+  ['html', 'a.json', /Two failures at once were not simulated/],
+  ['json', 'a.json', /"order": 1/],
+  ['json', 'a.json a.json', /"order": 1/],
+] as const)('quorate analyze stops at --order 1 in %s for %s', async ([format, files, said], { folder, quorate }) => {
+  folder.write('a.json', template('drbd-single-primary'));
+  const { out } = await quorate(`analyze ${files} --order 1 --format ${format}`);
+  expect(out).toMatch(said);
+  expect(out).not.toMatch(/More than 2 failures at once|"order": 2/);
+});
+
 test('quorate simulate --isolate cuts off one location, or two from each other', async ({ folder, quorate }) => {
   folder.write('a.json', template('drbd-two-sites'));
   const fencedBy = async (names: string) =>

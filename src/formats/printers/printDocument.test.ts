@@ -1,5 +1,5 @@
 import { parseXml, XmlElement } from '@rgrove/parse-xml';
-import { strFromU8, unzipSync } from 'fflate';
+import { strFromU8, strToU8, unzipSync } from 'fflate';
 import { marked } from 'marked';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { documentWith, FIGURE, HOSTILE_TEXTS, textsInHtml, textsShown } from '#tests/support/hostileDocument.ts';
@@ -119,6 +119,31 @@ test('Word has filled contents, caption fields and repeating headers, and takes 
   expect(xml).not.toMatch(/w:dirty="true"|<w:(?:sz|b|color|shd|tblBorders|spacing)\b/);
   for (const [, id] of xml.matchAll(/<w:(?:p|r|tbl)Style w:val="(\w+)"/g))
     expect(styles).toContain(`w:styleId="${id}"`);
+});
+
+test('each figure in Word has its own SVG, PNG and size', async () => {
+  const figures = ['one', 'two', 'three'].map((id, at) => ({
+    ...FIGURE,
+    svg: FIGURE.svg.replace('<rect', `<rect id="${id}"`),
+    width: 96 * (at + 1),
+  }));
+  const sections = [figures.slice(0, 2), figures.slice(2)].map((blocks) => ({ title: 'Figures', blocks }));
+  const [{ content }] = await printDocument({ ...PLAIN, sections }, 'docx', {
+    stem: 'design',
+    rasterize: async ({ svg }) => strToU8(`PNG of ${svg}`),
+  });
+  const files = unzipSync(content as Uint8Array);
+  const read = (path: string) => strFromU8(files[`word/${path}`]!);
+  const links = descendants(parseXml(read('_rels/document.xml.rels')).root!, 'Relationship');
+  const targets = new Map(links.map(({ attributes }) => [attributes['Id'], attributes['Target']!]));
+  const shown = descendants(parseXml(read('document.xml')).root!, 'w:drawing').map((drawing) => {
+    const attributesOf = (name: string) => descendants(drawing, name)[0]!.attributes;
+    const [png, svg] = ['a:blip', 'asvg:svgBlip'].map((name) => read(targets.get(attributesOf(name)['r:embed'])!));
+    // Word measures in 914,400ths of an inch, and an inch has 96 pixels.
+    const inches = ['cx', 'cy'].map((side) => Number(attributesOf('wp:extent')[side]) / 914_400);
+    return { png, svg, inches };
+  });
+  expect(shown).toEqual(figures.map(({ svg }, at) => ({ png: `PNG of ${svg}`, svg, inches: [at + 1, 0.5] })));
 });
 
 test('Word splits only a row that may be taller than a page', async () => {

@@ -83,6 +83,24 @@ test('Ganesha lets in the named clients only, in the versions that are wanted', 
   expect(conf(patchElement(design, 'export-www', { clientIds: [] }))).not.toContain('EXPORT');
 });
 
+test.each([
+  ['beside its servers', {}, '10.20.1.51, 10.20.1.52, 198.51.100.0/24, backup.example.org'],
+  ['of an export without servers', { clientIds: [] }, '198.51.100.0/24, backup.example.org'],
+])('Ganesha lets in the external clients %s', (_case, fields, clients) => {
+  const externalClients = ['198.51.100.0/24', 'backup.example.org'];
+  const text = conf(patchElement(ganeshaOnDrbd(), 'export-www', { ...fields, externalClients }));
+  expect(text.match(/(?<=Clients = ).*(?=;)/g)).toEqual([clients]);
+});
+
+test('Ganesha exports with the options of the export', () => {
+  const fields = { fsid: 7, version: '3', transport: 'udp', security: 'krb5p', rootSquash: 'no_root_squash' };
+  const text = conf(patchElement(ganeshaOnDrbd(), 'export-www', fields));
+  expect(text.split('\n').map((line) => line.trim())).toEqual(
+    expect.arrayContaining(['Export_Id = 7;', 'Transports = UDP;', 'SecType = krb5p;', 'Squash = no_root_squash;']),
+  );
+  expect(text).not.toMatch(/Enable_(?:UDP|NLM) = false/);
+});
+
 test.each<[string, string, Record<string, unknown>]>([
   ['a state directory with a quote', 'nfs-server', { stateDir: '/srv/nfs/"a' }],
   ['a path of two lines', 'export-www', { path: '/srv/nfs/a\nb' }],

@@ -86,11 +86,14 @@ async function vitest(projects, { quiet = false } = {}) {
 
 const buildStage = () => stage('build', async () => ({ problems: (await buildIfOutdated()) ? [] : ['the build'] }));
 
-const checkStage = () =>
-  stage('check', async () => {
+/** A failure fails the run but does not stop it, so that a badly formatted line does not hide what the tests report. */
+async function checkStage() {
+  await stage('check', async () => {
     const { code } = await run(process.execPath, ['scripts/check.mjs']);
     return { problems: code === 0 ? [] : ['npm run check'] };
   });
+  return true;
+}
 
 const toolsStage = () =>
   stage('install tools', async () => {

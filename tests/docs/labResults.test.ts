@@ -37,13 +37,15 @@ export const BOOTED_STORAGE: Readonly<Partial<Record<TargetOs, readonly string[]
 
 test('the README counts the templates that have failed over; npm run docs updates it', async () => {
   const templates = failovers.filter(({ design }) => !design.includes('/'));
-  const counts = [...groupBy(templates, ({ system }) => system)].map(
-    ([system, own]) => `${new Set(own.map(({ design }) => design)).size} on ${system}`,
-  );
-  const [booted, total] = [new Set(templates.map(({ design }) => design)).size, TEMPLATES.length];
+  const booted = new Set();
+  const counts = [...groupBy(templates, ({ system }) => system)].map(([system, own]) => {
+    const before = booted.size;
+    for (const { design } of own) booted.add(design);
+    return `${booted.size - before}${before > 0 ? ' more' : ''} on ${system}`;
+  });
   await expectGeneratedPart(
     '../README.md',
-    `- Of the ${total} templates, ${booted} [have been deployed on virtual machines and failed over](docs/reference/lab.md#results): ${joinNames(counts)}. The files for the other templates and systems, and for SELinux, have only been checked offline.`,
+    `- Of the ${TEMPLATES.length} templates, ${booted.size} [have been deployed on virtual machines and failed over](docs/reference/lab.md#results): ${joinNames(counts)}. The files for the other templates and systems, and for SELinux, have only been checked offline.`,
   );
 });
 

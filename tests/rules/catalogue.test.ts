@@ -23,7 +23,10 @@ describe.each(catalog)('kind $id', ({ id, rules }) => {
   );
 
   test('lists exactly the rules that have a folder, sorted by id', () => {
-    expect(rules.map((rule) => rule.id)).toEqual(folders.map((name) => `${id}/${name}`).sort());
+    expect(
+      rules.map((rule) => rule.id),
+      `src/kinds/${id}/rules/index.ts`,
+    ).toEqual(folders.map((name) => `${id}/${name}`).sort());
   });
 });
 
@@ -55,8 +58,9 @@ describe.each(catalog.flatMap(({ rules }) => rules).map((rule) => ({ id: rule.id
   });
 
   test('has the same texts on its page and in the code', () => {
-    expect(sectionOf(readme, 'Remedy')).toBe(rule.remedy);
-    expect(sectionOf(readme, 'References').split('\n')).toEqual(sourceLines(rule));
+    const page = `src/kinds/${kindId}/rules/${name}/README.md`;
+    expect(sectionOf(readme, 'Remedy'), page).toBe(rule.remedy);
+    expect(sectionOf(readme, 'References').split('\n'), page).toEqual(sourceLines(rule));
   });
 });
 

@@ -25,7 +25,10 @@ test('a fix never changes a field that describes existing hardware or data', () 
 });
 
 test('fields that describe existing hardware or data are marked as facts, and listed here', () => {
-  expect(Object.fromEntries([...factsOf].filter(([, facts]) => facts.length > 0))).toEqual({
+  expect(
+    Object.fromEntries([...factsOf].filter(([, facts]) => facts.length > 0)),
+    'Add a new fact to this list',
+  ).toEqual({
     server: ['memory', 'timeSync', 'nameSource', 'monitoring'],
     network: ['speed', 'roundTrip', 'mtu', 'trust'],
     disk: ['media', 'raid', 'raidDisks', 'cache', 'thinPool', 'thinPoolSize', 'content'],

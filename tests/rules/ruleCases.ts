@@ -132,7 +132,10 @@ function expectSameAsUngrouped(rule: Rule, design: Design): void {
       changes: fix && changedElements(design.elements, fix.edit(design, sequentialIds(design)).elements),
     }));
   const analysis = engine.analyze(design);
-  expect(outcome(runSteps(createChecker([rule])(analysis)))).toEqual(outcome(runRules([rule], contextOf(analysis))));
+  const advice = `Reach other elements through references, or give ${rule.id} the scope 'design'`;
+  expect(outcome(runSteps(createChecker([rule])(analysis))), advice).toEqual(
+    outcome(runRules([rule], contextOf(analysis))),
+  );
 }
 
 function errorsIn(design: Design): ReadonlySet<string> {

@@ -96,7 +96,7 @@ export { formatBytes } from './model/values/formatBytes.ts';
 export { pathInside } from './model/values/pathInside.ts';
 export { movedPath } from './model/storage/movedPath.ts';
 export { movedMounts } from './edits/storage/movedMounts.ts';
-export { isClusterFilesystem, O2CB_DEAD_SECONDS, usesO2cb } from './model/elements/filesystem.ts';
+export { isClusterFilesystem, O2CB_DEAD_SECONDS, usesDlm, usesO2cb } from './model/elements/filesystem.ts';
 export { servicesIn, servicesOn } from './model/services/servicesOn.ts';
 export { inodeShareOptions } from './model/storage/inodeShareOptions.ts';
 export {

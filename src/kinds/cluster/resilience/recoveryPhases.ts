@@ -1,7 +1,8 @@
+import { isA } from '#core/model/element.ts';
 import { placementOf } from '#core/model/simulationState.ts';
 import type { RecoveryPhase } from '#core/resilience/report.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
-import { DLM_ID, otherSoftwareOf } from '#kinds/common/index.ts';
+import { DLM_ID, Filesystem, otherSoftwareOf, usesDlm } from '#kinds/common/index.ts';
 import type { Recovery } from '#kinds/contract/kindResilience.ts';
 import { Cluster, Member } from '../model/elements.ts';
 import { isReactor } from '../model/managers.ts';
@@ -23,7 +24,7 @@ export function recoveryPhases(recovery: Recovery): readonly RecoveryPhase[] {
   if (!cluster) return [];
   if (moves.length === 0) {
     const usesLocks = after.managed.some(({ id, serverIds }) => id === DLM_ID && serverIds.includes(serverId));
-    return usesLocks && isOnClusterFilesystem(recovery) ? peerLossPhases(serverId, recovery) : [];
+    return usesLocks && isOnDlmFilesystem(recovery) ? peerLossPhases(serverId, recovery) : [];
   }
   if (isReactor(cluster)) {
     const seconds = Math.max(
@@ -41,10 +42,9 @@ export function recoveryPhases(recovery: Recovery): readonly RecoveryPhase[] {
   ];
 }
 
-function isOnClusterFilesystem({ subject }: Recovery): boolean {
-  return subject.stack.some(
-    (storage) => 'fsType' in storage && (storage.fsType === 'gfs2' || storage.fsType === 'ocfs2'),
-  );
+/** OCFS2 with O2CB does not block with DLM, even if DLM runs for its volume group or for another filesystem. */
+function isOnDlmFilesystem({ subject }: Recovery): boolean {
+  return subject.stack.some((storage) => isA(Filesystem, storage) && usesDlm(storage));
 }
 
 function resourceDetection({ before, moves, subject }: Recovery): RecoveryPhase {

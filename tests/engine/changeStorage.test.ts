@@ -330,6 +330,86 @@ test('a conversion that would cause an error is refused', () => {
   expect(result.error).toBe('This would cause an error: No LUNs.');
 });
 
+test('dual-primary DRBD below an export is refused for its NFS server, and not for its three clients', () => {
+  const { error } = convertAt(designOf('ha-nfs'), 'mount-alice-srv-nfs', 'drbd-dual-primary');
+  expect(error).toContain('/srv/nfs of alice, which does not fail over');
+});
+
+test.each([
+  ['warning', 'Fixed'],
+  ['info', designOf('nas').title],
+])('after a conversion that adds a finding of severity %s, the title is %s', (severity, title) => {
+  const design = designOf('nas');
+  const fix = { label: 'Rename', edit: (one) => ({ ...one, title: 'Fixed' }) };
+  const finding = { ruleId: 'test/title', elementId: 'lun', severity, message: 'Rename it.', fix };
+  const analyze = (one) =>
+    elementsOf(one, 'lun').length === 0 ? engine.analyze(one) : { findings: one.title === 'Fixed' ? [] : [finding] };
+  const wanted = { elementId: 'cluster-kolab', type: storageTypes.find(({ id }) => id === 'san') };
+  expect(changeStorage({ ...engine, analyze }, design, wanted, sequentialIds(design.elements)).value.title).toBe(title);
+});
+
+test('an OS disk stays when its data moves away', () => {
+  const design = change(withLocalData, { 'filesystem-disk-a-sdb': { backingId: 'disk-a-os' } })();
+  expect(convertAt(design, 'service-imap', 'nas').value.elements['disk-a-os']).toEqual(design.elements['disk-a-os']);
+});
+
+test.each([
+  ['data disks', {}],
+  [
+    'OS disks',
+    {
+      'brick-1': { backingId: 'disk-gluster1-os' },
+      'brick-2': { backingId: 'disk-gluster2-os' },
+    },
+  ],
+])('a new filer does not take the address of a former server with bricks on %s', (_where, bricks) => {
+  const filerIp = (design) => elementsOf(converted(design, 'nas'), 'filer')[0].ip;
+  const unused = Object.keys(bricks).map((_, at) => [`disk-gluster${at + 1}-vdb`, null]);
+  const design = change(() => changed('glusterfs', bricks), Object.fromEntries(unused));
+  const ip = filerIp(design());
+  expect(filerIp(change(design, { 'address-gluster1-storage': { ip } })())).not.toBe(ip);
+});
+
+test('services move to the server of a mount that fails over', () => {
+  const after = converted(changed('nas', { 'service-web': { serverId: KOLAB2, standbyIds: [KOLAB1] } }), 'san');
+  expect(after.elements['service-web']).toMatchObject({ serverId: KOLAB1, standbyIds: [KOLAB2] });
+});
+
+const [FIRST_MOUNT, SECOND_MOUNT] = ['mount-kolab1-srv-kolab', 'mount-kolab2-srv-kolab'];
+const [PURPLE, GREEN] = [{ color: '#800080' }, { color: '#008000' }];
+const styled = (design, appearance) => ({ ...design, view: { ...design.view, appearance } });
+
+test.each([
+  ['san', { [FIRST_MOUNT]: PURPLE, [SECOND_MOUNT]: GREEN }],
+  ['glusterfs', { [FIRST_MOUNT]: PURPLE }],
+])('on %s, a mount that stays does not get the appearance of another', (to, appearance) => {
+  expect(converted(styled(designOf('nas'), appearance), to).view.appearance).toEqual({ [FIRST_MOUNT]: PURPLE });
+});
+
+test('storage that still has other users keeps its appearance', () => {
+  const design = styled(designOf('ha-nfs'), { 'nfs-server': PURPLE });
+  expect(convertAt(design, 'mount-web1-srv-files', 'glusterfs').value.view.appearance).toEqual({
+    'nfs-server': PURPLE,
+  });
+});
+
+test('a DRBD resource does not get the frame of a former filer', () => {
+  const design = extended('nas', (build) => build.add({ type: 'frame' }, 'frame', 'Storage', {}))();
+  const after = converted(patchElement(design, 'filer-nas1', { frameId: 'frame' }), 'drbd-single-primary');
+  expect(fieldsOf(after, 'drbd-resource', 'frameId')).toEqual([[undefined]]);
+});
+
+test('a fault of the program is thrown, and not shown as a refusal', () => {
+  const design = designOf('nas');
+  const add = () => {
+    throw new TypeError('A fault.');
+  };
+  const type = { ...storageTypes.find(({ id }) => id === 'glusterfs'), add };
+  expect(() =>
+    changeStorage(engine, design, { elementId: 'cluster-kolab', type }, sequentialIds(design.elements)),
+  ).toThrow(TypeError);
+});
+
 describe('a drawn design', () => {
   test.each(storageTypes.slice(1))('becomes $id and back', ({ id }) =>
     expectConverts(drawnDesign('pair'), 'drbd-single-primary', id),

@@ -1,13 +1,16 @@
 import { describe, expect, test } from 'vitest';
+import { patchElement } from '#core/edits/edit.ts';
 import { DEFAULT_ASSUMPTIONS } from '#core/resilience/assumptions.ts';
 import { NO_DATA } from '#core/resilience/report.ts';
 import { engine } from '#engine/engine.ts';
 import { analyzeResilience } from '#engine/resilience/analyzeResilience.ts';
-import { storageLoss, subjectLoss } from '#engine/resilience/dataLoss.ts';
+import { compositeLoss, storageLoss, subjectLoss } from '#engine/resilience/dataLoss.ts';
 import { recoverFrom } from '#engine/resilience/recoverFrom.ts';
+import { createRecoveryTimer } from '#engine/resilience/recoveryTime.ts';
 import { reportSubjectsOf } from '#engine/resilience/subjects.ts';
-import { change, extend } from '../rules/designs.ts';
+import { change, draw, extend } from '../rules/designs.ts';
 import { designOf } from '../support/designOf.ts';
+import { crosswiseNfs } from '../support/nfsDesigns.ts';
 import { twoVolumes } from '../support/twoVolumes.ts';
 import { reactorTieBreakerDesign } from '../support/reactorDesigns.ts';
 import { availabilities, clientSwitches } from '../support/resilienceDesigns.ts';
@@ -36,6 +39,32 @@ function comeback(design, failedId, subjectId) {
   const subject = subjects.find(({ element }) => element.id === (subjectId ?? element.id));
   const { outcome, rto, rpo } = recoverFrom(healthy, failedId, DEFAULT_ASSUMPTIONS)(subject);
   return { outcome, rto: rto.value ?? rto.error, rpo: rpo.value ?? rpo.error };
+}
+
+/** The phases until a subject is back, if several elements are lost together. */
+function phasesAfter(design, failedIds, subjectId) {
+  const healthy = engine.analyze(design);
+  const failed = healthy.replay(failedIds.map((elementId) => ({ type: 'fail', elementId })));
+  const [before, after] = [healthy.groupOf(subjectId), failed.groupOf(subjectId)];
+  const subject = reportSubjectsOf(before.paths).find(({ element }) => element.id === subjectId);
+  return createRecoveryTimer(before, after, DEFAULT_ASSUMPTIONS)(subject).phases;
+}
+
+/** A cluster of the servers n1, n2 and so on. HAProxy runs on the first, or else on the last. */
+function nodes(count, add = () => undefined) {
+  return draw((build) => {
+    const networks = ['ring', 'a', 'b'].map((name, at) =>
+      build.network(name, `10.0.${at}.0/24`, at === 0 ? 'cluster' : 'client'),
+    );
+    const numbers = Array.from({ length: count }, (_, at) => at + 1);
+    const serverIds = numbers.map((n) =>
+      build.server(`n${n}`, Object.fromEntries(networks.map((id, at) => [id, `10.0.${at}.${n}`]))),
+    );
+    const fenceIps = numbers.map((n) => `10.9.0.${n}`);
+    build.cluster({ clusterName: 'c', serverIds, ringNetworkIds: ['network-ring'], fenceIps });
+    build.service('haproxy', '', [serverIds[0], serverIds.at(-1)]);
+    add(build);
+  })();
 }
 
 /** Token, consensus, the delay and agent of fencing, promotion, mount, one start, and the clients. */
@@ -82,6 +111,40 @@ describe('downtime', () => {
     const { services, siteLosses } = reportOf(design, { manualRecoveryHours: 2 });
     expect(services[0].failures.find(({ elementId }) => elementId === 'site-production').takeoverSeconds).toBe(7_200);
     expect(siteLosses[0]).toMatchObject({ outcome: 'takeover', rtoSeconds: null, rpoSeconds: 5 });
+  });
+
+  test('has no figure with a takeover if a single point of failure has no standby', () => {
+    const [row] = reportOf(designOf('nas')).services;
+    expect(row.singlePointsOfFailure).toContain('filer-nas1');
+    expect(row.unavailabilityWithTakeover).toBeNull();
+  });
+
+  test('counts no failure of a bond, and has no unknown parts in a design that was not imported', () => {
+    const report = reportOf(changed(nodes(2), { 'address-n1-ring': { linkType: 'bond' } }));
+    const downOf = (id) => report.components.find((one) => one.id === id).unavailability;
+    expect([downOf('address-n1-ring'), downOf('address-n2-ring')]).toEqual([0, close(4 / 200_004)]);
+    expect(report.unknownClasses).toEqual([]);
+  });
+
+  test('names the class of a switch that an import assumed', () => {
+    const imported = { isAssumed: true, unknown: { networkId: '"network-san-a"' } };
+    const design = patchElement(designOf('san'), 'san-switch-a', { imported });
+    expect(reportOf(design).unknownClasses).toEqual(['switch']);
+  });
+
+  test('leaves out a server that serves nothing, and its progress grows over the other groups', () => {
+    const design = draw((build) => {
+      build.server('idle', {});
+      for (const name of ['a', 'b']) {
+        const networkId = build.network(name, `10.0.${name === 'a' ? 1 : 2}.0/24`, 'client');
+        build.service('haproxy', '', [build.server(name, { [networkId]: `10.0.${name === 'a' ? 1 : 2}.1` })]);
+      }
+    })();
+    const progress = [];
+    const { components } = analyzeResilience(engine.analyze(design), 1, (done) => progress.push(done));
+    expect(components.filter((one) => one.class === 'server').map(({ id }) => id)).toEqual(['server-a', 'server-b']);
+    expect(progress).toEqual(progress.toSorted((a, b) => a - b));
+    expect(progress.at(-1)).toBe(1);
   });
 
   test('counts the switches of a network in place of the network', () => {
@@ -239,6 +302,199 @@ describe('the RTO', () => {
   });
 });
 
+describe('the fencing', () => {
+  const fencingAfter = (design, ...failedIds) =>
+    phasesAfter(design, failedIds, 'service-haproxy').find(({ phase }) => phase === 'fencing');
+  const withWitness = (algorithm) => (build) =>
+    build.add({ type: 'quorum-device' }, 'quorum-device', 'Quorum device', {
+      clusterId: 'cluster-c',
+      serverId: build.server('witness', { 'network-ring': '10.0.0.99' }),
+      algorithm,
+    });
+
+  test.each(['fence-n1', 'fence-n2'])('of two nodes at once takes as long as the slower %s', (id) => {
+    const design = changed(nodes(5), { [id]: { delay: 20 } });
+    expect(fencingAfter(design, 'server-n1', 'server-n2').seconds).toBe(20 + 10);
+  });
+
+  test('has no priority delay if the survivor runs as much as the lost node', () => {
+    const design = nodes(2, (build) => build.service('haproxy', '', ['server-n2', 'server-n1']));
+    expect(fencingAfter(changed(design, { cluster: { priorityDelay: 30 } }), 'server-n1').seconds).toBe(5 + 10);
+  });
+
+  test('has no priority delay if one of two survivors runs more', () => {
+    const design = nodes(4, (build) => {
+      withWitness('lms')(build);
+      for (const role of ['haproxy', 'web']) build.service(role, '', ['server-n3', 'server-n4']);
+    });
+    const delayed = changed(design, { cluster: { priorityDelay: 30 } });
+    expect(fencingAfter(delayed, 'server-n1', 'server-n2').seconds).toBe(5 + 10);
+  });
+
+  test('does not wait for a quorum device that is lost too', () => {
+    const design = nodes(4, withWitness('ffsplit'));
+    const waits = (...ids) => phasesAfter(design, ids, 'service-haproxy').some(({ phase }) => phase === 'quorum');
+    expect([waits('server-n1'), waits('server-witness', 'server-n1')]).toEqual([true, false]);
+  });
+
+  test.each([
+    ['is silent to it', 'isolate:server-bob', 12],
+    ['still reaches it', 'isolate:server-alice:server-bob', 3 + 3.6],
+  ])('starts after the vote of the quorum device, if a running peer %s', (_how, id, untilVote) => {
+    // The primary is frozen until the agent and the fence-peer handler have returned.
+    expect(comeback(designOf('drbd-two-sites'), id, 'service-ldap').rto).toBeCloseTo(untilVote + 10 + 2);
+  });
+
+  test('is not waited for if it is off, nor is the quorum device that a running peer still reaches', () => {
+    const design = changed('drbd-two-sites', { cluster: { fencing: 'off' } });
+    expect(comeback(design, 'isolate:server-alice:server-bob', 'service-ldap').rto).toBeCloseTo(10.5 + 2);
+  });
+
+  test('names the delays, the levels that fail and the last device', () => {
+    const basisOf = (design, id) =>
+      phasesAfter(design, [id], 'service-ldap').find(({ phase }) => phase === 'fencing').basis;
+    expect(basisOf(changed('drbd-two-sites', { 'fence-alice': { delay: 0 } }), 'server-alice')).toBe(
+      'the assumed time of the agent',
+    );
+    expect(basisOf(designOf('drbd-two-sites'), 'site-north')).toMatch(
+      /^5 s of fencing delay, 10 s until fence_alice fails,? and the SBD wait time$/,
+    );
+  });
+});
+
+describe('the RTO of one subject among others', () => {
+  const more = (template, add, changes) => changed(extend(() => designOf(template), add)(), changes);
+
+  test('has no start of an NFS daemon that runs on both nodes', () => {
+    expect(comeback(crosswiseNfs(), 'server-alice', 'export-www').rto).toBeCloseTo(3 + 3.6 + 15 + 3 + 5 + 25);
+  });
+
+  /** The service and the mount of web1 fail over to web2. */
+  function withMovingClient() {
+    const cluster = {
+      clusterName: 'web',
+      serverIds: ['server-web1', 'server-web2'],
+      ringNetworkIds: ['network-client'],
+      fenceIps: ['10.9.0.1', '10.9.0.2'],
+    };
+    const standby = { standbyIds: ['server-web2'] };
+    return more('ha-nfs', (build) => build.cluster(cluster), {
+      'service-web-2': null,
+      'mount-web2-srv-files': null,
+      'mount-web1-srv-files': standby,
+      'service-web': standby,
+    });
+  }
+
+  test('has no grace period if only the client of an NFS server moves, and the export is not interrupted', () => {
+    const design = withMovingClient();
+    expect(['service-web', 'export-files'].map((id) => comeback(design, 'server-web1', id))).toMatchObject([
+      { outcome: 'failover', rto: close(3 + 3.6 + 15 + 5 + 10 + 3) },
+      { outcome: 'continues', rto: 0 },
+    ]);
+  });
+
+  test('has no stale locks if only the NFS server moves', () => {
+    const design = changed(withMovingClient(), {
+      'service-web': { role: 'imap' },
+      'nfs-server': { leaseSeconds: 90, graceSeconds: 90 },
+    });
+    const phases = phasesAfter(design, ['server-alice'], 'service-web').map(({ phase }) => phase);
+    expect(phases).toContain('promotion');
+    expect(phases.filter((phase) => phase === 'locks' || phase === 'retry')).toEqual([]);
+  });
+
+  test('does not wait for the lock manager on a local filesystem', () => {
+    const design = more('drbd-dual-primary', (build) => {
+      build.mount('/local', build.filesystem(build.dataDisk('server-alice', '/dev/sdz'), 'xfs'), ['server-alice']);
+      build.service('postgresql', '/local/data', ['server-alice']);
+    });
+    expect(comeback(design, 'server-bob', 'service-postgresql').rto).toBe(0);
+  });
+
+  test('of a DRBD volume that nothing uses ends with its promotion and the clients', () => {
+    const design = changed('postgresql-drbd', {
+      'floating-address': null,
+      service: null,
+      mount: null,
+      filesystem: null,
+    });
+    expect(['server-alice', 'server-bob'].map((id) => comeback(design, id, 'drbd-pgdata-volume-0'))).toMatchObject([
+      { outcome: 'failover', rto: close(3 + 3.6 + 15 + 3 + 3) },
+      { outcome: 'continues', rto: close(3 + 3.6 + 10 + 2) },
+    ]);
+    // The monitors of DRBD run every 29 s and 31 s.
+    expect(comeback(design, 'disk-alice-pgdata', 'drbd-pgdata-volume-0').rto).toBe(31 + (10 + 3 + 3));
+  });
+
+  test('of OCFS2 with O2CB does not wait for the lock manager of its volume group', () => {
+    const design = changed('san', { filesystem: { fsType: 'ocfs2', clusterStack: 'o2cb' } });
+    expect(phasesAfter(design, ['server-kolab2'], 'service-ldap')).toEqual([]);
+  });
+
+  test('of an export is for the loss of its filer', () => {
+    const design = changed('nas', { 'floating-address': null, service: null, mount: null });
+    expect(rowOf(reportOf(design), 'export-kolab')).toMatchObject({ activeServerId: 'filer-nas1', rtoSeconds: null });
+  });
+
+  test('of a lost link has the time of the monitor that watches it for this service', () => {
+    const ping = (host) => ({ monitor: 'ping', pingHosts: [host] });
+    const base = nodes(2, (build) => {
+      const otherId = build.service('web', '', ['server-n2', 'server-n1']);
+      build.floatingAddress('10.0.2.20', 'network-b', 'cluster-c', otherId);
+      build.floatingAddress('10.0.1.10', 'network-a', 'cluster-c', 'service-haproxy');
+      build.floatingAddress('10.0.2.10', 'network-b', 'cluster-c', 'service-haproxy');
+    });
+    const design = changed(base, {
+      'floating-address-10-0-2-20': ping('10.0.2.254'),
+      'floating-address-10-0-1-10': ping('10.0.1.254'),
+      'floating-address-10-0-2-10': { monitor: 'ethmonitor' },
+    });
+    expect(['address-n1-a', 'address-n1-b'].map((id) => comeback(design, id, 'service-haproxy').rto)).toEqual([
+      54 + (10 + 10 + 3),
+      50 + (10 + 10 + 3),
+    ]);
+  });
+
+  test('of a lost disk does not depend on a link monitor', () => {
+    const design = changed('postgresql-drbd', { 'floating-address': { monitor: 'ethmonitor' } });
+    expect(comeback(design, 'disk-alice-pgdata').rto).toBe(30 + (10 + 3 + 5 + 10 + 3));
+  });
+
+  test.each([
+    ['nothing for addresses that move with it', {}, {}, 0],
+    ['the slower of two addresses that move on their own', { failoverBy: 'cloud' }, { failoverBy: 'keepalived' }, 60],
+  ])('of a service that other software restarts adds %s', (_what, first, second, seconds) => {
+    const base = nodes(2, (build) => {
+      for (const ip of ['10.0.1.10', '10.0.1.11'])
+        build.floatingAddress(ip, 'network-a', 'cluster-c', 'service-haproxy');
+    });
+    const design = changed(base, {
+      service: { failoverBy: 'ovirt' },
+      'floating-address-10-0-1-10': first,
+      'floating-address-10-0-1-11': second,
+    });
+    expect(comeback(design, 'server-n1').rto).toBe(120 + 10 + seconds + 3);
+  });
+
+  test('of an address that moves without its service has the takeover time of the software of that service', () => {
+    const base = nodes(2, (build) => build.floatingAddress('10.0.1.10', 'network-a', 'cluster-c', 'service-haproxy'));
+    const design = changed(base, { service: { failoverBy: 'keepalived', runsOn: 'all' } });
+    expect(comeback(design, 'address-n1-a').rto).toBe(5 + 3);
+  });
+
+  test('has no stall if only two secondaries lose each other', () => {
+    const design = nodes(2, (build) => {
+      const serverIds = ['server-n1', 'server-n2', build.server('n3', { 'network-ring': '10.0.0.3' })];
+      const replicas = serverIds.map((id) => [id, build.dataDisk(id, '/dev/sdb')]);
+      const volumeId = build.drbd({ resourceName: 'r', minor: 0, port: 7788, networkIds: ['network-ring'], replicas });
+      build.mount('/srv', build.filesystem(volumeId, 'xfs'), ['server-n1', 'server-n2']);
+      build.service('postgresql', '/srv/data', ['server-n1', 'server-n2']);
+    });
+    expect(comeback(design, 'isolate:server-n2:server-n3', 'service-postgresql').rto).toBe(0);
+  });
+});
+
 describe('the RPO', () => {
   const lossOf = (design, storageId, lostId) => {
     const loss = storageLoss(storageId, lostId, engine.analyze(design).view);
@@ -262,6 +518,11 @@ describe('the RPO', () => {
     const design = changed(template, { export: { commit: 'async' } });
     expect([lossOf(design, id, serving), lossOf(design, id, other)]).toEqual([expect.stringContaining('async'), 0]);
     expect(lossOf(designOf(template), id, serving)).toBe(0);
+  });
+
+  test('is not at stake if a LUN fails, because only a disk destroys data', () => {
+    const { failures } = reportOf(designOf('san')).services[0];
+    expect(failures.find(({ elementId }) => elementId === 'lun-0').status).toBe('unavailable');
   });
 
   test('is unknown for a service whose data a defect puts at risk', () => {
@@ -334,6 +595,12 @@ describe('users and tiers', () => {
     expect(comeback(changed('web-application', { 'tier-web': tier }), 'server-db1', 'box-users').rto).toEqual(rto);
   });
 
+  test('have no RPO if a member without state of its own loses the data of its storage', () => {
+    const view = engine.analyze(changed('web-application', { 'service-web1': { role: 'haproxy', dataPath: '' } }));
+    const required = [{ element: view.index.get('service-web1') }];
+    expect(compositeLoss({ required }, view, () => ({ ok: false, error: 'Lost.' })).error).toContain('within Web tier');
+  });
+
   test('switch to another member only if one has failed', () => {
     const rtoAfter = (id) => comeback(designOf('web-application'), id, 'box-users');
     expect(['server-web2', 'fence-db2'].map(rtoAfter)).toMatchObject([{ outcome: 'continues', rto: 3 }, { rto: 0 }]);
@@ -401,6 +668,90 @@ describe('after the loss of a site', () => {
       rto: expect.stringContaining('charlie'),
       rpo: 'Without a takeover, its data loss is not known.',
     });
+  });
+
+  /** HAProxy in site a has a standby in site a, and one in the given site. Users depend on it. */
+  const withStandbyLinks = (siteId) =>
+    changed(
+      draw((build) => {
+        const lan = build.network('lan', '192.0.2.0/24', 'client');
+        for (const id of ['a', 'b']) build.add({ type: 'site' }, id, id, { scale: 'site' });
+        const [productionId, near, far] = [1, 2, 3].map((n) =>
+          build.service('haproxy', '', [build.server(`n${n}`, { [lan]: `192.0.2.${n}` })]),
+        );
+        const link = (id, standbyId, lagSeconds, takeoverMinutes) =>
+          build.add({ type: 'standby' }, id, id, { productionId, standbyId, lagSeconds, takeoverMinutes });
+        link('near', near, 1, 60);
+        link('far', far, 7, 10);
+        build.add({ type: 'box' }, 'users', 'Users', { icon: 'users', callsIds: [productionId] });
+      })(),
+      { 'server-n1': { siteId: 'a' }, 'server-n2': { siteId: 'a' }, 'server-n3': { siteId } },
+    );
+
+  test.each(['service-haproxy', 'users'])('%s has the figures of the standby link that survives', (id) => {
+    expect(comeback(withStandbyLinks('b'), 'a', id)).toEqual({ outcome: 'takeover', rto: 10 * 60, rpo: 7 });
+  });
+
+  test('a service without data has none to lose if its standbys are lost too', () => {
+    expect(comeback(withStandbyLinks('a'), 'a', 'service-haproxy')).toMatchObject({ outcome: 'stops', rpo: NO_DATA });
+  });
+
+  test('a service that stops loses nothing if a replica is outside, although its standby is lost', () => {
+    const design = changed('drbd-recovery-site', {
+      'server-bob': { siteId: 'site-recovery' },
+      'server-charlie': { siteId: 'site-production' },
+    });
+    expect(comeback(design, 'site-production')).toMatchObject({ outcome: 'stops', rpo: 0 });
+  });
+
+  test('users stop if only a part of the data of their service has a standby', () => {
+    const design = withMore(
+      (build) => {
+        build.mount('/wal', build.filesystem(build.dataDisk('server-alice', '/dev/sdz'), 'xfs'), ['server-alice']);
+        build.add({ type: 'box' }, 'users', 'Users', { icon: 'users', callsIds: ['service-postgresql'] });
+      },
+      { 'service-postgresql': { logPath: '/wal/log' } },
+    );
+    expect(comeback(design, 'site-production', 'users')).toMatchObject({
+      outcome: 'stops',
+      rto: expect.stringMatching(/^PostgreSQL also needs /),
+    });
+  });
+
+  test('a service in a third site does not get the lag of the standby site', () => {
+    const design = withMore(
+      (build) => {
+        build.add({ type: 'site' }, 'site-third', 'Third', { scale: 'site' });
+        const ends = { productionId: 'site-production', standbyId: 'site-recovery' };
+        build.add({ type: 'standby' }, 'standby', 'Standby', { ...ends, lagSeconds: 9, takeoverMinutes: 10 });
+        build.service('haproxy', '', [build.server('far', {})]);
+      },
+      { 'server-far': { siteId: 'site-third' }, 'service-haproxy': { callsIds: ['service-postgresql'] } },
+    );
+    expect(comeback(design, 'site-production', 'service-haproxy').rpo).toBe(NO_DATA);
+  });
+
+  test('data on a filer in the recovery site needs no standby', () => {
+    const design = withMore(
+      (build) => {
+        const filer = { heads: 'pair', hostName: 'nas', ip: '198.51.100.41', networkId: 'network-client' };
+        const filerId = build.add({ type: 'filer' }, 'filer', 'NAS', { ...filer, siteId: 'site-recovery' });
+        const { id: _id, order: _order, ...fields } = designOf('nas').elements['export-kolab'];
+        const clientIds = ['server-alice', 'server-bob', 'server-charlie'];
+        const exportId = build.add({ type: 'export' }, 'export', '/wal', { ...fields, filerId, clientIds });
+        build.mount('/wal', exportId, ['server-alice', 'server-bob']);
+      },
+      { 'service-postgresql': { logPath: '/wal/log' } },
+    );
+    expect(comeback(design, 'site-production', 'service-postgresql')).toMatchObject({
+      outcome: expect.stringMatching(/^(takeover|rebuild)$/),
+      rpo: 5,
+    });
+  });
+
+  test('only a component that can fail has a takeover time', () => {
+    const { failures } = reportOf(designOf('drbd-recovery-site'), { siteMtbfHours: 0 }).services[0];
+    expect(failures.find(({ elementId }) => elementId === 'site-production')).not.toHaveProperty('takeoverSeconds');
   });
 
   test('racks have no row', () => {

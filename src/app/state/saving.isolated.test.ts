@@ -3,6 +3,7 @@ import type { Design } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { blankDesign } from '#engine/blankDesign.ts';
 import { engine } from '#engine/engine.ts';
+import { lastOpenId, rememberOpen } from '#platform/persistence/lastOpen.ts';
 import { park, readParked } from '#platform/persistence/parked.ts';
 
 /** A fake of the parts of IndexedDB that saving and loading use. Reads wait until `opened` resolves. */
@@ -565,4 +566,142 @@ test('a conflict keeps the edits that were made during the write', async () => {
   page.commit('Rename', titled('Later'));
   await settle();
   expect(titlesIn(rows)).toEqual(['Theirs', 'Later (this tab)']);
+});
+
+test('a design that comes back while it is still being written keeps its steps', async () => {
+  const { page, database } = await savedPage();
+  const { store } = database.transaction();
+  const { put } = store;
+  vi.spyOn(store, 'put').mockImplementationOnce(async (value, id) => {
+    await new Promise((resolve) => setTimeout(resolve, 50));
+    await put(value, id);
+  });
+  page.commit('Rename', titled('Edited'));
+  page.replaceDesign('Start', titled('Another')(nas));
+  page.undoStep();
+  await settle();
+  page.undoStep();
+  expect(page.currentDesign().title).toBe(nas.title);
+});
+
+test('a tab that follows another one leaves the edit that the other parks meanwhile', async () => {
+  const { page, rows, database, id } = await savedPage();
+  rows.set(id, copyOf(id, 'Theirs', 2));
+  vi.spyOn(database, 'get').mockImplementationOnce(async () => {
+    park(copyOf(id, 'Newer', 3));
+    return rows.get(id);
+  });
+  await hearOfSave(page, id);
+  expect([page.currentDesign().title, readParked(id)?.title]).toEqual(['Theirs', 'Newer']);
+});
+
+test('a failed write is not repeated once a later edit replaces it', async () => {
+  const { page, rows, disk } = await savedPage();
+  disk.isFull = true;
+  page.commit('Rename', titled('Edited'));
+  await settle();
+  disk.isFull = false;
+  page.commit('Rename', titled('Later'));
+  await settle();
+  expect([...rows.values()]).toMatchObject([{ title: 'Later', revision: 2 }]);
+});
+
+test('a write that fails after its edit was undone is forgotten at the next save', async () => {
+  const { page, disk } = await savedPage();
+  disk.isFull = true;
+  page.commit('Rename', titled('Undone'));
+  const written = page.saveNow();
+  page.undoStep();
+  await written;
+  await page.saveNow();
+  expect(page.useSaving.getState()).toMatchObject({ phase: 'saved', failure: undefined });
+});
+
+test('an edit is written after 300 ms, also if the one before was written at once', async () => {
+  const { page, rows } = await savedPage();
+  page.commit('Rename', titled('First'));
+  await page.saveNow();
+  await vi.advanceTimersByTimeAsync(100);
+  page.commit('Rename', titled('Second'));
+  await vi.advanceTimersByTimeAsync(299);
+  expect(titlesIn(rows)).toEqual(['First']);
+  await vi.advanceTimersByTimeAsync(1);
+  expect(titlesIn(rows)).toEqual(['Second']);
+});
+
+test('a version does not get the label of an edit that was made during its write', async () => {
+  const { page } = await savedPage();
+  page.commit('First', titled('First'));
+  const written = page.saveNow();
+  page.commit('Second', titled('Second'));
+  await written;
+  const [, { text, label }] = page.addVersion.mock.lastCall;
+  expect(text).toBe(printDesign(titled('First')(nas)));
+  expect(label).not.toBe('Second');
+});
+
+test('the next visit opens the design that was written last, and a mere notice changes nothing', async () => {
+  const { page, id } = await savedPage();
+  rememberOpen('other');
+  page.notify('Copied.');
+  expect(lastOpenId()).toBe('other');
+  page.commit('Rename', titled('Edited'));
+  rememberOpen('other');
+  await settle();
+  expect(lastOpenId()).toBe(id);
+});
+
+test('an empty design does not replace the one that the next visit opens', async () => {
+  const { page, id } = await savedPage();
+  page.replaceDesign('New design', blankDesign());
+  await settle();
+  expect(lastOpenId()).toBe(id);
+});
+
+test('a design without a baseline is restored, and until then the state is restoring', async () => {
+  const { bases, database } = await savedPage();
+  bases.clear();
+  const next = await visit(database);
+  const restored = next.startAutosave(() => undefined);
+  expect(next.useSaving.getState().phase).toBe('restoring');
+  await restored;
+  expect([next.useSaving.getState().phase, next.useLastSave.getState().save.since]).toEqual([
+    'saved',
+    'the page was opened',
+  ]);
+});
+
+test.each([
+  ['works', async () => undefined],
+  ['is refused', () => Promise.reject(new Error('Refused.'))],
+])('a first visit whose storage %s starts the autosave once', async (_how, dropOrphans) => {
+  const page = await visit(fakeDatabase().database);
+  const listen = vi.spyOn(document, 'addEventListener');
+  page.dropOrphans.mockImplementation(dropOrphans);
+  await page.startAutosave(() => undefined);
+  expect(listen.mock.calls.filter(([type]) => type === 'visibilitychange')).toHaveLength(1);
+});
+
+test('a design that is unknown or no longer wanted is neither opened nor reported as damaged', async () => {
+  const { page, id } = await savedPage();
+  const onBroken = vi.fn();
+  expect([await page.reopen('unknown', onBroken), await page.reopen(id, onBroken, () => false)]).toEqual([
+    false,
+    false,
+  ]);
+  expect(onBroken).not.toHaveBeenCalled();
+});
+
+test('after a reset, the autosave does not wait for a design to be restored', async () => {
+  const { page } = await savedPage();
+  (await import('../ui/createStore.ts')).resetState();
+  await settle();
+  expect(page.useSaving.getState().phase).toBe('saved');
+});
+
+test('a tab that follows another one keeps showing a design that was deleted', async () => {
+  const { page, rows, id } = await savedPage();
+  rows.delete(id);
+  await hearOfSave(page, id);
+  expect(page.currentDesign().title).toBe(nas.title);
 });

@@ -41,3 +41,11 @@ test('the search pauses after each set, and reports the share of the 3 + 3² seq
   expect([...steps]).toHaveLength(6);
   expect(progress).toEqual([1, 2, 3, 5, 7, 9].map((done) => done / 12));
 });
+
+test('no sequence is simulated for a set that contains a cut set of every service', () => {
+  const model = modelOf((state) => state.includes('a'));
+  const reached = new Set();
+  const fail = (state, id) => (reached.add(state + id), state + id);
+  runSteps(findCutSets({ ...model, fail }, 3));
+  expect([...reached]).toEqual(['a', 'b', 'c', 'bc', 'cb']);
+});

@@ -1,5 +1,6 @@
 import 'fake-indexeddb/auto';
 import { beforeEach, expect, test, vi } from 'vitest';
+import { abortAfter } from '#tests/support/abortAfter.ts';
 import { savedDatabase, TABLES } from './database.ts';
 import { lastOpenId, lastView, rememberOpen, rememberView } from './lastOpen.ts';
 import { park, readParked } from './parked.ts';
@@ -103,4 +104,10 @@ test('a design opens with its last view, and without storage with the first', ()
   expect([lastView('a'), lastView('b')]).toEqual([2, 0]);
   vi.stubGlobal('sessionStorage', undefined);
   expect([lastView('a'), lastOpenId()]).toEqual([0, undefined]);
+});
+
+test('an aborted transaction is an error, and not a conflict', async () => {
+  await writeSaved(copy('a', 1), 0);
+  abortAfter('get');
+  await expect(writeSaved(copy('a', 2), 0)).rejects.toMatchObject({ name: 'AbortError' });
 });

@@ -1,5 +1,6 @@
 import 'fake-indexeddb/auto';
 import { expect, test } from 'vitest';
+import { abortAfter } from '#tests/support/abortAfter.ts';
 import { savedDatabase, TABLES } from './database.ts';
 import { readBase, saveBase, writeSaved } from './savedStore.ts';
 import { addVersion, dropOrphans, IMPORTED_LABEL, listVersions } from './versions.ts';
@@ -47,4 +48,25 @@ test('only the versions and baselines of deleted designs are dropped', async () 
   await dropOrphans();
   expect([await timesOf('kept'), await readBase('kept')]).toEqual([[1], base]);
   expect([await timesOf('deleted'), await readBase('deleted')]).toEqual([[], undefined]);
+});
+
+test('a version whose transaction is aborted is reported as not saved', async () => {
+  abortAfter('getAllKeys');
+  await expect(add('f', 1)).rejects.toMatchObject({ name: 'AbortError' });
+  expect(await timesOf('f')).toEqual([]);
+});
+
+test('an aborted removal of orphans is reported', async () => {
+  await dropOrphans();
+  await add('g', 1);
+  abortAfter('delete');
+  await expect(dropOrphans()).rejects.toMatchObject({ name: 'AbortError' });
+  expect(await timesOf('g')).toEqual([1]);
+});
+
+test('several versions too many are cut to thirty at once', async () => {
+  const database = await savedDatabase();
+  for (let at = 1; at <= 32; at += 1) await database.put(TABLES.versions, { text: '', at, label: 'Edit' }, ['h', at]);
+  await add('h', 100);
+  expect((await timesOf('h')).slice(28)).toEqual([5, 4]);
 });

@@ -405,6 +405,16 @@ test.each([new DOMException('No.', 'SecurityError'), new Error('No.')])('%s is n
   expect(page.useSaving.getState()).toMatchObject({ phase: 'failed', failure: 'refused' });
 });
 
+test('a version is named after its own edit, although another follows during the write', async () => {
+  const { page } = await savedPage();
+  page.commit('Rename', titled('Edited'));
+  const written = page.saveNow();
+  page.commit('Rename again', titled('Edited again'));
+  await written;
+  expect(page.addVersion.mock.lastCall[1].label).toBe('Rename');
+  await settle();
+});
+
 test('an undo during a write is saved too', async () => {
   const { page, rows } = await savedPage();
   page.commit('Rename', titled('Edited'));

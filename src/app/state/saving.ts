@@ -213,11 +213,13 @@ function describePhase(phase: 'saved' | 'pending'): void {
 /** Queues a write of the design. Writes run in sequence, so that each knows the revision that the previous write produced. */
 function keep(id: string, design: Design): Promise<void> {
   const at = Date.now();
-  writing = writing.then(() => write(id, design, at));
+  const { present, past } = useEditor.getState().history;
+  const label = (present === design ? past.at(-1)?.label : undefined) ?? OPENED;
+  writing = writing.then(() => write(id, design, at, label));
   return writing;
 }
 
-async function write(id: string, design: Design, at: number): Promise<void> {
+async function write(id: string, design: Design, at: number, label: string): Promise<void> {
   if (isKept(id, design)) {
     if (pendingWrites.delete(id)) describePhase('saved');
     return;
@@ -237,8 +239,7 @@ async function write(id: string, design: Design, at: number): Promise<void> {
     rememberOpen(id);
     useSaving.setState({ at: written.at });
     broadcastSaved(id);
-    const label = history.present === design ? history.past.at(-1)?.label : undefined;
-    void saveVersion(id, { text: copy.text, at, label: label ?? OPENED }, 'each minute');
+    void saveVersion(id, { text: copy.text, at, label }, 'each minute');
   } catch (error) {
     pendingWrites.set(id, design);
     const isFull = error instanceof DOMException && /quota/i.test(error.name);

@@ -15,8 +15,7 @@ test('everything is backed up as one file and restored into an empty browser @fr
 }) => {
   await workbench.startFrom('NAS');
   await page.getByLabel(NAME).fill('First');
-  await page.getByRole('button', { name: 'Templates' }).click();
-  await page.getByRole('menuitem', { name: /^SAN/ }).click();
+  await workbench.switchToTemplate('SAN');
   await page.getByLabel(NAME).fill('Second');
   await page.getByRole('button', { name: 'Designs' }).click();
   const kept = workbench.part(testIds.keptDesigns);

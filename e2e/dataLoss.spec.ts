@@ -30,9 +30,7 @@ test.describe('S-31: an edit that could not be saved because the storage was ful
   });
 
   test('is there when the design is opened again after another one', async ({ workbench, page }) => {
-    await page.getByRole('button', { name: 'Templates' }).click();
-    await page.getByRole('menuitem', { name: /^NAS/ }).click();
-    await expect(page.getByLabel(NAME)).toHaveValue(/^NAS/);
+    await workbench.switchToTemplate('NAS');
     await page.getByRole('button', { name: 'Designs' }).click();
     await workbench
       .part(testIds.keptDesigns)

@@ -7,8 +7,7 @@ const NAME = 'Design name';
 test('opening a template or a file never overwrites a saved design', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   await page.getByLabel(NAME).fill('First');
-  await page.getByRole('button', { name: 'Templates' }).click();
-  await page.getByRole('menuitem', { name: /^SAN/ }).click();
+  await workbench.switchToTemplate('SAN');
   await expect(workbench.drawn('Switch A', true)).toBeVisible();
   await page.getByLabel(NAME).fill('Second');
   await page.getByRole('button', { name: 'Designs' }).click();
@@ -52,8 +51,7 @@ test('the name on a card opens the saved design', async ({ workbench, page }) =>
 
 test('undo returns to the previous design, and both stay saved', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
-  await page.getByRole('button', { name: 'Templates' }).click();
-  await page.getByRole('menuitem', { name: /^SAN/ }).click();
+  await workbench.switchToTemplate('SAN');
   await expect(workbench.drawn('Switch A', true)).toBeVisible();
   await workbench.part(testIds.undo).click();
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);

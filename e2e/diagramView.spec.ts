@@ -105,8 +105,7 @@ test('the view follows the pane until it is moved, and fits the next design', as
   await waitForFrames(page, 2);
   expect((await workbench.view()).zoom).toBe(chosen);
 
-  await page.getByRole('button', { name: 'Templates' }).click();
-  await page.getByRole('menuitem', { name: /^NAS/ }).first().click();
+  await workbench.switchToTemplate('NAS');
   await expect.poll(async () => (await workbench.view()).zoom).toBeGreaterThan(chosen * 1.05);
 });
 

@@ -81,8 +81,7 @@ test('an exported image opens as a design and replaces the open one @full', asyn
   await workbench.startFrom('NAS');
   const svg = await workbench.exportAs('SVG');
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Templates' }).click();
-  await page.getByRole('menuitem', { name: /^SAN/ }).click();
+  await workbench.switchToTemplate('SAN');
   await expect(workbench.drawn('Switch A', true)).toBeVisible();
   await workbench
     .part(testIds.fileInput)
@@ -98,8 +97,7 @@ test('an exported PNG carries the design, and opens again by a drop', async ({ w
   await page.getByLabel('Design name').fill('Köln 雪');
   const png = await workbench.exportAs('PNG');
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Templates' }).click();
-  await page.getByRole('menuitem', { name: /^SAN/ }).click();
+  await workbench.switchToTemplate('SAN');
   await dropFile(workbench.part(testIds.diagram), 'figure.png', png.bytes);
   await expect(page.getByLabel('Design name')).toHaveValue('Köln 雪');
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);

@@ -33,8 +33,7 @@ test('an engineer saves repeatedly to one file, and sees when there are unsaved 
   await expect(mark).toHaveText('copy.json');
   expect(await page.evaluate(READ, 'copy.json')).toMatchObject({ title: 'Mail, second site' });
 
-  await page.getByRole('button', { name: 'Templates' }).click();
-  await page.getByRole('menuitem', { name: /^SAN/ }).click();
+  await workbench.switchToTemplate('SAN');
   await expect(mark).toHaveCount(0);
   expect(await page.evaluate(READ, 'kolab.json')).toMatchObject({ title: 'Mail' });
 });
@@ -62,8 +61,7 @@ test('a file that was opened is saved into, and is found again among the recent 
   await page.evaluate(CHOOSE, 'kolab.json' as const);
   await page.keyboard.press('Control+s');
   await expect(workbench.part(testIds.fileState)).toHaveText('kolab.json');
-  await page.getByRole('button', { name: 'Templates' }).click();
-  await page.getByRole('menuitem', { name: /^SAN/ }).click();
+  await workbench.switchToTemplate('SAN');
   await page.evaluate(PICK);
   await page.keyboard.press('Control+o');
   await expect(page.getByLabel('Design name')).toHaveValue('NAS');
@@ -72,8 +70,7 @@ test('a file that was opened is saved into, and is found again among the recent 
   await expect(page.getByRole('status').filter({ hasText: 'Saved to kolab.json.' })).toBeAttached();
   expect(await page.evaluate(READ, 'kolab.json')).toMatchObject({ title: 'Mail' });
 
-  await page.getByRole('button', { name: 'Templates' }).click();
-  await page.getByRole('menuitem', { name: /^SAN/ }).click();
+  await workbench.switchToTemplate('SAN');
   await workbench.waitUntilSaved();
   await page.reload();
   await page.getByRole('button', { name: 'File', exact: true }).click();

@@ -19,8 +19,7 @@ test('an architect sends a link, and a colleague opens it beside her own design'
   await expect(exporting.getByRole('status')).toContainText('Copied the link to the clipboard');
   const link = await page.evaluate(() => navigator.clipboard.readText());
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Templates' }).click();
-  await page.getByRole('menuitem', { name: /^NAS/ }).click();
+  await workbench.switchToTemplate('NAS');
   await page.getByLabel(NAME).fill('My own');
   await workbench.waitUntilSaved();
 

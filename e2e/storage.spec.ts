@@ -34,8 +34,7 @@ test('a failed save is reported and retried, even after another design was opene
   await page.getByLabel(NAME).fill('Precious');
   const banners = workbench.part(testIds.banners);
   await expect(banners).toContainText('Browser storage is full');
-  await page.getByRole('button', { name: 'Templates' }).click();
-  await page.getByRole('menuitem', { name: /^SAN/ }).click();
+  await workbench.switchToTemplate('SAN');
   await expect(workbench.drawn('Switch A', true)).toBeVisible();
   // The next design is refused as well.
   await waitUntilRefused(page, 'Switch A');
@@ -110,9 +109,7 @@ test('a failed save that another tab has overtaken is saved as a separate design
   await fillStore(page);
   await page.getByLabel(NAME).fill('Precious');
   await expect(workbench.part(testIds.banners)).toContainText('Browser storage is full');
-  await page.getByRole('button', { name: 'Templates' }).click();
-  await page.getByRole('menuitem', { name: /^SAN/ }).click();
-  await expect(page.getByLabel(NAME)).toHaveValue(/^SAN/);
+  await workbench.switchToTemplate('SAN');
   const second = new Workbench(await context.newPage());
   await second.open();
   await second.page.getByLabel(NAME).fill('NAS by another');

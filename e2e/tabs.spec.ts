@@ -119,8 +119,7 @@ test('undoing back to a design that another tab has changed shows the changes of
 }) => {
   await workbench.startFrom('NAS');
   await workbench.waitUntilSaved();
-  await page.getByRole('button', { name: 'Templates' }).click();
-  await page.getByRole('menuitem', { name: /^SAN/ }).click();
+  await workbench.switchToTemplate('SAN');
   await expect(workbench.drawn('Switch A', true)).toBeVisible();
   await workbench.waitUntilSaved();
   const second = new Workbench(await context.newPage());

@@ -47,9 +47,7 @@ test('an earlier version is looked at, restored as one step, and undone: by mous
   await page.keyboard.press('Control+z');
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(1);
 
-  await page.getByRole('button', { name: 'Templates' }).click();
-  await page.getByRole('menuitem', { name: /^SAN/ }).click();
-  await expect(page.getByLabel(NAME)).toHaveValue(/^SAN/);
+  await workbench.switchToTemplate('SAN');
   await expect(workbench.part(testIds.saveState)).toHaveAttribute('data-phase', 'saved');
   await page.getByRole('button', { name: 'File', exact: true }).click();
   await page.getByRole('menuitem', { name: 'Version history' }).click();
@@ -75,8 +73,7 @@ test('thirty versions of a design are kept, each design has its own, and none tw
   const versions = page.getByRole('list', { name: 'Versions' }).getByRole('button');
   await expect(versions).toHaveCount(30);
   await page.keyboard.press('Escape');
-  await page.getByRole('button', { name: 'Templates' }).click();
-  await page.getByRole('menuitem', { name: /^SAN/ }).click();
+  await workbench.switchToTemplate('SAN');
   await page.clock.runFor(1_000);
   await workbench.waitUntilSaved();
   await open();

@@ -67,6 +67,14 @@ export class Workbench {
     await this.startAsNewUser(title);
   }
 
+  /** Replaces the open design from the Templates menu. The template opens a moment after the click. */
+  async switchToTemplate(title: string): Promise<void> {
+    const name = new RegExp(`^${title}`);
+    await this.page.getByRole('button', { name: 'Templates' }).click();
+    await this.page.getByRole('menuitem', { name }).first().click();
+    await expect(this.page.getByLabel('Design name')).toHaveValue(name);
+  }
+
   async preferWorkbench(): Promise<void> {
     await this.page.evaluate(() => localStorage.setItem('quorate-style', 'workbench'));
   }

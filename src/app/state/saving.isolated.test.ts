@@ -415,6 +415,15 @@ test('a version is named after its own edit, although another follows during the
   await settle();
 });
 
+test('an edit during a write survives a crash just after that write', async () => {
+  const { page, database } = await savedPage();
+  page.commit('Rename', titled('Edited'));
+  const written = page.saveNow();
+  page.commit('Rename', titled('Edited again'));
+  await written;
+  expect((await revisit(database)).currentDesign().title).toBe('Edited again');
+});
+
 test('an undo during a write is saved too', async () => {
   const { page, rows } = await savedPage();
   page.commit('Rename', titled('Edited'));

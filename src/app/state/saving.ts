@@ -232,8 +232,11 @@ async function write(id: string, design: Design, at: number, label: string): Pro
     copies.set(id, { revision: written.revision, design });
     const { designId, history, readOnly } = useEditor.getState();
     const isSaved = isKept(designId, history.present);
-    // During the write, an undo may have returned to the previously saved design.
-    if (!isSaved && !readOnly) saveSoon();
+    if (!isSaved && !readOnly) {
+      // The design has changed during the write. A backup from then has the revision that was just written, and would be ignored.
+      parkSoon(elementCount(history.present));
+      saveSoon();
+    }
     describePhase(isSaved ? 'saved' : 'pending');
     if (designId !== id) return;
     rememberOpen(id);

@@ -424,6 +424,17 @@ test('an edit during a write survives a crash just after that write', async () =
   expect((await revisit(database)).currentDesign().title).toBe('Edited again');
 });
 
+test('an edit during a write survives a page that closes before it learns the result', async () => {
+  const { page, database, rows } = await savedPage();
+  const { store } = database.transaction();
+  vi.spyOn(database, 'transaction').mockReturnValueOnce({ store, done: new Promise(() => {}) });
+  page.commit('Rename', titled('Edited'));
+  void page.saveNow();
+  await vi.waitFor(() => expect([...rows.values()]).toMatchObject([{ title: 'Edited' }]));
+  page.commit('Rename', titled('Edited again'));
+  expect((await revisit(database)).currentDesign().title).toBe('Edited again');
+});
+
 test('an undo during a write is saved too', async () => {
   const { page, rows } = await savedPage();
   page.commit('Rename', titled('Edited'));

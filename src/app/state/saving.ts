@@ -48,6 +48,8 @@ const copies = new Map<string, { readonly revision: number; readonly design: Des
 let timer: ReturnType<typeof setTimeout> | undefined;
 let cancelParking = (): void => {};
 let writing: Promise<void> = Promise.resolve();
+/** The write that has begun, but whose revision is not yet in `copies`. */
+let inFlight: { readonly id: string; readonly design: Design } | undefined;
 
 export const useSaving = createStore<SavingState>(() => ({ phase: 'restoring' }));
 
@@ -226,14 +228,15 @@ async function write(id: string, design: Design, at: number, label: string): Pro
   }
   try {
     const copy = { id, title: shownTitle(design), text: printDesign(design), at };
-    const written = await writeSaved(copy, copies.get(id)?.revision ?? 0);
+    inFlight = { id, design };
+    const written = await writeSaved(copy, copies.get(id)?.revision ?? 0).finally(() => (inFlight = undefined));
     pendingWrites.delete(id);
     if (!written) return saveAsConflictCopy(id, design);
     copies.set(id, { revision: written.revision, design });
     const { designId, history, readOnly } = useEditor.getState();
     const isSaved = isKept(designId, history.present);
     if (!isSaved && !readOnly) {
-      // The design has changed during the write. A backup from then has the revision that was just written, and would be ignored.
+      // The design has changed during the write. A backup from before it began has the revision that was just written, and would be ignored.
       parkSoon(elementCount(history.present));
       saveSoon();
     }
@@ -304,11 +307,12 @@ function parkShown(): void {
   const design = history.present;
   if (readOnly || isKept(designId, design)) return;
   rememberOpen(designId);
+  const followsWrite = inFlight?.id === designId && inFlight.design !== design;
   park({
     id: designId,
     title: shownTitle(design),
     text: printDesign(design),
-    revision: (copies.get(designId)?.revision ?? 0) + 1,
+    revision: (copies.get(designId)?.revision ?? 0) + (followsWrite ? 2 : 1),
     at: Date.now(),
   });
 }

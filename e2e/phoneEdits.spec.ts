@@ -34,9 +34,11 @@ test('a server is renamed, duplicated and deleted from its menu by taps @full', 
   await expect(row(workbench, /^bob, Server/)).toBeVisible();
 });
 
-test('a server is replicated to its peer by taps @full', async ({ workbench }) => {
+test('a server is replicated to its peer by taps @full', async ({ workbench, page }) => {
   await workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }).tap();
   await workbench.palette('cluster').tap();
+  await expect(workbench.box(/^Cluster 1, Cluster/)).toBeVisible();
+  await expect(page.getByRole('tooltip')).toHaveCount(0);
   await tapOutline(workbench);
   for (const host of ['alice', 'bob']) {
     await row(workbench, /^Cluster 1, Cluster/).tap();

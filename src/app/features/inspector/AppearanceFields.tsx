@@ -94,7 +94,7 @@ export function AppearanceFields({ element }: { readonly element?: ElementBase }
   );
 }
 
-const SWATCH = 'size-6 shrink-0 rounded-md border border-line-strong max-lg:size-9';
+const SWATCH = 'size-6 shrink-0 rounded-md border border-line-strong max-lg:size-9 pointer-coarse:size-11!';
 
 function ColorChoice({
   color,

@@ -1,5 +1,5 @@
 import { Tooltip } from 'radix-ui';
-import { startTransition, useRef, useState, type KeyboardEvent } from 'react';
+import { startTransition, useRef, useState, type FocusEvent, type KeyboardEvent } from 'react';
 import { createPortal } from 'react-dom';
 import type { PaletteItem } from '#core/edits/verdict.ts';
 import { engine } from '#engine/editorEngine.ts';
@@ -107,9 +107,9 @@ function PaletteButton({
     if (isAdded && detail > 0) focusDropped();
   };
   return (
-    // The tooltip closes on a click, and must not delay the diagram.
-    <Tooltip.Root open={isOpen} onOpenChange={(open) => startTransition(() => setOpen(open))}>
-      <Tooltip.Trigger asChild>
+    // Closing on a click must not delay the diagram. Opening is not deferred, because Radix ignores a close before it.
+    <Tooltip.Root open={isOpen} onOpenChange={(open) => (open ? setOpen(true) : startTransition(() => setOpen(false)))}>
+      <Tooltip.Trigger asChild onFocus={ignoreTap}>
         <button
           type="button"
           data-test={paletteTestId(item.id)}
@@ -127,7 +127,7 @@ function PaletteButton({
           side="right"
           sideOffset={8}
           collisionPadding={8}
-          className={`${isDragging ? 'hidden' : ''} z-50 max-w-64 rounded-md border border-line bg-raised px-2.5 py-1.5 text-xs text-ink shadow-raised`}
+          className={`${isDragging ? 'hidden' : ''} z-50 max-w-[min(16rem,var(--radix-tooltip-content-available-width))] rounded-md border border-line bg-raised px-2.5 py-1.5 text-xs text-ink shadow-raised`}
         >
           {isIcon && <strong className="block">{item.label}</strong>}
           {item.hint}
@@ -135,6 +135,11 @@ function PaletteButton({
       </Tooltip.Portal>
     </Tooltip.Root>
   );
+}
+
+/** A tap focuses the button, which would show its tooltip for a moment. */
+function ignoreTap(event: FocusEvent): void {
+  if (!event.currentTarget.matches(':focus-visible')) event.preventDefault();
 }
 
 /** The palette item that follows the pointer during a drag. It is red where the drop is refused; the diagram shows why. */

@@ -432,6 +432,26 @@ describe('the RTO of one subject among others', () => {
     expect(phasesAfter(design, ['server-kolab2'], 'service-ldap')).toEqual([]);
   });
 
+  test('under DRBD Reactor has no fencing, even if a fence handler freezes the primary', () => {
+    const design = changed(reactorTieBreakerDesign(), {
+      'drbd-resource': { fencing: 'resource-and-stonith', pingInt: 1 },
+    });
+    const seconds = 1.5 + DEFAULT_ASSUMPTIONS.fenceHandlerSeconds;
+    expect(phasesAfter(design, ['server-bob'], 'service-imap')).toMatchObject([{ phase: 'stall', seconds }]);
+  });
+
+  test('of a SAN is the takeover of a controller, although a path to the other controller is lost too', () => {
+    const design = extend(
+      () => changed('san', { 'san-array': { failoverSeconds: 200 } }),
+      (build) => {
+        build.add({ type: 'san-switch' }, 'third', 'Third', { networkId: 'network-san-b' });
+        const path = { serverId: 'server-kolab1', controllerId: 'san-controller-b', switchId: 'third' };
+        build.add({ type: 'san-path' }, 'path', 'Path', path);
+      },
+    )();
+    expect(phasesAfter(design, ['san-controller-a', 'third'], 'service-imap')).toMatchObject([{ seconds: 200 }]);
+  });
+
   test('of an export is for the loss of its filer', () => {
     const design = changed('nas', { 'floating-address': null, service: null, mount: null });
     expect(rowOf(reportOf(design), 'export-kolab')).toMatchObject({ activeServerId: 'filer-nas1', rtoSeconds: null });
@@ -639,6 +659,12 @@ describe('after the loss of a site', () => {
       outcome: 'stops',
       rto: expect.stringMatching(/^PostgreSQL also needs .*, which has no standby/),
     });
+  });
+
+  test('a service that stops is explained by the last step that went wrong', () => {
+    expect(comeback(changed('postgresql-drbd', { 'fence-device': null }), 'server-alice').rto).toMatch(
+      /^alice may still be running and writing\. It is down until alice is back/,
+    );
   });
 
   test('a service stops if a service that it needs has no standby', () => {

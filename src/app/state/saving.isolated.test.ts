@@ -435,6 +435,18 @@ test('an edit during a write survives a page that closes before it learns the re
   expect((await revisit(database)).currentDesign().title).toBe('Edited again');
 });
 
+test('a page that closes during a write does not override what another tab has saved', async () => {
+  const { page, database, rows, id } = await savedPage();
+  rows.set(id, copyOf(id, 'Theirs', 2));
+  const { store } = database.transaction();
+  const begun = vi.spyOn(database, 'transaction').mockReturnValueOnce({ store, done: new Promise(() => {}) });
+  page.commit('Rename', titled('Mine'));
+  void page.saveNow();
+  await vi.waitFor(() => expect(begun).toHaveBeenCalled());
+  page.window.dispatchEvent(new Event('pagehide'));
+  expect((await revisit(database)).currentDesign().title).toBe('Theirs');
+});
+
 test('an undo during a write is saved too', async () => {
   const { page, rows } = await savedPage();
   page.commit('Rename', titled('Edited'));

@@ -65,6 +65,8 @@ test('no limit is exceeded, and designs that fit exactly are written', () => {
   const bare = Buffer.byteLength(serializeBackup([design('ü', 0)], PLENTY));
   expect([sizeAt(bare - 1), sizeAt(bare)]).toEqual([0, bare]);
   expect(sizeAt(sizeAt(PLENTY) - 1)).toBeLessThan(sizeAt(PLENTY));
+  // Each version is counted with a comma, which the first one lacks.
+  expect(sizeAt(sizeAt(PLENTY) + 1)).toBe(sizeAt(PLENTY));
 });
 
 test.each([

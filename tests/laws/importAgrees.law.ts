@@ -9,6 +9,7 @@ import { hostNames } from '../../src/engine/designFiles.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { importConfig } from '../../src/engine/importConfig.ts';
 import { withoutUncertain } from '../../src/engine/withoutUncertain.ts';
+import { FloatingAddress } from '../../src/kinds/common/index.ts';
 import { generators } from '../../src/kinds/generators.ts';
 import { variantFor } from './designFacts.ts';
 import type { Law } from './laws.ts';
@@ -75,7 +76,14 @@ export const law: Law = (original) => {
   const hasCause =
     STOPPING.test(value?.word ?? '') ||
     own.some(({ ruleId }) => /resource-not-managed|too-few-members|fence-agent-mismatch/.test(ruleId));
-  const isUnexplained = ({ ruleId }: Finding): boolean => !(hasCause && CONSEQUENCES.test(ruleId));
+  // An address that other software moves is in no file.
+  const lacksAddress = engine
+    .analyze(design)
+    .index.all(FloatingAddress)
+    .some(({ failoverBy }) => failoverBy);
+  const isUnexplained = ({ ruleId }: Finding): boolean =>
+    !(hasCause && CONSEQUENCES.test(ruleId)) &&
+    !(lacksAddress && ruleId === 'cluster/service-without-floating-address');
   const added = without(withoutSuperseded(imported, RULES), own).filter(isUnexplained);
   const hasEmptyCluster = own.some(({ message }) => message.includes('has no nodes'));
   // A cluster without nodes is written to no file.

@@ -18,6 +18,8 @@ export const rule = defineRule({
   appliesTo: [NfsServer],
   check(server, { index }) {
     const mount = index.find(Mount, server.mountId);
+    // An import does not show whether the exports of a one-node cluster are in different groups.
+    if (server.imported && !groupOf(server.mountId, index)) return [];
     const shared = (mount ? candidateServersOf(mount) : []).flatMap((id) => {
       const others = nfsServersOn(id, index)
         .slice(0, MAX_LISTED + 1)

@@ -3,6 +3,7 @@ import type { RuleContext, Violation } from '#core/rules/rule.ts';
 import { mountOnAllStandbys, putIntoMount } from '../edits/services/services.ts';
 import type { Service } from '../model/elements/index.ts';
 import { presetOf } from '../model/presets/servicePresets.ts';
+import { wouldShareData } from './wouldShareData.ts';
 
 /** Moves the data of a service into a mount that is available on all of its servers. No fix if there is none. */
 export function moveDataToMount(
@@ -10,6 +11,7 @@ export function moveDataToMount(
   { index, managers, offerOf }: Pick<RuleContext, 'index' | 'managers' | 'offerOf'>,
 ): Violation['fix'] {
   const mount = mountOnAllStandbys(service, { index, managers });
+  if (wouldShareData(service, mount)) return undefined;
   // Other rules warn about a database on network storage.
   if (mount && presetOf(service).data === 'database' && offerOf(mount.sourceId, mount.serverId).medium === 'file')
     return undefined;

@@ -1,9 +1,10 @@
 import { patchElement } from '#core/edits/edit.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { dataMountOf, isFloating } from '../../model/storage/dataMount.ts';
+import { dataMountOf } from '../../model/storage/dataMount.ts';
 import { Service } from '../../model/elements/index.ts';
 import { presetOf } from '../../model/presets/servicePresets.ts';
 import { runsOnOneServer } from '../runsOnOneServer.ts';
+import { wouldShareData } from '../wouldShareData.ts';
 
 export const rule = defineRule({
   id: 'common/clone-shares-data',
@@ -18,9 +19,8 @@ export const rule = defineRule({
     const { index } = context;
     if (service.runsOn !== 'all' || service.standbyIds.length === 0) return [];
     const mount = dataMountOf(service, service.serverId, index);
-    const { data, software } = presetOf(service);
-    const isExclusive = mount !== undefined && !isFloating(mount) && data !== 'static' && data !== 'optional';
-    if ((!isExclusive && service.role !== 'guest') || runsOnOneServer([service], context)) return [];
+    const { software } = presetOf(service);
+    if ((!wouldShareData(service, mount) && service.role !== 'guest') || runsOnOneServer([service], context)) return [];
     return [
       {
         message: `${service.name} runs on all of its servers with the same data, but ${software} needs exclusive access to it.`,

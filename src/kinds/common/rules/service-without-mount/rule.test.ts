@@ -6,6 +6,11 @@ import { rule } from './rule.ts';
 
 ruleCases(rule, {
   bad: {
+    'a clone, whose instances must not share the mount': {
+      design: change('drbd-dual-primary', { 'service-imap': { runsOn: 'all', dataPath: '/var/spool/imap' } }),
+      reports: ['service-imap'],
+      fixable: false,
+    },
     'a member of a tier beside a mount': {
       design: change(() => designOf('web-application'), { 'service-web1': { dataPath: '/var/www' } }),
       reports: ['service-web1'],

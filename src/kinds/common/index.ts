@@ -254,6 +254,7 @@ export { hasRedundantSwitches, switchesOf } from './model/links/switchesOf.ts';
 export * from './model/namespaces.ts';
 export { VIRTUAL_ADDRESS } from './model/claims.ts';
 export { refuseOtherCluster } from './edits/servers/refuseOtherCluster.ts';
+export { refuseStandby } from './edits/services/refuseStandby.ts';
 export * from './model/servers/causes.ts';
 export { addressGestures } from './edits/networks/addressGestures.ts';
 export { SAME_SETTINGS } from './generate/runbook/serviceData/runningDataSteps.ts';

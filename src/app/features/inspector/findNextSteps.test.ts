@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { designOf } from '#tests/support/designOf.ts';
 import { startEditor, type TestEditor } from '#tests/support/editor.ts';
 import { findNextSteps } from './findNextSteps.ts';
 
@@ -17,6 +18,14 @@ test('the next steps lead from two servers to a mounted DRBD resource', () => {
   expect(stepsOf(editor, 'vdb on alice')).toContainEqual(expect.stringMatching(/^Replicate .* on alice to .* on bob$/));
   editor.link('vdb on alice', 'vdb on bob');
   expect(stepsOf(editor, 'vdb on alice')).toContainEqual(expect.stringMatching(/^Mount /));
+});
+
+test('a spare server is not suggested as a witness, nor a server for a hypervisor', () => {
+  const editor = startEditor(designOf('drbd-single-primary'));
+  const spare = editor.drop('server');
+  const hypervisor = editor.drop('hypervisor');
+  expect(stepsOf(editor, spare.name).join()).not.toContain('quorum device');
+  expect(stepsOf(editor, hypervisor.name).join()).not.toMatch(/alice|every node/);
 });
 
 test('a cluster node is not offered the fence device of its peer', () => {

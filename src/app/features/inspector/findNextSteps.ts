@@ -63,6 +63,8 @@ function findLinks(design: Design, id: ElementId): Action[] {
   const { elements } = engine.analyze(design).index;
   const at = elements.findIndex((element) => element.id === id);
   const type = elements[at]?.type;
+  // Only the user knows which servers share a hypervisor, a switch or a power feed.
+  if (type === 'failure-domain') return [];
   const tree = engine.nesting(design);
   const isContainer = (one: ElementId): boolean => tree.node(one)?.form === 'container';
   return elements
@@ -76,9 +78,9 @@ function findLinks(design: Design, id: ElementId): Action[] {
     );
 }
 
-/** A line is no next step, because one can be drawn to almost anything. */
+/** A line is no next step, because one can be drawn to almost anything. Neither is an edit that the gesture would ask the user to confirm. */
 function toStep(id: string, verdict: Verdict): Action[] {
-  return verdict.ok && !verdict.isLine && !verdict.addsMissing
+  return verdict.ok && !verdict.isLine && !verdict.addsMissing && verdict.choices?.length !== 1
     ? [{ id, label: verdict.label, edit: verdict.edit }]
     : [];
 }

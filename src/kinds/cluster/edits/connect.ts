@@ -1,6 +1,6 @@
 import { inSequence } from '#core/edits/edit.ts';
 import { buildEdit } from '#core/edits/editBuilder.ts';
-import { allow, toConfirm, type Verdict, refuse } from '#core/edits/verdict.ts';
+import { allow, choiceOf, toConfirm, type Verdict, refuse } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
 import { isInSubnet } from '#core/network/subnet.ts';
@@ -100,6 +100,8 @@ function linkEveryNode(cluster: Cluster, other: ElementBase, context: EditContex
   const nodes = memberServers(context.index, cluster.id);
   const verdicts = nodes.map(({ id }) => context.link(other.id, id));
   if (!verdicts.some(({ ok }) => ok)) return verdicts.find((verdict) => !verdict.ok && !verdict.isUnrelated);
+  // A service from elsewhere is linked to what runs on the nodes, and the user chooses to what.
+  if (isA(Service, other) && clusterOf(context.index, other.serverId) !== cluster) return choiceOf(verdicts);
   return allow(
     `Link ${other.name} to every node of ${cluster.name}`,
     inSequence(nodes.map(({ id }) => laterStep(context, (later) => later.link(other.id, id)))),

@@ -12,6 +12,7 @@ import {
   mountsOf,
   nameWithServer,
   refuseOtherCluster,
+  refuseStandby,
   Server,
   whyDiskIsTaken,
 } from '#kinds/common/index.ts';
@@ -39,12 +40,20 @@ export function replicate(from: Disk, to: Disk, index: DesignIndex): Verdict {
   const why = whyNotSource(source, index) ?? whyDiskIsTaken(index, target);
   if (why !== undefined) return refuse(why);
   return (
-    refuseOtherCluster(target.serverId, [source.serverId], index) ??
+    refuseTarget(source, index.find(Server, target.serverId), index) ??
     (filesystemOn(source, index) ? undefined : repairWith(from, to, index)) ??
     allow(
       `Replicate ${nameWithServer(index, source)} to ${nameWithServer(index, target)}`,
       buildEdit(index.catalog, (builder) => addResourceUnder(builder, source, target)),
     )
+  );
+}
+
+/** The server must be able to take over what is mounted from the source. */
+function refuseTarget(source: Disk, server: Server | undefined, index: DesignIndex): Verdict | undefined {
+  if (!server) return undefined;
+  return (
+    refuseOtherCluster(server.id, [source.serverId], index) ?? refuseStandby(mountsOf(index, source.id), server, index)
   );
 }
 
@@ -168,7 +177,7 @@ export function replicateToServer(disk: Disk, server: Server, index: DesignIndex
   if (why !== undefined) return refuse(why);
   if (server.id === disk.serverId) return refuse(`${disk.name} is already in ${server.name}.`);
   return (
-    refuseOtherCluster(server.id, [disk.serverId], index) ??
+    refuseTarget(disk, server, index) ??
     allow(
       `Replicate ${disk.name} to a new disk on ${server.name}`,
       buildEdit(index.catalog, (builder) => {

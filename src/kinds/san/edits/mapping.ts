@@ -3,6 +3,7 @@ import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
 import { allow, refuse, type Verdict } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
+import { formatName } from '#core/rules/formatNames.ts';
 import {
   addMount,
   addMountStandby,
@@ -14,6 +15,7 @@ import {
   isClusterFilesystem,
   mountsOf,
   refuseOtherCluster,
+  refuseStandby,
   Server,
   whyNotMountable,
   type Mount,
@@ -118,10 +120,27 @@ export function mappedServers(index: DesignIndex, lun: Lun): ElementId[] {
 /** Makes the LUN visible to a server without mounting it. */
 export function mapVerdict(lun: Lun, server: Server, index: DesignIndex): Verdict {
   if (isMapped(index, lun, server.id)) return refuse(`${lun.name} is already mapped to ${server.name}.`);
-  return allow(
-    `Map ${lun.name} to ${server.name}`,
-    buildEdit(index.catalog, (builder) => mapLun(builder, lun.id, server.id)),
+  return (
+    refuseSameName(lun, [server.id], index) ??
+    allow(
+      `Map ${lun.name} to ${server.name}`,
+      buildEdit(index.catalog, (builder) => mapLun(builder, lun.id, server.id)),
+    )
   );
+}
+
+/** Refuses to map a LUN to a server that sees another one with its alias or volume group, such as its mirror. */
+function refuseSameName(lun: Lun, serverIds: readonly ElementId[], index: DesignIndex): Verdict | undefined {
+  const unmapped = serverIds.filter((id) => !isMapped(index, lun, id));
+  for (const other of index.all(Lun)) {
+    const field = (['alias', 'volumeGroup'] as const).find((name) => lun[name] && lun[name] === other[name]);
+    const serverId = field && unmapped.find((id) => isMapped(index, other, id));
+    if (!serverId) continue;
+    return refuse(
+      `${formatName(index, serverId)} already sees ${other.name}, which has the same ${field === 'alias' ? 'alias' : 'volume group name'} as ${lun.name}. Change one of them first.`,
+    );
+  }
+  return undefined;
 }
 
 /**
@@ -137,17 +156,21 @@ export function mountLun(lun: Lun, server: Server, index: DesignIndex): Verdict 
     const words = there.serverId === server.id ? 'is already mounted on' : 'can already fail over to';
     return refuse(`${lun.name} ${words} ${server.name}.`);
   }
-  const foreign = refuseOtherCluster(server.id, mounts.flatMap(candidateServersOf), index);
-  if (foreign) return foreign;
+  const refusal =
+    refuseOtherCluster(server.id, mounts.flatMap(candidateServersOf), index) ?? refuseSameName(lun, [server.id], index);
+  if (refusal) return refusal;
   const [filesystem] = index.by(Filesystem, 'backingId', lun.id);
   const [mount] = mounts;
   if (mount && !(filesystem && isClusterFilesystem(filesystem))) {
-    return allow(
-      `Allow the mount of ${lun.name} to fail over to ${server.name}`,
-      buildEdit(index.catalog, (builder) => {
-        mapLun(builder, lun.id, server.id);
-        addMountStandby(builder, mount, server.id);
-      }),
+    return (
+      refuseStandby([mount], server, index) ??
+      allow(
+        `Allow the mount of ${lun.name} to fail over to ${server.name}`,
+        buildEdit(index.catalog, (builder) => {
+          mapLun(builder, lun.id, server.id);
+          addMountStandby(builder, mount, server.id);
+        }),
+      )
     );
   }
   return allow(
@@ -185,11 +208,14 @@ export function linkMount(mount: Mount, lun: Lun, index: DesignIndex): Verdict {
       `${lun.name} is already mounted. Only a cluster filesystem can be mounted on several servers simultaneously. To add a standby, link the LUN to the server.`,
     );
   }
-  return allow(
-    `Mount ${lun.name} at ${mount.path}${server ? ` on ${server.name}` : ''}`,
-    buildEdit(index.catalog, (builder) => {
-      for (const serverId of [mount.serverId, ...mount.standbyIds]) mapLun(builder, lun.id, serverId);
-      builder.patch(mount, { sourceId: ensureFilesystem(builder, lun.id, 'xfs').id });
-    }),
+  return (
+    refuseSameName(lun, candidateServersOf(mount), index) ??
+    allow(
+      `Mount ${lun.name} at ${mount.path}${server ? ` on ${server.name}` : ''}`,
+      buildEdit(index.catalog, (builder) => {
+        for (const serverId of [mount.serverId, ...mount.standbyIds]) mapLun(builder, lun.id, serverId);
+        builder.patch(mount, { sourceId: ensureFilesystem(builder, lun.id, 'xfs').id });
+      }),
+    )
   );
 }

@@ -8,9 +8,10 @@ import { Filesystem, Mount, type Server, type Service } from '../../model/elemen
 import { rawStorageOf } from '../../model/storage/rawVolumes.ts';
 import { isStateless } from '../../model/presets/workload.ts';
 import { clusterPeersOf, isExclusiveMount } from '../servers/failoverServers.ts';
-import { addMountStandby, refuseTakenPath } from '../storage/mounts.ts';
+import { addMountStandby } from '../storage/mounts.ts';
 import { refuseOtherCluster } from '../servers/refuseOtherCluster.ts';
 import { refuseSecondService } from './refuseSecondService.ts';
+import { refuseStandby } from './refuseStandby.ts';
 
 /** The edit for linking a mount to another server. Shared storage is mounted there too; otherwise the server becomes a standby. */
 export function linkMountToServer(mount: Mount, server: Server, context: EditContext): Verdict | undefined {
@@ -40,7 +41,7 @@ export function addStandbyToMount(mount: Mount, server: Server, { index, paths }
   }
   return (
     refuseOtherCluster(server.id, candidateServersOf(mount), index) ??
-    refuseTakenPath(mount, server, index) ??
+    refuseStandby([mount], server, index) ??
     allow(
       `Allow ${mount.name} to fail over to ${server.name}`,
       buildEdit(index.catalog, (builder) => addMountStandby(builder, mount, server.id)),

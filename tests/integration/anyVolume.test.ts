@@ -31,7 +31,14 @@ async function setUp(design: Design, lab: Lab): Promise<string> {
     const peers = readdirSync(join(folder, 'hosts')).filter((host) =>
       existsSync(join(folder, 'hosts', host, 'gluster-prepare.sh')),
     );
-    for (const host of peers) await boot(lab, host, (path) => read(`hosts/${host}/${path}`));
+    // A server without an address in the design has one already, and DNS knows it.
+    const unnumbered = peers.filter((host) => !existsSync(join(folder, 'hosts', host, 'addresses')));
+    const dns = new Map(unnumbered.map((host, at) => [host, `198.18.0.${at + 1}`]));
+    const names = [...dns].map(([host, address]) => `${address} ${host}\n`).join('');
+    for (const host of peers) {
+      const own = (path: string): string => read(`hosts/${host}/${path}`);
+      await boot(lab, host, own, { addresses: dns.get(host) ?? own('addresses'), names: own('etc/hosts') + names });
+    }
     for (const host of peers) {
       const script = read(`hosts/${host}/gluster-prepare.sh`);
       // There is no systemd in a machine; enabling the daemon starts it.
@@ -50,9 +57,9 @@ async function setUp(design: Design, lab: Lab): Promise<string> {
   }
 }
 
-async function boot(lab: Lab, host: string, read: (path: string) => string): Promise<void> {
-  const [address = '', ...others] = read('addresses').trim().split('\n');
-  await lab.add(host, address, read('etc/hosts'));
+async function boot(lab: Lab, host: string, read: (path: string) => string, { addresses, names }): Promise<void> {
+  const [address = '', ...others] = addresses.trim().split('\n');
+  await lab.add(host, address, names);
   for (const other of others) await lab.run(host, `ip addr add ${other}/24 dev eth0`);
   // In place of a router: an address outside its subnet is only a warning, because it can be routed.
   await lab.run(host, 'ip route replace default dev eth0');

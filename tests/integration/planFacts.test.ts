@@ -98,7 +98,7 @@ const CASES = [
     title: /^DRBD/,
     liveOf: unchanged,
     changed: (text) => text.replace(/^(\s*resource [^{]*\{)/gm, '$1 net { ko-count 123; }'),
-    count: 35,
+    count: 36,
     sampled: 10,
     // A design has one host for each `on` section, and one port for each resource.
     rewritten: ['drbdutils__man-v84-drbd-2.res', 'drbdutils__v9-adjust_tiebreaker_swap.res'],

@@ -6,6 +6,10 @@ export function quoteShell(word: string): string {
   return `'${word.replace(/(?<!\\)(?:\\*'|\\+$)/g, outside)}'`;
 }
 
+/** For the head of a script that passes on free text, which can contain `$`. */
+export const QUOTED_ON_PURPOSE =
+  '# shellcheck disable=SC2016 # Option values are single-quoted on purpose and must not expand.';
+
 /** A command with each of its words quoted. */
 export function shellCommand(...words: readonly (string | number)[]): string {
   return words.map((word) => quoteShell(String(word))).join(' ');

@@ -1,10 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { HOSTILE } from '../injection/hostileTexts.ts';
 import { writeEverywhere } from '../injection/writeEverywhere.ts';
+import { change } from '../rules/designs.ts';
 import { everyNth, isFull, sample } from '../support/full.ts';
 import { variants } from '../variants/index.ts';
 import { hasTools } from './hasTools.ts';
 import { fastValidators, offlineValidators } from './offline/index.ts';
+import { shellcheck } from './offline/scripts.ts';
 import { bundleFiles, validateFiles } from './offline/validateBundle.ts';
 
 /** Together they have all types of elements that write into files. */
@@ -39,6 +41,19 @@ describe.skipIf(!hasTools(...tools))(
       const hostile = writeEverywhere(design(), text);
       expect(JSON.stringify(hostile).split(JSON.stringify(text).slice(1, -1)).length).toBeGreaterThan(10);
       expect(await validateFiles(bundleFiles(hostile), judges)).toEqual([]);
+    });
+
+    test('a dollar sign in extra options, for ShellCheck', async () => {
+      const options = [{ name: 'user.a', value: '$b' }];
+      const changes = {
+        'floating-address-192-0-2-10': { metaOptions: options },
+        'gluster-volume-gv0': { extraOptions: options },
+      };
+      const files = bundleFiles(change('glusterfs', changes)()).filter(
+        ({ path, text }) => path.endsWith('.sh') && text.includes("$b'"),
+      );
+      expect(files.length).toBeGreaterThan(1);
+      expect(await validateFiles(files, [shellcheck])).toEqual([]);
     });
   },
 );

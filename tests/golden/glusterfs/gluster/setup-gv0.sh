@@ -1,5 +1,6 @@
 #!/bin/bash
 # Creates the trusted pool and the volume gv0. Run it once on gluster1; you can safely run it again.
+# shellcheck disable=SC2016 # Option values are single-quoted on purpose and must not expand.
 set -euo pipefail
 
 # Commands can block if a peer is unreachable. Normally, none of them takes minutes.

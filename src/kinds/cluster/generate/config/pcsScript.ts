@@ -3,7 +3,7 @@ import type { TargetOs } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { optionsByName } from '#core/model/optionList.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
-import { quoteShell } from '#formats/shell.ts';
+import { QUOTED_ON_PURPOSE, quoteShell } from '#formats/shell.ts';
 import { TARGET_SYSTEMS, type PcsSyntax } from '#kinds/common/index.ts';
 import type { Unit } from '../../model/units.ts';
 import { agentName } from './agentName.ts';
@@ -28,6 +28,7 @@ export function pcsScript(
     '#!/bin/sh',
     '# Equivalent to cib.xml, which the runbook loads. Provided for reference or for use with your own tools.',
     ...(syntax === '0.10' ? [] : [`# Requires pcs ${syntax} or later.`]),
+    QUOTED_ON_PURPOSE,
     'set -eu',
   ];
   const commands = [

@@ -1,6 +1,6 @@
 import { linesOf, type ConfigLine } from '#bundle/files/configFragment.ts';
 import { EXTRA_OPTION_NOTE } from '#core/model/extraOptions.ts';
-import { quoteShell } from '#formats/shell.ts';
+import { QUOTED_ON_PURPOSE, quoteShell } from '#formats/shell.ts';
 import type { VolumePlan } from './volumePlan.ts';
 
 /**
@@ -13,7 +13,7 @@ export function setupScript(plan: VolumePlan): readonly ConfigLine[] {
   const name = volume.volumeName;
   return [
     ...linesOf(
-      `#!/bin/bash\n# Creates the trusted pool and the volume ${name}. Run it once on ${first}; you can safely run it again.\nset -euo pipefail\n\n` +
+      `#!/bin/bash\n# Creates the trusted pool and the volume ${name}. Run it once on ${first}; you can safely run it again.\n${QUOTED_ON_PURPOSE}\nset -euo pipefail\n\n` +
         `# Commands can block if a peer is unreachable. Normally, none of them takes minutes.\n` +
         `g() { timeout 180 gluster --mode=script "$@"; }\n`,
       volume.id,

@@ -6,6 +6,7 @@ import { everyNth, isFull, sample } from '../support/full.ts';
 import { variants } from '../variants/index.ts';
 import { hasTools } from './hasTools.ts';
 import { fastValidators, offlineValidators } from './offline/index.ts';
+import { pcs } from './offline/pcs.ts';
 import { shellcheck } from './offline/scripts.ts';
 import { bundleFiles, validateFiles } from './offline/validateBundle.ts';
 
@@ -54,6 +55,13 @@ describe.skipIf(!hasTools(...tools))(
       );
       expect(files.length).toBeGreaterThan(1);
       expect(await validateFiles(files, [shellcheck])).toEqual([]);
+    });
+
+    test("a cluster property of the user's own, for pcs", async () => {
+      const changes = { 'cluster-kolab': { extraProperties: [{ name: 'owner', value: 'mail team' }] } };
+      const files = bundleFiles(change('drbd-single-primary', changes)());
+      expect(files.find(({ path }) => path === 'cluster/pcs-setup.sh')?.text).toContain('owner=mail team');
+      expect(await validateFiles(files, [pcs])).toEqual([]);
     });
   },
 );

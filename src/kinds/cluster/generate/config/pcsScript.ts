@@ -31,8 +31,10 @@ export function pcsScript(
     QUOTED_ON_PURPOSE,
     'set -eu',
   ];
+  // Pacemaker stores any property, but without --force, pcs refuses those that it does not know.
+  const force = cluster.extraProperties?.length ? ['--force'] : [];
   const commands = [
-    command(['property', 'set', ...assignments(propertiesOf(plan))], [cluster.id]),
+    command(['property', 'set', ...assignments(propertiesOf(plan)), ...force], [cluster.id]),
     command(['resource', 'defaults', 'update', ...assignments(resourceDefaults(cluster))], [cluster.id]),
     ...plan.fences.map(fenceCommand),
     ...levelCommands(plan),

@@ -1,5 +1,5 @@
 import type { ElementId } from '../../src/core/model/element.ts';
-import type { Interface, LabPlan } from '../plan/planLab.ts';
+import type { GuestPlan, Interface, LabPlan } from '../plan/planLab.ts';
 import { run } from '../support/system.ts';
 import type { Guest } from './guest.ts';
 
@@ -25,7 +25,18 @@ export async function createNetwork({ bridges, guests, deviceAddresses }: LabPla
         `tuntap add ${tap} mode tap`,
         `link set ${tap} mtu ${bridge.mtu} master ${bridge.name} up`,
       ]),
+    ...guests.flatMap(noDetourRules),
   ]);
+}
+
+/**
+ * A guest drops the addresses of a link that has no carrier, and then tries its default gateway. That is this namespace, which
+ * has the addresses of all filers and portals, so it would answer although their network is cut.
+ */
+function noDetourRules({ interfaces, sshAddress }: GuestPlan): readonly string[] {
+  return interfaces
+    .filter(({ bridge }) => bridge.networkId !== undefined && !bridge.address.includes(':'))
+    .map(({ bridge }) => `rule add from ${bridge.address} to ${sshAddress} blackhole`);
 }
 
 /** Cuts or restores a network. The guests lose their carrier, as they do when its switch reboots. */

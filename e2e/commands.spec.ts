@@ -199,3 +199,14 @@ test.describe('on a phone', () => {
     await expect(workbench.box(/^bob, Server/)).toHaveCount(0);
   });
 });
+
+test('Esc closes a dialog that opens over the tooltip of a palette item', async ({ workbench, page }) => {
+  await workbench.startFrom('DRBD, single-primary');
+  await page.getByRole('toolbar', { name: 'Available elements' }).getByRole('button').first().hover();
+  await expect(page.getByRole('tooltip')).toHaveCount(1);
+  await page.keyboard.press('Control+k');
+  await expect(page.getByRole('dialog', { name: 'Commands' })).toBeVisible();
+  await expect(page.getByRole('tooltip')).toHaveCount(0);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+});

@@ -7,6 +7,7 @@ import { applyAddition } from '../../commands/applyAddition.ts';
 import { focusDropped } from '../../commands/focusNewElement.ts';
 import { currentDesign, useEditor } from '../../state/store.ts';
 import { ElementIcon } from '../../ui/ElementIcon.tsx';
+import { useOpenDialogs } from '../../ui/openDialogs.ts';
 import { paletteTestId } from '../../ui/testIds.ts';
 import { useRovingFocus, type RovingFocus } from '../../ui/useRovingFocus.ts';
 import { useGesture } from '../editing/gesture.ts';
@@ -98,6 +99,9 @@ function PaletteButton({
   readonly roving: ReturnType<RovingFocus['item']>;
 }) {
   const [isOpen, setOpen] = useState(false);
+  // Behind a dialog, the tooltip would take the Esc that is meant for the dialog.
+  const isBehindDialog = useOpenDialogs(({ count }) => isOpen && count > 0);
+  if (isBehindDialog) setOpen(false);
   const drag = usePaletteDrag(item);
   const isDragging = useGhost((state) => state.ghost !== undefined);
   const add = ({ detail }: { readonly detail: number }): void => {

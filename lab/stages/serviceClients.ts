@@ -38,8 +38,10 @@ postconf 'mailbox_transport = lmtp:inet:127.0.0.1:2003' 'local_recipient_maps ='
 sed -i '/^SERVICES/a lablmtp cmd="lmtpd -a" listen="127.0.0.1:2003" prefork=0' /etc/cyrus.conf
 sed -i -E '/^(sasl_pwcheck_method|allowplaintext|autocreate_)/d' /etc/imapd.conf
 printf '%s\\n' '# Quorate lab' 'sasl_pwcheck_method: alwaystrue' 'sasl_mech_list: PLAIN' 'allowplaintext: yes' \\
-  'autocreate_quota: 0' 'autocreate_post: yes' >>/etc/imapd.conf`,
+  'autocreate_quota: 0' >>/etc/imapd.conf`,
   write: async (at, name) => {
+    // The first login creates the mailbox. A delivery that created it too would race with the reader, and be deferred.
+    outputOf(await curl([...inboxOf(at), '--request', 'NOOP']), 'Logging in over IMAP');
     const envelope = ['--mail-from', `${USER}@localhost`, '--mail-rcpt', `${USER}@localhost`, '--upload-file', '-'];
     outputOf(await curl([`smtp://${hostOf(at)}/lab`, ...envelope], messageOf(name)), 'Sending a message over SMTP');
   },

@@ -51,7 +51,6 @@ test('the README counts the templates that have failed over; npm run docs update
 
 /** Why a design took longer than its estimate. */
 const LEFT_OUT = {
-  'drbd-cross-link': 'the load of the second group on the survivor, which starts groups one after the other',
   'drbd-iscsi': 'the iSCSI agents, which took 25 s to start, and an initiator that retries every 6 s',
 };
 

@@ -50,7 +50,7 @@ test.describe('a design with a recovery site', () => {
     expect(actions).toBeLessThanOrEqual(14);
 
     for (const format of ['SVG', 'DOT', 'draw.io file']) {
-      const text = (await workbench.exportAs(format)).bytes.toString().replace(/<metadata>[^]*<\/metadata>/, '');
+      const text = (await workbench.exportAs(format)).bytes.toString();
       const shown = ['File server A', 'File server B', 'node1', 'Synchronous mirror', 'Takes over in a minute'];
       for (const wanted of [...shown, '#2f68b8', '#8a55c4']) expect(text, format).toContain(wanted);
       expect(text, format).not.toMatch(/node3|Witness/);

@@ -110,7 +110,7 @@ test('the report, the command and the export dialog list the free text that was 
   await dropFiles(workbench.part(testIds.start), files);
   await expect(kept).toHaveText(listed);
   await page.getByRole('button', { name: 'Replace design' }).click();
-  const svg = (await workbench.exportAs('SVG')).bytes.toString();
+  const svg = (await workbench.exportWithDesign('SVG')).bytes.toString();
   await expect(kept).toHaveText(listed);
   expect([svg.includes('4711'), svg.includes(MARK)]).toEqual([true, false]);
 

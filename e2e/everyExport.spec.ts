@@ -13,8 +13,7 @@ const COPIES: Readonly<Record<string, RegExp>> = {
   'Markdown image': /^!\[NAS\]\(nas\.svg\)/,
   'AsciiDoc block': /^\[graphviz,target="nas"/,
   link: /^http:[^ ]+\/#design=/,
-  'view-only link': /^http:[^ ]+\/view\.html#design=/,
-  'embed code': /^<iframe /,
+  'embed code': /^<img src="data:image\/svg\+xml;base64,/,
 };
 
 /** The file that each button saves, and how it begins. */

@@ -42,7 +42,8 @@ test('axe reports no violation on any screen, in any theme @fresh @full', async 
   await workbench.expectAccessibleInAllLooks(at(testIds.files));
 
   await exportButton(page).click();
-  await dialog.getByRole('button', { name: 'Copy view-only link' }).click();
+  await dialog.getByLabel('Open read-only').check();
+  await dialog.getByRole('button', { name: 'Copy link' }).click();
   await expect(dialog.getByRole('status')).toContainText('to the clipboard');
   await page.keyboard.press('Escape');
   const viewer = await page.evaluate(() => navigator.clipboard.readText());

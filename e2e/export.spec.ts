@@ -33,10 +33,10 @@ test('an architect exports the diagram as DOT, SVG and PNG', async ({ workbench,
     return { size: image.naturalWidth, corner: painted?.getImageData(0, 0, 1, 1).data[3] };
   });
   expect(shown).toEqual({ size: expect.any(Number), corner: 255 });
-  expect(svg.bytes.toString('utf8')).toMatch(/<\/metadata>\n<rect /);
+  expect(svg.bytes.toString('utf8')).toMatch(/<\/desc>\n<rect /);
   await dialog.getByLabel('Transparent background').check();
   const clear = await workbench.exportAs('SVG');
-  expect(clear.bytes.toString('utf8')).not.toMatch(/<\/metadata>\n<rect /);
+  expect(clear.bytes.toString('utf8')).not.toMatch(/<\/desc>\n<rect /);
   await dialog.getByLabel('Transparent background').uncheck();
 
   const width = (bytes: Buffer): number => bytes.readUInt32BE(16);
@@ -79,7 +79,7 @@ test('an engineer exports the bundle, and it holds the files of every host @full
 
 test('an exported image opens as a design and replaces the open one @full', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
-  const svg = await workbench.exportAs('SVG');
+  const svg = await workbench.exportWithDesign('SVG');
   await page.keyboard.press('Escape');
   await workbench.switchToTemplate('SAN');
   await expect(workbench.drawn('Switch A', true)).toBeVisible();
@@ -92,10 +92,10 @@ test('an exported image opens as a design and replaces the open one @full', asyn
   await expect(workbench.drawn('Switch A', true)).toHaveCount(0);
 });
 
-test('an exported PNG carries the design, and opens again by a drop', async ({ workbench, page }) => {
+test('an exported PNG carries the design on request, and opens again by a drop', async ({ workbench, page }) => {
   await workbench.startFrom('NAS');
   await page.getByLabel('Design name').fill('Köln 雪');
-  const png = await workbench.exportAs('PNG');
+  const png = await workbench.exportWithDesign('PNG');
   await page.keyboard.press('Escape');
   await workbench.switchToTemplate('SAN');
   await dropFile(workbench.part(testIds.diagram), 'figure.png', png.bytes);

@@ -29,7 +29,8 @@ test('an author exports one server, with or without the failure, with a title an
   const healthy = await text('SVG');
   expect(healthy).toContain('>active server</text>');
   expect(healthy).not.toContain('>failed');
-  expect(healthy).toContain('<metadata>');
+  await dialog.getByLabel('Embed design').check();
+  expect(await text('SVG')).toContain('<metadata>');
 
   await dialog.getByLabel('Export scope').selectOption('Selected element');
   const part = await workbench.exportAs('SVG');
@@ -44,7 +45,7 @@ test('an author exports one server, with or without the failure, with a title an
   await workbench.expectAccessibleInAllLooks();
 });
 
-test('finding badges are off at first, and the embedded design stays off once it is switched off', async ({
+test('finding badges are off at first, and the design is embedded only while the box is checked', async ({
   workbench,
   page,
 }) => {
@@ -55,17 +56,17 @@ test('finding badges are off at first, and the embedded design stays off once it
   expect(await svg()).not.toMatch(finding);
   await dialog.getByLabel('Finding badges').check();
   expect(await svg()).toMatch(finding);
-  await expect(dialog).toContainText(
-    'the whole design, including fence (IPMI) addresses, notes and all that is hidden',
-  );
 
   await dialog.getByLabel('Finding badges').uncheck();
   const withoutBadges = await svg();
   expect(withoutBadges).not.toMatch(finding);
-  expect(withoutBadges).toContain('10.3.1.31');
+  expect(withoutBadges).not.toMatch(/<metadata>|10\.3\.1\.31/);
 
-  await dialog.getByLabel('Embed design').uncheck();
-  await expect(dialog).toContainText('The design is not embedded.');
+  await dialog.getByLabel('Embed design').check();
+  await expect(dialog).toContainText(
+    'the whole design, including fence (IPMI) addresses, notes and all that is hidden',
+  );
+  expect(await svg()).toContain('10.3.1.31');
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
   expect(await svg()).not.toMatch(/<metadata>|10\.3\.1\.31/);

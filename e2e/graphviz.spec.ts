@@ -146,7 +146,8 @@ test('a template opens in Graphviz, which is loaded ahead, lasts through a reloa
   await workbench.editorLoaded();
   await exportButton(page).click();
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.getByRole('button', { name: /^Copy view-only link/i }).click();
+  await page.getByLabel('Open read-only').check();
+  await page.getByRole('button', { name: 'Copy link' }).click();
   const viewer = new Workbench(await context.newPage());
   await viewer.page.goto(await page.evaluate(() => navigator.clipboard.readText()));
   await expect(viewer.page.getByText('One-Way Replication')).toHaveAttribute('font-family', 'Times,serif');

@@ -138,9 +138,10 @@ test('an author configures and exports the diagram by keyboard alone @full', asy
 
   for (const [what, copied] of [
     ['link', /^http:[^ ]+\/#design=/],
-    ['view-only link', /^http:[^ ]+\/view\.html#design=/],
-    ['embed code', /^<iframe /],
+    ['embed code', /^<img /],
+    ['link', /^http:[^ ]+\/view\.html#design=/],
   ] as const) {
+    if (copied.source.includes('view')) await dialog.getByLabel('Open read-only').press('Space');
     await dialog.getByRole('button', { name: `Copy ${what}`, exact: true }).press('Enter');
     await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(copied);
   }

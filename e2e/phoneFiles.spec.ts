@@ -41,7 +41,7 @@ test('a design is saved by taps @fresh @full', async ({ workbench, page }) => {
   expect(file.name).toBe('nas.quorate.json');
 });
 
-test('a view-only link is looked at on a phone: a server fails by a tap @fresh @full', async ({
+test('a read-only link is looked at on a phone: a server fails by a tap @fresh @full', async ({
   workbench,
   page,
   context,
@@ -49,7 +49,8 @@ test('a view-only link is looked at on a phone: a server fails by a tap @fresh @
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await startFrom(workbench, 'DRBD, single-primary');
   await exportButton(page).tap();
-  await page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Copy view-only link' }).tap();
+  await page.getByRole('dialog', { name: 'Export' }).getByLabel('Open read-only').tap();
+  await page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Copy link' }).tap();
   await expect(page.getByRole('dialog').getByRole('status')).toContainText('to the clipboard');
   await page.goto(await page.evaluate(() => navigator.clipboard.readText()));
   await expect(workbench.figure()).toBeVisible();

@@ -100,7 +100,7 @@ test.describe('on a phone @full', () => {
     await dialog.getByLabel('Legend').tap();
     expect(await saved()).toEqual(['alice', 'DRBD, single-primary', 'active server']);
     for (const [what, copied] of [
-      ['embed code', /^<iframe /],
+      ['embed code', /^<img /],
       ['link', /^http:[^ ]+\/#design=/],
     ] as const) {
       await dialog.getByRole('button', { name: `Copy ${what}`, exact: true }).tap();

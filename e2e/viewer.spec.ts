@@ -6,26 +6,27 @@ import { restOf } from './support/gestures.ts';
 import { expect, exportButton, test, Workbench } from './support/workbench.ts';
 import { isFull } from '../tests/support/full.ts';
 
-/** What the export dialog puts on the clipboard under this name. */
+/** What the export dialog puts on the clipboard under this name. A link is the read-only one. */
 async function copyFromExport(workbench: Workbench, name: string): Promise<string> {
   const { page } = workbench;
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await exportButton(page).click();
   const dialog = page.getByRole('dialog', { name: 'Export' });
+  await dialog.getByLabel('Open read-only').check();
   await dialog.getByRole('button', { name: `Copy ${name}` }).click();
   await expect(dialog.getByRole('status')).toContainText('to the clipboard');
   await page.keyboard.press('Escape');
   return page.evaluate(() => navigator.clipboard.readText());
 }
 
-test('a view-only link shows findings and failures, allows no edit and saves nothing', async ({
+test('a read-only link shows findings and failures, allows no edit and saves nothing', async ({
   workbench,
   page,
   browser,
 }) => {
   await workbench.startFrom('DRBD, single-primary');
   await page.getByLabel('Design name').fill('Mail </script> for Köln');
-  const link = await copyFromExport(workbench, 'view-only link');
+  const link = await copyFromExport(workbench, 'link');
   const context = await browser.newContext({ serviceWorkers: 'block', viewport: { width: 1280, height: 800 } });
   const viewer = new Workbench(await context.newPage());
   await viewer.page.goto(link);
@@ -54,18 +55,13 @@ test('a view-only link shows findings and failures, allows no edit and saves not
   await context.close();
 });
 
-test('S-13, S-15: markup in names is text by link, in the viewer and in the embedded diagram @full @fresh', async ({
-  workbench,
-  page,
-}) => {
+test('S-13, S-15: markup in names is text by link and in the viewer @full @fresh', async ({ workbench, page }) => {
   const name = '"><img data-marker src=x onerror=window.marker=1>';
   await workbench.openDesign({ ...example('drbd-single-primary', { 'disk-bob-kolab': { name } }), title: name });
-  const embedded = /src="([^"]*)"/.exec(await copyFromExport(workbench, 'embed code'))?.[1] ?? '';
-  const viewed = await copyFromExport(workbench, 'view-only link');
+  const viewed = await copyFromExport(workbench, 'link');
   const doors = [
     [`./${new URL(viewed).hash}`, page.getByRole('dialog')],
     [viewed, workbench.figure()],
-    [embedded, workbench.figure()],
   ] as const;
   for (const [address, shown] of doors) {
     await page.goto(address);
@@ -78,7 +74,7 @@ test('S-13, S-15: markup in names is text by link, in the viewer and in the embe
 
 test('S-25: the viewer says what is wrong with a link, and shows the next one', async ({ workbench, context }) => {
   await workbench.startFrom('NAS');
-  const link = await copyFromExport(workbench, 'view-only link');
+  const link = await copyFromExport(workbench, 'link');
   const page = await context.newPage();
   const viewer = new Workbench(page);
   await page.goto(link.replace(/#.*/, ''));
@@ -96,7 +92,9 @@ test('the viewer can be embedded by another host, and the editor cannot be frame
   browser,
 }) => {
   await workbench.startFrom('SAN');
-  const code = await copyFromExport(workbench, 'embed code');
+  // The embed code of 0.5.0 and earlier.
+  const source = (await copyFromExport(workbench, 'link')).replace('#', '?figure#');
+  const code = `<iframe src="${source}" title="SAN with two fabrics" width="800" height="480" sandbox="allow-scripts allow-same-origin"></iframe>`;
   const address = new URL('./', page.url()).href;
   const host = createServer((_request, response) => {
     response.setHeader('content-type', 'text/html; charset=utf-8');
@@ -127,4 +125,26 @@ test('the viewer can be embedded by another host, and the editor cannot be frame
     host.closeAllConnections();
     await new Promise((resolve) => host.close(resolve));
   }
+});
+
+test('the embed code shows the picture of the view, and holds nothing else', async ({ workbench, page, browser }) => {
+  const design = example('drbd-single-primary', { 'service-imap': { name: 'Archive', note: 'Not patched' } });
+  const view = { ...design.view, appearance: { 'service-imap': { hidden: true } } };
+  await workbench.openDesign({ ...design, view });
+  const svg = (await workbench.exportAs('SVG')).bytes.toString();
+  const dialog = page.getByRole('dialog', { name: 'Export' });
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await dialog.getByLabel('Embed design').check();
+  await dialog.getByRole('button', { name: 'Copy embed code' }).click();
+  await expect(dialog.getByRole('status')).toContainText('to the clipboard');
+  const code = await page.evaluate(() => navigator.clipboard.readText());
+  const [, data] = /^<img src="data:image\/svg\+xml;base64,([^"]*)" width="\d+" height="\d+" alt="[^"]*">$/.exec(code);
+  expect(Buffer.from(data, 'base64').toString()).toBe(svg);
+  expect(svg).not.toMatch(/Archive|Not patched|<metadata>/);
+
+  const handbook = await browser.newPage();
+  await handbook.setContent(code);
+  const image = handbook.getByRole('img', { name: /^Diagram of / });
+  await expect.poll(() => image.evaluate((node: HTMLImageElement) => node.naturalWidth)).toBeGreaterThan(100);
+  await handbook.close();
 });

@@ -34,6 +34,32 @@ async function exportAll(workbench: Workbench, folder: Folder): Promise<Record<s
   return Object.fromEntries(entries.map(([path, content]) => [path.split('/')[1], Buffer.from(content).toString()]));
 }
 
+test('a callout is typed, changed and deleted in its view alone', async ({ workbench, page }) => {
+  await workbench.startFrom('DRBD, single-primary');
+  await addView(workbench, 'Customer');
+  const inspector = workbench.part(testIds.inspector);
+  await workbench.clickCard(/^bob/);
+  await inspector.getByRole('button', { name: 'Add callout' }).click();
+  await page.getByRole('textbox', { name: 'Callout on bob' }).fill('Takes over');
+  await page.keyboard.press('Enter');
+  await workbench.drawn(/Takes over/).click();
+  await inspector.getByLabel('Text', { exact: true }).fill('Takes over in a minute');
+  await expect(workbench.figure()).toContainText('Takes over in a minute');
+  await tab(workbench, 'Main').click();
+  await expect(workbench.figure()).not.toContainText('Takes over');
+
+  await workbench.clickCard(/^bob/);
+  await inspector.getByLabel('Note', { exact: true }).fill('Older model');
+  await inspector.getByRole('button', { name: 'Add callout' }).click();
+  await inspector.getByLabel('Text', { exact: true }).fill('To be replaced');
+  await expect(workbench.figure()).toContainText('To be replaced');
+  await inspector.getByRole('button', { name: 'Delete', exact: true }).click();
+  await expect(workbench.figure()).toContainText('bob: Older model');
+  await expect(workbench.figure()).not.toContainText('To be replaced');
+  await tab(workbench, 'Customer').click();
+  await expect(workbench.figure()).toContainText(/Takes over in a minute[^]*bob: Older model/);
+});
+
 test('three views follow a rename, and --check fails until they are exported again', async ({
   workbench,
   page,
@@ -126,7 +152,8 @@ test('the design document and the viewer show the views of an example', async ({
   await workbench.openDesign(JSON.parse(template('groupware')));
   await exportButton(page).click();
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await page.getByRole('button', { name: 'Copy view-only link' }).click();
+  await page.getByLabel('Open read-only').check();
+  await page.getByRole('button', { name: 'Copy link' }).click();
   await expect(page.getByRole('dialog').getByRole('status')).toContainText('to the clipboard');
   const link = await page.evaluate(() => navigator.clipboard.readText());
 
@@ -158,7 +185,8 @@ test.describe('the open view', () => {
     await expect(page.getByRole('tab', { name: 'Failover', selected: true })).toBeVisible();
     await workbench.editorLoaded();
     await exportButton(page).click();
-    await page.getByRole('button', { name: 'Copy view-only link' }).click();
+    await page.getByLabel('Open read-only').check();
+    await page.getByRole('button', { name: 'Copy link' }).click();
     await expect(page.getByRole('dialog').getByRole('status')).toContainText('to the clipboard');
     const link = await page.evaluate(() => navigator.clipboard.readText());
     const viewer = await page.context().newPage();

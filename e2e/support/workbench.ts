@@ -250,6 +250,14 @@ export class Workbench {
     return this.download(() => dialog.getByRole('button', { name: `Download ${button}`, exact: true }).click());
   }
 
+  /** Downloads an SVG or PNG with the design in it. */
+  async exportWithDesign(format: 'SVG' | 'PNG'): Promise<{ name: string; bytes: Buffer }> {
+    const dialog = this.page.getByRole('dialog', { name: 'Export' });
+    if (!(await dialog.isVisible())) await exportButton(this.page).click();
+    await dialog.getByLabel('Embed design').check();
+    return this.exportAs(format);
+  }
+
   /** Opens the design document from the Export dialog, and waits until it is ready. */
   async openDocument(): Promise<Locator> {
     await exportButton(this.page).click();

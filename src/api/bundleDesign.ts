@@ -1,7 +1,6 @@
 import type { BundleEntry } from '#bundle/files/bundleEntry.ts';
 import { BUNDLE_DIAGRAM, type BundleProgress } from '#bundle/printBundle.ts';
 import type { Design } from '#core/model/design.ts';
-import { printDesign } from '#core/model/printDesign.ts';
 import { isBlocking } from '#core/rules/runRules.ts';
 import { engine } from '#engine/engine.ts';
 import { generator } from '#engine/generator.ts';
@@ -23,7 +22,7 @@ export async function bundleDesign(
     const problems = errors.map(({ ruleId, message, remedy }) => ({ place: ruleId, message: `${message} ${remedy}` }));
     throw new QuorateError('design-has-errors', problems);
   }
-  const svg = await drawSvg(engine.draw(analysis), BUNDLE_DIAGRAM, { metadata: printDesign(design) }, (done) =>
+  const svg = await drawSvg(engine.draw(analysis), BUNDLE_DIAGRAM, {}, (done) =>
     onProgress?.({ doing: 'Laying out the diagram', done: done * LAYOUT_SHARE }),
   );
   const bundle = generator.bundle(analysis, {

@@ -60,23 +60,23 @@ test('a server can be named by its hostname', () => {
   expect(simulate(design, { isolate: ['node1'] }).fenced).toEqual(['server-alice']);
 });
 
-test('render gives DOT, and images that carry the design unless they show a part', async () => {
+test('render gives DOT, and images that carry the design on request unless they show a part', async () => {
   const design = load(TEXT);
   expect(await render(design, { format: 'dot' })).toMatch(/^digraph /);
-  expect(load(await render(design))).toEqual(design);
-  expect(load(await render(design, { format: 'png', scale: 1 }))).toEqual(design);
-  const part = await render(design, { format: 'png', scale: 1, only: ['alice'] });
+  expect(load(await render(design, { embed: true }))).toEqual(design);
+  expect(load(await render(design, { format: 'png', scale: 1, embed: true }))).toEqual(design);
+  const part = await render(design, { format: 'png', scale: 1, only: ['alice'], embed: true });
   expect(() => load(part)).toThrow(/has no embedded design/);
   await expect(render(design, { theme: 'sepia' as never })).rejects.toThrow('theme: expected one of light, dark');
   await expect(render(design, { format: 'png', scale: Number.NaN })).rejects.toThrow(/^scale: /);
 });
 
-test('embed: false leaves the design out of SVG and PNG images', async () => {
+test('SVG and PNG images lack the design by default', async () => {
   const design = load(TEXT);
-  expect(await render(design)).toContain('10.3.1.31');
-  const svg = await render(design, { embed: false });
+  expect(await render(design, { embed: true })).toContain('10.3.1.31');
+  const svg = await render(design);
   expect(svg).not.toMatch(/<metadata|10\.3\.1\.31/);
-  const png = await render(design, { format: 'png', scale: 1, embed: false });
+  const png = await render(design, { format: 'png', scale: 1 });
   for (const image of [svg, png]) expect(() => load(image)).toThrow(/has no embedded design/);
   await expect(render(design, { embed: 'false' as never })).rejects.toThrow('embed: expected true or false');
 });

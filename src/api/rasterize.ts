@@ -27,7 +27,7 @@ interface Subset {
 
 /** Paints an SVG as a PNG. It uses no system font, so a design gives the same image on every machine. */
 export async function rasterize(
-  svgImage: Omit<SvgImage, 'textSize'>,
+  svgImage: Pick<SvgImage, 'text' | 'width' | 'height'>,
   { scale = 2, fonts = [], onWarning }: Pick<RenderOptions, 'scale' | 'fonts' | 'onWarning'>,
 ): Promise<Uint8Array> {
   if (!(scale >= 0.1 && scale <= 8)) throw invalidOption('scale', 'expected a number from 0.1 to 8.');

@@ -35,7 +35,7 @@ type Choice = 'format' | 'style' | 'theme' | 'background';
 const FORMATS = ['svg', 'dot', 'png', 'drawio'] as const;
 type Format = (typeof FORMATS)[number];
 
-/** Draws a design as DOT, SVG, PNG or draw.io. A partial image or a named view does not embed the design, so it reveals only what it shows. */
+/** Draws a design as DOT, SVG, PNG or draw.io. An image embeds the design only on request, and never if it is limited to some elements. */
 export async function renderDesign(source: Design, options: UncheckedRenderOptions): Promise<string | Uint8Array> {
   const format = formatOf(options);
   const named = findView(source, options.view);
@@ -55,7 +55,7 @@ export async function renderDesign(source: Design, options: UncheckedRenderOptio
   if (options.only && figure.scope === 'nothing') {
     throw invalidOption('only', `the diagram does not show ${options.only.join(', ') || 'any of these elements'}.`);
   }
-  const embedsDesign = isEnabled('embed', options.embed, !named && figure.scope === 'whole') && only === undefined;
+  const embedsDesign = isEnabled('embed', options.embed, false) && only === undefined;
   return valueOf(await printFigure(figure, format, options, embedsDesign ? printDesign(design) : undefined));
 }
 
@@ -112,10 +112,7 @@ export async function printFigure(
   const { layout, diagram } = laidOut.value;
   if (format === 'dot' || format === 'placed.dot') return succeed(printPlacedDot(layout, diagram, look));
   if (format === 'drawio') return succeed(printDrawio(layout, diagram, look));
-  const image = printImage(layout, diagram, look, {
-    ...extras,
-    ...(format === 'svg' && metadata !== undefined && { metadata }),
-  });
+  const image = printImage(layout, diagram, look, extras);
   const misfit = misfitOf(image, diagram.placement.pageWidth);
   if (misfit === 'too tall') options.onWarning?.('With readable text, the figure is taller than its page.');
   if (misfit === 'too small') {
@@ -123,7 +120,7 @@ export async function printFigure(
       `At a width of ${diagram.placement.pageWidth} mm, the smallest text has only ${image.textSize.toFixed(1)} pt.`,
     );
   }
-  if (format === 'svg') return succeed(image.text);
+  if (format === 'svg') return succeed(metadata === undefined ? image.text : image.withDesign(metadata));
   const png = withPrintSize(await rasterize(image, options), image);
   return succeed(metadata === undefined ? png : embedDesignInPng(png, metadata));
 }

@@ -116,7 +116,7 @@ export interface SimulationEvent {
 
 /** `fail` and `isolate` replace the scenario of the view. */
 export interface RenderOptions extends SimulateOptions {
-  /** Default: `svg`. SVG and PNG images of a whole design can be opened again, unless `embed` is false. */
+  /** Default: `svg`. */
   readonly format?: 'dot' | 'svg' | 'png' | 'drawio' | undefined;
   /** Default: the style of the view. Without one, `workbench` for a named view and for draw.io, and otherwise `docs`. */
   readonly style?: 'docs' | 'workbench' | undefined;
@@ -146,7 +146,7 @@ export interface RenderOptions extends SimulateOptions {
   readonly legend?: boolean | undefined;
   /** SVG and PNG: mark elements that have findings (`workbench` style). Default: true. */
   readonly badges?: boolean | undefined;
-  /** SVG and PNG: embed the whole design, including fence addresses, hidden layers and notes. Default: true, except for a named view or a selection. */
+  /** SVG and PNG: embed the whole design, including fence addresses, notes and all that is hidden, so that the image can be opened again. Default: false. */
   readonly embed?: boolean | undefined;
   /** PNG: image pixels per diagram pixel, from 0.1 to 8. Default: 2. */
   readonly scale?: number | undefined;
@@ -156,7 +156,7 @@ export interface RenderOptions extends SimulateOptions {
   readonly onWarning?: ((message: string) => void) | undefined;
 }
 
-/** `style` replaces the style of every view. `embed` is false by default. */
+/** `style` replaces the style of every view. */
 export interface RenderViewsOptions extends Omit<RenderOptions, 'view' | 'only' | 'fail' | 'isolate'> {
   /** Adds `figures.md` with the SVG files that it includes, `figures.rst` with the placed DOT files, or `figures-svg.rst` with the SVG files. */
   readonly pages?: readonly ('md' | 'rst' | 'rst-svg')[] | undefined;

@@ -6,7 +6,7 @@ import { managerOn } from '#core/resources/managerOn.ts';
 import type { Design, View } from '#core/model/design.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
 import { settingsOf, viewName, viewsOf } from '#core/model/views.ts';
-import type { Drawing } from '#diagram/drawing/drawing.ts';
+import type { PublishedDrawing } from '#diagram/image/publishDrawing.ts';
 import { imageDrawing } from '#diagram/image/printImage.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
 import { layersHiddenIn } from '#diagram/model/layerPresets.ts';
@@ -57,7 +57,7 @@ export function createIllustrator(
           : { groups: diagram.groups, boxes: diagram.boxes, arrows: diagram.arrows },
       ),
     );
-  const drawingOf = async (figure: Figure, hasLegend = true): Promise<Drawing> => {
+  const drawingOf = async (figure: Figure, hasLegend = true): Promise<PublishedDrawing> => {
     const { style, graphviz } = figure;
     const healthy = figure.healthy && withMarks(figure.healthy, figure);
     const laidOut = await layOutFigure({ ...figure, diagram: withMarks(figure.diagram, figure), healthy }, layOut);
@@ -72,13 +72,13 @@ export function createIllustrator(
     // Graphviz does not wrap its rows to the page.
     return graphviz && !fitFigure(drawing, page) ? drawingOf({ ...figure, graphviz: false }) : drawing;
   };
-  const known = new Map<View, Promise<Drawing>>();
-  const drawingOfView = (view: View): Promise<Drawing> => {
+  const known = new Map<View, Promise<PublishedDrawing>>();
+  const drawingOfView = (view: View): Promise<PublishedDrawing> => {
     const drawing = known.get(view) ?? drawingOf(figureFor(view));
     known.set(view, drawing);
     return drawing;
   };
-  const blocksOf = (drawing: Drawing, figure: Figure, caption: string): FigureBlock[] =>
+  const blocksOf = (drawing: PublishedDrawing, figure: Figure, caption: string): FigureBlock[] =>
     splitFigure(drawing, page).map((picture, at, { length }) => ({
       type: 'figure',
       ...picture,

@@ -1,4 +1,5 @@
-import type { Drawing, DrawingItem } from '#diagram/drawing/drawing.ts';
+import type { DrawingItem } from '#diagram/drawing/drawing.ts';
+import type { PublishedDrawing } from '#diagram/image/publishDrawing.ts';
 import { smallestFontOf } from '#diagram/image/printImage.ts';
 import { writeSvg } from '#diagram/image/writeSvg.ts';
 import { PIXELS_PER_MM, POINTS_PER_PIXEL, READABLE_SIZE } from '#diagram/model/page.ts';
@@ -21,7 +22,7 @@ const MOST_SHARED_HEIGHT = 105;
 const LEAST_SIZE = READABLE_SIZE + 0.02;
 
 /** The drawing at a size that fits the room. Undefined if its text would not be readable. */
-export function fitFigure(drawing: Drawing, room: Room): Picture | undefined {
+export function fitFigure(drawing: PublishedDrawing, room: Room): Picture | undefined {
   const { width, height } = drawing.view;
   const halfPage = (MOST_SHARED_HEIGHT * PIXELS_PER_MM) / height;
   const scale = Math.min(
@@ -33,7 +34,7 @@ export function fitFigure(drawing: Drawing, room: Room): Picture | undefined {
 }
 
 /** The drawing in as many parts as its text needs to be readable, in reading order. The cuts avoid boxes where they can. */
-export function splitFigure(drawing: Drawing, room: Room): readonly Picture[] {
+export function splitFigure(drawing: PublishedDrawing, room: Room): readonly Picture[] {
   const whole = fitFigure(drawing, room);
   if (whole) return [whole];
   const { view } = drawing;
@@ -58,13 +59,13 @@ export function splitFigure(drawing: Drawing, room: Room): readonly Picture[] {
   });
 }
 
-function scaleFor(drawing: Drawing, textSize: number): number {
+function scaleFor(drawing: PublishedDrawing, textSize: number): number {
   const font = smallestFontOf(drawing);
   return Number.isFinite(font) ? textSize / POINTS_PER_PIXEL / font : 1;
 }
 
 /** The document has its own alternative text. */
-function pictureOf(drawing: Drawing, scale: number): Picture {
+function pictureOf(drawing: PublishedDrawing, scale: number): Picture {
   const { width, height } = drawing.view;
   return { svg: writeSvg({ ...drawing, description: '' }, { scale }), width: width * scale, height: height * scale };
 }
@@ -72,7 +73,10 @@ function pictureOf(drawing: Drawing, scale: number): Picture {
 /** How far a label or an arrowhead can be from its line. */
 const LABEL_REACH = 150;
 
-function boundsOf({ frame, connector, bus }: DrawingItem, { view }: Drawing): { readonly x: Span; readonly y: Span } {
+function boundsOf(
+  { frame, connector, bus }: DrawingItem,
+  { view }: PublishedDrawing,
+): { readonly x: Span; readonly y: Span } {
   const points = frame ? undefined : (connector?.points ?? bus);
   const around = (values: readonly number[]): Span => [
     Math.min(...values) - LABEL_REACH,

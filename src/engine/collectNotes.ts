@@ -1,9 +1,9 @@
-import { appearanceAt, calloutIdOf } from '#core/model/appearance.ts';
+import { appearanceAt, calloutIdOf, isHiddenIn, nameIn } from '#core/model/appearance.ts';
 import type { DrawContext } from '#kinds/contract/kind.ts';
 import type { Design } from '#core/model/design.ts';
-import { bySiblingOrder, type DesignIndex } from '#core/model/designIndex.ts';
+import { bySiblingOrder } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
-import { nearestShown } from '#core/model/nearestShown.ts';
+import { noteAnchor } from '#core/model/noteAnchor.ts';
 import type { DiagramNote } from '#diagram/model/diagram.ts';
 import type { DrawingStyle } from '#diagram/model/theme.ts';
 
@@ -25,19 +25,20 @@ export interface ElementNote {
  * drawn element.
  */
 export function collectNotes(
-  { index, settings }: DrawContext,
+  context: DrawContext,
   contentOf: (style: DrawingStyle) => StyleContent,
 ): readonly ElementNote[] {
+  const { index, settings } = context;
   const annotated = index.elements.filter(
     ({ id, note = '' }) => note.trim() !== '' && !appearanceAt(settings.appearance, calloutIdOf(id))?.callout,
   );
   if (annotated.length === 0) return [];
   const [inDocs, inCards] = [
-    createAnchorFinder(index, contentOf('docs')),
-    createAnchorFinder(index, contentOf('workbench')),
+    createAnchorFinder(context, contentOf('docs')),
+    createAnchorFinder(context, contentOf('workbench')),
   ];
   return annotated.flatMap((element) => {
-    const [docsAnchorId, cardAnchorId] = [inDocs(element.id), inCards(element.id)];
+    const [docsAnchorId, cardAnchorId] = [inDocs(element), inCards(element)];
     if (docsAnchorId === undefined && cardAnchorId === undefined) return [];
     const anchors = {
       ...(docsAnchorId !== undefined && { docsAnchorId }),
@@ -47,7 +48,7 @@ export function collectNotes(
       {
         element,
         note: {
-          subject: appearanceAt(settings.appearance, element.id)?.label ?? subjectOf(element, index),
+          subject: subjectOf(element, context),
           text: element.note ?? '',
           ...anchors,
         },
@@ -68,21 +69,22 @@ export function numberNotes({ note: text = '' }: Design, notes: readonly Element
 }
 
 function createAnchorFinder(
-  index: DesignIndex,
+  { index, settings }: DrawContext,
   { drawn, parts }: StyleContent,
-): (id: ElementId) => ElementId | undefined {
+): (element: ElementBase) => ElementId | undefined {
   const layered = new Set(parts.filter((part) => part.layer !== undefined).map((part) => part.elementId));
-  const find = (id: ElementId): ElementId | undefined => (drawn.has(id) ? id : undefined);
-  return (id) => {
-    if (drawn.has(id) || layered.has(id)) return find(id);
-    // Attach a note on a membership or replica to its own server, not to the other members.
-    const { serverId } = (index.get(id) ?? {}) as { readonly serverId?: ElementId };
-    return find(serverId ?? id) ?? nearestShown(index, id, find);
-  };
+  return (element) =>
+    layered.has(element.id) && !drawn.has(element.id)
+      ? undefined
+      : noteAnchor(element, index, settings.appearance, (id) => drawn.has(id));
 }
 
-/** An element's name with its parent's name, because names can repeat: "Data Disk (alice)". */
-function subjectOf(element: ElementBase, index: DesignIndex): string {
+/** An element's label, or its name with its parent's, because names can repeat: "Data Disk (alice)". */
+function subjectOf(element: ElementBase, { index, settings: { appearance } }: DrawContext): string {
   const parent = index.parentOf(element);
-  return parent && index.children(element.id).length === 0 ? `${element.name} (${parent.name})` : element.name;
+  const isPart = parent && index.children(element.id).length === 0 && !isHiddenIn(appearance, parent.id);
+  return (
+    appearanceAt(appearance, element.id)?.label ??
+    (isPart ? `${element.name} (${nameIn(appearance, parent)})` : element.name)
+  );
 }

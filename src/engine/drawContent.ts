@@ -1,8 +1,7 @@
 import { lazyObject, once } from '#core/lazy.ts';
-import { appearanceAt } from '#core/model/appearance.ts';
+import { nameIn } from '#core/model/appearance.ts';
 import { memberLayoutOf } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { formatName } from '#core/rules/formatNames.ts';
 import { addRelations } from '#diagram/cards/addRelations.ts';
 import { compactCards } from '#diagram/cards/compactCards.ts';
 import { resolveCards } from '#diagram/cards/resolveCards.ts';
@@ -168,17 +167,17 @@ function drawDocsContent(
 }
 
 function mergeStatus(marks: readonly DiagramMark[], { simulation, index, settings }: DrawContext): Diagram['status'] {
-  const nameOf = (id: ElementId): string => appearanceAt(settings.appearance, id)?.label ?? formatName(index, id);
   const status = new Map<ElementId, DiagramStatus>();
   const add = (id: ElementId, more: DiagramStatus): unknown => status.set(id, { ...status.get(id), ...more });
   for (const { part: _part, elementId, ...mark } of marks) add(elementId, mark);
   for (const id of simulation.failed) add(id, { failed: true });
   for (const id of simulation.fenced) add(id, { fenced: true });
   for (const { elementId, fromId } of simulation.isolations) {
+    const [one, other] = [index.get(elementId), index.get(fromId)];
     if (fromId === undefined) add(elementId, { cutOff: 'cut off' });
-    else if (index.get(elementId) && index.get(fromId)) {
-      add(elementId, { cutOff: `cut off from ${nameOf(fromId)}` });
-      add(fromId, { cutOff: `cut off from ${nameOf(elementId)}` });
+    else if (one && other) {
+      add(elementId, { cutOff: `cut off from ${nameIn(settings.appearance, other)}` });
+      add(fromId, { cutOff: `cut off from ${nameIn(settings.appearance, one)}` });
     }
   }
   return status;

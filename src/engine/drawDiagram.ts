@@ -76,5 +76,6 @@ export function toDiagram(
       );
     },
     notes: () => notes,
+    types: () => Object.fromEntries(index.elements.map(({ id, type }) => [id, type])),
   });
 }

@@ -1,6 +1,4 @@
 import { inSequence, type Edit } from '#core/edits/edit.ts';
-import { setNote } from '#core/edits/setNote.ts';
-import { isCallout } from '#core/model/appearance.ts';
 import type { EditContext, Kind } from '#kinds/contract/kind.ts';
 import type { Line, LineRef } from '#kinds/contract/line.ts';
 
@@ -11,9 +9,6 @@ export function resolveLine(
   { elementIds, key }: LineRef,
   settle: (edit: Edit) => Edit,
 ): Line | undefined {
-  const owner = context.index.get(elementIds[0]);
-  if (owner && isCallout(`${owner.id}~${key}`))
-    return { title: `the note on ${owner.name}`, remove: setNote(owner.id, '') };
   const lines = elementIds
     .flatMap((id) => context.index.get(id) ?? [])
     .flatMap((element) => kinds.flatMap((kind) => kind.edits.line?.(element, key, context) ?? []));

@@ -1,6 +1,7 @@
 import { viewName, viewStem } from '#core/model/views.ts';
 import { MAX_LISTED, joinFirstNames } from '#core/rules/formatNames.ts';
 import { printGraphvizDirective } from '#diagram/dot/printRestructuredText.ts';
+import { titleOf } from '#diagram/model/titleOf.ts';
 import { escapeMarkdown, escapeMarkdownLines, printMarkdownImage, withEntities } from '#formats/markdown.ts';
 import { printFigureDirective, printRestHeading } from '#formats/restructuredText.ts';
 import type { Figure } from './figure.ts';
@@ -53,9 +54,10 @@ export function altTextOf({ view, diagram, scenario, style }: Figure): string {
   const all =
     style === 'workbench'
       ? diagram.cards.cards.map(({ title }) => title)
-      : [...diagram.groups, ...diagram.boxes.filter(({ parentId }) => parentId === undefined)].map(
-          ({ label }) => label,
-        );
+      : [
+          ...diagram.groups.map((group) => titleOf(group, diagram)),
+          ...diagram.boxes.flatMap(({ parentId, label }) => (parentId === undefined ? label : [])),
+        ];
   const names = [...new Set(all)].filter((name) => name.trim() !== '');
   const subject = names.length === 0 ? 'Empty diagram.' : `Diagram of ${joinFirstNames(names, MAX_LISTED)}.`;
   return [view.name && `${view.name}.`, subject, scenario && `Scenario: ${scenario}.`].filter(Boolean).join(' ');

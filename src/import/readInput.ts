@@ -22,7 +22,7 @@ export type Input =
 export type DesignLoader = (json: string) => Result<Design, readonly LoadProblem[]>;
 
 const FORMATS =
-  'Quorate reads design files, its own SVG and PNG exports, DOT graphs, including graphs embedded in a document, lists of hosts as CSV or .xlsx, and the configuration of DRBD, Pacemaker, Corosync, GlusterFS, NFS and multipath.';
+  'Quorate reads design files, SVG and PNG images with an embedded design, DOT graphs, including graphs embedded in a document, lists of hosts as CSV or .xlsx, and the configuration of DRBD, Pacemaker, Corosync, GlusterFS, NFS and multipath.';
 
 /**
  * Detects the format of a text by its content and reads it. Every file, paste and link goes through here, in the web
@@ -44,7 +44,7 @@ export function readInput(text: string, load: DesignLoader, name = ''): Result<I
     if (json?.startsWith('{')) return readDesign('svg', json);
     return failAt(
       '',
-      'The SVG image has no embedded design. Only images of a complete design exported by Quorate include one.',
+      'The SVG image has no embedded design. Quorate includes one only if you choose “Embed design” or --embed.',
     );
   }
   if (text.length > MAX_DESIGN_LENGTH) {

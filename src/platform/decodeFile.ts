@@ -23,10 +23,7 @@ const REFUSED: readonly (readonly [string, string])[] = [
   ],
   ['\x1f\x8b', 'The file is compressed with gzip. Decompress it first.'],
   ['%PDF-', 'The file is a PDF document. Open the design file, or an SVG or PNG image exported by Quorate.'],
-  [
-    '\xff\xd8\xff',
-    'The file is a JPEG image, which has no embedded design. Open the SVG or PNG image exported by Quorate.',
-  ],
+  ['\xff\xd8\xff', 'The file is a JPEG image, which has no embedded design. Open the design file instead.'],
   ['\xff\xfe\x00\x00', 'The file is UTF-32 text. Save it as UTF-8.'],
   ['\x00\x00\xfe\xff', 'The file is UTF-32 text. Save it as UTF-8.'],
 ];
@@ -38,7 +35,7 @@ export function decodeFile(bytes: Uint8Array): Result<DecodedFile, string> {
     const text = extractDesignFromPng(bytes);
     if (text !== undefined) return succeed({ text, encoding: 'png', hasByteOrderMark: false });
     return fail(
-      'The PNG image has no embedded design. It is damaged, was saved by another program, or shows only part of a design.',
+      'The PNG image has no embedded design. It was exported without “Embed design” or --embed, or another program has saved it.',
     );
   }
   const start = String.fromCharCode(...bytes.subarray(0, 8));

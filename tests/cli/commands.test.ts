@@ -128,13 +128,14 @@ test('an author draws one server with a title and a legend', async ({ quorate })
   expect(svg).not.toContain('<metadata>');
 });
 
-test('render omits finding badges and the embedded design on request', async ({ quorate }) => {
+test('render omits finding badges and embeds the design on request', async ({ quorate }) => {
   const design = template('drbd-dual-primary').replace('"gfs2"', '"ext4"');
   const svg = async (...flags: string[]) =>
     (await quorate(['render', '-', '--format', 'svg', '--style', 'workbench', ...flags], design)).out;
   expect(await svg('--no-embed')).toContain('has an error');
   expect(await svg('--no-embed')).not.toContain('<metadata>');
-  expect(await svg('--no-badges')).toContain('<metadata>');
+  expect(await svg()).not.toContain('<metadata>');
+  expect(await svg('--embed')).toContain('<metadata>');
   expect(await svg('--no-badges')).not.toContain('has an error');
 });
 

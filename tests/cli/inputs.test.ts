@@ -31,7 +31,7 @@ test('graphs from Markdown and UTF-16 files go into one design without errors', 
 
 test('check and import read the design in an exported SVG', async ({ folder, quorate }) => {
   folder.write('d.json', template('nas'));
-  expect((await quorate('render d.json -o d.svg')).status).toBe(0);
+  expect((await quorate('render d.json --embed -o d.svg')).status).toBe(0);
   expect((await quorate('import d.svg')).out).toBe(template('nas'));
   expect(await quorate('check d.svg')).toMatchObject({
     status: 0,

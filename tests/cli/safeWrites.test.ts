@@ -112,16 +112,17 @@ test('without root, a read-only file is refused and a file in a read-only folder
 
 test('no command replaces its input with another format', async ({ folder, quorate }) => {
   folder.write('d.json', fixable());
-  for (const file of ['d.svg', 'd.dot']) await quorate(`render d.json -o ${file}`);
+  for (const file of ['d.svg --embed', 'd.dot']) await quorate(`render d.json -o ${file}`);
   folder.sh('cp d.json d.zip; ln -s d.json link');
   const contents = () => folder.list().map((name) => folder.read(name));
   const before = contents();
   for (const command of [
     'render d.json -o d.json',
     'render d.json -o link',
-    'render d.svg --only alice -o d.svg',
+    'render d.svg -o d.svg',
+    'render d.svg --embed --only alice -o d.svg',
     'render d.svg --no-embed -o d.svg',
-    'render d.svg --view power -o d.svg',
+    'render d.svg --embed --view power -o d.svg',
     'check d.json --fix -o d.svg',
     'new nas -o d.svg',
     'import d.dot -o d.svg',
@@ -139,14 +140,14 @@ test('no command replaces its input with another format', async ({ folder, quora
     err: expect.stringContaining('refusing'),
   });
   expect(contents()).toEqual(before);
-  expect((await quorate('render d.svg --theme dark -o d.svg')).status).toBe(0);
+  expect((await quorate('render d.svg --embed --theme dark -o d.svg')).status).toBe(0);
   expect((await quorate('check d.svg --fix -o new.json')).status).toBe(0);
   expect(folder.read('new.json')).toMatch(FIXED);
 });
 
 test('the name of the output file chooses the format', async ({ folder, quorate }) => {
   folder.write('d.json', template('nas'));
-  expect((await quorate('render d.json -o x.PNG')).status).toBe(0);
+  expect((await quorate('render d.json --embed -o x.PNG')).status).toBe(0);
   expect((await quorate('import x.PNG')).out).toBe(template('nas'));
   expect(readFileSync(folder.path('x.PNG')).toString('latin1', 1, 4)).toBe('PNG');
   expect(await quorate('render d.json -o x.pdf')).toMatchObject({ status: 2, err: expect.stringContaining('PDF') });

@@ -27,7 +27,7 @@ test('--all-views stays in its folder, touches no other file, and --check writes
   for (const options of ['--fail x', '--view up', '--page pdf', '-o design.json'])
     expect((await run(options)).status, options).toBe(2);
 
-  await quorate('render design.json -o out/main.svg');
+  await quorate('render design.json --embed -o out/main.svg');
   expect(await quorate('render out/main.svg --all-views -o out')).toMatchObject({
     status: 2,
     err: expect.stringContaining('refusing to replace the input file'),
@@ -37,7 +37,7 @@ test('--all-views stays in its folder, touches no other file, and --check writes
 test('--graphviz draws the DOT as SVG or PNG, which can be opened again', async ({ folder, quorate }) => {
   folder.write('design.json', template('nas'));
   expect((await quorate('render design.json --graphviz')).out).toContain('font-family="Times,serif"');
-  expect(await quorate('render design.json --graphviz -o nas.png')).toMatchObject({ status: 0, err: '' });
+  expect(await quorate('render design.json --graphviz --embed -o nas.png')).toMatchObject({ status: 0, err: '' });
   expect((await quorate('render nas.png')).out).toBe((await quorate('render design.json')).out);
   expect(await quorate('render design.json --graphviz --placed')).toMatchObject({
     status: 2,

@@ -48,6 +48,37 @@ describe.each(['workbench', 'docs'])('in the %s style', (style) => {
     expect(await defectsOf(design, style)).toEqual([]);
   });
 
+  test('a hidden server takes the notes and callouts of its parts along', async () => {
+    const plain = withEverything('drbd-tie-breaker');
+    const parts = Object.values(plain.elements).filter(({ serverId }) => serverId === 'server-charlie');
+    expect(parts.map(({ type }) => type)).toEqual(expect.arrayContaining(['member', 'drbd-replica', 'disk']));
+    for (const annotate of [(design, id, text) => setNote(id, text)(design), withCallout]) {
+      const noted = parts.reduce((design, { id }) => annotate(design, id, 'Borrowed'), plain);
+      expect(await renderDesign(noted, { style })).toContain('Borrowed');
+      const design = setAppearance(noted, ['server-charlie'], { hidden: true });
+      for (const format of ['svg', 'dot', 'drawio'])
+        expect(await renderDesign(design, { style, format })).not.toMatch(/Borrowed|charlie/);
+    }
+  });
+
+  test('the text of a callout is only in its view, and leaves the note as it is', async () => {
+    const noted = setNote('server-bob', 'Older model')(templateNamed('drbd-single-primary'));
+    const twoViews = withViews(noted, [noted.view, { ...noted.view, name: 'Other' }]);
+    const design = setAppearance(twoViews, [calloutIdOf('server-bob')], { text: 'Takes over' }, 1);
+    expect(await renderDesign(design, { style, view: 'Other' })).toMatch(/Takes over[^]*Older model/);
+    expect(await renderDesign(design, { style, view: 'Main' })).toBe(
+      await renderDesign(twoViews, { style, view: 'Main' }),
+    );
+  });
+
+  test('a failure figure does not name a hidden server, or its disk', async () => {
+    const design = setAppearance(templateNamed('drbd-tie-breaker'), ['server-charlie'], { hidden: true });
+    const scenario = ['disk-charlie-os', 'server-charlie'].map((elementId) => ({ type: 'fail', elementId }));
+    expect(await renderDesign(patchView(design, { scenario }), { style })).toContain(
+      'Scenario: a hidden element fails, then a hidden element fails.',
+    );
+  });
+
   test('a failure figure names a server by its label', async () => {
     const design = setAppearance(templateNamed('drbd-single-primary'), ['server-alice'], { label: 'Primary mail' });
     expect(await renderDesign(design, { format: 'svg', style, fail: ['alice'] })).toContain(

@@ -4,6 +4,7 @@ import { renderDesign } from '../../src/api/renderDesign.ts';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import type { Design, ViewSettings } from '../../src/core/model/design.ts';
 import type { Drawing } from '../../src/diagram/drawing/drawing.ts';
+import { publishDrawing } from '../../src/diagram/image/publishDrawing.ts';
 import { writeSvg } from '../../src/diagram/image/writeSvg.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Member } from '../../src/kinds/cluster/index.ts';
@@ -13,6 +14,8 @@ import { drawingOf, templateNamed, TEMPLATES } from './drawingOf.ts';
 import { fromWizard, withGlusterClients, withPool } from './generatedDesigns.ts';
 import { defects, readPicture } from './svgGeometry.ts';
 import { everyNth, sample, sampleRuns } from '../support/full.ts';
+
+const published = (drawing) => publishDrawing(drawing, { types: {} });
 
 const withView = (design: Design, view: Partial<ViewSettings>): Design => ({
   ...design,
@@ -202,7 +205,7 @@ describe('notes', () => {
     );
     expect(textsOf(drawing).join()).not.toContain('BMC');
     expect(textsOf(await drawingOf(everything(design))).join()).toContain('Shared BMC port');
-    expect(defects(readPicture(writeSvg(drawing)))).toEqual([]);
+    expect(defects(readPicture(writeSvg(published(drawing))))).toEqual([]);
   });
 
   test.each(['svg', 'dot', 'drawio'].flatMap((format) => ['docs', 'workbench'].map((style) => [format, style])))(
@@ -223,7 +226,7 @@ test.each(sample(TEMPLATES, everyNth(2, 1)))('%s has no defect after any two fai
   const ids = index.elements.flatMap(({ id, type }) => (index.catalog.get(type)?.canFail ? [id] : []));
   await fc.assert(
     fc.asyncProperty(fc.subarray(ids, { minLength: 1, maxLength: 2 }), async (failed) => {
-      expect(defects(readPicture(writeSvg(await drawingOf(design, failed))))).toEqual([]);
+      expect(defects(readPicture(writeSvg(published(await drawingOf(design, failed)))))).toEqual([]);
     }),
     { numRuns: sampleRuns(6, 1) },
   );

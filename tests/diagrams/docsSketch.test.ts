@@ -7,6 +7,8 @@ import type { Design } from '../../src/core/model/design.ts';
 import { withHiddenLayers } from '../../src/diagram/model/setLayers.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Arrow, Box, Frame, Service, Tier } from '../../src/kinds/common/index.ts';
+import { printDrawio } from '../../src/diagram/image/printImage.ts';
+import { layoutDiagram } from '../../src/platform/layout/layoutDiagram.ts';
 import { loadGraphviz } from '../../src/platform/layout/graphviz.ts';
 import { drawingOf, templateNamed, TEMPLATES } from './drawingOf.ts';
 import { withRandomSketch } from './generatedSketches.ts';
@@ -217,7 +219,13 @@ describe.each(STYLES)('labels in the %s style', (style) => {
 });
 
 test.each(STYLES)('draw.io in the %s style has the colors, the line styles and connected ends', async (style) => {
-  const xml = (await renderDesign(NESTED_ARROWS, { format: 'drawio', style })) as string;
+  const diagram = engine.draw(engine.analyze(NESTED_ARROWS));
+  // Without their types, all elements keep their ids.
+  const xml = printDrawio(
+    (await layoutDiagram(diagram, style)).value,
+    { ...diagram, types: {} },
+    { style, theme: 'light' },
+  );
   const cells = new Map(elementsIn(xml).map(({ attributes }) => [attributes['id'], attributes]));
   const edges = [...cells.values()].filter((cell) => cell['edge'] === '1');
   expect(edges).toHaveLength(11);

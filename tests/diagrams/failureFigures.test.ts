@@ -15,7 +15,7 @@ async function render(design: Design, options: object) {
   const svg = await renderDesign(design, {
     format: 'svg',
     badges: false,
-    embed: false,
+    embed: true,
     onWarning: (message) => warnings.push(message),
     ...options,
   });
@@ -110,7 +110,7 @@ describe('boxes stay where they are in the healthy figure', () => {
 
 test('a dependency ends at the server that has taken the service over', async () => {
   const { svg } = await render(templateNamed('kolab-tiers'), { style: 'workbench', fail: ['mail1'] });
-  expect(svg).toContain('Webmail depends on mail2');
+  expect(svg).toContain('Webmail (needs 1 of 2) depends on mail2 (needs IMAP)');
   expect(svg).not.toContain('depends on mail1');
   expect(svg).toContain('Scenario: mail1 fails.');
 });

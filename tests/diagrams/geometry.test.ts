@@ -24,7 +24,7 @@ async function pictureOf(
   view: string | undefined = 'everything',
   style = 'workbench',
 ): Promise<Picture> {
-  return readPicture((await renderDesign(design, { format: 'svg', style, view })) as string);
+  return readPicture((await renderDesign(design, { format: 'svg', style, view, embed: true })) as string);
 }
 
 describe('the templates', () => {
@@ -42,6 +42,7 @@ describe('the templates', () => {
 
   test.each(TEMPLATES)('%s has text of at least 6 points on an A4 page with 15 mm margins', async (_id, design) => {
     const svg = (await renderDesign(design, {
+      embed: true,
       format: 'svg',
       style: 'workbench',
       view: 'everything',

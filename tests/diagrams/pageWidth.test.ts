@@ -8,7 +8,7 @@ import { drawingOf, templateNamed, TEMPLATES } from './drawingOf.ts';
 const MM = 96 / 25.4;
 
 async function expectOnPage(design, style) {
-  const svg = await renderDesign(design, { format: 'svg', style, width: 170, embed: false });
+  const svg = await renderDesign(design, { format: 'svg', style, width: 170, embed: true });
   const [, units, width, height] = /viewBox="\S+ \S+ (\S+) \S+" width="(\S+)" height="(\S+)"/.exec(svg).map(Number);
   const smallest = Math.min(...[...svg.matchAll(/font-size="([\d.]+)"/g)].map(([, size]) => Number(size)));
   expect(width / MM).toBeLessThan(170.01);

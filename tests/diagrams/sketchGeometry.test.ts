@@ -14,7 +14,7 @@ import { defects, readPicture, type Picture, type Rect } from './svgGeometry.ts'
 import { tiledDrawingOf } from './tiledDrawingOf.ts';
 
 async function pictureOf(design: Design, view?: string): Promise<Picture> {
-  return readPicture((await renderDesign(design, { format: 'svg', style: 'workbench', view })) as string);
+  return readPicture((await renderDesign(design, { format: 'svg', style: 'workbench', view, embed: true })) as string);
 }
 
 /** A random graph is not planar, so its lines take detours and cross frames. They still stay out of cards, labels and titles. */

@@ -97,7 +97,8 @@ test('a large figure is split, like clusters share their paragraphs and rows, an
   const parts = figuresOf(document).filter(({ caption }) => /Part \d+ of \d+\.$/.test(caption));
   expect(parts.length).toBeGreaterThan(1);
   const drawn = parts.map(({ svg }) => svg).join('');
-  for (const { id, type } of Object.values(design.elements)) if (type === 'server') expect(drawn).toContain(id);
+  const servers = Object.values(design.elements).filter(({ type }) => type === 'server');
+  expect(new Set(drawn.match(/id="group-server-[^"~]+"/g)).size).toBe(servers.length);
   expect(rowsOf(document, 'Single failures').length).toBeLessThan(count);
   expect(textOf(document).match(/DRBD keeps a full copy/g)).toHaveLength(1);
 });

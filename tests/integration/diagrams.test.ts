@@ -4,9 +4,7 @@ import type { Design } from '../../src/core/model/design.ts';
 import { arrangeCards } from '../../src/diagram/cards/arrangeCards.ts';
 import { chainNetworks } from '../../src/diagram/dot/chainNetworks.ts';
 import { printDiagramDot } from '../../src/diagram/dot/printDiagramDot.ts';
-import { makeDrawing } from '../../src/diagram/drawing/makeDrawing.ts';
-import { printDrawio } from '../../src/diagram/image/printImage.ts';
-import { writeSvg } from '../../src/diagram/image/writeSvg.ts';
+import { printDrawio, printImage } from '../../src/diagram/image/printImage.ts';
 import type { Diagram } from '../../src/diagram/model/diagram.ts';
 import type { DrawingStyle, DrawingTheme } from '../../src/diagram/model/theme.ts';
 import { engine } from '../../src/engine/engine.ts';
@@ -160,9 +158,8 @@ test('the SVG of a design with hostile names is well-formed XML without active c
   for (const style of STYLES) {
     const layout = await layoutDiagram(diagram, style);
     if (!layout.ok) throw new Error(layout.error);
-    const svg = writeSvg(makeDrawing(layout.value, diagram, { style, theme: 'dark' }), {
-      metadata: JSON.stringify(renamed),
-    });
+    const image = printImage(layout.value, diagram, { style, theme: 'dark' }, { hasTitle: true });
+    const svg = image.withDesign(JSON.stringify(renamed));
     const lint = spawnSync('xmllint', ['--noout', '-'], { input: svg, encoding: 'utf8' });
     if (lint.error) throw lint.error;
     expect(lint.stderr).toBe('');

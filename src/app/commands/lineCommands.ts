@@ -1,11 +1,12 @@
 import { allow, refuse } from '#core/edits/verdict.ts';
-import { CALLOUT_KEY, calloutIdOf, isCallout } from '#core/model/appearance.ts';
+import { CALLOUT_KEY, calloutIdOf, calloutTextOf, isCallout } from '#core/model/appearance.ts';
 import type { ElementBase } from '#core/model/element.ts';
-import { appearanceVerdict } from '../state/appearance.ts';
+import { appearanceVerdict, calloutVerdict } from '../state/appearance.ts';
 import { selectLine } from '../state/selectedLine.ts';
 import { engine } from '#engine/editorEngine.ts';
 import type { LineRef } from '#kinds/contract/line.ts';
 import { startRenaming } from '../state/elementUi.ts';
+import { shownView } from '../state/shownView.ts';
 import { applyVerdict, currentDesign, select } from '../state/store.ts';
 import { applyLink } from './applyAddition.ts';
 
@@ -17,19 +18,26 @@ export function explainLine({ elementIds: [id = ''] }: LineRef): string {
   return `This line follows from the settings of ${currentDesign().elements[id]?.name}. Select that element to change it.`;
 }
 
+/** The element of a line that is a callout. */
+export function calloutOwner({ elementIds: [id = ''], key }: LineRef): ElementBase | undefined {
+  return isCallout(`${id}~${key}`) ? currentDesign().elements[id] : undefined;
+}
+
 export function deleteLine(ref: LineRef): void {
-  const line = engine.line(currentDesign(), ref);
-  if (applyVerdict(line?.remove ? allow(`Delete ${line.title}`, line.remove) : refuse(explainLine(ref)))) select([]);
+  const [owner, line] = [calloutOwner(ref), engine.line(currentDesign(), ref)];
+  const verdict = line?.remove ? allow(`Delete ${line.title}`, line.remove) : refuse(explainLine(ref));
+  if (applyVerdict(owner ? calloutVerdict(owner, '') : verdict)) select([]);
 }
 
 export function editLineText(line: LineRef, typed?: string): void {
   startRenaming(line.elementIds[0] ?? '', 'diagram', { line, typed });
 }
 
-/** Shows the note of an element as a callout, and lets the user type one if it has none. */
-export function addCallout({ id, name, note }: ElementBase): void {
+/** Shows the note of an element as a callout in this view, or else lets the user type its text. */
+export function addCallout(element: ElementBase): void {
+  const { id, name, note } = element;
   const line = { elementIds: [id], key: CALLOUT_KEY };
-  if (!note?.trim()) editLineText(line);
+  if (!note?.trim() || calloutTextOf(shownView(currentDesign()).appearance, element) !== '') editLineText(line);
   else if (
     applyVerdict(appearanceVerdict(`Show the note on ${name} as a callout`, [calloutIdOf(id)], { callout: true }))
   )
@@ -43,15 +51,11 @@ export function lineCommands(
   const design = currentDesign();
   const line = engine.line(design, ref);
   const [ownerId = ''] = ref.elementIds;
-  const isNote = isCallout(`${ownerId}~${ref.key}`);
-  const asFootnote = appearanceVerdict(`Show ${line?.title} as a footnote`, [calloutIdOf(ownerId)], {
-    callout: undefined,
-  });
+  const isCalloutLine = calloutOwner(ref) !== undefined;
   return [
-    { label: isNote ? 'Edit note' : 'Edit label', keys: RENAME_KEYS, run: () => editLineText(ref) },
-    ...(isNote ? [{ label: 'Show as a footnote', run: () => applyVerdict(asFootnote) && select([ownerId]) }] : []),
+    { label: isCalloutLine ? 'Edit text' : 'Edit label', keys: RENAME_KEYS, run: () => editLineText(ref) },
     ...(line?.actions ?? []).map(({ label, edit }) => ({ label, run: () => applyLink(allow(label, edit), ownerId) })),
     { label: `Select ${design.elements[ownerId]?.name}`, run: () => select([ownerId]) },
-    ...(line?.remove ? [{ label: 'Delete', keys: ['Del'], run: () => deleteLine(ref) }] : []),
+    ...(isCalloutLine || line?.remove ? [{ label: 'Delete', keys: ['Del'], run: () => deleteLine(ref) }] : []),
   ];
 }

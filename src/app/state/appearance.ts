@@ -1,7 +1,9 @@
 import { setAppearance, type AppearancePatch } from '#core/edits/setAppearance.ts';
-import { allow, type Allowed } from '#core/edits/verdict.ts';
+import { allow, refuse, type Allowed, type Verdict } from '#core/edits/verdict.ts';
 import { appearanceAt, calloutIdOf, isCallout, ownerOf, type Appearance } from '#core/model/appearance.ts';
 import type { Design, View } from '#core/model/design.ts';
+import type { ElementBase } from '#core/model/element.ts';
+import { MAX_NOTE_LENGTH } from '#core/model/nameLength.ts';
 import { engine } from '#engine/editorEngine.ts';
 import type { LineRef } from '#kinds/contract/line.ts';
 import { locateLine, selectedLine } from './selectedLine.ts';
@@ -39,7 +41,7 @@ export function lineTarget(line: LineRef): AppearanceTarget {
 export function describeKey({ elements }: Design, key: string): string {
   const element = elements[ownerOf(key)];
   const name = element?.name || `the ${element?.type}`;
-  return key === element?.id ? name : isCallout(key) ? `the note on ${name}` : `the line of ${name}`;
+  return key === element?.id ? name : isCallout(key) ? `the callout on ${name}` : `the line of ${name}`;
 }
 
 /** The values that all keys have in common. */
@@ -53,4 +55,19 @@ export function sharedAppearance({ appearance }: View, keys: readonly string[]):
 /** Changes the appearance in the view on the screen. */
 export function appearanceVerdict(label: string, keys: readonly string[], patch: AppearancePatch): Allowed {
   return allow(label, (design) => setAppearance(design, keys, patch, shownPosition()));
+}
+
+/** Gives an element's callout a text of its own in the view on the screen. A blank text deletes the callout. The element's note is never changed. */
+export function calloutVerdict({ id, name }: ElementBase, text: string): Verdict {
+  if (text.length > MAX_NOTE_LENGTH)
+    return refuse(`Enter at most ${MAX_NOTE_LENGTH.toLocaleString('en-US')} characters.`);
+  const keys = [calloutIdOf(id)];
+  return text.trim() === ''
+    ? appearanceVerdict(`Delete the callout on ${name}`, keys, {
+        text: undefined,
+        callout: undefined,
+        color: undefined,
+        hidden: undefined,
+      })
+    : appearanceVerdict(`Set the callout on ${name}`, keys, { text });
 }

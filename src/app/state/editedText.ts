@@ -1,15 +1,13 @@
-import { inSequence } from '#core/edits/edit.ts';
 import { namesFor } from '#core/edits/rename.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
-import { setNote } from '#core/edits/setNote.ts';
 import { allow, refuse, type Verdict } from '#core/edits/verdict.ts';
-import { calloutIdOf, isCallout } from '#core/model/appearance.ts';
+import { calloutTextOf, isCallout } from '#core/model/appearance.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { metadataOf } from '#core/model/field.ts';
 import { fieldShape } from '#core/model/fieldShape.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
-import { MAX_NAME_LENGTH, MAX_NOTE_LENGTH } from '#core/model/nameLength.ts';
+import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
 import { parseSize, printSize } from '#core/model/size.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { succeed } from '#core/result.ts';
@@ -17,7 +15,13 @@ import { drawnTitleOf } from '#diagram/model/titleOf.ts';
 import { engine } from '#engine/editorEngine.ts';
 import type { LineRef } from '#kinds/contract/line.ts';
 import { toPastTense } from '../ui/toPastTense.ts';
-import { appearanceVerdict, lineTarget, sharedAppearance, type AppearanceTarget } from './appearance.ts';
+import {
+  appearanceVerdict,
+  calloutVerdict,
+  lineTarget,
+  sharedAppearance,
+  type AppearanceTarget,
+} from './appearance.ts';
 import { useDiagramStyle } from './diagramStyle.ts';
 import { useElementUi, type Renaming } from './elementUi.ts';
 import { locateLine } from './selectedLine.ts';
@@ -36,7 +40,7 @@ export interface EditedText {
 }
 
 /**
- * What the user sees at that place: a note, a field such as an address or a size, or the name. Where the diagram would not show the typed text as
+ * What the user sees at that place: a callout, a field such as an address or a size, or the name. Where the diagram would not show the typed text as
  * one of these, it becomes a label in this view.
  */
 export function editedText(element: ElementBase, renaming: Renaming | undefined): EditedText {
@@ -117,7 +121,7 @@ export function reportRename(design: Design, id: ElementId): void {
 }
 
 function lineText(element: ElementBase, ref: LineRef): EditedText {
-  if (isCallout(`${element.id}~${ref.key}`)) return noteText(element);
+  if (isCallout(`${element.id}~${ref.key}`)) return calloutText(element);
   const [target, { text, title } = {}] = [lineTarget(ref), engine.line(currentDesign(), ref)];
   const { label } = sharedAppearance(shownView(currentDesign()), target.keys);
   if (label !== undefined || text === undefined) {
@@ -132,15 +136,11 @@ function lineText(element: ElementBase, ref: LineRef): EditedText {
   );
 }
 
-function noteText({ id, name, note = '' }: ElementBase): EditedText {
-  return textOf(`Note on ${name}`, note.trim().replace(/\s*\n\s*/g, ' '), (typed) => {
-    if (typed.length > MAX_NOTE_LENGTH) return refuse(`Enter at most ${MAX_NOTE_LENGTH} characters.`);
-    const { edit } = appearanceVerdict('', [calloutIdOf(id)], { callout: typed !== '' });
-    return allow(
-      `${note.trim() === '' ? 'Add a callout to' : 'Change the note on'} ${name}`,
-      inSequence([setNote(id, typed), edit]),
-    );
-  });
+function calloutText(element: ElementBase): EditedText {
+  const text = calloutTextOf(shownView(currentDesign()).appearance, element);
+  return textOf(`Callout on ${element.name}`, text.trim().replace(/\s*\n\s*/g, ' '), (typed) =>
+    calloutVerdict(element, typed),
+  );
 }
 
 function labelText(target: AppearanceTarget, value: string): EditedText {

@@ -30,7 +30,7 @@ function show(fragment: string): Result<undefined, readonly LoadProblem[]> {
   return { ok: true, value: undefined };
 }
 
-/** `?figure` in the URL hides the detail panels, for embedding in other pages. */
+/** `?figure` in the URL hides the detail panels. Pages that embed a link of 0.5.0 or earlier have it. */
 function isDiagramOnly(): boolean {
   return new URLSearchParams(location.search).has('figure');
 }

@@ -29,7 +29,7 @@ export const render: Command = {
   usage:
     'render FILE [--format dot|svg|png|drawio] [--graphviz] [--placed] [--width MM] [--style docs|workbench] [--theme light|dark] [--only NAME[,NAME]] [--view NAME|everything|overview|storage|replication|services|network|power] [--fail NAME[,NAME]] [--isolate NAME[,NAME]] [--all-views] [--page md|rst|rst-svg] [--check] [--background theme|transparent] [--title] [--legend] [--no-badges] [--embed] [--no-embed] [--scale N] [--font FILE] [-o FILE|FOLDER]',
   summary:
-    'Render a diagram of a design, of one of its views or of selected elements. The format is DOT unless the output file ends in .svg, .png or .drawio, or --graphviz asks for SVG. --graphviz draws the image as Graphviz lays out the DOT; otherwise Quorate arranges it, unless a named view is saved in the Graphviz style. --placed writes DOT with the positions and routes of the SVG. --width wraps rows for a page of that width in millimeters, such as 170 for A4. The style is that of the view, or else docs, or workbench for draw.io. --fail and --isolate draw a failure, as in simulate. --all-views writes one file for each view into a folder, as SVG by default; --page adds a Markdown or reST page that includes them, and --check writes nothing and exits with 1 if a file is stale or missing. --background, --title, --legend, --no-badges (omit finding badges), --embed and --no-embed (the design, which includes fence addresses, hidden layers and notes; named views omit it by default) apply to SVG and PNG. --scale (default 2) and --font (an additional font file) apply to PNG.',
+    'Render a diagram of a design, of one of its views or of selected elements. The format is DOT unless the output file ends in .svg, .png or .drawio, or --graphviz asks for SVG. --graphviz draws the image as Graphviz lays out the DOT; otherwise Quorate arranges it, unless a named view is saved in the Graphviz style. --placed writes DOT with the positions and routes of the SVG. --width wraps rows for a page of that width in millimeters, such as 170 for A4. The style is that of the view, or else docs, or workbench for draw.io. --fail and --isolate draw a failure, as in simulate. --all-views writes one file for each view into a folder, as SVG by default; --page adds a Markdown or reST page that includes them, and --check writes nothing and exits with 1 if a file is stale or missing. --background, --title, --legend, --no-badges (omit finding badges) and --embed (the whole design, including fence addresses, notes and all that is hidden, so that the image can be opened again; --no-embed is the default) apply to SVG and PNG. --scale (default 2) and --font (an additional font file) apply to PNG.',
   run: async (args) => {
     const read = readArguments(args, {
       format: { type: 'string' },
@@ -70,8 +70,7 @@ async function renderOne(read: Arguments): Promise<number> {
   const options = await commonOptions(read);
   // An image may overwrite its own input file, as long as the new image still embeds the design.
   if (input.format !== format) refuseToReplaceInput([path], output, `a diagram in ${format.toUpperCase()} format`);
-  if (only || !(options.embed ?? input.design.view.selection === undefined))
-    refuseToReplaceInput([path], output, 'an image without an embedded design');
+  if (only || options.embed !== true) refuseToReplaceInput([path], output, 'an image without an embedded design');
   if (read.options['view'] !== undefined)
     refuseToReplaceInput([path], output, 'an image whose embedded design has different layers');
   const font = textOption(read, 'font');
@@ -139,7 +138,7 @@ async function commonOptions(read: Arguments): Promise<UncheckedViewsOptions> {
     title: read.options['title'] === true,
     legend: read.options['legend'] === true,
     badges: read.options['no-badges'] !== true,
-    embed: embeds || omits ? embeds : undefined,
+    embed: embeds,
     scale: read.options['scale'] === undefined ? undefined : Number(read.options['scale']),
     fonts: await readFont(textOption(read, 'font')),
     onLayout: (done) => progress.show('Laying out the diagram', done),

@@ -135,10 +135,10 @@ export function drawingChanges(before: Design, after: Design, id: ElementId): Fi
 
 const describeAppearance = memoize(({ appearance = {} }: View): ReadonlyMap<ElementId, string> => {
   const sorted = Object.entries(appearance).sort(([a], [b]) => (a < b ? -1 : 1));
-  const describe = ([key, { label, color, icon, hidden, labelAt, callout }]: (typeof sorted)[number]): string =>
+  const describe = ([key, { label, color, icon, hidden, labelAt, callout, text }]: (typeof sorted)[number]): string =>
     (key === ownerOf(key) || isCallout(key) ? '' : 'line: ') +
     [
-      callout && 'note as a callout',
+      text ? `callout “${text}”` : callout && 'note as a callout',
       label && `“${label}”`,
       color,
       icon && `icon ${ICON_LABELS[icon]}`,

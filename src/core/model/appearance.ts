@@ -1,4 +1,4 @@
-import type { ElementId } from './element.ts';
+import type { ElementBase, ElementId } from './element.ts';
 
 /** The icons that the author can choose, with their labels. */
 export const ICON_LABELS = {
@@ -55,8 +55,10 @@ export interface Appearance {
   readonly hidden?: boolean;
   /** Where the label of a line is, from 0 at its start to 1 at its end. */
   readonly labelAt?: number;
-  /** Under the key that `calloutIdOf` gives: the note is a box in the diagram instead of a footnote. */
+  /** Under the key that `calloutIdOf` gives: the element's note is a box in the diagram instead of a footnote. */
   readonly callout?: boolean;
+  /** Under the same key: the text of that box in this view. Default: the note. */
+  readonly text?: string;
 }
 
 /** By element id or, for a line, by the id of its element, `~` and its key. The key of a line can contain further ids. */
@@ -65,6 +67,17 @@ export type Appearances = Readonly<Record<string, Appearance>>;
 export function appearanceAt(all: Appearances | undefined, key: string): Appearance | undefined {
   return all && Object.hasOwn(all, key) ? all[key] : undefined;
 }
+
+export function isHiddenIn(all: Appearances | undefined, key: string | undefined): boolean {
+  return key !== undefined && appearanceAt(all, key)?.hidden === true;
+}
+
+/** The name that a view gives an element in a sentence. */
+export function nameIn(all: Appearances | undefined, { id, name }: ElementBase): string {
+  return isHiddenIn(all, id) ? HIDDEN_NAME : (appearanceAt(all, id)?.label ?? (name || 'unnamed'));
+}
+
+export const HIDDEN_NAME = 'a hidden element';
 
 /** The element that a key or a callout belongs to. */
 export function ownerOf(key: string): ElementId {
@@ -97,6 +110,13 @@ export const CALLOUT_KEY = 'note';
 /** The id of an element's callout, in a view's appearance and grid. */
 export function calloutIdOf(id: ElementId): string {
   return `${id}~${CALLOUT_KEY}`;
+}
+
+/** The text of an element's callout in a view. Empty if it has none. */
+export function calloutTextOf(all: Appearances | undefined, { id, note = '' }: ElementBase): string {
+  const { text, callout } = appearanceAt(all, calloutIdOf(id)) ?? {};
+  const shown = text ?? (callout ? note : '');
+  return shown.trim() === '' ? '' : shown;
 }
 
 /** True for a callout, and for the line that ties it to its element. */

@@ -1,6 +1,7 @@
-import { appearanceAt, type Appearances } from './appearance.ts';
+import { HIDDEN_NAME, isHiddenIn, nameIn, type Appearances } from './appearance.ts';
 import type { DesignIndex } from './designIndex.ts';
 import type { ElementBase } from './element.ts';
+import { fieldValue } from './fieldValue.ts';
 import type { ScenarioEvent } from './simulationState.ts';
 
 const WORDS = {
@@ -19,20 +20,29 @@ export function titleOfEvent(
   index: DesignIndex,
   appearance?: Appearances,
 ): string {
-  const labelOf = ({ id, name }: ElementBase): string => appearanceAt(appearance, id)?.label ?? (name || 'unnamed');
   const isStandby = scenario.some(({ type, elementId }) => type === 'take-over' && elementId === event.elementId);
   const nameOf = (id: string): string => {
     const element = index.get(id);
     if (!element) return 'a deleted element';
-    const [name, parent] = [labelOf(element), index.parentOf(element)];
-    return parent && !isStandby ? `${name} (${labelOf(parent)})` : name;
+    if (isHidden(element, index, appearance)) return HIDDEN_NAME;
+    const [name, parent] = [nameIn(appearance, element), index.parentOf(element)];
+    const hasParent = parent && !isStandby && !isHiddenIn(appearance, parent.id);
+    return hasParent ? `${name} (${nameIn(appearance, parent)})` : name;
   };
   const other = 'fromId' in event ? ` ${event.type === 'isolate' ? 'from' : 'to'} ${nameOf(event.fromId)}` : '';
   const words = isStandby && event.type === 'recover' ? 'goes back to standby' : WORDS[event.type];
   return `${nameOf(event.elementId)} ${words}${other}`;
 }
 
-/** A scenario in words: "alice fails, then bob is cut off". With the appearance of a view, it uses that view's labels. */
+/** What is in or on a machine is hidden with it. The contents of a location or cluster are not. */
+function isHidden(element: ElementBase, index: DesignIndex, appearance: Appearances | undefined): boolean {
+  const [parent, serverId] = [index.parentOf(element), fieldValue(element, 'serverId')];
+  const { canFail, isShared } = index.catalog.get(parent?.type ?? '') ?? {};
+  const ids = [element.id, canFail && !isShared && parent?.id, serverId];
+  return ids.some((id) => typeof id === 'string' && isHiddenIn(appearance, id));
+}
+
+/** A scenario in words: "alice fails, then bob is cut off". With the appearance of a view, it uses that view's labels, and names nothing hidden. */
 export function describeScenario(
   events: readonly ScenarioEvent[],
   index: DesignIndex,

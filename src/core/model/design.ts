@@ -60,7 +60,7 @@ export interface ViewSettings {
   readonly positions?: Readonly<Record<ElementId, Position>>;
   /** The arrangement of members that the author chose for each cluster or pool in the diagram. */
   readonly memberLayouts?: Readonly<Record<ElementId, MemberLayout>>;
-  /** The labels, colors and icons that the author chose, what is hidden, and which notes are callouts. */
+  /** The labels, colors and icons that the author chose, what is hidden, and the callouts. */
   readonly appearance?: Appearances;
 }
 

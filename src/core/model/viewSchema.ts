@@ -3,7 +3,7 @@ import { ICON_LABELS, type IconName } from './appearance.ts';
 import { MAX_COORDINATE, PAGE_WIDTHS, type Design } from './design.ts';
 import type { Grid } from './grid.ts';
 import type { LoadProblem } from './integrity.ts';
-import { MAX_NAME_LENGTH } from './nameLength.ts';
+import { MAX_NAME_LENGTH, MAX_NOTE_LENGTH } from './nameLength.ts';
 import { ELEMENT_ID } from './reference.ts';
 import {
   MAX_CAPTION_LENGTH,
@@ -63,6 +63,7 @@ export const appearancesSchema = z.record(
     hidden: z.boolean().exactOptional(),
     labelAt: z.number().min(0).max(1).exactOptional(),
     callout: z.boolean().exactOptional(),
+    text: z.string().max(MAX_NOTE_LENGTH).exactOptional(),
   }),
 );
 

@@ -6,6 +6,7 @@ import { notesOf } from '../model/notesOf.ts';
 import type { DiagramAppearance } from '../model/theme.ts';
 import { cardsDot } from './cardsDot.ts';
 import { docsDot } from './docsDot.ts';
+import { withPublicNames } from './withPublicNames.ts';
 
 /** The diagram as DOT text. */
 export function printDiagramDot(diagram: Diagram, look: DiagramAppearance): string {
@@ -14,7 +15,7 @@ export function printDiagramDot(diagram: Diagram, look: DiagramAppearance): stri
 
 /** The diagram as a DOT graph. The notes are its label. */
 export function diagramDot(diagram: Diagram, { style, theme }: DiagramAppearance): DotAst {
-  const graph = style === 'docs' ? docsDot(diagram) : cardsDot(diagram, theme);
+  const graph = style === 'docs' ? docsDot(diagram) : withPublicNames(cardsDot(diagram, theme), diagram);
   const lines = notesOf(diagram, style).flatMap((note) => note.split('\n').flatMap(breakLine));
   // Set the graph label last, so that the Graphviz clusters (subgraphs) do not inherit it.
   // An empty line gets a blank, for the reason that `labelText` gives.

@@ -5,7 +5,7 @@ import { footnoteOf } from '../cards/footnotes.ts';
 import type { BadgeSeverity } from '../model/badges.ts';
 import type { Card, CardDiagram, Link, LinkEnd, Row } from '../model/cardDiagram.ts';
 import { describeFinding } from './drawBadge.ts';
-import type { LineSubject, Subject, Subjects } from './drawing.ts';
+import { VERBS, type LineSubject, type Subject, type Subjects } from './drawing.ts';
 
 /** The keys and accessible labels of the workbench style. `worst` is the finding that a label mentions. */
 interface Context {
@@ -30,15 +30,14 @@ export function createFindingTaker(
 
 export function frameSubject(span: Outline, { parent, worst }: Context): Subject {
   const { frame } = span;
-  const label = phrase(
-    frame?.name,
+  const condition = phrase(
     frame?.isFailed === true ? 'failed' : frame?.cutOff,
     frame?.isUnavailable === true ? 'unavailable' : '',
-    within(parent),
-    describeFinding(worst),
   );
+  const label = phrase(frame?.name, condition, within(parent), describeFinding(worst));
+  const state = phrase(condition, describeFinding(worst));
   const elementId = frame?.elementId ?? span.id;
-  return { key: spanKey(span), elementId, kind: 'group', label, ...(!frame && { isCaption: true }) };
+  return { key: spanKey(span), elementId, kind: 'group', label, state, ...(!frame && { isCaption: true }) };
 }
 
 export function cardSubject(card: Card, { parent, worst }: Context): Subject {
@@ -57,14 +56,22 @@ export function cardSubject(card: Card, { parent, worst }: Context): Subject {
           describeFinding(worst),
           footnote && 'has a note',
         );
-  return { key: cardKey(card), elementId, alsoIds, kind: kindOf(card), label };
+  return {
+    key: cardKey(card),
+    elementId,
+    alsoIds,
+    kind: kindOf(card),
+    label,
+    state: phrase(state, describeFinding(worst)),
+  };
 }
 
 export function rowSubject(row: Row, card: Card, worst: BadgeSeverity | undefined): Subject {
   const { elementId, alsoIds, details, state, isStandby } = row;
   const place = `${card.role === 'network' ? 'on' : 'in'} ${card.name}`;
   const label = phrase(row.label, ...details, state.word, place, describeFinding(worst));
-  return { key: rowKey(row), elementId, alsoIds, kind: 'box', label, ...(isStandby && { isStandby }) };
+  const words = phrase(state.word, describeFinding(worst));
+  return { key: rowKey(row), elementId, alsoIds, kind: 'box', label, state: words, ...(isStandby && { isStandby }) };
 }
 
 export function linkSubject(
@@ -76,9 +83,10 @@ export function linkSubject(
     link.heads === 'both'
       ? `between ${from} and ${to}`
       : `${from} ${link.meaning === 'dependency' ? 'depends on' : 'to'} ${to}`;
-  const label = phrase(...link.label, ends, link.isInterrupted ? 'interrupted' : '', describeFinding(worst));
+  const state = phrase(link.isInterrupted ? 'interrupted' : '', describeFinding(worst));
+  const label = phrase(...link.label, ends, state);
   const { id, elementId, alsoIds, mergedIds } = link;
-  return { key: `arrow ${id}`, elementId, alsoIds, mergedIds, kind: 'arrow', label };
+  return { key: `arrow ${id}`, elementId, alsoIds, mergedIds, kind: 'arrow', label, state, verb: VERBS[link.meaning] };
 }
 
 /** The subjects of all parts of a diagram, for a layout that is not Quorate's own. */

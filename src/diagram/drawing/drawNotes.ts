@@ -8,13 +8,8 @@ const PARAGRAPH_GAP = 4;
 /** The least and the greatest width of a line of note text, in points. */
 const MEASURE = { least: 280, most: 640 } as const;
 
-/** The text alternative of a diagram, followed by its notes. */
-export function withNotes(description: string, notes: readonly string[]): string {
-  return [description, ...notes.map((note) => `Note: ${note}`)].join(' ');
-}
-
 /** Adds the notes below a diagram of the given size. */
-export function addNotes<T extends Pick<Drawing, 'view' | 'ink' | 'description' | 'items'>>(
+export function addNotes<T extends Pick<Drawing, 'view' | 'ink' | 'items'>>(
   drawing: T,
   notes: readonly string[],
   size: { readonly width: number; readonly height: number },
@@ -42,7 +37,6 @@ export function addNotes<T extends Pick<Drawing, 'view' | 'ink' | 'description' 
   return {
     ...drawing,
     view: { ...view, width: view.width + width - size.width, height: view.height + y + 4 - size.height },
-    description: withNotes(drawing.description, notes),
     items: [...drawing.items, item],
   };
 }

@@ -55,6 +55,10 @@ export interface DrawingItem {
   readonly kind: 'group' | 'box' | 'arrow';
   /** The accessible label: "Data Disk, read-write, in alice". */
   readonly label: string;
+  /** The words of the label for what colors and badges show: "read-write". */
+  readonly state?: string;
+  /** What a line means, if it reads as a sentence between its ends: "depends on". */
+  readonly verb?: string | undefined;
   /** The rectangle for hit testing and the selection frame. Arrows are hit along their line instead. */
   readonly frame?: { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
   readonly shapes: readonly Shape[];
@@ -75,10 +79,13 @@ export interface DrawingItem {
   };
 }
 
+/** The `verb` of a line, by its meaning. */
+export const VERBS: Readonly<Partial<Record<string, string>>> = { dependency: 'depends on', member: 'includes' };
+
 /** What an item stands for, whatever its shapes are. */
 export type Subject = Pick<
   DrawingItem,
-  'key' | 'elementId' | 'alsoIds' | 'mergedIds' | 'kind' | 'label' | 'isCaption' | 'isStandby'
+  'key' | 'elementId' | 'alsoIds' | 'mergedIds' | 'kind' | 'label' | 'state' | 'verb' | 'isCaption' | 'isStandby'
 >;
 
 export interface LineSubject extends Subject {
@@ -94,8 +101,6 @@ export interface Subjects extends Readonly<Record<'frames' | 'boxes' | 'rows', R
 export interface Drawing {
   /** The bounds of the drawing, in points. */
   readonly view: { readonly x: number; readonly y: number; readonly width: number; readonly height: number };
-  readonly title: string;
-  readonly description: string;
   readonly paper: string;
   /** The text color for this background. Selection frames use it. */
   readonly ink: string;

@@ -1,9 +1,10 @@
 import { groupBy } from '#core/model/groupBy.ts';
-import type { Drawing, DrawingItem, Shape } from '../drawing/drawing.ts';
+import type { DrawingItem, Shape } from '../drawing/drawing.ts';
 import { interpolatePoint, distance, roundCoordinate } from '../layout/geometry.ts';
 import type { Point, Rect } from '../layout/layout.ts';
 import { contains } from '../layout/rects.ts';
 import { measureText } from '#formats/measureText.ts';
+import type { PublishedDrawing } from './publishDrawing.ts';
 import { escapeXml } from './writeSvg.ts';
 
 type Text = Shape & { readonly tag: 'text' };
@@ -17,7 +18,7 @@ const BUS_THICKNESS = 10;
  * The drawing as an uncompressed draw.io file. Frames and cards are containers, rows are their children, and connectors are
  * attached at both ends. Icons and badges are left out, and so is the design.
  */
-export function writeDrawio({ title, paper, view, items }: Drawing): string {
+export function writeDrawio({ title, paper, view, items }: PublishedDrawing): string {
   const byKey = new Map(items.map((item) => [item.key, item]));
   const containers = new Set(items.flatMap((item) => item.parentKey ?? []));
   const areaOf = (key: string | undefined): Rect | undefined => {

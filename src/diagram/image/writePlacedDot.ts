@@ -1,10 +1,11 @@
 import { PLACED_CLASS, type DotAttributes, type DotStatement } from '#formats/dot/dotAst.ts';
 import { dotHtml, dotText } from '#formats/dot/dotText.ts';
 import { printDot } from '#formats/dot/printDot.ts';
-import { FONT_FAMILY, type Drawing, type DrawingItem, type Paint, type Shape } from '../drawing/drawing.ts';
+import { FONT_FAMILY, type DrawingItem, type Paint, type Shape } from '../drawing/drawing.ts';
 import { distance, roundCoordinate } from '../layout/geometry.ts';
 import type { Point, Rect } from '../layout/layout.ts';
 import { measureText } from '#formats/measureText.ts';
+import type { PublishedDrawing } from './publishDrawing.ts';
 
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 type ShapeOf<Tag> = Shape & { readonly tag: Tag };
@@ -19,7 +20,7 @@ const TEXT_CENTER = 0.28;
  * The drawing as DOT with fixed positions, which `dot` only paints. Each shape and each line of text is a node, in painting order. A frame is a
  * node too, so that an edge can end at it. DOT has no icons.
  */
-export function writePlacedDot({ view, paper, items }: Drawing): string {
+export function writePlacedDot({ view, paper, items }: PublishedDrawing): string {
   const locate: Locate = ([x, y]) => `${roundCoordinate(x - view.x)},${roundCoordinate(view.y + view.height - y)}`;
   const graph = { layout: 'nop2', class: PLACED_CLASS, outputorder: 'nodesfirst', pad: 0, bgcolor: paper };
   const node = { shape: 'box', fixedsize: 'true', margin: 0, label: '', fontname: FONT_FAMILY };

@@ -1,7 +1,8 @@
 import { cleanText } from '#formats/dot/dotText.ts';
 import { quoteXml } from '#formats/xml.ts';
-import { FONT_FAMILY, type Drawing, type DrawingItem, type Shape } from '../drawing/drawing.ts';
+import { FONT_FAMILY, type DrawingItem, type Shape } from '../drawing/drawing.ts';
 import { roundCoordinate } from '../layout/geometry.ts';
+import type { PublishedDrawing } from './publishDrawing.ts';
 
 /** The options of an SVG file. */
 export interface SvgExtras {
@@ -19,7 +20,10 @@ export type Background = 'theme' | 'transparent';
  * The drawing as a standalone SVG file: presentation attributes only, no style, no script, no link, well-formed XML for
  * any text. Browser and command line share it.
  */
-export function writeSvg(drawing: Drawing, { metadata, scale = 1, background = 'theme' }: SvgExtras = {}): string {
+export function writeSvg(
+  drawing: PublishedDrawing,
+  { metadata, scale = 1, background = 'theme' }: SvgExtras = {},
+): string {
   const { x, y, width, height } = drawing.view;
   const size = [x, y, width, height].map(roundCoordinate).join(' ');
   return [

@@ -1,7 +1,16 @@
-import { appearanceAt, CALLOUT_KEY, calloutIdOf, type Appearance, type Appearances } from '#core/model/appearance.ts';
+import {
+  appearanceAt,
+  CALLOUT_KEY,
+  calloutIdOf,
+  calloutTextOf,
+  nameIn,
+  type Appearance,
+  type Appearances,
+} from '#core/model/appearance.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
+import { noteAnchor } from '#core/model/noteAnchor.ts';
 import { isRelation, linkIdOf } from './cardDiagram.ts';
 import type { CardPart, FramePart, LinkPart, RowPart } from './cardParts.ts';
 import type { DiagramPart } from './diagram.ts';
@@ -90,12 +99,17 @@ export function applyAppearance(
     ),
   );
   const callouts = index.elements.flatMap((element) => {
-    const own = of(calloutIdOf(element.id));
-    if (!own.callout || !element.note?.trim() || endIds.has(element.id) || of(element.id).hidden) return [];
+    const text = calloutTextOf(all, element);
+    const anchorId = text === '' ? undefined : noteAnchor(element, index, all, (id) => boxIds.has(id));
+    if (anchorId === undefined || endIds.has(anchorId)) return [];
     const { layer } = placed.find(({ elementId }) => elementId === element.id) ?? {};
     // The line ends at the border of a card or frame, so a callout names anything else.
     const isWhole = placed.some(({ part, elementId }) => part !== 'row' && elementId === element.id);
-    return calloutParts(element, own, { layer, title: isWhole ? '' : (of(element.id).label ?? element.name) });
+    return calloutParts(element, of(calloutIdOf(element.id)), {
+      layer,
+      title: isWhole ? '' : nameIn(all, element),
+      text,
+    });
   });
   const occupiedIds = [
     ...goneIds,
@@ -116,6 +130,7 @@ function withLook<T extends Placed>(part: T, { label, color, icon, hidden }: App
     ...part,
     ...(label && texts),
     ...(label && part.docs && 'label' in part.docs && { docs: { ...part.docs, label, name: label } }),
+    ...(label && part.docs && 'stem' in part.docs && { docs: { ...part.docs, stem: undefined } }),
     ...(color && { tint: color }),
     ...(icon && (isBox ? { icon } : { symbol: icon })),
     ...(hidden && HIDDEN),
@@ -151,15 +166,19 @@ function withTechnicalName(part: DiagramPart): DiagramPart {
   return part.title.toLowerCase() === name.toLowerCase() ? part : { ...part, subtitles: [name, ...part.subtitles] };
 }
 
-/** A note as a box, with a dashed line to its element. */
+/** A callout is a box with a dashed line to its element. */
 function calloutParts(
-  { id, name, note = '', order }: ElementBase,
+  { id, name, order }: ElementBase,
   own: Appearance,
-  { layer: shownIn, title }: { readonly layer: string | undefined; readonly title: string },
+  {
+    layer: shownIn,
+    title,
+    text,
+  }: { readonly layer: string | undefined; readonly title: string; readonly text: string },
 ): DiagramPart[] {
   const layer = own.hidden ? HIDDEN_LAYER : shownIn;
   const common = { tint: own.color ?? NOTE_COLOR, ...(layer !== undefined && { layer }) };
-  const texts = { name: `Note on ${name}`, title, subtitles: note.split(/\r?\n/).filter((line) => line.trim()) };
+  const texts = { name: `Note on ${name}`, title, subtitles: text.split(/\r?\n/).filter((line) => line.trim()) };
   const ends = { key: `${CALLOUT_KEY}~line`, from: calloutIdOf(id), to: id };
   return [
     {

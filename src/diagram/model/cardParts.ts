@@ -44,7 +44,8 @@ export interface BoxInDocs extends Partial<Pick<DiagramBox, 'shape' | 'label' | 
 }
 
 /** Makes a part a frame in the docs style, labeled with its name. */
-export interface GroupInDocs extends Partial<Pick<DiagramGroup, 'inside' | 'stem'>> {
+export interface GroupInDocs extends Partial<Pick<DiagramGroup, 'inside'>> {
+  readonly stem?: DiagramGroup['stem'] | undefined;
   readonly group: DiagramGroup['shape'];
   /** What the frame surrounds while locations are shown. Default: its members. */
   readonly holds?: readonly ElementId[];

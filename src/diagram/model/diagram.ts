@@ -141,4 +141,6 @@ export interface Diagram {
   /** The same design in the workbench style. Groups, boxes, arrows, stacks and fillers belong to the docs style. */
   readonly cards: CardDiagram;
   readonly notes: readonly DiagramNote[];
+  /** The type of each element of the design, for `publicIds`, which replaces only these ids. */
+  readonly types: Readonly<Record<ElementId, string>>;
 }

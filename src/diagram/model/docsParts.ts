@@ -14,7 +14,7 @@ export interface DiagramGroup {
   readonly inside: readonly ElementId[];
   readonly order: number;
   readonly layer?: string;
-  /** The prefix for the DOT names of this group and its subgroups: "gfs" gives gfs0, gfs1, gfs2. */
+  /** The prefix for the DOT names of this group and its subgroups: "gfs" gives gfs0, gfs1, gfs2. It tells no more than the label. */
   readonly stem?: string;
   /** Draws the group even if all its contents are drawn in other groups. */
   readonly keepEmpty?: boolean;

@@ -64,7 +64,7 @@ export function drawTiles(
   const margin = MARGIN[style];
   const view = { x: -margin, y: -margin, width: size.width + 2 * margin, height: size.height + 2 * margin };
   const items: readonly DrawingItem[] = [];
-  const notes = addNotes({ view, ink: palette.ink, description: '', items }, notesOf(diagram, style), size);
+  const notes = addNotes({ view, ink: palette.ink, items }, notesOf(diagram, style), size);
   const noteTiles = notes.items.map((item): DrawnTile => {
     return {
       id: item.key,

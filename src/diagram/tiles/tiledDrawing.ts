@@ -25,7 +25,8 @@ export interface TileItem {
 }
 
 /** The drawing that the page shows. It has the same items as a `Drawing` for an image file, but creates them on demand. */
-export interface TiledDrawing extends Pick<Drawing, 'view' | 'title'> {
+export interface TiledDrawing extends Pick<Drawing, 'view'> {
+  readonly title: string;
   /** In reading order. */
   readonly tiles: readonly DrawnTile[];
   /** The number of boxes and rows. */

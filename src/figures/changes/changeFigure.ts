@@ -112,6 +112,10 @@ export function changeFigure(engine: ChangeEngine, compared: ComparedDesigns, pa
     diagram: patchDiagram(figure.diagram, {
       title: `${shownTitle(base.analysis.design)}: changes`,
       cards,
+      types: {
+        ...Object.fromEntries(other.analysis.index.elements.map(({ id, type }) => [idIn(other, id), type])),
+        ...figure.diagram.types,
+      },
       notes: notes.map((text) => ({ text })),
     }),
     warnings: [],

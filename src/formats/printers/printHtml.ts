@@ -1,7 +1,6 @@
-import { strToU8 } from 'fflate';
 import type { PaperSize } from '#core/model/documentSettings.ts';
-import { toBase64url } from '../base64url.ts';
 import type { Cover, Document, Passage, Section, StackedBar } from '../document.ts';
+import { imageTag } from '../imageTag.ts';
 import { linesOf, oneLine } from '../plainText.ts';
 import { quoteXml } from '../xml.ts';
 import { columnWidths } from './columnWidths.ts';
@@ -75,7 +74,7 @@ function blockAsHtml(block: NumberedBlock, paper: PaperSize, introduces: boolean
     case 'bar':
       return barAsHtml(block);
     case 'figure': {
-      const picture = image(block.svg, block.width, block.height, block.description);
+      const picture = imageTag(block.svg, block.width, block.height, block.description);
       return `<figure><p>${picture}</p><figcaption><p class="caption">${quoteLine(captionOf(block))}</p></figcaption></figure>`;
     }
     case 'table':
@@ -108,7 +107,7 @@ function barAsHtml({ parts }: StackedBar): string {
       const share = unit === 0 ? width : value * unit;
       return `<rect x="${(x += share) - share}" width="${share}" height="10" fill="${quoteXml(color)}" stroke="#fff"/>`;
     });
-    return image(
+    return imageTag(
       `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} 10">${rects.join('')}</svg>`,
       width,
       10,
@@ -120,12 +119,6 @@ function barAsHtml({ parts }: StackedBar): string {
 }
 
 /** LibreOffice Writer turns inline SVG into text, but keeps an image with a base64 URL and a size. */
-function image(svg: string, width: number, height: number, description: string): string {
-  const digits = toBase64url(strToU8(svg)).replaceAll('-', '+').replaceAll('_', '/');
-  const source = `data:image/svg+xml;base64,${digits.padEnd(4 * Math.ceil(digits.length / 4), '=')}`;
-  return `<img src="${source}" width="${Math.round(width)}" height="${Math.round(height)}" alt="${quoteLine(description)}">`;
-}
-
 function passageAsHtml({ lead, text }: Passage): string {
   return `${lead ? `<strong>${quoteLine(lead)}</strong> ` : ''}${quoteLines(text)}`;
 }

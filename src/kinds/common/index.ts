@@ -112,7 +112,7 @@ export {
 export { activeHosts, currentHost } from './simulation/currentHost.ts';
 export { isExternal, isExternalAtBoot, sourceOffer } from './simulation/externalStorage.ts';
 export { frameMembers } from './diagram/frameMembers.ts';
-export { standbyRowOn, cardAddress, floatingRows, isLayerShown, sizeDetail } from './diagram/parts.ts';
+export { standbyRowOn, cardAddress, floatingRows, isLayerShown, mayName, sizeDetail } from './diagram/parts.ts';
 export { mountingServers } from './model/storage/mountingServers.ts';
 export { removeOptions } from './edits/removeOptions.ts';
 export { mountsOf, mountsOn } from './model/storage/mountsOf.ts';

@@ -36,7 +36,7 @@ async function packAndDownload(design: Design): Promise<void> {
   const name = `${downloadStem(design.title)}.zip`;
   const analysis = engine.analyze(design);
   const svg = await svgOf(analysis, BUNDLE_DIAGRAM);
-  const png = svg.ok ? await pngOf(svg.value, design, 2) : svg;
+  const png = svg.ok ? await pngOf(svg.value, undefined, 2) : svg;
   const images = {
     ...(svg.ok ? { svg: svg.value.text } : {}),
     ...(png.ok ? { png: png.value } : {}),

@@ -13,7 +13,7 @@ export function DiagramPreview({ design }: { readonly design: Design }) {
   const [image, setImage] = useState<Result<SvgImage, string>>();
   useEffect(() => {
     let isWanted = true;
-    void svgOf(engine.analyze(design), { style: 'workbench', theme, embedsDesign: false }, asker).then((result) => {
+    void svgOf(engine.analyze(design), { style: 'workbench', theme }, asker).then((result) => {
       if (isWanted) setImage(result);
     });
     return () => {

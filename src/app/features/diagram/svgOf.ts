@@ -1,4 +1,3 @@
-import { printDesign } from '#core/model/printDesign.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
 import { dotsFor, layOutParts, partsOf } from '#diagram/drawing/parts.ts';
 import { printImage, type ImageExtras, type SvgImage } from '#diagram/image/printImage.ts';
@@ -16,15 +15,9 @@ export interface ImageOptions
   extends
     Omit<FigureChoice, 'style' | 'graphviz'>,
     DiagramAppearance,
-    Pick<ImageExtras, 'background' | 'hasTitle' | 'hasLegend'> {
-  /** Whether to embed the design in the image. Default: true. An image of some elements never embeds it. */
-  readonly embedsDesign?: boolean;
-}
+    Pick<ImageExtras, 'background' | 'hasTitle' | 'hasLegend'> {}
 
-/**
- * Renders the diagram as SVG. A full image embeds the design for reopening; a partial image does not, so it discloses nothing else. A newer request
- * from the same `asker` cancels it.
- */
+/** Renders the diagram as SVG. A newer request from the same `asker` cancels it. */
 export async function svgOf(
   analysis: Analysis,
   options: ImageOptions,
@@ -34,9 +27,7 @@ export async function svgOf(
   if (figure.scope === 'nothing') return fail('None of the selected elements is shown in the diagram.');
   const laidOut = await layOut(figure, options.theme, asker);
   if (!laidOut.ok) return laidOut;
-  const embedsDesign = options.embedsDesign !== false && figure.scope === 'whole';
-  const metadata = embedsDesign ? { metadata: printDesign(analysis.design) } : {};
-  return succeed(printImage(laidOut.value.layout, laidOut.value.diagram, options, { ...options, ...metadata }));
+  return succeed(printImage(laidOut.value.layout, laidOut.value.diagram, options, options));
 }
 
 /** Lays out a figure in the worker. */

@@ -37,7 +37,7 @@ export function ChangeFigure({ figure, design }: { readonly figure: Figure; read
   const image = last.image.value;
   return (
     <div>
-      <Row label="Figure" hint="Copied as PNG and downloaded as SVG; no design is embedded">
+      <Row label="Figure" hint="Copied as PNG and downloaded as SVG">
         <Button aria-label="Copy figure" onClick={() => void copyAsPng(() => pngOf(image, undefined, PNG_SCALE))}>
           <Copy aria-hidden="true" size={14} /> Copy
         </Button>

@@ -1,6 +1,5 @@
 import { useMemo } from 'react';
-import { makeDrawing } from '#diagram/drawing/makeDrawing.ts';
-import { writeSvg } from '#diagram/image/writeSvg.ts';
+import { printImage } from '#diagram/image/printImage.ts';
 import type { DrawingTheme } from '#diagram/model/theme.ts';
 import { Skeleton } from '../../ui/Skeleton.tsx';
 import { DrawingProblem } from '../diagram/DrawingProblem.tsx';
@@ -19,7 +18,9 @@ export function DotPreview({
 }) {
   const { drawn, isStale, problem, retry } = useGraphviz(source);
   const svg = useMemo(
-    () => drawn && writeSvg(makeDrawing(drawn.layout, drawn.diagram, { style: drawn.style, theme, graphviz: true })),
+    () =>
+      drawn &&
+      printImage(drawn.layout, drawn.diagram, { style: drawn.style, theme, graphviz: true }, { scale: 1 }).text,
     [drawn, theme],
   );
   return (

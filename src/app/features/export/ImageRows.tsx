@@ -1,5 +1,6 @@
 import { Copy, Download } from 'lucide-react';
-import { useEffect, useState, type ReactNode } from 'react';
+import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import { printDesign } from '#core/model/printDesign.ts';
 import { STYLE_NAMES } from '#core/model/views.ts';
 import type { Result } from '#core/result.ts';
 import { printDrawio, printPlacedDot, type SvgImage } from '#diagram/image/printImage.ts';
@@ -7,9 +8,10 @@ import type { DiagramAppearance } from '#diagram/model/theme.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/engine.ts';
 import { figureIn } from '#figures/figure.ts';
+import { imageTag } from '#formats/imageTag.ts';
 import { downloadFile } from '#platform/files.ts';
 import { copyAsPng } from '../../commands/copyAsPng.ts';
-import { CopyButton, DownloadButton, Row } from '../../components/ExportRow.tsx';
+import { CopyButton, DownloadButton, Row, Tick } from '../../components/ExportRow.tsx';
 import { notify } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { PNG_SCALES, pngOf } from '../diagram/pngOf.ts';
@@ -31,7 +33,7 @@ const SQUARES = {
 
 const EMBEDDED =
   'SVG and PNG files contain the whole design, including fence (IPMI) addresses, notes and all that is hidden. Anyone who has the file can read it.';
-const NOT_EMBEDDED = 'The design is not embedded. SVG and PNG files cannot be reopened in Quorate.';
+const NOT_EMBEDDED = 'The files hold only what the picture shows. To edit the design later, keep its design file.';
 
 export function ImageRows({
   scope: { analysis, view, only },
@@ -47,24 +49,25 @@ export function ImageRows({
   const [isTransparent, setTransparent] = useState(false);
   const [hasTitle, setTitle] = useState(false);
   const [hasLegend, setLegend] = useState(false);
-  const { hasBadges, embedsDesign } = useImageContent();
+  // Never remembered, so that each image that holds the design was asked for.
+  const [embedsDesign, setEmbedsDesign] = useState(false);
+  const { hasBadges } = useImageContent();
   const background = isTransparent ? 'transparent' : 'theme';
-  const latest = useSvgImage(analysis, {
-    ...choice,
-    view,
-    background,
-    only,
-    hasTitle,
-    hasLegend,
-    hasBadges,
-    embedsDesign,
-  });
+  const latest = useSvgImage(analysis, { ...choice, view, background, only, hasTitle, hasLegend, hasBadges });
   const svgImage = latest?.drawn.ok ? latest.drawn.value : undefined;
   const isOld = latest?.isOld !== false;
   const name = fileStem(analysis.design, only, view);
   const isWhole = (only ?? view.selection) === undefined;
   // An image of part of the diagram does not embed the design, so it discloses only what it shows.
   const held = embedsDesign && isWhole ? analysis.design : undefined;
+  const svg = useMemo(
+    () => (svgImage && held ? svgImage.withDesign(printDesign(held)) : (svgImage?.text ?? '')),
+    [svgImage, held],
+  );
+  const embedCode = useMemo(
+    () => (svgImage ? imageTag(svgImage.text, svgImage.width, svgImage.height, svgImage.title) : ''),
+    [svgImage],
+  );
   const savePng = async (image: SvgImage): Promise<void> => {
     const png = await pngOf(image, held, scale);
     if (!png.ok) return notify(png.error, 'bad');
@@ -96,13 +99,13 @@ export function ImageRows({
             <>
               <Row
                 label="SVG"
-                hint={`Vector image, ${formatKilobytes(svgImage.text)}${held ? '; can be reopened in Quorate' : ''}`}
+                hint={`Vector image, ${formatKilobytes(svg)}${held ? '; can be reopened in Quorate' : ''}`}
               >
-                <CopyButton name="SVG" disabled={isOld} text={svgImage.text} />
+                <CopyButton name="SVG" disabled={isOld} text={svg} />
                 <DownloadButton
                   name="SVG"
                   disabled={isOld}
-                  onClick={() => downloadFile(`${name}.svg`, svgImage.text, 'image/svg+xml')}
+                  onClick={() => downloadFile(`${name}.svg`, svg, 'image/svg+xml')}
                 />
               </Row>
               <Row
@@ -133,10 +136,7 @@ export function ImageRows({
             </>
           )}
           {children}
-          <Row
-            label="draw.io"
-            hint={choice.graphviz ? arranged : 'Editable shapes and connectors; the design is not embedded'}
-          >
+          <Row label="draw.io" hint={choice.graphviz ? arranged : 'Editable shapes and connectors'}>
             <DownloadButton
               name="draw.io file"
               onClick={() => void saveAs('drawio', 'application/vnd.jgraph.mxfile', printDrawio)}
@@ -153,51 +153,28 @@ export function ImageRows({
                 onChange={(checked) => useImageContent.setState({ hasBadges: checked })}
               />
             )}
-            {isWhole && (
-              <Tick
-                label="Embed design"
-                checked={embedsDesign}
-                onChange={(checked) => useImageContent.setState({ embedsDesign: checked })}
-              />
-            )}
+            {isWhole && <Tick label="Embed design" checked={embedsDesign} onChange={setEmbedsDesign} />}
           </div>
           <p aria-live="polite" className="pb-2 text-xs text-muted">
             {held ? EMBEDDED : NOT_EMBEDDED}
           </p>
         </div>
       </div>
+      <Row label="Embed code" hint="HTML that shows this picture in your own page, and holds nothing else">
+        <CopyButton name="embed code" disabled={!svgImage || isOld} text={embedCode} />
+      </Row>
       <Row label="Placed DOT" hint={choice.graphviz ? arranged : 'Graphviz draws it as in the preview, without icons'}>
         <DownloadButton
           name="placed DOT"
           onClick={() => void saveAs('placed.dot', 'text/vnd.graphviz', printPlacedDot)}
         />
       </Row>
-      <Row
-        label="All figures"
-        hint="A zip with SVG and DOT for each saved view, and pages in Markdown and reST; the design is not embedded"
-      >
+      <Row label="All figures" hint="A zip with SVG and DOT for each saved view, and pages in Markdown and reST">
         <Button onClick={() => void downloadFigures({ background, hasTitle, hasLegend })}>
           <Download aria-hidden="true" size={14} /> Export all figures
         </Button>
       </Row>
     </>
-  );
-}
-
-function Tick({
-  label,
-  checked,
-  onChange,
-}: {
-  readonly label: string;
-  readonly checked: boolean;
-  readonly onChange: (checked: boolean) => void;
-}) {
-  return (
-    <label className="flex min-h-6 items-center gap-2 text-sm max-lg:min-h-11">
-      <input type="checkbox" checked={checked} onChange={(event) => onChange(event.target.checked)} />
-      {label}
-    </label>
   );
 }
 

@@ -5,8 +5,7 @@ import type { Design } from '#core/model/design.ts';
 import type { LoadProblem } from '#core/model/integrity.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { succeed, type Result } from '#core/result.ts';
-import { makeDrawing } from '#diagram/drawing/makeDrawing.ts';
-import { writeSvg } from '#diagram/image/writeSvg.ts';
+import { printImage } from '#diagram/image/printImage.ts';
 import { engine } from '#engine/engine.ts';
 import { generator } from '#engine/generator.ts';
 import { MAX_LINK_LENGTH, packLink } from '#formats/link/designLink.ts';
@@ -47,8 +46,8 @@ const LOOK = { style: 'docs', theme: 'light' } as const;
 async function exportsOf(design: Design): Promise<{ readonly svg: string; readonly dot: string }> {
   const analysis = engine.analyze(design);
   const diagram = engine.draw(analysis);
-  const drawing = makeDrawing((await layoutDiagram(diagram, LOOK.style)).value, diagram, LOOK);
-  return { svg: writeSvg(drawing, { metadata: printDesign(design) }), dot: dotOf(analysis, LOOK) };
+  const image = printImage((await layoutDiagram(diagram, LOOK.style)).value, diagram, LOOK);
+  return { svg: image.withDesign(printDesign(design)), dot: dotOf(analysis, LOOK) };
 }
 
 /** A graph that the import recognizes, with extra attributes wherever Graphviz accepts them. */

@@ -2,7 +2,7 @@ import { ChevronDown, MessageSquarePlus } from 'lucide-react';
 import { DropdownMenu } from 'radix-ui';
 import { useId } from 'react';
 import type { AppearancePatch } from '#core/edits/setAppearance.ts';
-import { calloutIdOf, ICON_LABELS, isCallout, ownerOf, type IconName } from '#core/model/appearance.ts';
+import { calloutTextOf, ICON_LABELS, isCallout, ownerOf, type IconName } from '#core/model/appearance.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { viewName } from '#core/model/views.ts';
@@ -80,7 +80,7 @@ export function AppearanceFields({ element }: { readonly element?: ElementBase }
         {!isLine && keys.some(canHaveIcon) && (
           <IconChoice icon={icon} onChoose={(next) => change(`Change the icon of ${name}`, { icon: next })} />
         )}
-        {element && !sharedAppearance(view, [calloutIdOf(element.id)]).callout && (
+        {element && calloutTextOf(view.appearance, element) === '' && (
           <Button size="small" onClick={() => addCallout(element)}>
             <MessageSquarePlus aria-hidden="true" size={14} /> Add callout
           </Button>

@@ -41,8 +41,8 @@ function clusterFrame(cluster: Cluster, index: DesignIndex): DiagramPart {
   const manager = isReactor(cluster) ? 'drbd-reactor' : 'Pacemaker';
   const title = /cluster/i.test(name) ? `${name} (${manager})` : `${manager} cluster ${name}`;
   const { around, holds } = frameMembers(members, index);
-  const stem = /^[a-z][a-z0-9]*$/i.test(cluster.clusterName) && { stem: cluster.clusterName.toLowerCase() };
-  const docs = { group: 'cluster', inside: around ? [around.id] : [], holds, ...stem } as const;
+  const stem = /^[a-z][a-z0-9]*/.exec(name.toLowerCase())?.[0];
+  const docs = { group: 'cluster', inside: around ? [around.id] : [], holds, stem } as const;
   const common = { elementId, name, title, layer: 'clusters', docs };
   return memberIds.length === 0
     ? { ...common, part: 'card', role: 'other', isGroup: true, icon: 'server', subtitles: ['no members'], order }

@@ -1,3 +1,4 @@
+import { isHiddenIn } from '#core/model/appearance.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import { printSize } from '#core/model/size.ts';
 import type { Icon, RowPart } from '#diagram/model/cardParts.ts';
@@ -78,6 +79,11 @@ export function isLayerShown(layer: string, { settings }: DrawContext): boolean 
   return !settings.hiddenLayers.includes(layer);
 }
 
+/** False for an element that the view hides. No other part may then name it. */
+export function mayName(id: ElementId, { settings }: DrawContext): boolean {
+  return !isHiddenIn(settings.appearance, id);
+}
+
 /** The row on the server that runs the element now, and a standby row on each server that could take over. */
 export function floatingRows(
   row: Omit<RowPart, 'part' | 'cardId'>,
@@ -118,8 +124,9 @@ interface CardAddress {
 /** Draws an address as a line of text on its card, and the link from the card to the network. */
 export function cardAddress(
   { elementId, cardId, networkId, ip, details = [] }: CardAddress,
-  { index, colorOf }: DrawContext,
+  context: DrawContext,
 ): DiagramPart[] {
+  const { index, colorOf } = context;
   const network = index.find(Network, networkId);
   const color = network && colorOf(network.id);
   const fact: RowPart = {
@@ -131,7 +138,7 @@ export function cardAddress(
     icon: 'network',
     label: ip,
     technicalName: ip,
-    details: [...(network ? [network.name] : []), ...details],
+    details: [...(network && mayName(network.id, context) ? [network.name] : []), ...details],
     color,
     layer: 'addresses',
     docs: false,
@@ -248,14 +255,18 @@ const DOMAIN_ICONS: Readonly<Record<FailureDomain['sort'], Icon>> = {
 };
 
 /** Lists a power feed, switch, hypervisor or enclosure on each card or network that depends on it. */
-function domainParts(domain: FailureDomain, { index }: DrawContext): DiagramPart[] {
+function domainParts(domain: FailureDomain, context: DrawContext): DiagramPart[] {
+  const { index } = context;
   const layer = 'failure-domains';
   const dependents = dependentsOf(domain, index);
   const owners = dependents.map((element) =>
     isA(Disk, element) || isA(Address, element) ? element.serverId : element.id,
   );
   // If networks are hidden, the failure domain's own card lists the networks that depend on it.
-  const networks = owners.flatMap((id) => index.find(Network, id) ?? []).map(({ name }) => `on ${name}`);
+  const networks = owners
+    .filter((id) => mayName(id, context))
+    .flatMap((id) => index.find(Network, id) ?? [])
+    .map(({ name }) => `on ${name}`);
   const rows = [undefined, ...new Set(owners)].map((cardId): RowPart => ({
     part: 'row',
     elementId: domain.id,
@@ -282,7 +293,7 @@ function serviceParts(service: Service, context: DrawContext): DiagramPart[] {
     ...(service.role === 'iscsi' && lunsOf(service).length > 0 ? [`LUN ${lunsOf(service).join(', ')}`] : []),
     ...rawStorageOf(service).flatMap((id) => volumeDetails(id, elementId, context)),
     ...(migratesLive(service) ? ['live migration'] : []),
-    ...placementLabels(service, context.index),
+    ...placementLabels(service, context.index, (id) => mayName(id, context)),
     ...failoverLabels(service, context.index),
   ];
   // The Kolab documentation draws services beside the servers.
@@ -367,9 +378,9 @@ function markCorrupted(element: Mount | Service, context: DrawContext): (row: Ro
 }
 
 /** The logical volumes of a filesystem or service, shown only if their volume group has several. */
-function volumeDetails(storageId: ElementId, ownerId: ElementId, { index }: DrawContext): string[] {
-  const volumes = logicalVolumesOn(storageId, index);
-  return volumes.length < 2
+function volumeDetails(storageId: ElementId, ownerId: ElementId, context: DrawContext): string[] {
+  const volumes = logicalVolumesOn(storageId, context.index);
+  return volumes.length < 2 || !mayName(ownerId, context)
     ? []
     : volumes.filter((volume) => volume.ownerId === ownerId).map(({ name }) => `LV ${name}`);
 }

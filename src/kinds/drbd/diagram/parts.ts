@@ -1,7 +1,7 @@
 import type { ElementId } from '#core/model/element.ts';
 import type { RowState } from '#diagram/model/cardParts.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
-import { Disk } from '#kinds/common/index.ts';
+import { Disk, mayName } from '#kinds/common/index.ts';
 import type { DrawContext, ViewContext } from '#kinds/contract/kind.ts';
 import { RemoteCopy, Replica, Resource, Volume } from '../model/elements.ts';
 import { resourceFacts } from '../simulation/facts.ts';
@@ -23,10 +23,12 @@ export function diagram(context: DrawContext): readonly DiagramPart[] {
   ];
 }
 
-function volumeParts(volume: Volume, resource: Resource, context: ViewContext): DiagramPart[] {
+function volumeParts(volume: Volume, resource: Resource, context: DrawContext): DiagramPart[] {
   const { index } = context;
   const hasSeveral = index.by(Volume, 'resourceId', resource.id).length > 1;
-  const name = `DRBD ${resource.resourceName}${hasSeveral ? `/${volume.number}` : ''}`;
+  const name = mayName(resource.id, context)
+    ? `DRBD ${resource.resourceName}${hasSeveral ? `/${volume.number}` : ''}`
+    : 'DRBD';
   const backingOf = (replica: Replica): ElementId | undefined =>
     replica.disks.find((disk) => disk.volumeId === volume.id)?.backingId;
   const ownDiskOf = (replica: Replica): ElementId | undefined => index.find(Disk, backingOf(replica))?.id;

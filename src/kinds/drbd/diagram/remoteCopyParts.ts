@@ -3,7 +3,7 @@ import type { DrawContext, ViewContext } from '#kinds/contract/kind.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
 import { isBehind, isReceiving, isServing } from '../simulation/remoteStates.ts';
 import { diskfulReplicas } from '../model/diskfulReplicas.ts';
-import { REMOTE_COPY, Disk, standbyRowOn, takeoverLabels } from '#kinds/common/index.ts';
+import { REMOTE_COPY, Disk, mayName, standbyRowOn, takeoverLabels } from '#kinds/common/index.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
 import type { RowState } from '#diagram/model/cardParts.ts';
 import { workloadAt } from '../model/remoteCopies.ts';
@@ -11,7 +11,10 @@ import { workloadAt } from '../model/remoteCopies.ts';
 /** Marks the disks of a remote copy, and draws one dashed line to them from the cluster. */
 export function remoteCopyParts(copy: RemoteCopy, context: DrawContext): DiagramPart[] {
   const { index, managers } = context;
-  const [name, serves] = [`DRBD ${index.find(Resource, copy.resourceId)?.resourceName}`, isServing(copy, context)];
+  const name = mayName(copy.resourceId, context)
+    ? `DRBD ${index.find(Resource, copy.resourceId)?.resourceName}`
+    : 'DRBD';
+  const serves = isServing(copy, context);
   const sourceId = diskfulReplicas(copy.resourceId, index)[0]?.serverId ?? copy.serverId;
   const label = [`${name}, protocol A`, ...takeoverLabels(copy)];
   const all = index.by(RemoteCopy, 'serverId', copy.serverId);

@@ -7,6 +7,7 @@ import {
   Disk,
   frameMembers,
   isConnected,
+  mayName,
   Mount,
   Server,
   sizeDetail,
@@ -61,8 +62,8 @@ function volumeParts(
     [id, serverId, backingId ?? id].some((one) => simulation.failed.has(one)) || stopsBricks(volume, serverId, wiring);
 
   const hasSetNumbers = volume.form === 'disperse' || (volume.form !== 'distribute' && sets.length > 1);
-  const nameOf = (number: number): string =>
-    hasSetNumbers ? `${volume.volumeName}, set ${number}` : volume.volumeName;
+  const volumeName = mayName(volume.id, context) ? volume.volumeName : 'GlusterFS';
+  const nameOf = (number: number): string => (hasSetNumbers ? `${volumeName}, set ${number}` : volumeName);
   const brickParts = (brick: Brick, set: BrickSet, number: number): DiagramPart[] => {
     const name = nameOf(number);
     const healthy: RowState =

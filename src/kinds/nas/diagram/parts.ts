@@ -6,6 +6,7 @@ import {
   candidateServersOf,
   currentHost,
   floatingRows,
+  mayName,
   Mount,
   sizeDetail,
 } from '#kinds/common/index.ts';
@@ -87,7 +88,7 @@ function exportRow(item: Export, host: Filer | NfsServer, context: DrawContext):
     icon: 'export',
     label: item.name,
     details: [`NFS ${item.version}`, ...sizeDetail(item.size, context), ...externalClientDetails(item)],
-    usedAs: `${host.hostName}:${item.path}`,
+    usedAs: mayName(host.id, context) ? `${host.hostName}:${item.path}` : item.path,
     docs: {
       inside: [host.id],
       ...(item.externalClients?.length && {

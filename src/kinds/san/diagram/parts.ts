@@ -2,7 +2,7 @@ import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { RowState } from '#diagram/model/cardParts.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
-import { isLayerShown, sizeDetail, wiringOf } from '#kinds/common/index.ts';
+import { isLayerShown, mayName, sizeDetail, wiringOf } from '#kinds/common/index.ts';
 import type { DrawContext } from '#kinds/contract/kind.ts';
 import { Lun, SanArray, SanController, SanPath, SanSwitch } from '../model/elements.ts';
 import { isAlive } from '../model/sanPaths.ts';
@@ -43,7 +43,8 @@ export function diagram(context: DrawContext): readonly DiagramPart[] {
   ];
 }
 
-function switchParts(item: SanSwitch, color: number, { index, simulation }: DrawContext): DiagramPart[] {
+function switchParts(item: SanSwitch, color: number, context: DrawContext): DiagramPart[] {
+  const { index, simulation } = context;
   const { id, name, order, siteId, networkId } = item;
   const paths = index.by(SanPath, 'switchId', id);
   const works = (path: SanPath): boolean => isAlive(path, wiringOf(index, simulation));
@@ -61,7 +62,7 @@ function switchParts(item: SanSwitch, color: number, { index, simulation }: Draw
       section: 'fact',
       icon: 'switch',
       label: count(own.length, 'path'),
-      details: [`via ${name}`],
+      details: mayName(id, context) ? [`via ${name}`] : [],
       state: pathState(own.filter(works).length, own.length),
       color,
       layer: LAYER,

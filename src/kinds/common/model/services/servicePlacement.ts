@@ -1,3 +1,4 @@
+import type { ElementId } from '#core/model/element.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { Relation } from '#core/resources/managedResource.ts';
 import { dataMountOf, isFloating } from '../storage/dataMount.ts';
@@ -56,7 +57,13 @@ export function inStartOrder(services: readonly Service[]): readonly Service[] {
 }
 
 /** The constraints as short labels for a diagram. */
-export function placementLabels(service: Service, index: DesignIndex): readonly string[] {
+export function placementLabels(
+  service: Service,
+  index: DesignIndex,
+  mayName: (id: ElementId) => boolean,
+): readonly string[] {
   const words = { with: 'with', apart: 'apart from', after: 'after' };
-  return relationsOf(service, index).map(({ type, other }) => `${words[type]} ${other.name}`);
+  return relationsOf(service, index).flatMap(({ type, other }) =>
+    mayName(other.id) ? `${words[type]} ${other.name}` : [],
+  );
 }

@@ -34,7 +34,9 @@ export function editLineText(line: LineRef, typed?: string): void {
 }
 
 /** Shows the note of an element as a callout in this view, or else lets the user type its text. */
-export function addCallout(element: ElementBase): void {
+export function addCallout(shown: ElementBase): void {
+  // The inspector can be behind a note that has just been typed.
+  const element = currentDesign().elements[shown.id] ?? shown;
   const { id, name, note } = element;
   const line = { elementIds: [id], key: CALLOUT_KEY };
   if (!note?.trim() || calloutTextOf(shownView(currentDesign()).appearance, element) !== '') editLineText(line);

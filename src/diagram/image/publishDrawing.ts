@@ -37,7 +37,7 @@ export function publishDrawing(drawing: Drawing, diagram: Pick<Diagram, 'types'>
   const namesakes = groupBy(boxes, ({ key }) => nameOf(key));
   const placeOf = (key: string): string => {
     const home = namesakes.get(nameOf(key))?.length === 1 ? '' : nameOf(byKey.get(key)?.parentKey);
-    return `${nameOf(key) || 'a box'}${home && ` in ${home}`}`;
+    return `${nameOf(key) || `a ${byKey.get(key)?.kind ?? 'box'}`}${home && ` in ${home}`}`;
   };
   const labelOf = (item: DrawingItem): string => {
     const { key, connector, parentKey } = item;

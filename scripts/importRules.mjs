@@ -13,7 +13,7 @@ export const LAYERS = {
   src: [
     'core',
     'formats',
-    'diagram',
+    ['diagram', 'secrets'],
     ['bundle', 'import'],
     'compare',
     ['kinds', 'platform'],
@@ -39,7 +39,7 @@ export const LAYERS = {
 };
 
 const PURE =
-  /^src\/(core|formats|diagram|bundle|import|kinds|compare|clipboard|templates|engine|convert|figures|hosts|improve|plan|review)\//;
+  /^src\/(core|formats|diagram|secrets|bundle|import|kinds|compare|clipboard|templates|engine|convert|figures|hosts|improve|plan|review)\//;
 const TEST = /\.test\.tsx?$/;
 
 /** Imports from a file matching `from` to one matching `to` are forbidden, unless `except` allows them. */

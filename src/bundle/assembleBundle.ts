@@ -10,6 +10,7 @@ import { escapeMarkdown } from '#formats/markdown.ts';
 import { sha256 } from '#formats/sha256.ts';
 import type { BundleEntry } from './files/bundleEntry.ts';
 import type { ConfigFile } from './files/configFragment.ts';
+import { filesWithSecrets } from './filesWithSecrets.ts';
 import { printReadme } from './printReadme.ts';
 
 const HEADINGS: Readonly<Record<Severity, string>> = { error: 'Errors', warning: 'Warnings', info: 'Recommendations' };
@@ -50,6 +51,8 @@ export interface BundleContents {
   readonly designText: string;
   readonly findings: readonly Finding[];
   readonly files: readonly ConfigFile[];
+  /** The secrets that were taken out of the design. */
+  readonly secrets?: readonly string[];
   /** The number of rules that checked the design. */
   readonly rules: number;
   readonly notes?: readonly ElementNote[];
@@ -80,11 +83,21 @@ export function assembleBundle(contents: BundleContents): BundleEntry[] {
     if (!texts.has(text)) texts.set(text, text);
     return { path, content: texts.get(text) ?? text, executable };
   });
+  const others: BundleEntry[] = [
+    ...configs,
+    textEntry('design.quorate.json', designText),
+    textEntry('diagram/design.dot', dot),
+    ...(svg === undefined ? [] : [textEntry('diagram/design.svg', svg)]),
+    ...(png === undefined ? [] : [{ path: 'diagram/design.png', content: png, executable: false }]),
+    textEntry('report/validation.md', printReport(title, findings)),
+    textEntry('report/validation.json', `${JSON.stringify(plainFindings(findings), null, 2)}\n`),
+  ];
   const readme = printReadme({
     title,
     targetOs: TARGET_OS[design.targetOs],
     files,
     findings,
+    withSecrets: filesWithSecrets(others, contents.secrets ?? []),
     hasSvg: isLater || svg !== undefined,
     designNote: design.note,
     notes: contents.notes ?? [],
@@ -92,16 +105,7 @@ export function assembleBundle(contents: BundleContents): BundleEntry[] {
     examples: contents.examples ?? [],
     assumptions: contents.assumptions ?? [],
   });
-  const entries: BundleEntry[] = [
-    ...configs,
-    textEntry('README.md', readme),
-    textEntry('design.quorate.json', designText),
-    textEntry('diagram/design.dot', dot),
-    ...(svg === undefined ? [] : [textEntry('diagram/design.svg', svg)]),
-    ...(png === undefined ? [] : [{ path: 'diagram/design.png', content: png, executable: false }]),
-    textEntry('report/validation.md', printReport(title, findings)),
-    textEntry('report/validation.json', `${JSON.stringify(plainFindings(findings), null, 2)}\n`),
-  ].sort((a, b) => (a.path < b.path ? -1 : 1));
+  const entries = [...others, textEntry('README.md', readme)].sort((a, b) => (a.path < b.path ? -1 : 1));
   return [textEntry('MANIFEST.sha256', printManifest(entries, contents)), ...entries];
 }
 

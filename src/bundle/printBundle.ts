@@ -24,6 +24,8 @@ export interface BundleProgress {
 /** The inputs for a bundle: a design with no simulated failures. Each part is computed when it is needed. */
 export interface BundleSource {
   readonly design: Design;
+  /** The secrets that were taken out of the design. The files are searched for them. */
+  readonly secrets: readonly string[];
   /** The number of rules that check the design. */
   readonly rules: number;
   readonly notes: readonly ElementNote[];
@@ -89,6 +91,7 @@ export function printBundle(
       designText: printDesign(design),
       findings,
       files,
+      secrets: source.secrets,
       rules: source.rules,
       notes: source.notes,
       connections: source.connections ?? [],

@@ -14,6 +14,8 @@ export interface ReadmeFacts {
   readonly targetOs: string;
   readonly files: readonly ConfigFile[];
   readonly findings: readonly Finding[];
+  /** The paths of the files in which a secret was found. */
+  readonly withSecrets: readonly string[];
   readonly hasSvg: boolean;
   readonly designNote: string | undefined;
   readonly notes: readonly ElementNote[];
@@ -70,7 +72,7 @@ export function printReadme(facts: ReadmeFacts): string {
         ]),
     `The design has ${active} open ${active === 1 ? 'finding' : 'findings'} and ${waived} waived ${waived === 1 ? 'finding' : 'findings'}. See \`report/validation.md\`.`,
     '',
-    'This bundle contains no secrets. Files contain `CHANGE_ME_` placeholders instead, which `secrets/README.md` describes.',
+    formatSecrets(facts.withSecrets),
     '',
     ...runbookSection(files, LAB_STATUS_HEADING),
     ...exampleLines(facts.examples),
@@ -78,6 +80,12 @@ export function printReadme(facts: ReadmeFacts): string {
     ...runbookSection(files, PREREQUISITES_HEADING),
     ...noteLines(designNote, notes),
   ].join('\n');
+}
+
+function formatSecrets(paths: readonly string[]): string {
+  return paths.length === 0
+    ? 'This bundle contains no secrets. Files contain `CHANGE_ME_` placeholders instead, which `secrets/README.md` describes.'
+    : `**This bundle may contain a secret.** Check these files before you share it: ${paths.map((path) => `\`${path}\``).join(', ')}.`;
 }
 
 function row(cells: readonly string[]): string {

@@ -15,6 +15,7 @@ import type { LayOut } from '#figures/layOutFigure.ts';
 import { list, paragraph, textAreaOf, type Block, type Document, type Section } from '#formats/document.ts';
 import { assumptionSection, cutSetSection, matrixSection } from '#formats/resilience/reportSections.ts';
 import { Disk } from '#kinds/common/index.ts';
+import { withoutSecrets } from '#secrets/designSecrets.ts';
 import { createIllustrator, LayoutFailure, type Illustrator } from './drawFigures.ts';
 import { explainDesign } from './explainDesign.ts';
 import type { Facts } from './facts.ts';
@@ -53,7 +54,8 @@ export async function buildDocument(
   input: DocumentInput,
   layOut: LayOut,
 ): Promise<Result<Document, string>> {
-  const { design, report, date, onProgress } = input;
+  const { report, date, onProgress } = input;
+  const design = withoutSecrets(input.design, engine.catalog);
   const { paper = 'a4', customer, author, revision } = design.document ?? {};
   const facts: Facts = {
     engine,
@@ -67,7 +69,9 @@ export async function buildDocument(
   const onFigure = (): void => onProgress?.(Math.min(1, (drawn += 1) / (viewsOf(design).length + 2)));
   const illustrator = createIllustrator(facts, { width, height: height - AROUND_FIGURE }, layOut, onFigure);
   try {
-    const sections = facts.examples.mark(await sectionsFor(facts, input, illustrator, height - AROUND_FIGURE));
+    const sections = facts.examples.mark(
+      await sectionsFor(facts, { ...input, design }, illustrator, height - AROUND_FIGURE),
+    );
     return succeed({
       title: shownTitle(design),
       paper,

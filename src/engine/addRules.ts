@@ -9,6 +9,7 @@ import type { Fixer, FixResult } from '#core/rules/fixDesign.ts';
 import type { Finding, Rule } from '#core/rules/rule.ts';
 import { memoizeSteps, runSteps, type Steps } from '#core/steps.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
+import { withoutSecrets } from '#secrets/designSecrets.ts';
 import type { Analysis } from './analysis.ts';
 import { createChecker, type FurtherCheck } from './checkDesign.ts';
 import type { EditorEngine } from './createEngine.ts';
@@ -46,14 +47,19 @@ export interface Engine extends EditorEngine {
 
 /** Extends an editor engine with findings. `analyses` add those that no rule can compute. */
 export function addRules(editor: EditorEngine, rules: readonly Rule[], analyses: readonly FurtherCheck[] = []): Engine {
-  const checker = createChecker(rules, analyses);
+  const hideSecrets = ({ design }: Analysis): Analysis => editor.analyze(withoutSecrets(design, editor.catalog));
+  const checker = createChecker(rules, analyses, hideSecrets);
   const checkInSteps = memoizeSteps(function* (design: Design): Steps<readonly Finding[]> {
     const findings = yield* checker(editor.analyze(design));
     return findings.map((finding) => offerGestures(editor, design, finding));
   });
   const findingsOf = memoize((design: Design) => runSteps(checkInSteps(design)));
   // The other rules cannot find a defect, and some of them simulate every failure.
-  const checkDefects = createChecker(rules.filter(({ severity, effect }) => severity === 'error' || effect));
+  const checkDefects = createChecker(
+    rules.filter(({ severity, effect }) => severity === 'error' || effect),
+    [],
+    hideSecrets,
+  );
   const findDefects = memoizeSteps(function* (design: Design): Steps<readonly Defect[]> {
     return defectsIn(yield* checkDefects(editor.analyze(design)));
   });

@@ -1,5 +1,6 @@
 import { collectConfigs } from '#bundle/files/collectConfigs.ts';
 import type { ConfigFile } from '#bundle/files/configFragment.ts';
+import { ConfigProblem } from '#bundle/files/configProblem.ts';
 import { printRunbook } from '#bundle/printRunbook.ts';
 import { joinDeployments } from '#bundle/runbook/deployment.ts';
 import type { OnDrill } from '#bundle/runbook/runbookContext.ts';
@@ -9,6 +10,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { slugOf } from '#core/model/slug.ts';
 import type { KindGenerator } from '#kinds/contract/kindGenerator.ts';
+import { describeRefusal, secretsOfDesign } from '#secrets/designSecrets.ts';
 import type { Analysis } from './analysis.ts';
 
 /**
@@ -22,6 +24,7 @@ export function designFiles(
   onDrill?: OnDrill,
 ): readonly ConfigFile[] {
   const { design, view, index, groups } = healthy;
+  requireEnterableSecrets(index);
   for (const kind of printing) kind.requireComplete?.(view);
   const hosts = hostNames(index);
   const files = collectConfigs(
@@ -43,6 +46,12 @@ export function designFiles(
   return [...files, ...stepFiles(deployment, hosts), ...collectConfigs(runbook, hosts)].sort((a, b) =>
     a.path < b.path ? -1 : 1,
   );
+}
+
+/** @throws ConfigProblem if the hosts need a secret in a place where they cannot fill it in. A waiver does not change that. */
+export function requireEnterableSecrets({ design, catalog }: DesignIndex): void {
+  const refused = secretsOfDesign(design, catalog).places.find(({ fate }) => fate === 'refused');
+  if (refused) throw new ConfigProblem(`${describeRefusal(refused)} Remove it.`, refused.elementId, refused.field);
 }
 
 /** The hostname of each element that has one. The bundle uses them as folder names. */

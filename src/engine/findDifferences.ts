@@ -9,6 +9,7 @@ import type { Design } from '#core/model/design.ts';
 import type { ImportProblem } from '#import/draft.ts';
 import { configImporters } from '#kinds/configImporters.ts';
 import { IMPORT_PHASES } from '#kinds/contract/configImporter.ts';
+import { secretsOfDesign, withoutSecrets } from '#secrets/designSecrets.ts';
 import { engine } from './editorEngine.ts';
 
 export type { Difference };
@@ -33,7 +34,7 @@ export function findDifferences(first: DiffInput, second: DiffInput): readonly D
 /** The differences together with the elements that they are about. */
 export function compareInputs(first: DiffInput, second: DiffInput): DesignComparison {
   const side = (input: DiffInput, other: DiffInput): Parameters<typeof compareDesigns>[0] => ({
-    analysis: engine.analyze(input.design),
+    analysis: engine.analyze(withoutSecrets(input.design, engine.catalog)),
     isConfig: isComparedAsConfig(input, other),
   });
   return compareDesigns(side(first, second), side(second, first), COMPARISONS);
@@ -46,7 +47,10 @@ export function isComparedAsConfig({ design, isConfig }: DiffInput, other: DiffI
 
 /** The statements in which the inputs may differ although no difference is listed. */
 export function findDiffCaveats(...inputs: readonly DiffInput[]): readonly ImportProblem[] {
-  return inputs.flatMap(({ losses = [] }) => losses);
+  const places = inputs.flatMap(({ design }) => secretsOfDesign(design, engine.catalog).places);
+  const hidden = new Set(places.flatMap(({ place, fate }) => (fate === 'removed' ? [] : place)));
+  const message = 'It holds a secret, whose value is left out. Change that on the hosts.';
+  return [...inputs.flatMap(({ losses = [] }) => losses), ...[...hidden].map((place) => ({ place, message }))];
 }
 
 /** The caveats of a comparison: those of its inputs, and the elements that could not be matched. */

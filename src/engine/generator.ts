@@ -17,6 +17,7 @@ import { listConnections } from './listConnections.ts';
 import { listExamples } from './listExamples.ts';
 import { describeAssumed, listStandbys } from './standbyStates.ts';
 import { joinNames } from '#core/rules/formatNames.ts';
+import { secretsOfDesign, withoutSecrets } from '#secrets/designSecrets.ts';
 
 const MAX_LISTED = 5;
 
@@ -56,15 +57,18 @@ export interface Generator {
 
 /** Combines the generators of the element kinds, in the given order. The engine is used to check and draw designs. */
 function createGenerator(engine: Engine, printing: readonly KindGenerator[]): Generator {
-  const configs: Generator['configs'] = ({ design }, onDrill) => designFiles(printing, engine.analyze(design), onDrill);
+  const configs: Generator['configs'] = ({ design }, onDrill) =>
+    designFiles(printing, engine.analyze(withoutSecrets(design, engine.catalog)), onDrill);
   return {
     configs,
-    bundle: ({ design }, options) => {
+    bundle: (analysis, options) => {
+      const { clean: design, values: secrets } = secretsOfDesign(analysis.design, engine.catalog);
       const healthy = engine.analyze(design);
       const missing = missingValues(healthy.index);
       if (missing) return fail(missing);
       const source = {
         design,
+        secrets,
         rules: engine.rules.length,
         notes: listNotes(healthy.index),
         connections: listConnections(engine.kinds, healthy.index),

@@ -3,9 +3,10 @@ import type { Design } from '#core/model/design.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
 import type { ElementOrigin, SourceLine } from '#core/model/imported.ts';
 import type { Option } from '#core/model/optionList.ts';
-import { removeSecrets } from '#import/config/removeSecrets.ts';
 import { formatSourceLocation } from '#formats/config/source.ts';
 import { isExternalAtBoot, Mount } from '#kinds/common/index.ts';
+import { isOption } from '#secrets/replaceInData.ts';
+import { replaceInOption, replaceInText } from '#secrets/replaceSecrets.ts';
 import { engine } from './editorEngine.ts';
 
 /** Free text that an import copied into a design. Every saved file, link or image that holds the design contains this text. */
@@ -102,7 +103,7 @@ function statementValuesOf(element: ElementBase): readonly KeptValue[] {
 
 function secretLinesOf({ name: elementName, imported }: ElementBase): readonly KeptValue[] {
   return linesOf(imported)
-    .filter(({ text }) => hasSecret(text))
+    .filter(({ text }) => replaceInText(text, () => '') !== text)
     .map((line) => ({
       elementName,
       text: line.text,
@@ -116,18 +117,6 @@ function linesOf(origin: ElementOrigin | undefined): readonly SourceLine[] {
   return origin ? [origin, ...Object.values(origin.fields ?? {}), ...(origin.mistakes ?? [])] : [];
 }
 
-function isOption(row: unknown): row is Option {
-  return typeof row === 'object' && row !== null && 'name' in row && 'value' in row && typeof row.value === 'string';
-}
-
-function isSecretOption(option: Option & { readonly section?: string }): boolean {
-  const { section, name, value } = option;
-  if (section === 'totem') return hasSecret(`${name}: ${value}`);
-  return hasSecret(`${name}="${value.replace(/["\\]/g, '\\$&')}"`);
-}
-
-function hasSecret(text: string): boolean {
-  // A source line may be cut off in the middle of a placeholder.
-  const plain = text.replace(PLACEHOLDER, 'REMOVED').replace(/\bR(E(M(O(VE?)?)?)?)?$/, 'REMOVED');
-  return removeSecrets(plain).text !== plain;
+function isSecretOption(option: Option): boolean {
+  return replaceInOption(option, () => '') !== option.value;
 }

@@ -7,8 +7,10 @@ import type { ElementId } from '#core/model/element.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
 import { isBlocking } from '#core/rules/runRules.ts';
+import { requireEnterableSecrets } from '#engine/designFiles.ts';
 import { engine } from '#engine/engine.ts';
 import { findDiffCaveats, type DiffInput } from '#engine/findDifferences.ts';
+import { withoutSecrets } from '#secrets/designSecrets.ts';
 import { alignDesigns, type AlignedDesigns } from './alignDesigns.ts';
 import { changeContext } from './changeContext.ts';
 import { collectSteps } from './collectSteps.ts';
@@ -32,8 +34,15 @@ export interface PlanOptions {
 }
 
 /** The ordered steps that take running hosts from the current configuration to the target. */
-export function planChange(current: DiffInput, target: Design, options: PlanOptions = {}): Result<Plan, PlanRefusal> {
+export function planChange(from: DiffInput, to: Design, options: PlanOptions = {}): Result<Plan, PlanRefusal> {
+  const current = {
+    design: withoutSecrets(from.design, engine.catalog),
+    isConfig: from.isConfig,
+    losses: findDiffCaveats(from),
+  };
+  const target = withoutSecrets(to, engine.catalog);
   try {
+    requireEnterableSecrets(engine.analyze(target).index);
     return planAligned(current, target, alignDesigns(current.design, target), options);
   } catch (problem) {
     if (!(problem instanceof ConfigProblem)) throw problem;
@@ -55,7 +64,7 @@ function planAligned(
     ...(aligned.isPartial ? [PARTIAL] : []),
     ...aligned.renumbered,
     ...(aligned.nextDesign ? [CARRIED] : []),
-    ...findDiffCaveats(current).map(({ place, message }) => `${place} is not compared as written. ${message}`),
+    ...(current.losses ?? []).map(({ place, message }) => `${place} is not compared as written. ${message}`),
   ];
   const targetIds = new Map([...aligned.alignedIds].map(([id, alignedId]) => [alignedId, id]));
   const inTarget = (ids: readonly ElementId[]): readonly ElementId[] => ids.flatMap((id) => targetIds.get(id) ?? []);

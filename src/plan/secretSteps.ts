@@ -55,7 +55,7 @@ function stepsOf({ name, title, hostIds, origin }: Secret, { before, blankIds }:
   );
   const command = makeSecretCommand({ name, origin });
   if (command === undefined) {
-    const explanation = `Write it to ${SECRETS_FOLDER}/${name} on each host, readable only by root. The plan contains no secrets.`;
+    const explanation = `Write it to ${SECRETS_FOLDER}/${name} on each host, readable only by root.`;
     return [manualStep('first', { title: `Enter a secret: ${title}`, explanation, hostIds, check, elementIds: [] })];
   }
   const undo = 'The secret stays on the hosts.';

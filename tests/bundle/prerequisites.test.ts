@@ -15,6 +15,7 @@ function prerequisitesOf(design: Design): readonly string[] {
     title: '',
     targetOs: '',
     findings: [],
+    withSecrets: [],
     hasSvg: false,
     designNote: undefined,
     notes: [],

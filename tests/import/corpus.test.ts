@@ -5,7 +5,7 @@ import { pacemakerSettingsToCompare } from '../../src/kinds/cluster/import/confi
 import { describeDifference, findDifferences } from '../../src/engine/findDifferences.ts';
 import type { PacemakerConfig } from '../../src/formats/pacemaker/pacemakerConfig.ts';
 import { readConfig, type ConfigDocument } from '../../src/import/config/readConfig.ts';
-import { removeSecrets } from '../../src/import/config/removeSecrets.ts';
+import { removeSecrets } from '../../src/secrets/removeSecrets.ts';
 import { checkedFigures } from '../docs/manual.ts';
 import { describeShared } from '../support/describeShared.ts';
 import { CORPUS_KINDS, readCorpus, truthOf, type CorpusFile } from './corpus.ts';

@@ -2,15 +2,14 @@ import { readFileSync } from 'node:fs';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { bundle, load, render } from '../../src/api/index.ts';
-import { patchElement } from '../../src/core/edits/edit.ts';
-import { waiverKey, type Design } from '../../src/core/model/design.ts';
+import type { Design } from '../../src/core/model/design.ts';
 import { printDesign } from '../../src/core/model/printDesign.ts';
-import { isBlocking } from '../../src/core/rules/runRules.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { hasSourceText, keptValuesOf, removeSourceText } from '../../src/engine/keptValues.ts';
 import { printDesignLink, readDesignLink } from '../../src/formats/link/designLink.ts';
-import { removeSecrets } from '../../src/import/config/removeSecrets.ts';
+import { removeSecrets } from '../../src/secrets/removeSecrets.ts';
 import { withoutHang } from '../support/withoutHang.ts';
+import { completed } from './completed.ts';
 import { elementsOf } from './findingsOf.ts';
 import {
   allPlantedParameters,
@@ -110,20 +109,6 @@ describe('planted secrets', () => {
   );
 });
 
-/** An imported design with what a bundle needs: a target OS, the missing addresses, and a waiver for each error. */
-function completed(imported: Design): Design {
-  let design = engine.setTargetOs('el-9')(imported, () => 'unused');
-  for (const [at, { id, cidr }] of elementsOf(design, 'network').entries())
-    if (cidr === '') design = patchElement(design, id, { cidr: `10.${at + 1}.0.0/24` });
-  for (const [at, { id, ip }] of elementsOf(design, 'address').entries())
-    if (ip === '') design = patchElement(design, id, { ip: `192.0.2.${at + 20}` });
-  const waivers = engine
-    .analyze(design)
-    .findings.filter((finding) => isBlocking(finding) || finding.ruleId === 'common/value-not-imported')
-    .map(({ ruleId, elementId }) => [waiverKey(ruleId, elementId), { ruleId, elementId, reason: 'Checked' }] as const);
-  return { ...design, waivers: Object.fromEntries(waivers) };
-}
-
 test('the inline key of Corosync is reported, and is no extra option', () => {
   const { design, secrets, remarks } = importFiles(
     editedFiles({ 'corosync.conf': [['version: 2', `version: 2\n  key: ${MARK}\n  token: 5000\n  netmtu: 1400`]] }),
@@ -178,12 +163,14 @@ describe('kept values', () => {
       ]);
     });
 
-    test('lose their copies with the source lines, and the findings stay', () => {
+    test('lose their copies with the source lines, and the other findings stay', () => {
       const cleared = load(printDesign(removeSourceText(design)));
       expect([hasSourceText(design), hasSourceText(cleared)]).toEqual([true, false]);
       expect(printDesign(cleared).split(MARK)).toHaveLength(5);
       const findings = (one: Design): string[] => engine.analyze(one).findings.map(({ message }) => message);
-      expect(findings(cleared)).toEqual(findings(design));
+      const onLines = findings(design).filter((message) => /^“Imported text” of .* holds a secret/.test(message));
+      expect(onLines).toHaveLength(4);
+      expect(findings(cleared)).toEqual(findings(design).filter((message) => !onLines.includes(message)));
     });
   });
 });

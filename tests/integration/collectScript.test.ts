@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { removeSecrets } from '../../src/import/config/removeSecrets.ts';
+import { removeSecrets } from '../../src/secrets/removeSecrets.ts';
 import { elementsOf } from '../import/findingsOf.ts';
 import { FORMAT_SAMPLES } from '../import/formatSamples.ts';
 import {

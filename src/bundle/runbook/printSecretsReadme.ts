@@ -39,7 +39,7 @@ export function printSecretsReadme(context: RunbookContext): readonly ConfigLine
 
 const HEAD = `# Secrets
 
-This bundle contains no secrets. On the hosts, each secret is a file in \`${SECRETS_FOLDER}\`, owned by root with mode 600.
+On the hosts, each secret is a file in \`${SECRETS_FOLDER}\`, owned by root with mode 600.
 Corosync keys, Pacemaker keys and certificates use their native file formats. Every other secret is a single line.
 \`15-files.sh\` replaces each placeholder (\`CHANGE_ME_\` followed by the name of the secret) with that line. A file is not
 installed if one of its secrets is missing. The Ansible playbook generates, enters and copies the secrets automatically,

@@ -46,6 +46,11 @@ export interface FieldMetadata {
     /** False if nothing is generated from it. */
     readonly isUsed?: (element: never, index: DesignIndex) => boolean;
   };
+  /**
+   * What a bundle does with a secret in the field. `entered`: the field reaches the hosts only through files whose placeholders are filled in there.
+   * `removed`: no host needs it. By default, a secret blocks the bundle.
+   */
+  readonly secrets?: 'entered' | 'removed';
   /** True for a rarely changed field, which the inspector collapses under "More". */
   readonly advanced?: boolean;
 }

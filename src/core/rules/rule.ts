@@ -96,6 +96,8 @@ export interface Rule<T extends ElementBase = ElementBase> {
   readonly isInvariant?: true;
   /** Set if it reports only on imported elements, so that the others can be skipped. */
   readonly needsImport?: boolean;
+  /** Set if it checks only the elements that hold a secret, as they are. All other rules see placeholders, so that no finding quotes a secret. */
+  readonly seesSecrets?: true;
   /** How to resolve a finding of this rule, as an instruction that ends with a full stop. */
   readonly remedy: string;
   readonly sources: readonly Source[];

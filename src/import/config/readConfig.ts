@@ -24,7 +24,7 @@ import { isPlainText } from './isProse.ts';
 import type { ReadFile } from './markLines.ts';
 import { orderCommands } from './orderCommands.ts';
 import { removeQuoting } from './removeQuoting.ts';
-import { removeSecrets } from './removeSecrets.ts';
+import { removeSecrets } from '#secrets/removeSecrets.ts';
 import { scanText, type ScannedText } from './scanText.ts';
 import type { DetectedSection } from './splitSections.ts';
 import { parseCrmMonText } from '#formats/pacemaker/parseCrmMon.ts';

@@ -130,6 +130,7 @@ export const Cluster = defineElement(
     }),
     extraProperties: field(optionList(), {
       label: 'Extra cluster properties',
+      secrets: 'entered',
       help: 'Written to the configuration as entered. Only stop-all-resources and symmetric-cluster are simulated.',
       source: 'Pacemaker Explained, Cluster Options',
       advanced: true,

@@ -192,7 +192,8 @@ export const FenceDevice = defineElement(
     }),
     parameters: field(optionList(), {
       label: 'Agent parameters',
-      help: 'Passed to the agent as entered, and not simulated. Do not enter passwords; set a username instead.',
+      secrets: 'entered',
+      help: 'Passed to the agent, and not simulated. A password becomes a secret that is entered on the hosts.',
       source: 'stonith_admin(8), --metadata; pacemaker-fenced(7)',
     }),
     agentPackage: field(z.string().max(100).optional(), {

@@ -66,6 +66,8 @@ import { rule as quotasExceedStorage } from './quotas-exceed-storage/rule.ts';
 import { rule as rawVolumeInaccessible } from './raw-volume-inaccessible/rule.ts';
 import { rule as redundancyNotSpecified } from './redundancy-not-specified/rule.ts';
 import { rule as resourceOptionMalformed } from './resource-option-malformed/rule.ts';
+import { rule as secretInDesign } from './secret-in-design/rule.ts';
+import { rule as secretNotEnterable } from './secret-not-enterable/rule.ts';
 import { rule as serverInTwoEnclosures } from './server-in-two-enclosures/rule.ts';
 import { rule as serverOverloadedAfterFailover } from './server-overloaded-after-failover/rule.ts';
 import { rule as serviceApartFromMount } from './service-apart-from-mount/rule.ts';
@@ -169,6 +171,8 @@ export const rules: readonly Rule[] = [
   rawVolumeInaccessible,
   redundancyNotSpecified,
   resourceOptionMalformed,
+  secretInDesign,
+  secretNotEnterable,
   serverInTwoEnclosures,
   serverOverloadedAfterFailover,
   serviceApartFromMount,

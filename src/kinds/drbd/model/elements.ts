@@ -94,7 +94,7 @@ export const Resource = defineElement(
     ...linkSettings,
     extraOptions: field(
       optionList({ section: field(z.enum(['net', 'disk', 'options', 'handlers', 'startup']), { label: 'Section' }) }),
-      { label: 'Extra options', help: EXTRA_OPTIONS_HELP, source: 'drbd.conf(5)', advanced: true },
+      { label: 'Extra options', help: EXTRA_OPTIONS_HELP, source: 'drbd.conf(5)', secrets: 'entered', advanced: true },
     ),
   },
 );

@@ -9,6 +9,7 @@ import {
   type CibResource,
 } from '#formats/pacemaker/cib.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
+import { CHANGE_ME } from '#secrets/replaceSecrets.ts';
 import { constraintsCib, operationOf, toOptions } from '../../model/cibStatements.ts';
 import { usesStonithPlugin } from '../../model/fenceTexts.ts';
 import {
@@ -135,7 +136,7 @@ function withImported(plan: ClusterPlan, imported: ImportedCib, generated: Cib):
         : name === 'snmp_priv_passwd'
           ? 'privacy'
           : name;
-      return { name, value: value.replaceAll(/CHANGE_ME(?!_)/g, `${PLACEHOLDER}_${secretName(fence.device, part)}`) };
+      return { name, value: value.replaceAll(/CHANGE_ME(?!_)/g, `${CHANGE_ME}_${secretName(fence.device, part)}`) };
     });
     return [{ ...one, elementIds, meta, parameters: restored }];
   });
@@ -184,7 +185,7 @@ function withNamedSecrets(resource: CibResource): CibResource {
   if (resource.form !== 'primitive' || !resource.elementIds) return resource;
   const parameters = resource.parameters.map(({ name, value }) => {
     let count = 0;
-    const nextName = (): string => [PLACEHOLDER, resource.id, name, (count += 1)].join('_').replace(/\W/g, '_');
+    const nextName = (): string => [CHANGE_ME, resource.id, name, (count += 1)].join('_').replace(/\W/g, '_');
     return { name, value: value.replaceAll(/CHANGE_ME(?!\w)/g, nextName) };
   });
   return { ...resource, parameters };
@@ -202,8 +203,6 @@ function withCurrentRoles(resource: CibResource): CibResource {
   });
   return { ...resource, operations };
 }
-
-const PLACEHOLDER = 'CHANGE_ME';
 
 function refuse(cause: string, { cluster }: ClusterPlan): never {
   throw new ConfigProblem(
@@ -251,7 +250,7 @@ function requireWritable({ others, resources, nodes, properties }: Cib, plan: Cl
     ...others.map(({ id, xml = [] }) => [id, xml.flatMap(({ attributes }) => attributes)] as const),
     ['the cluster properties', properties] as const,
   ];
-  const [owner] = lists.find(([, options]) => options.some(({ value }) => value.includes(PLACEHOLDER))) ?? [];
+  const [owner] = lists.find(([, options]) => options.some(({ value }) => /CHANGE_ME(?!_)/.test(value))) ?? [];
   if (owner !== undefined)
     refuse(
       `The import removed a secret from ${owner} that no field can hold. Remove it from the files and import them again.`,

@@ -3,7 +3,7 @@ import { leaveOut, quoted, settingOf, type Setting } from '#formats/config/sourc
 import { kindOf, readSeconds } from '#formats/pacemaker/agents.ts';
 import type { Primitive } from '#formats/pacemaker/pacemakerConfig.ts';
 import { PACEMAKER_CONFIGURATION } from '#import/config/pacemakerFormats.ts';
-import { isSecretName } from '#import/config/secretNames.ts';
+import { isSecretName } from '#secrets/secretNames.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import type { SharedStorage } from '#kinds/common/import/config/devices.ts';
 import type { Server } from '#kinds/common/index.ts';

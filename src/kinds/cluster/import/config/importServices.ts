@@ -3,7 +3,7 @@ import { groupBy } from '#core/model/groupBy.ts';
 import type { Option } from '#core/model/optionList.ts';
 import type { TargetOs } from '#core/model/design.ts';
 import { isTrue, type PacemakerConfig, type Primitive } from '#formats/pacemaker/pacemakerConfig.ts';
-import { REMOVED } from '#import/config/removeSecrets.ts';
+import { REMOVED } from '#secrets/removeSecrets.ts';
 import { quoted, settingOf, type Setting } from '#formats/config/source.ts';
 import { isBelow, presetOf, Service, workloadOf, type Mount } from '#kinds/common/index.ts';
 import { kindOf, parameterOf, pathsOf } from '#formats/pacemaker/agents.ts';

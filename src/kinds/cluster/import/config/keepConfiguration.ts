@@ -4,7 +4,7 @@ import type { ManagedResource } from '#core/resources/managedResource.ts';
 import { ConfigError } from '#formats/config/source.ts';
 import { kindOf } from '#formats/pacemaker/agents.ts';
 import { lastOptionValue, type CibPrimitive } from '#formats/pacemaker/cib.ts';
-import { REMOVED } from '#import/config/removeSecrets.ts';
+import { REMOVED } from '#secrets/removeSecrets.ts';
 import { Mount, Service, subnetFormat, uniqueNames } from '#kinds/common/index.ts';
 import { Cluster, FenceDevice, Member } from '../../model/elements.ts';
 import {

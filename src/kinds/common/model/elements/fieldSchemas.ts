@@ -19,6 +19,7 @@ export function domainRefs(): z.ZodOptional<z.ZodArray<z.ZodString>> {
 export function metaOptionsField(): ReturnType<typeof optionList<Record<never, never>>> {
   return field(optionList(), {
     label: 'Extra meta attributes',
+    secrets: 'entered',
     help: 'For the Pacemaker resource, such as migration-threshold. Only is-managed, maintenance and target-role are simulated.',
     advanced: true,
   });
@@ -42,6 +43,7 @@ export function dependencyLabelsField(): z.ZodOptional<z.ZodType<DependencyLabel
   });
   return field(z.array(row).max(1_000).optional(), {
     label: 'Line texts',
+    secrets: 'removed',
     help: 'Drawn on the line to a dependency, such as HTTPS 443.',
   });
 }

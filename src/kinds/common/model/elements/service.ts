@@ -91,6 +91,7 @@ export const Service = defineElement(
     }),
     parameters: field(optionList(), {
       label: 'Agent parameters',
+      secrets: 'entered',
       help: 'Passed to the OCF agent. A row replaces the default of the same name.',
       defaultOf: presetValue('parameters', ({ parameters }) =>
         Object.entries(parameters).map((pair) => pair.join('=')),

@@ -1,5 +1,5 @@
 import type { GlusterVolumeInfo } from '#formats/gluster/parseGluster.ts';
-import { isSecretName } from '#import/config/secretNames.ts';
+import { isSecretName } from '#secrets/secretNames.ts';
 import { leaveOut, quoted } from '#formats/config/source.ts';
 import type { GlusterVolume, Pool } from '../../index.ts';
 import type { ConfigDraft, FieldName } from '#import/config/configDraft.ts';

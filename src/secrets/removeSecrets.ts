@@ -10,7 +10,10 @@ export interface RemovedSecret {
 }
 
 /** Replaces passwords and other secrets before anything else reads the text. Line numbers stay the same. */
-export function removeSecrets(original: string): { readonly text: string; readonly secrets: readonly RemovedSecret[] } {
+export function removeSecrets(
+  original: string,
+  replace: (secret: string) => string = () => REMOVED,
+): { readonly text: string; readonly secrets: readonly RemovedSecret[] } {
   const secrets = new Map<string, RemovedSecret>();
   let line = 1;
   const statements = statementsOf(original).map((statement) => {
@@ -21,7 +24,7 @@ export function removeSecrets(original: string): { readonly text: string; readon
       const breaks = statement.slice(start, end).match(/\\?\n/g) ?? [];
       line += countBreaks(before);
       secrets.set(`${line} ${name}`, { name, line });
-      parts.push(before, REMOVED, breaks.join(''));
+      parts.push(before, replace(statement.slice(start, end).replace(/\\?\n/g, '')), breaks.join(''));
       line += breaks.length;
       copied = end;
     }

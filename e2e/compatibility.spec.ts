@@ -96,7 +96,7 @@ for (const { name, folder, read } of releasesWith('backup.json')) {
 
 for (const { name, folder, files, designIn } of releasesWithExports) {
   test(`the image and the imported and drawn designs of release ${name} open whole @full`, async ({ workbench }) => {
-    for (const file of files.filter((path) => /^(imported|drawn)-|\.svg$/.test(path))) {
+    for (const file of files.filter((path) => /^(imported|drawn)-|\.(svg|png)$/.test(path))) {
       await workbench.part(testIds.fileInput).setInputFiles(join(folder, file));
       // Several of these designs have the same title, so the title does not show that the file is open.
       await expect(workbench.part(testIds.undo)).toHaveAccessibleName(new RegExp(`^Undo: \\w+ .*${file}`));

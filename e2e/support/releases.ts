@@ -18,7 +18,7 @@ export interface Release {
   /** Those that are designs. */
   readonly designs: readonly string[];
   read(this: void, path: string): string;
-  /** The design file that a file is, or from which an SVG was made. */
+  /** The design file that a file is, or from which an image was made. */
   designIn(this: void, path: string): string;
 }
 
@@ -37,7 +37,7 @@ export const releases: readonly Release[] = readdirSync(RELEASED, { withFileType
       designs: files.filter((path) => path.endsWith('.quorate.json')).sort(),
       read,
       designIn: (path) => {
-        const design = DRAWN_FROM[path] ?? path.replace('.svg', '.quorate.json');
+        const design = DRAWN_FROM[path] ?? path.replace(/\.(?:svg|png)$/, '.quorate.json');
         return read(files.includes(design) ? design : `templates/${design}`);
       },
     };

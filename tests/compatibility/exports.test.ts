@@ -1,4 +1,4 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect } from 'vitest';
 import { contentOf, releasesWith, releasesWithExports } from '../../e2e/support/releases.ts';
@@ -7,6 +7,12 @@ import { printDesign } from '../../src/core/model/printDesign.ts';
 import { importedDot, topologyOf } from '../diagrams/importedDot.ts';
 import { fieldsOf } from './observe.ts';
 import { runIn, test } from '../cli/quorate.ts';
+
+const HA_NFS = {
+  template: 'ha-nfs',
+  hidden: { disks: ['alice/Data Disk 1 data', 'bob/Data Disk 1 data'] },
+  notes: [/no virtual IP address for the NFS server/],
+};
 
 /** Each DOT export: its template, the parts of that which it does not draw, and the notes on what it draws. */
 const GRAPHS = {
@@ -27,6 +33,8 @@ const GRAPHS = {
     },
     notes: [],
   },
+  'ha-nfs.dot': HA_NFS,
+  'ha-nfs-workbench.dot': HA_NFS,
   'recovery-site.dot': { template: 'drbd-recovery-site', hidden: {}, notes: [] },
   'web-application.workbench.dot': {
     template: 'web-application',
@@ -59,7 +67,7 @@ describe.each(releasesWithExports)(
   'the exports of release $name',
   ({ name, folder, files, designs, read, designIn }) => {
     const present = <T>(table: Record<string, T>) => Object.entries(table).filter(([path]) => files.includes(path));
-    const images = files.filter((path) => path.endsWith('.svg'));
+    const images = files.filter((path) => /\.(?:svg|png)$/.test(path));
 
     test('each of its files has a test', () => {
       const tested = [
@@ -69,12 +77,13 @@ describe.each(releasesWithExports)(
         'rule-ids.txt',
         'view-files.txt',
         'bundle-files.txt',
+        'help.txt',
       ];
       expect(files.filter((path) => !tested.includes(path))).toEqual(['README.md']);
     });
 
     test.each(images)('%s gives its whole design', (path) => {
-      expect(contentOf(printDesign(load(read(path))))).toEqual(contentOf(designIn(path)));
+      expect(contentOf(printDesign(load(readFileSync(join(folder, path)))))).toEqual(contentOf(designIn(path)));
     });
 
     test.each(present(GRAPHS))(
@@ -112,10 +121,13 @@ test.for(releasesWith('view-files.txt'))(
   },
 );
 
+/** The design of each release's `bundle-files.txt`. */
+const BUNDLED = { b6015d82: RECOVERY, '987a0380': 'templates/drbd-cross-link.quorate.json' };
+
 test.for(releasesWith('bundle-files.txt'))(
   'the bundle of release $name keeps its paths',
-  async ({ read }, { folder, quorate }) => {
-    expect(await quorate('bundle - -o .', read(RECOVERY))).toMatchObject({ status: 0 });
+  async ({ name, read }, { folder, quorate }) => {
+    expect(await quorate('bundle - -o .', read(BUNDLED[name]))).toMatchObject({ status: 0 });
     const released = read('bundle-files.txt').trim().split('\n');
     expect(released.filter((path) => !existsSync(join(folder.root, path)))).toEqual([]);
   },

@@ -53,6 +53,40 @@ test('the palette shows half of its items at once and can be searched', async ({
   await expect(items).toHaveCount(total);
 });
 
+test('the focus never moves by itself to a control that deletes', async ({ workbench, page }) => {
+  await workbench.startEmpty();
+  await workbench.palette('server').click();
+  await workbench.palette('server').click();
+  const inspector = workbench.part(testIds.inspector);
+  const expectHarmlessFocus = async (): Promise<void> => {
+    await expect(page.locator(':focus')).toHaveCount(1);
+    await expect(page.locator(':focus')).not.toHaveAccessibleName(/^(Delete|Remove)/);
+  };
+  for (const name of [/^Add a data disk to bob/, /^Replicate .* on alice$/, /^Mount r0 on bob/]) {
+    const step = inspector.getByRole('region', { name: 'Next steps' }).getByRole('button', { name });
+    await step.first().press('Enter');
+    await expect(step).toHaveCount(0);
+    await expectHarmlessFocus();
+  }
+
+  const rows = inspector.getByRole('group', { name: 'Extra meta attributes', includeHidden: true });
+  await inspector
+    .locator('details', { has: page.getByText('Extra meta attributes') })
+    .locator('summary')
+    .click();
+  await rows.getByRole('button', { name: 'Add row' }).click();
+  await rows.getByRole('button', { name: 'Add row' }).click();
+  await rows.getByRole('button', { name: 'Remove row 1' }).press('Enter');
+  await expect(rows.getByRole('button', { name: /^Remove row/ })).toHaveCount(1);
+  await expectHarmlessFocus();
+
+  // Elements of different types share no field.
+  await workbench.part(testIds.outline).getByRole('treeitem').first().press('ControlOrMeta+a');
+  await page.keyboard.press('Alt+Enter');
+  await expect(inspector.locator(':focus')).toHaveCount(1);
+  await expectHarmlessFocus();
+});
+
 test('the next steps of the inspector build a mounted DRBD pair', async ({ workbench, page }) => {
   await workbench.startEmpty();
   await workbench.palette('server').click();

@@ -1,3 +1,4 @@
+import { isDestructive } from './isDestructive.ts';
 import { moveFocus } from './moveFocus.ts';
 
 /** The element that had the focus, and the regions around it, innermost first. */
@@ -45,7 +46,7 @@ function focusableIn(part: Element | null): HTMLElement | undefined {
   if (!part?.isConnected) return undefined;
   const inside = part.querySelectorAll<HTMLElement>(TAKES_FOCUS);
   const self = part instanceof HTMLElement && part.matches(TAKES_FOCUS) ? [part] : [];
-  return [...self, ...inside].find(isRendered);
+  return [...self, ...inside].find((control) => !isDestructive(control) && isRendered(control));
 }
 
 /** Like `checkVisibility`, which needs Safari 17.4. */

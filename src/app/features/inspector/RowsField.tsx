@@ -51,7 +51,13 @@ export function RowsField({
               </label>
             ))}
           </div>
-          <IconButton icon={X} label={`Remove row ${at + 1}`} onClick={() => storeRows(rows.toSpliced(at, 1))} />
+          {/* The key keeps the focus from passing to the button of the next row. */}
+          <IconButton
+            key={rows.length}
+            icon={X}
+            label={`Remove row ${at + 1}`}
+            onClick={() => storeRows(rows.toSpliced(at, 1))}
+          />
         </div>
       ))}
       <Button disabled={!fresh} onClick={() => fresh && storeRows([...rows, fresh])} className="self-start">

@@ -44,7 +44,13 @@ export function ScenarioList({
                 {at + 1}
               </span>
               <h2 className="flex-1 text-sm font-semibold">{title}</h2>
-              <IconButton icon={X} label={`Remove event: ${title}`} onClick={() => removeEvent(at)} />
+              {/* The key keeps the focus from passing to the button of the next event. */}
+              <IconButton
+                key={events.length}
+                icon={X}
+                label={`Remove event: ${title}`}
+                onClick={() => removeEvent(at)}
+              />
             </header>
             {steps.length === 0 && <p className="px-3 py-2 text-sm text-muted">No further effects.</p>}
             <ol className="flex flex-col">

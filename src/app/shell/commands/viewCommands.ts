@@ -18,6 +18,7 @@ import {
 import { useEditor } from '../../state/store.ts';
 import { setTool } from '../../state/tool.ts';
 import { showCurrentState } from '../../state/useShownState.ts';
+import { isDestructive } from '../../ui/isDestructive.ts';
 import { activeView } from '../../ui/imageView.ts';
 import { testIds } from '../../ui/testIds.ts';
 import { isWide } from '../../ui/useWide.ts';
@@ -219,8 +220,8 @@ function inspectSelected(): void {
   requestAnimationFrame(() => {
     showCurrentState();
     const inspector = document.querySelector(`[data-test="${testIds.inspector}"]`);
-    const [first] = [':is(input, select, textarea):enabled', 'button:enabled'].flatMap(
-      (selector) => inspector?.querySelector<HTMLElement>(selector) ?? [],
+    const [first] = [':is(input, select, textarea):enabled', 'button:enabled'].flatMap((selector) =>
+      [...(inspector?.querySelectorAll<HTMLElement>(selector) ?? [])].filter((one) => !isDestructive(one)),
     );
     if (first) first.focus();
     else focusTab();

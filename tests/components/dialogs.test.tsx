@@ -1,5 +1,6 @@
 import { screen, waitFor } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
+import { PasteDialog } from '#app/features/import/PasteDialog.tsx';
 import { WizardDialog } from '#app/features/wizards/WizardDialog.tsx';
 import { CommandList } from '#app/shell/commands/CommandList.tsx';
 import { HelpSheet } from '#app/shell/commands/HelpSheet.tsx';
@@ -62,4 +63,26 @@ test('a subnet that is too small for the servers of a wizard is reported at its 
   await user.click(screen.getByRole('button', { name: 'Insert' }));
   const description = /^3 addresses are required, but 10\.77\.1\.0\/30 has only 2/;
   expect(document.activeElement).toBe(await screen.findByRole('textbox', { name: 'Storage subnet', description }));
+});
+
+test('each type of the wizard keeps its values while another is chosen', async () => {
+  await renderEditor('nas', <WizardDialog target="new design" onClose={vi.fn()} />);
+  await fill(field('Hostnames'), 'mail1 mail2');
+  await user.click(screen.getByText('GlusterFS volume'));
+  await fill(field('Hostnames'), 'g1 g2 g3');
+  await user.click(screen.getByText('DRBD cluster'));
+  expect(field('Hostnames').value).toBe('mail1, mail2');
+  await user.click(screen.getByText('GlusterFS volume'));
+  expect(field('Hostnames').value).toBe('g1, g2, g3');
+});
+
+test.each([
+  ['the wizard', <WizardDialog key="" target="new design" onClose={vi.fn()} />, '[id$="hostNames"]', 'closerequest'],
+  ['pasted text', <PasteDialog key="" onClose={vi.fn()} />, 'textarea', 'closerequest'],
+  ['the search for a command', <CommandList key="" onClose={vi.fn()} />, 'input', 'any'],
+])('a click beside a dialog loses no input, except a search: %s', async (_, dialog, selector, closedBy) => {
+  await renderEditor('nas', dialog);
+  expect(screen.getByRole('dialog').getAttribute('closedby')).toBe('any');
+  await fill(document.querySelector(selector), '3');
+  expect(screen.getByRole('dialog').getAttribute('closedby')).toBe(closedBy);
 });

@@ -1,5 +1,5 @@
 import { X } from 'lucide-react';
-import { useEffect, useId, useRef, type ReactNode } from 'react';
+import { useEffect, useId, useRef, useState, type ReactNode } from 'react';
 import { focusLocation, returnFocus } from '../ui/focusLocation.ts';
 import { IconButton } from '../ui/IconButton.tsx';
 import { moveFocus } from '../ui/moveFocus.ts';
@@ -8,7 +8,7 @@ import { Notices } from './Notices.tsx';
 
 /**
  * A modal based on the native dialog element, which handles focus, Esc and the backdrop. It is open while mounted.
- * `data-autofocus` marks the element that gets the focus.
+ * `data-autofocus` marks the element that gets the focus. After input in a field without `data-search`, a click beside the dialog no longer closes it.
  */
 export function Dialog({
   title,
@@ -30,6 +30,7 @@ export function Dialog({
 }) {
   const dialog = useRef<HTMLDialogElement>(null);
   const titleId = useId();
+  const [hasInput, setHasInput] = useState(false);
   useEffect(trackOpenDialog, []);
   useEffect(() => {
     const element = dialog.current;
@@ -56,7 +57,10 @@ export function Dialog({
         // Browsers close a dialog without asking if Esc is pressed again before anything else is done.
         if (event.currentTarget.isConnected) onClose();
       }}
-      closedby="any"
+      onInput={({ target }) => {
+        if (!(target instanceof Element && target.matches('[data-search]'))) setHasInput(true);
+      }}
+      closedby={hasInput ? 'closerequest' : 'any'}
       className={`m-auto ${isSteady ? 'mt-[max(7vh,50vh-27rem)]' : ''} max-h-[min(86vh,54rem)] ${wide === 'table' ? 'w-[min(96vw,80rem)]' : wide ? 'w-[min(94vw,56rem)]' : 'w-[min(94vw,34rem)]'} overflow-hidden rounded-xl border border-line bg-raised p-0 text-ink shadow-raised`}
     >
       <div className="flex max-h-[min(86vh,54rem)] flex-col">

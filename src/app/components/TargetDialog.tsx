@@ -48,6 +48,7 @@ export function TargetDialog(list: TargetList) {
       <div data-test={testIds.targets}>
         <input
           data-autofocus
+          data-search
           aria-label="Search targets"
           placeholder="Search"
           value={search}

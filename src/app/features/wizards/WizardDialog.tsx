@@ -1,9 +1,9 @@
 import { CircleAlert, Plus } from 'lucide-react';
-import { useRef, useState, type FormEvent } from 'react';
+import { useMemo, useRef, useState, type FormEvent } from 'react';
 import { engine } from '#engine/editorEngine.ts';
 import { newId } from '#platform/newId.ts';
 import { wizards } from '#templates/wizards/index.ts';
-import { wizardVerdict, type WizardRequest } from '#templates/wizards/wizard.ts';
+import { wizardVerdict, type Wizard, type WizardRequest } from '#templates/wizards/wizard.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { blankAppDesign } from '../../state/appDefaults.ts';
 import { applyVerdict, currentDesign, notify, select, useEditor } from '../../state/store.ts';
@@ -32,20 +32,23 @@ export function WizardDialog({
 }) {
   const { title, verb, run } = TARGETS[target];
   const design = useEditor((state) => (target === 'new design' ? BLANK : state.history.present));
-  const [wanted, want] = useState<WizardRequest>({ wizard: wizards[0], values: {} });
+  const [wizard, setWizard] = useState<Wizard>(wizards[0]);
+  // Each type keeps its values while another is chosen.
+  const [values, setValues] = useState<Readonly<Record<string, WizardRequest['values']>>>({});
+  const wanted = useMemo((): WizardRequest => ({ wizard, values: values[wizard.id] ?? {} }), [wizard, values]);
   const preview = usePreview(design, wanted);
   const form = useRef<HTMLFormElement>(null);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     const wrong = [...(form.current?.querySelectorAll<HTMLElement>('[aria-invalid="true"]') ?? [])];
     // The preview can lag behind, so its invalid parameter may have been corrected. Validate again.
-    const previewErrorId = preview.ok ? undefined : parameterId(wanted.wizard, preview.parameter ?? '');
+    const previewErrorId = preview.ok ? undefined : parameterId(wizard, preview.parameter ?? '');
     const unread = wrong.find(({ id }) => id !== previewErrorId);
     if (unread) unread.focus();
     else if (run(wanted)) onClose();
     else {
       const verdict = wizardVerdict(engine, design, wanted);
-      if (!verdict.ok) document.getElementById(parameterId(wanted.wizard, verdict.parameter ?? ''))?.focus();
+      if (!verdict.ok) document.getElementById(parameterId(wizard, verdict.parameter ?? ''))?.focus();
     }
   };
   return (
@@ -59,16 +62,18 @@ export function WizardDialog({
                 key={each.id}
                 title={each.title}
                 summary={each.summary}
-                isChosen={each === wanted.wizard}
-                onChoose={() => want({ wizard: each, values: {} })}
+                isChosen={each === wizard}
+                onChoose={() => setWizard(each)}
               />
             ))}
           </fieldset>
           <WizardFields
-            key={wanted.wizard.id}
+            key={wizard.id}
             wanted={wanted}
             preview={preview}
-            onChoose={(name, value) => want(({ wizard, values }) => ({ wizard, values: { ...values, [name]: value } }))}
+            onChoose={(name, value) =>
+              setValues((all) => ({ ...all, [wizard.id]: { ...all[wizard.id], [name]: value } }))
+            }
           />
         </div>
         <WizardPreview preview={preview} />

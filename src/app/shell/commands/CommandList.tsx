@@ -50,6 +50,7 @@ export function CommandList({
       <List label="Commands" loop shouldFilter={false} value={marked ?? firstOf(groups)} onValueChange={setMarked}>
         <List.Input
           data-autofocus
+          data-search
           aria-label="Search commands and elements"
           placeholder="Search commands and elements"
           className="w-full rounded-md border border-line-strong bg-surface px-3 py-2 text-sm placeholder:text-faint"

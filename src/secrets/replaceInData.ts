@@ -43,6 +43,8 @@ function visit(data: unknown, position: Position, replace: Replacer): unknown {
 function visitRecord(record: object, option: string, { isStatement }: Position, replace: Replacer): object {
   let result = record;
   for (const [key, value] of Object.entries(record) as [string, unknown][]) {
+    // The import words the name of a deviation, such as "shared-secret between alice and bob".
+    if (key === 'name' && 'isUnusual' in record) continue;
     const position = { option: key === 'value' ? option : '', isStatement: isStatement || key === 'statements' };
     const clean =
       key === 'value' && isOption(record)

@@ -174,6 +174,13 @@ describe('an imported design', () => {
     expect(JSON.stringify([files, plan])).not.toContain(PASSWORD);
   });
 
+  test('keeps the name of a deviation', () => {
+    const at = { file: 'r0.res', line: 1, text: '' };
+    const deviations = [{ ...at, name: 'shared-secret between alice and bob', value: 'none', isUnusual: true }];
+    const design = patchElement(clean(typed), 'drbd-pgdata', { imported: { ...at, deviations } });
+    expect(clean(design)).toBe(design);
+  });
+
   test('loses the secrets that an earlier release kept', () => {
     const design = load(
       readFileSync(new URL('../fixtures/imported-with-secrets.quorate.json', import.meta.url), 'utf8'),

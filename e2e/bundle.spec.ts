@@ -27,13 +27,11 @@ test('an engineer reads a highlighted file and downloads it unchanged', async ({
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe('resource kolab {');
 });
 
-test('the ZIP archive equals the bundle of the command, plus a PNG image', async ({ workbench, page }) => {
+test('the ZIP archive equals the bundle of the command, plus a PNG image', async ({ workbench }) => {
   const expected = bundleOf(example('san'));
   await workbench.openDesign(example('san'));
   await workbench.openTab('Files');
-  const zip = await workbench.download(() =>
-    page.getByRole('button', { name: 'Download bundle', exact: true }).click(),
-  );
+  const zip = await workbench.downloadBundle(workbench.part(testIds.files));
   const packed = Object.entries(unzipSync(zip.bytes)).map(
     ([name, bytes]) => [name.replace(/^[^/]+\//, ''), Buffer.from(bytes).toString('utf8')] as const,
   );

@@ -49,7 +49,7 @@ test('downloading the bundle is not a save, so the changes stay listed', async (
   const before = (await toggle.textContent()) ?? '';
   await toggle.click();
   await expect(page.getByText('Changed since “Start from DRBD, single-primary”')).toBeVisible();
-  await workbench.download(() => page.getByRole('button', { name: 'Download bundle', exact: true }).click());
+  await workbench.downloadBundle(workbench.part(testIds.files));
   await expect(page.getByText(/Downloaded mail\.zip \(\d+ files\)/)).toBeVisible();
   await expect(toggle).toHaveText(before);
 });

@@ -25,7 +25,6 @@ const FILES: Readonly<Record<string, readonly [name: string, start: string]>> = 
   DOT: ['nas.dot', 'digraph'],
   'reST block': ['nas.rst', '.. graphviz::'],
   'design file': ['nas.quorate.json', '{'],
-  bundle: ['nas.zip', 'PK'],
 };
 
 const HANDS: Readonly<Record<string, (button: Locator) => Promise<void>>> = {
@@ -43,7 +42,7 @@ test('every export works by click, by key and by tap', async ({ workbench, page 
   await expect(button('Copy SVG')).toBeEnabled();
   await expect(button('Copy link')).toBeEnabled();
   const names = await dialog
-    .getByRole('button', { name: /^(Copy|Download) / })
+    .getByRole('button', { name: /^(Copy|Download) [^…]+$/ })
     .evaluateAll((found) => found.map((one) => one.getAttribute('aria-label')));
   const known = [
     ...Object.keys(COPIES).map((what) => `Copy ${what}`),

@@ -54,7 +54,7 @@ test('an architect exports the diagram as DOT, SVG and PNG', async ({ workbench,
 
 test('an engineer exports the bundle, and it holds the files of every host @full', async ({ workbench }) => {
   await workbench.startFrom('DRBD, single-primary');
-  const zip = await workbench.exportAs('bundle');
+  const zip = await workbench.downloadBundle();
   expect(zip.name).toMatch(/\.zip$/);
   const files = unzipSync(zip.bytes);
   const names = Object.keys(files).map((name) => name.replace(/^[^/]+\//, ''));

@@ -89,6 +89,7 @@ test('Firefox opens a template, draws it, shows its findings and downloads the b
     await click(page, '[role="tab"]', 'Files');
     await find(page, at(testIds.fileRow), 'README.md');
     await click(page, `${at(testIds.files)} button:enabled`, 'Download bundle');
+    await click(page, 'dialog button:enabled', 'Download');
     // Firefox writes to a .part file and renames it when the download is complete.
     const zip = join(downloads, 'drbd-single-primary.zip');
     const isComplete = (): boolean =>
@@ -99,6 +100,7 @@ test('Firefox opens a template, draws it, shows its findings and downloads the b
       Buffer.from(files.find(([name]) => name.endsWith(`/${path}`))?.[1] ?? []).toString('latin1');
     expect(read('hosts/alice/etc/drbd.d/kolab.res')).toContain('resource kolab {');
     expect(read('diagram/design.png')).toMatch(/^\x89PNG/);
+    await page.keyboard.press('Escape');
 
     await click(page, 'header button', 'File');
     await click(page, '[role="menuitem"]', 'Design document');

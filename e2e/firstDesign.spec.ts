@@ -4,7 +4,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { countActions } from './support/countActions.ts';
 import { restOf } from './support/gestures.ts';
 import { PHONE } from './support/phone.ts';
-import { expect, test, type Workbench } from './support/workbench.ts';
+import { expect, exportButton, test, type Workbench } from './support/workbench.ts';
 
 test.use({ viewport: { width: 1280, height: 720 }, permissions: ['clipboard-read', 'clipboard-write'] });
 
@@ -108,6 +108,35 @@ test('a paste with a bad cell is kept until it is corrected, and is then one und
   await expect(hosts(page).getByRole('button', { name: 'Undo' })).toBeDisabled();
 });
 
+test('a click beside the wizard keeps what was typed', async ({ page }) => {
+  await page.getByRole('button', { name: 'Create with the wizard' }).click();
+  const hostNames = page.getByRole('dialog').getByLabel('Hostnames');
+  await hostNames.fill('mail1, mail2');
+  await page.mouse.click(2, 2);
+  await expect(hostNames).toHaveValue('mail1, mail2');
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+});
+
+test('every way to a bundle warns of host changes that are not applied', async ({ workbench, page }) => {
+  await workbench.startFrom('DRBD, single-primary');
+  await openHosts(workbench);
+  await paste(page, SHEET.replace('172.20.9.12', '172.20.9.312'));
+  await expect(hosts(page).getByRole('alert')).toBeVisible();
+  await page.keyboard.press('Escape');
+  await workbench.openTab('Files');
+  const dialog = page.getByRole('dialog', { name: 'Download bundle' });
+  const exporting = page.getByRole('dialog', { name: 'Export' });
+  for (const part of [page.getByRole('banner'), workbench.part(testIds.files), exporting]) {
+    if (part === exporting) await exportButton(page).click();
+    await part.getByRole('button', { name: 'Download bundle…' }).click();
+    await expect(dialog.getByText('The host table has changes that are not applied yet.')).toBeInViewport();
+    await expect(dialog.getByRole('button', { name: 'Edit hosts' })).toBeFocused();
+    await expect(dialog.getByRole('button', { name: /^Download/ })).toHaveText('Download without these changes');
+    await page.keyboard.press('Escape');
+  }
+});
+
 test('example values are listed before the download, and lead to cells that are edited by keyboard', async ({
   workbench,
   page,
@@ -132,6 +161,7 @@ test('example values are listed before the download, and lead to cells that are 
   await page.keyboard.press('Escape');
 
   await barButton(page, 'Export').click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Download bundle…' }).click();
   await expect(examples).toContainText('17 example values');
   await page.keyboard.press('Escape');
   await workbench.openTab('Files');

@@ -88,7 +88,7 @@ async function expectWebApp(folder: Folder, page: Page) {
     expect(assets(folder.path('node_modules/quorate'))).toEqual(assets(PROJECT));
     if (isFull) {
       await workbench.startFrom('NAS');
-      const { bytes } = await workbench.exportAs('bundle');
+      const { bytes } = await workbench.downloadBundle();
       expect(Object.keys(unzipSync(bytes))).toContain('nas/MANIFEST.sha256');
     }
 

@@ -108,9 +108,7 @@ test('downloads keep the letters of the title, and the folder in the zip is ASCI
   await workbench.startFrom('NAS');
   await page.getByLabel(NAME).fill('Größe München');
   await workbench.openTab('Files');
-  const zip = await workbench.download(() =>
-    workbench.part(testIds.files).getByRole('button', { name: 'Download bundle' }).click(),
-  );
+  const zip = await workbench.downloadBundle(workbench.part(testIds.files));
   expect(zip.name).toBe('größe-münchen.zip');
   expect(Object.keys(unzipSync(zip.bytes))).toContain('gro-e-munchen/README.md');
   await page.getByLabel(NAME).fill('Хранилище 東京');

@@ -50,7 +50,7 @@ test('the published folder does the main job on a plain file server, below a pat
     const textOf = async (format) => (await workbench.exportAs(format)).bytes.toString();
     expect(await textOf('DOT')).toMatch(/digraph[^]*One-Way Replication/);
     expect((await textOf('SVG')).match(/>Data Disk<\/text>/g)).toHaveLength(3);
-    const files = Object.entries(unzipSync((await workbench.exportAs('bundle')).bytes));
+    const files = Object.entries(unzipSync((await workbench.downloadBundle(page.getByRole('dialog'))).bytes));
     expect(strFromU8(files.find(([path]) => path.endsWith('/kolab.res'))![1])).toContain('on alice');
 
     await page.goto(`${url}docs/guide/contents.html`);

@@ -54,9 +54,11 @@ test('WebKit draws a DRBD pair, checks it, exports it and has it after a reload 
 
     await browser.click('[role="tab"]', /^Files/);
     await browser.click(`${at(testIds.files)} button:enabled`, /^Download bundle/);
+    await browser.click('dialog button:enabled', /^\s*Download$/);
     const files = unzipSync(await downloaded('untitled-design.zip'));
     expect(strFromU8(files['untitled-design/hosts/alice/etc/drbd.d/r0.res']!)).toContain('resource r0 {');
     expect(strFromU8(files['untitled-design/diagram/design.png']!, true)).toMatch(/^\x89PNG/);
+    await browser.press(KEYS.escape);
     await browser.find(at(testIds.saveState), /^saved/);
     expect(await browser.evaluate(() => window.errors)).toEqual([]);
 

@@ -258,6 +258,15 @@ export class Workbench {
     return this.exportAs(format);
   }
 
+  /** Downloads the bundle, starting with the button in this part of the page. */
+  async downloadBundle(from: Locator = this.page.getByRole('banner')): Promise<{ name: string; bytes: Buffer }> {
+    await from.getByRole('button', { name: 'Download bundle…' }).click();
+    const dialog = this.page.getByRole('dialog', { name: 'Download bundle' });
+    const zip = await this.download(() => dialog.getByRole('button', { name: 'Download', exact: true }).click());
+    await dialog.getByRole('button', { name: 'Close' }).click();
+    return zip;
+  }
+
   /** Opens the design document from the Export dialog, and waits until it is ready. */
   async openDocument(): Promise<Locator> {
     await exportButton(this.page).click();

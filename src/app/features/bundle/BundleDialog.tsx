@@ -16,7 +16,7 @@ import { usePacking } from './packing.ts';
 import { ReadyToDeploy } from './ReadyToDeploy.tsx';
 import { useBlockers } from './useBlockers.ts';
 
-/** The last check before a download: what blocks the bundle, leftover example values and waived findings. */
+/** The only place that downloads a bundle. It shows what blocks the bundle, unapplied host changes, leftover example values and waived findings. */
 export function BundleDialog({ onClose }: { readonly onClose: () => void }) {
   const design = useEditor((state) => state.history.present);
   const packing = usePacking((state) => state.progress);
@@ -49,29 +49,33 @@ export function BundleDialog({ onClose }: { readonly onClose: () => void }) {
           </div>
         )}
         {!isEmpty && <ReadyToDeploy design={design} blockers={blockers} />}
-        {isPending && (
-          <p className="rounded-lg bg-bad-soft p-3 text-sm">
-            The host table has changes that are not applied yet. The bundle does not include them.
-          </p>
-        )}
         <ExampleValueList design={design} />
         <WaivedFindings findings={findings.filter((finding) => finding.waived !== undefined)} />
         <DialogActions>
+          {isPending && (
+            <p role="alert" className="basis-full rounded-lg bg-bad-soft p-3 text-sm">
+              The host table has changes that are not applied yet. The bundle does not include them.
+            </p>
+          )}
           {packing && (
             <div className="flex basis-full">
               <BuildProgress progress={packing} isFirst={false} />
             </div>
           )}
-          <Button onClick={() => openDialog({ name: 'hosts' })}>
+          <Button
+            look={isPending ? 'accent' : 'plain'}
+            {...(isPending && { 'data-autofocus': true })}
+            onClick={() => openDialog({ name: 'hosts' })}
+          >
             <Table2 aria-hidden="true" size={14} /> Edit hosts
           </Button>
           <Button
-            look="accent"
-            data-autofocus
+            look={isPending ? 'plain' : 'accent'}
+            {...(!isPending && { 'data-autofocus': true })}
             disabled={isEmpty || !blockers.isReady}
             onClick={() => void downloadBundle(design)}
           >
-            <PackageCheck aria-hidden="true" size={14} /> Download
+            <PackageCheck aria-hidden="true" size={14} /> {isPending ? 'Download without these changes' : 'Download'}
           </Button>
         </DialogActions>
       </div>

@@ -6,12 +6,11 @@ import { Button } from '../../ui/Button.tsx';
 import { useHostTable } from '../hosts/useHostTable.ts';
 import { BuildProgress } from './BuildProgress.tsx';
 import { showChanges, useBundleView } from './bundleView.ts';
-import { downloadBundle } from './downloadBundle.ts';
 import { usePacking } from './packing.ts';
 import type { BundleState } from './useBundle.ts';
 import type { Changes } from './useChanges.ts';
 
-/** The number of files, the number changed since the last save, and the download button. */
+/** The number of files, the number changed since the last save, and the way to the download. */
 export function BundleHeader({
   design,
   state,
@@ -64,11 +63,10 @@ export function BundleHeader({
       </Button>
       <Button
         look="accent"
-        disabled={state.phase !== 'ready'}
-        onClick={() => void downloadBundle(design)}
+        onClick={() => openDialog({ name: 'bundle' })}
         title="Download all files and diagram images as a ZIP archive"
       >
-        <PackageCheck aria-hidden="true" size={14} /> Download bundle
+        <PackageCheck aria-hidden="true" size={14} /> Download bundle…
       </Button>
     </div>
   );

@@ -141,11 +141,11 @@ export function createEngine(kinds: readonly Kind[], templates: readonly Templat
     remove: (design, ids) => removeElements(catalog, design, ids),
     describeEdit: (before, after, request) => describeEdit(analyze(before).index, analyze(after).index, request),
     setTargetOs: (targetOs) =>
-      settle((design) => ({
-        ...design,
-        targetOs,
-        ...(design.imported && { imported: { sources: design.imported.sources } }),
-      })),
+      settle((design) => {
+        if (!design.imported) return { ...design, targetOs };
+        const { targetOsUnknown: _, ...imported } = design.imported;
+        return { ...design, targetOs, imported };
+      }),
     nesting,
   };
   return engine;

@@ -345,6 +345,7 @@ describe('unknown values', () => {
       engine.setTargetOs('el-9')(design, () => 'unused'),
       [elementsOf(design, 'service')[0].id],
     );
+    expect(design.imported).toEqual({ sources: expect.any(Array), keepsStatements: true });
     expect(findingsOf(design).filter(({ severity }) => severity === 'error')).toEqual([]);
     const preflight = bundleText(design, /00-preflight/);
     expect(preflight).toContain('the key of the running cluster would be replaced');

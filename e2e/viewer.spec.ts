@@ -1,5 +1,6 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { inflateRawSync } from 'node:zlib';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './support/examples.ts';
 import { restOf } from './support/gestures.ts';
@@ -125,6 +126,15 @@ test('the viewer can be embedded by another host, and the editor cannot be frame
     host.closeAllConnections();
     await new Promise((resolve) => host.close(resolve));
   }
+});
+
+test('a link has a placeholder for a password in the design', async ({ workbench }) => {
+  const parameters = [{ name: 'passwd', value: 'Hunter2Secret' }];
+  await workbench.openDesign(example('drbd-single-primary', { 'fence-alice': { parameters } }));
+  const packed = (await copyFromExport(workbench, 'link')).split('.').at(-1);
+  const text = inflateRawSync(Buffer.from(packed, 'base64url')).toString();
+  expect(text).toMatch(/"passwd","value":"CHANGE_ME_/);
+  expect(text).not.toContain('Hunter2Secret');
 });
 
 test('the embed code shows the picture of the view, and holds nothing else', async ({ workbench, page, browser }) => {

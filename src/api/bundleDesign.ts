@@ -4,6 +4,7 @@ import type { Design } from '#core/model/design.ts';
 import { isBlocking } from '#core/rules/runRules.ts';
 import { engine } from '#engine/engine.ts';
 import { generator } from '#engine/generator.ts';
+import { withoutSecrets } from '#secrets/designSecrets.ts';
 import { QuorateError } from './errors.ts';
 import { drawSvg } from './renderDesign.ts';
 
@@ -22,8 +23,11 @@ export async function bundleDesign(
     const problems = errors.map(({ ruleId, message, remedy }) => ({ place: ruleId, message: `${message} ${remedy}` }));
     throw new QuorateError('design-has-errors', problems);
   }
-  const svg = await drawSvg(engine.draw(analysis), BUNDLE_DIAGRAM, {}, (done) =>
-    onProgress?.({ doing: 'Laying out the diagram', done: done * LAYOUT_SHARE }),
+  const svg = await drawSvg(
+    engine.draw(engine.analyze(withoutSecrets(design, engine.catalog))),
+    BUNDLE_DIAGRAM,
+    {},
+    (done) => onProgress?.({ doing: 'Laying out the diagram', done: done * LAYOUT_SHARE }),
   );
   const bundle = generator.bundle(analysis, {
     images: { svg: svg.text },

@@ -18,6 +18,7 @@ import { layOutFigure, type LayOut } from '#figures/layOutFigure.ts';
 import { PAGE_FORMATS, printFigures, type FigureFile } from '#figures/printFigures.ts';
 import { drawDot } from '#platform/layout/graphviz.ts';
 import { layoutDiagram } from '#platform/layout/layoutDiagram.ts';
+import { withoutSecrets } from '#secrets/designSecrets.ts';
 import { QuorateError } from './errors.ts';
 import { elementsNamed, invalidOption, oneOf } from './options.ts';
 import { rasterize } from './rasterize.ts';
@@ -56,14 +57,14 @@ export async function renderDesign(source: Design, options: UncheckedRenderOptio
     throw invalidOption('only', `the diagram does not show ${options.only.join(', ') || 'any of these elements'}.`);
   }
   const embedsDesign = isEnabled('embed', options.embed, false) && only === undefined;
-  return valueOf(await printFigure(figure, format, options, embedsDesign ? printDesign(design) : undefined));
+  return valueOf(await printFigure(figure, format, options, embedsDesign ? printEmbedded(design) : undefined));
 }
 
 /** Draws every view of a design, and writes the pages that include them. */
 export async function renderViews(design: Design, options: UncheckedViewsOptions): Promise<FigureFile[]> {
   const { pages = [] } = options;
   if (!Array.isArray(pages)) throw invalidOption('pages', 'expected an array of page formats.');
-  const metadata = isEnabled('embed', options.embed, false) ? printDesign(design) : undefined;
+  const metadata = isEnabled('embed', options.embed, false) ? printEmbedded(design) : undefined;
   const warned = new Set<string>();
   const files = await printFigures(
     engine,
@@ -85,6 +86,10 @@ export async function renderViews(design: Design, options: UncheckedViewsOptions
     },
   );
   return valueOf(files);
+}
+
+function printEmbedded(design: Design): string {
+  return printDesign(withoutSecrets(design, engine.catalog));
 }
 
 /** `metadata` is the design to embed in an SVG or PNG. */

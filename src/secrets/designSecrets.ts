@@ -1,8 +1,9 @@
-import { putElements } from '#core/edits/edit.ts';
+import { patchElement, putElements } from '#core/edits/edit.ts';
 import { memoize, memoizeFor } from '#core/lazy.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementBase, ElementCatalog, ElementId, ElementType } from '#core/model/element.ts';
 import { metadataOf } from '#core/model/field.ts';
+import { fieldValue } from '#core/model/fieldValue.ts';
 import { sha256 } from '#formats/sha256.ts';
 import { REMOVED } from './removeSecrets.ts';
 import { replaceInData } from './replaceInData.ts';
@@ -76,6 +77,16 @@ export const secretsOfElement = memoizeFor((element: ElementBase, catalog: Eleme
   }
   return { clean: values.length > 0 ? { ...element, ...changes } : element, places, values };
 });
+
+/** The edit that puts placeholders in place of the secrets in one field. */
+export function replaceSecretsIn(id: ElementId, field: string, catalog: ElementCatalog): (design: Design) => Design {
+  return (design) => {
+    const element = design.elements[id];
+    return element
+      ? patchElement(design, id, { [field]: fieldValue(secretsOfElement(element, catalog).clean, field) })
+      : design;
+  };
+}
 
 export function describeRefusal({ place }: SecretPlace): string {
   return `${place} holds a secret that cannot be entered on the hosts.`;

@@ -5,6 +5,7 @@ import { Inspector } from '#app/features/inspector/Inspector.tsx';
 import { TopBar } from '#app/shell/TopBar.tsx';
 import { useSaving } from '#app/state/saving.ts';
 import { currentDesign, useEditor } from '#app/state/store.ts';
+import { showCurrentState } from '#app/state/useShownState.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { bundleFiles } from '../integration/offline/validateBundle.ts';
 import { currentFindings, field, fill, renderEditor, selectElements, user } from './renderEditor.tsx';
@@ -156,4 +157,26 @@ test('the automatic setting for identical clients is not stored', async () => {
   expect(printDesign(currentDesign())).toContain('"clients": "separate"');
   await user.selectOptions(field('Identical clients'), 'Automatic');
   expect(printDesign(currentDesign())).not.toContain('"clients":');
+});
+
+test('a typed password becomes a placeholder when its list is left, and other parameters stay', async () => {
+  await inspect('drbd-single-primary', 'fence-device');
+  for (const [name, value] of [
+    ['power_wait', '4'],
+    ['passwd', 'Hunter2Secret'],
+  ]) {
+    const group = await addRow('Agent parameters');
+    act(showCurrentState);
+    await fill(group.getAllByLabelText('Name').at(-1), name);
+    act(showCurrentState);
+    await fill(group.getAllByLabelText('Value').at(-1), value);
+    act(showCurrentState);
+  }
+  expect(printDesign(currentDesign())).toContain('Hunter2Secret');
+  await user.click(field('Note'));
+  expect(currentDesign().elements['fence-alice'].parameters).toEqual([
+    { name: 'power_wait', value: '4' },
+    { name: 'passwd', value: expect.stringMatching(/^CHANGE_ME_\w*passwd/) },
+  ]);
+  expect(useEditor.getState().notice.text).toContain('You enter it on the hosts');
 });

@@ -1,7 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { describe, expect } from 'vitest';
-import { load } from '#api/index.ts';
+import { bundleDesign } from '#api/bundleDesign.ts';
+import { load, render } from '#api/index.ts';
 import { filesWithSecrets } from '#bundle/filesWithSecrets.ts';
 import { patchElement } from '#core/edits/edit.ts';
 import type { Design } from '#core/model/design.ts';
@@ -40,6 +41,15 @@ describe('a fence password in a design file', () => {
     expect(Object.keys(files).filter((path) => files[path].includes(PASSWORD))).toEqual([]);
     expect(files['README.md']).toContain('This bundle contains no secrets.');
     expect(filesOf(load(files['design.quorate.json']))).toEqual(files);
+  });
+
+  test('is neither in an embedded design nor, from a note, in the image of the bundle', async () => {
+    const image = await render(load(TEXT), { embed: true });
+    expect(printDesign(load(image))).toBe(printDesign(clean(typed)));
+    const noted = patchElement(typed, 'server-alice', { note: `password=${PASSWORD}` });
+    const files = await bundleDesign(noted);
+    expect(files.find(({ path }) => path === 'diagram/design.svg').content).toContain('password=REMOVED');
+    expect(files.filter(({ content }) => String(content).includes(PASSWORD))).toEqual([]);
   });
 
   test('reaches the CIB from the secret on the host', ({ folder }) => {

@@ -3,6 +3,7 @@ import type { Design } from '#core/model/design.ts';
 import { engine } from '#engine/engine.ts';
 import { downloadStem } from '#platform/downloadName.ts';
 import { downloadFile } from '#platform/files.ts';
+import { withoutSecrets } from '#secrets/designSecrets.ts';
 import { notify } from '../../state/store.ts';
 import { pngOf } from '../diagram/pngOf.ts';
 import { svgOf } from '../diagram/svgOf.ts';
@@ -34,7 +35,7 @@ export async function downloadBundle(design: Design): Promise<void> {
 
 async function packAndDownload(design: Design): Promise<void> {
   const name = `${downloadStem(design.title)}.zip`;
-  const analysis = engine.analyze(design);
+  const analysis = engine.analyze(withoutSecrets(design, engine.catalog));
   const svg = await svgOf(analysis, BUNDLE_DIAGRAM);
   const png = svg.ok ? await pngOf(svg.value, undefined, 2) : svg;
   const images = {

@@ -10,6 +10,7 @@ import { engine } from '#engine/engine.ts';
 import { figureIn } from '#figures/figure.ts';
 import { imageTag } from '#formats/imageTag.ts';
 import { downloadFile } from '#platform/files.ts';
+import { withoutSecrets } from '#secrets/designSecrets.ts';
 import { copyAsPng } from '../../commands/copyAsPng.ts';
 import { CopyButton, DownloadButton, Row, Tick } from '../../components/ExportRow.tsx';
 import { notify } from '../../state/store.ts';
@@ -59,7 +60,7 @@ export function ImageRows({
   const name = fileStem(analysis.design, only, view);
   const isWhole = (only ?? view.selection) === undefined;
   // An image of part of the diagram does not embed the design, so it discloses only what it shows.
-  const held = embedsDesign && isWhole ? analysis.design : undefined;
+  const held = embedsDesign && isWhole ? withoutSecrets(analysis.design, engine.catalog) : undefined;
   const svg = useMemo(
     () => (svgImage && held ? svgImage.withDesign(printDesign(held)) : (svgImage?.text ?? '')),
     [svgImage, held],

@@ -27,7 +27,7 @@ export function ImportedText({ design }: { readonly design: Design }) {
         <>
           <p>
             The design file, links, images with an embedded design and the bundle contain these values. Check them for
-            secrets, and change those in the inspector.
+            secrets that Quorate has not recognized, and change those in the inspector.
           </p>
           <KeptValueList values={values} />
         </>

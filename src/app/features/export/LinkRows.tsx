@@ -1,6 +1,8 @@
 import { useMemo, useState } from 'react';
 import type { Design } from '#core/model/design.ts';
+import { engine } from '#engine/editorEngine.ts';
 import { MAX_LINK_LENGTH, MAX_LINKED_ELEMENTS, printDesignLink } from '#formats/link/designLink.ts';
+import { withoutSecrets } from '#secrets/designSecrets.ts';
 import { CopyButton, Row, Tick } from '../../components/ExportRow.tsx';
 import { useEditor } from '../../state/store.ts';
 import { viewQuery } from '../links/linkedView.ts';
@@ -10,7 +12,7 @@ const SAFE_LENGTH = 2_000;
 
 /** The link that contains the design. Its length is shown, with a warning if it may be truncated. */
 export function LinkRows({ design, isWanted }: { readonly design: Design; readonly isWanted: boolean }) {
-  const fragment = useMemo(() => printDesignLink(design), [design]);
+  const fragment = useMemo(() => printDesignLink(withoutSecrets(design, engine.catalog)), [design]);
   const position = useEditor((state) => state.viewPosition);
   const [isReadOnly, setReadOnly] = useState(false);
   const link = new URL(`${isReadOnly ? 'view.html' : './'}${viewQuery(position)}#${fragment}`, location.href).href;

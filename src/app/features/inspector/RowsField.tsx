@@ -1,5 +1,5 @@
 import { Plus, X } from 'lucide-react';
-import { useState, type ReactNode } from 'react';
+import { useRef, useState, type ReactNode } from 'react';
 import { metadataOf } from '#core/model/field.ts';
 import { fieldShape, isOptional } from '#core/model/fieldShape.ts';
 import { isShown } from '#core/model/isShown.ts';
@@ -8,6 +8,7 @@ import { referenceTargets } from '../../state/referenceTargets.ts';
 import { Button } from '../../ui/Button.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import type { EditedField } from './editedField.ts';
+import { replaceTypedSecrets } from './storeField.ts';
 import { validate } from './validate.ts';
 
 type Row = Readonly<Record<string, unknown>>;
@@ -23,16 +24,26 @@ export function RowsField({
 }) {
   const rows = Array.isArray(field.value) ? (field.value as readonly Row[]) : [];
   const [problem, setProblem] = useState<string>();
+  const wasTyped = useRef(false);
   const storeRows = (next: readonly Row[], typing = false): void => {
     const valid = validate(field.schema, next);
     setProblem(valid.ok ? undefined : valid.error);
+    wasTyped.current ||= typing;
     if (valid.ok) field.store(next, typing);
   };
   const fresh = freshRow(field, columns);
   const owner = field.index.get(field.selfId);
   const shown = Object.entries(columns).filter(([, schema]) => !owner || isShown(metadataOf(schema), owner));
   return (
-    <div id={field.id} role="group" aria-label={field.note?.label} className="flex flex-col gap-1.5">
+    <div
+      id={field.id}
+      role="group"
+      aria-label={field.note?.label}
+      className="flex flex-col gap-1.5"
+      onBlur={({ currentTarget, relatedTarget }) => {
+        if (wasTyped.current && !currentTarget.contains(relatedTarget)) replaceTypedSecrets(field.selfId);
+      }}
+    >
       {rows.map((row, at) => (
         <div key={at} className="flex items-start gap-1 rounded-md border border-line p-1.5">
           <div className="grid min-w-0 flex-1 gap-1">

@@ -1,6 +1,7 @@
 import type { Edit } from '#core/edits/edit.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { engine } from '#engine/editorEngine.ts';
+import { replaceSecretsIn, secretsOfElement } from '#secrets/designSecrets.ts';
 import { commit, currentDesign, notify } from '../../state/store.ts';
 
 /** Stores a field value as one undo step, or shows why it was refused. */
@@ -27,4 +28,14 @@ export function storeFieldOfAll(
       return verdict.ok ? verdict.edit(current, newId) : current;
     }, design);
   commit(`Set ${label} of ${ids.length} elements`, edit, coalesceKey, { ids, field });
+}
+
+/** Takes typed secrets out of the options of an element, as an import does, where the hosts can fill them in. */
+export function replaceTypedSecrets(id: ElementId): void {
+  const element = currentDesign().elements[id];
+  for (const { field, place, fate } of element ? secretsOfElement(element, engine.catalog).places : []) {
+    if (fate !== 'entered') continue;
+    commit(`Replace the secret in ${place}`, replaceSecretsIn(id, field, engine.catalog));
+    notify(`Replaced the secret in ${place} with a placeholder. You enter it on the hosts when you deploy the bundle.`);
+  }
 }

@@ -1,7 +1,5 @@
-import { patchElement } from '#core/edits/edit.ts';
-import { fieldValue } from '#core/model/fieldValue.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { secretsOfElement } from '#secrets/designSecrets.ts';
+import { replaceSecretsIn, secretsOfElement } from '#secrets/designSecrets.ts';
 
 export const rule = defineRule({
   id: 'common/secret-in-design',
@@ -16,16 +14,13 @@ export const rule = defineRule({
       if (fate === 'refused') return [];
       const outcome = fate === 'entered' ? 'The bundle asks for it on the hosts' : 'The bundle leaves it out';
       return {
-        message: `${place} holds a secret. ${outcome}, but the design file and its links contain it.`,
+        message: `${place} holds a secret. ${outcome}, but the design file contains it.`,
         field,
         // The value may be recorded nowhere else, so only the user removes it.
         alternatives: [
           {
             label: `Replace the secret in ${place} with a placeholder`,
-            edit: (design) => {
-              const { clean } = secretsOfElement(design.elements[element.id] ?? element, catalog);
-              return patchElement(design, element.id, { [field]: fieldValue(clean, field) });
-            },
+            edit: replaceSecretsIn(element.id, field, catalog),
           },
         ],
       };

@@ -90,10 +90,57 @@ test('saved designs are renamed, copied, deleted and restored by keyboard', asyn
   await expect(titles).toHaveText(['Archive', 'Mail']);
   await choose('Mail', 'Delete');
   await expect(titles).toHaveText(['Archive']);
-  await expect(kept).toContainText('Deleted “Mail”');
+  await expect(workbench.part(testIds.status)).toContainText('Moved “Mail” to the trash.');
   await workbench.expectAccessible(testIds.keptDesigns);
-  await kept.getByRole('button', { name: 'Undo delete' }).press('Enter');
+  await kept.getByRole('button', { name: 'Restore Mail' }).press('Enter');
   await expect(titles).toHaveText(['Archive', 'Mail']);
   await kept.getByRole('button', { name: 'Open Mail', exact: true }).press('Enter');
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
+});
+
+test('a deleted design stays in the trash after a reload, and is erased only after a question @fresh', async ({
+  workbench,
+  page,
+}) => {
+  await workbench.startFrom('NAS');
+  await workbench.switchToTemplate('SAN');
+  await page.getByLabel(NAME).fill('Edited');
+  await page.getByRole('button', { name: 'Designs' }).click();
+  await page.getByRole('button', { name: 'More actions for NAS' }).click();
+  await page.getByRole('menuitem', { name: 'Delete' }).click();
+  const trash = page.getByRole('list', { name: 'Trash' });
+  await expect(trash).toContainText('NAS');
+  await page.keyboard.press('Control+z');
+  await expect(workbench.part(testIds.status)).toContainText('Deleted designs are in the trash.');
+  await expect(page.getByLabel(NAME), 'the design behind the list is unchanged').toHaveValue('Edited');
+  await expect(workbench.part(testIds.undo)).toBeDisabled();
+
+  await page.reload();
+  await page.getByRole('button', { name: 'Designs' }).click();
+  const question = page.getByRole('dialog', { name: 'Erase design' });
+  await trash.getByRole('button', { name: 'Erase NAS' }).press('Enter');
+  await expect(question.getByRole('button', { name: 'Cancel' })).toBeFocused();
+  await workbench.expectAccessible();
+  await page.keyboard.press('Enter');
+  await trash.getByRole('button', { name: 'Erase NAS' }).press('Enter');
+  await question.getByRole('button', { name: 'Erase design' }).press('Enter');
+  await expect(trash).toHaveCount(0);
+  await expect(page.locator(':focus')).toHaveCount(1);
+  await expect(workbench.part(testIds.keptDesigns).getByRole('heading', { level: 4 })).toHaveText(['Edited']);
+});
+
+test('a design with only a title stays in the list, and opens in the editor', async ({ workbench, page }) => {
+  const titles = workbench.part(testIds.keptDesigns).getByRole('heading', { level: 4 });
+  await workbench.startEmpty();
+  await page.getByLabel(NAME).fill('Idea');
+  await page.getByRole('button', { name: 'Designs' }).click();
+  await expect(titles).toHaveText(['Idea']);
+  await page.getByRole('button', { name: 'Back to Idea' }).click();
+  await page.getByRole('button', { name: 'File', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'New design' }).click();
+  await expect(page.getByLabel(NAME)).toHaveValue('Untitled design');
+  await expect(titles).toHaveText(['Idea']);
+  await page.keyboard.press('Control+z');
+  await expect(page.getByLabel(NAME)).toHaveValue('Idea');
+  await expect(workbench.part(testIds.palette)).toBeVisible();
 });

@@ -143,8 +143,9 @@ test('the focus stays with the designs of the start page', async ({ workbench, p
   const renamed = designs.getByRole('listitem').filter({ hasText: 'Storage' });
   await expect(renamed.getByRole('button', { name: /^More/ })).toBeFocused();
   await choose('Delete');
-  await expect(designs.getByRole('listitem')).toHaveCount(1);
-  await expect(designs.getByRole('listitem').locator(':focus')).toHaveCount(1);
+  const cards = designs.getByRole('listitem').filter({ has: page.getByRole('heading') });
+  await expect(cards).toHaveCount(1);
+  await expect(cards.locator(':focus')).toHaveCount(1);
 });
 
 test('a notice stays while it has the focus or the pointer, and gives the focus back @fresh', async ({

@@ -18,7 +18,7 @@ test('designs are saved, copied, deleted, restored and backed up by taps @full',
   await kept.getByRole('button', { name: 'More actions for Mail (copy)', exact: true }).tap();
   await page.getByRole('menuitem', { name: 'Delete' }).tap();
   await expect(titles).toHaveText(['Mail']);
-  await kept.getByRole('button', { name: 'Undo delete' }).tap();
+  await kept.getByRole('button', { name: 'Restore Mail (copy)' }).tap();
   await expect(titles).toHaveText(['Mail (copy)', 'Mail']);
   const file = await workbench.download(() => kept.getByRole('button', { name: 'Back up all designs' }).tap());
   const backup: unknown = JSON.parse(file.bytes.toString());

@@ -17,6 +17,7 @@ import { MAX_LINK_LENGTH, MAX_LINKED_BYTES, MAX_LINKED_ELEMENTS } from '../../sr
 import { MAX_CONFIG_DEPTH } from '../../src/formats/config/source.ts';
 import * as limits from '../../src/import/limits.ts';
 import { LAYOUT_TIMEOUT_MS } from '../../src/platform/layout/layoutClient.ts';
+import { TRASH_DAYS } from '../../src/platform/persistence/trash.ts';
 import { MAX_VERSIONS } from '../../src/platform/persistence/versions.ts';
 import { checkedFigures } from './manual.ts';
 
@@ -52,6 +53,7 @@ test('the reference page states the limits that the code enforces', () => {
     MAX_LINKED_ELEMENTS,
     MAX_DESIGNS,
     MAX_VERSIONS,
+    TRASH_DAYS,
     MAX_PNG_SIDE,
     MAX_RANKED_EDGES,
     LAYOUT_TIMEOUT_MS / 1000,

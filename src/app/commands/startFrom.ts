@@ -4,6 +4,7 @@ import type { EditorEngine } from '#engine/createEngine.ts';
 import { blankAppDesign, withAppDefaults } from '../state/appDefaults.ts';
 import { chosenStyle, replaceInChosenStyle } from '../state/diagramStyle.ts';
 import { loadEditor } from '../state/editorLoader.ts';
+import { isBlank } from '../state/isBlank.ts';
 import { loadEngine } from '../state/loadEngine.ts';
 import { startEmpty } from '../state/shellState.ts';
 import { currentDesign, notify, replaceDesign } from '../state/store.ts';
@@ -30,8 +31,8 @@ export function startNew(): void {
 
 /** Starts an empty design. The open design stays saved in the browser. */
 export function startOver(): void {
-  const { elements, view } = currentDesign();
-  if (Object.keys(elements).length > 0 || chosenStyle().graphviz !== (view.graphviz === true))
+  const design = currentDesign();
+  if (!isBlank(design) || chosenStyle().graphviz !== (design.view.graphviz === true))
     replaceInChosenStyle('New design', blankAppDesign());
   startEmpty(true);
 }

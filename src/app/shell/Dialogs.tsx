@@ -43,6 +43,9 @@ const DocumentDialog = lazyWithPreload(() =>
 const VersionsDialog = lazyWithPreload(() =>
   import('../features/saved-designs/VersionsDialog.tsx').then((module) => module.VersionsDialog),
 );
+const EraseDialog = lazyWithPreload(() =>
+  import('../features/saved-designs/EraseDialog.tsx').then((module) => module.EraseDialog),
+);
 const PlanDialog = lazyWithPreload(() => import('../features/plan/PlanDialog.tsx').then((module) => module.PlanDialog));
 const FixDialog = lazyWithPreload(() =>
   import('../features/findings/FixDialog.tsx').then((module) => module.FixDialog),
@@ -100,6 +103,8 @@ export function Dialogs() {
       return <BundleDialog onClose={closeDialog} />;
     case 'versions':
       return <VersionsDialog onClose={closeDialog} />;
+    case 'erase':
+      return <EraseDialog saved={dialog.saved} onClose={closeDialog} />;
     case 'plan':
       return <PlanDialog versionAt={dialog.versionAt} onClose={closeDialog} />;
     case 'waive':

@@ -17,6 +17,7 @@ import { useDraft } from '../features/inspector/useDraft.ts';
 import { useSaving } from '../state/saving.ts';
 import { openDialog, showStart } from '../state/shellState.ts';
 import { useShownEditor } from '../state/shownEditor.ts';
+import { useIsDesignHidden } from '../state/startPage.ts';
 import { commit, currentDesign, redoStep, undoStep, useEditor } from '../state/store.ts';
 import { Button } from '../ui/Button.tsx';
 import { IconButton } from '../ui/IconButton.tsx';
@@ -114,19 +115,20 @@ function DesignsButton() {
 function UndoButtons() {
   const undo = useShownEditor((state) => state.history.past.at(-1)?.label);
   const redo = useShownEditor((state) => state.history.future[0]?.label);
+  const isHidden = useIsDesignHidden();
   return (
     <>
       <IconButton
         icon={Undo2}
         label={undo === undefined ? 'Nothing to undo' : `Undo: ${undo}`}
-        disabled={undo === undefined}
+        disabled={isHidden || undo === undefined}
         data-test={testIds.undo}
         onClick={undoStep}
       />
       <IconButton
         icon={Redo2}
         label={redo === undefined ? 'Nothing to redo' : `Redo: ${redo}`}
-        disabled={redo === undefined}
+        disabled={isHidden || redo === undefined}
         data-test={testIds.redo}
         onClick={redoStep}
       />

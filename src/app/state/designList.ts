@@ -3,14 +3,19 @@ import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { newId } from '#platform/newId.ts';
+import { isStorageFull } from '#platform/persistence/isStorageFull.ts';
+import { dropParked } from '#platform/persistence/parked.ts';
 import type { SavedDesign } from '#platform/persistence/savedDesign.ts';
-import { listSaved, removeSaved, writeSaved } from '#platform/persistence/savedStore.ts';
-import { blankAppDesign } from './appDefaults.ts';
+import { changeSaved, listOvertaken, listSaved, writeSaved } from '#platform/persistence/savedStore.ts';
+import { erase, eraseExpired, moveToTrash, takeFromTrash } from '#platform/persistence/trash.ts';
 import { useHasSavedDesigns } from './hasSavedDesigns.ts';
-import { trackSavedCopy, untrackSavedCopy, reopen, saveNow } from './saving.ts';
+import { pendingWrites } from './pendingWrites.ts';
+import { catchUp, closeDeleted, reopen, saveNow } from './saving.ts';
 import { isEditedElsewhere } from './sharing.ts';
-import { openDialog, showStart, startEmpty } from './shellState.ts';
-import { commit, currentDesign, notify, openDesign, useEditor } from './store.ts';
+import { openDialog } from './shellState.ts';
+import { leaveStart } from './startPage.ts';
+import { commit, notify, useEditor } from './store.ts';
+import { saveStoredAsVersion } from './versions.ts';
 import { createStore } from '../ui/createStore.ts';
 
 /** A saved design as the start page lists it. The design is undefined if the saved text cannot be opened. */
@@ -18,35 +23,51 @@ export interface ListedDesign extends SavedDesign {
   readonly design: Design | undefined;
 }
 
+/** A listed design may be outdated, so an action takes only its id and reads the rest. */
+type Chosen = Pick<SavedDesign, 'id'>;
+
 interface DesignList {
   readonly state: 'loading' | 'failed' | 'ready';
   readonly listed: readonly ListedDesign[];
-  /** The design that was deleted last, which can be restored. */
-  readonly deleted: ListedDesign | undefined;
+  /** The designs in the trash, the last deleted first. */
+  readonly trashed: readonly SavedDesign[];
 }
 
 /** The designs saved in this browser, newest first. */
-export const useDesignList = createStore<DesignList>(() => ({ state: 'loading', listed: [], deleted: undefined }));
+export const useDesignList = createStore<DesignList>(() => ({ state: 'loading', listed: [], trashed: [] }));
+
+/** Saves the open design, and reads all designs outside the trash. Throws if the browser refuses storage. */
+export async function readDesigns(): Promise<SavedDesign[]> {
+  return (await readAll()).filter(({ deletedAt }) => deletedAt === undefined);
+}
+
+async function readAll(): Promise<SavedDesign[]> {
+  await saveNow();
+  // A page that closed before it noticed a conflict could not save its edit as a separate design.
+  for (const parked of await listOvertaken()) {
+    const design = load(parked);
+    // If storage is full, the edit stays parked.
+    if (design)
+      await saveCopy(design, ' (recovered)').then(
+        () => dropParked(parked),
+        () => undefined,
+      );
+  }
+  return eraseExpired(await listSaved());
+}
 
 /** Saves the open design, then reloads the list. */
 export async function refreshDesignList(): Promise<void> {
   try {
-    await saveNow();
-    const listed = (await listSaved()).map(({ id, found }): ListedDesign => {
-      if (found.state !== 'kept')
-        return {
-          id,
-          title: '',
-          text: found.state === 'broken' ? found.text : '',
-          revision: 0,
-          at: 0,
-          design: undefined,
-        };
-      const loaded = engine.load(found.design.text);
-      return { ...found.design, design: loaded.ok ? loaded.value : undefined };
+    const all = await readAll();
+    useDesignList.setState({
+      state: 'ready',
+      listed: all.flatMap((saved) => (saved.deletedAt === undefined ? { ...saved, design: load(saved) } : [])),
+      trashed: all
+        .filter(({ deletedAt }) => deletedAt !== undefined)
+        .toSorted((a, b) => (b.deletedAt ?? 0) - (a.deletedAt ?? 0)),
     });
-    useDesignList.setState({ state: 'ready', listed });
-    if (listed.length > 0) useHasSavedDesigns.setState({ isAny: true });
+    if (all.length > 0) useHasSavedDesigns.setState({ isAny: true });
   } catch {
     useDesignList.setState({ state: 'failed' });
   }
@@ -56,7 +77,7 @@ export async function refreshDesignList(): Promise<void> {
 export async function openSaved(id: string): Promise<void> {
   if (useEditor.getState().designId === id) {
     leaveStart();
-    return;
+    return catchUp();
   }
   await trying(async () => {
     await saveNow();
@@ -65,8 +86,7 @@ export async function openSaved(id: string): Promise<void> {
       return;
     }
     await refreshDesignList();
-    const isThere = useDesignList.getState().listed.some((item) => item.id === id);
-    if (!isThere) notify('This design is no longer saved in this browser.', 'bad');
+    if (!useDesignList.getState().listed.some((item) => item.id === id)) reportGone();
   });
 }
 
@@ -76,9 +96,8 @@ export async function openSaved(id: string): Promise<void> {
  */
 export async function openIdenticalDesign(design: Design): Promise<boolean> {
   try {
-    await saveNow();
     const text = printDesign(design);
-    const alike = (await listSaved()).find(({ found }) => found.state === 'kept' && found.design.text === text);
+    const alike = (await readDesigns()).find((saved) => saved.text === text);
     if (!alike || (await isEditedElsewhere(alike.id))) return false;
     await openSaved(alike.id);
     return useEditor.getState().designId === alike.id;
@@ -87,75 +106,103 @@ export async function openIdenticalDesign(design: Design): Promise<boolean> {
   }
 }
 
-/** Leaves the start page for the open design, even if that is empty. */
-function leaveStart(): void {
-  showStart(undefined);
-  startEmpty(Object.keys(currentDesign().elements).length === 0);
-}
-
-export async function renameSaved(item: ListedDesign, title: string): Promise<void> {
-  const { design } = item;
-  const named = title.trim().slice(0, MAX_NAME_LENGTH);
-  if (!design || named === '' || named === design.title || (await isBusy(item.id))) return;
-  await trying(async () => {
-    if (useEditor.getState().designId === item.id) {
-      commit('Rename design', (current) => ({ ...current, title: named }));
-    } else {
-      const text = printDesign({ ...design, title: named });
-      const written = await writeSaved({ id: item.id, title: named, text, at: Date.now() }, item.revision);
-      if (!written) notify('The design has changed in the meantime. The list was refreshed.', 'bad');
+export async function renameSaved({ id }: Chosen, typed: string): Promise<void> {
+  const title = typed.trim().slice(0, MAX_NAME_LENGTH);
+  if (title === '' || (await isBusy(id))) return;
+  await changing(async () => {
+    if (useEditor.getState().designId === id) {
+      await catchUp();
+      commit('Rename design', (current) => (current.title === title ? current : { ...current, title }));
+      return;
     }
-    await refreshDesignList();
+    await saveStoredAsVersion(id);
+    const written = await changeSaved(id, (saved) => {
+      const design = saved.deletedAt === undefined ? load(saved) : undefined;
+      return design && { title, text: printDesign({ ...design, title }), at: Date.now() };
+    });
+    if (!written) reportGone();
   });
 }
 
 /** Saves a copy of a design under a new title. */
-export async function copySaved({ design }: ListedDesign): Promise<void> {
-  if (!design) return;
-  const title = titleWithSuffix(design, ' (copy)');
-  await trying(async () => {
-    await writeSaved({ id: newId('design'), title, text: printDesign({ ...design, title }), at: Date.now() }, 0);
-    await refreshDesignList();
-    notify(`Saved “${title}” in this browser.`);
+export async function copySaved({ id }: Chosen): Promise<void> {
+  await changing(async () => {
+    const saved = (await readDesigns()).find((one) => one.id === id);
+    const design = pendingWrites.get(id) ?? (saved && load(saved));
+    if (design) notify(`Saved “${await saveCopy(design, ' (copy)')}” in this browser.`);
+    else reportGone();
   });
 }
 
-/** Deletes a design from this browser. `restoreDeleted` undoes the last deletion. */
-export async function deleteSaved(item: ListedDesign): Promise<void> {
-  if (await isBusy(item.id)) return;
-  await trying(async () => {
-    await saveNow();
-    // Close the design only after it has been removed from storage.
-    await removeSaved(item.id);
-    if (useEditor.getState().designId === item.id) {
-      openDesign(blankAppDesign(), newId('design'));
-      // Closing a design triggers a save. Finish it while the saved copy counts as current, so the deleted design is not rewritten.
-      await saveNow();
+/** Moves a design to the trash. If storage is too full for that, it offers to erase the design. */
+export async function deleteSaved({ id }: Chosen): Promise<void> {
+  if (await isBusy(id)) return;
+  await changing(async () => {
+    try {
+      // An edit that could not be written would be missing in the trash.
+      if (!pendingWrites.has(id)) {
+        const trashed = await moveToTrash(id);
+        closeDeleted(id);
+        return trashed ? notify(`Moved “${listedTitle(trashed)}” to the trash.`) : reportGone();
+      }
+    } catch (error) {
+      if (!isStorageFull(error)) throw error;
     }
-    untrackSavedCopy(item.id);
-    useDesignList.setState({ deleted: item });
-    await refreshDesignList();
+    const saved = (await readDesigns()).find((one) => one.id === id);
+    if (saved) openDialog({ name: 'erase', saved });
   });
 }
 
-/** Restores the most recently deleted design. */
-export async function restoreDeleted(): Promise<void> {
-  const { deleted } = useDesignList.getState();
-  if (!deleted) return;
-  await trying(async () => {
-    const { id, title, text, at, revision } = deleted;
-    const written = await writeSaved({ id, title, text, at }, revision);
-    if (written) trackSavedCopy(written);
-    useDesignList.setState({ deleted: undefined });
-    await refreshDesignList();
-    notify(`Restored “${title}”.`);
+/** Takes a design out of the trash. */
+export async function restoreSaved({ id }: Chosen): Promise<void> {
+  await changing(async () => {
+    const restored = await takeFromTrash(id);
+    if (restored) notify(`Restored “${listedTitle(restored)}”.`);
+    else notify('This design is no longer in the trash.', 'bad');
   });
+}
+
+/** Erases a design with its versions, unless it has changed since the user saw it. */
+export async function eraseSaved(saved: SavedDesign): Promise<void> {
+  await changing(async () => {
+    if (!(await erase(saved))) return notify('The design was changed in another tab, and was not erased.', 'bad');
+    closeDeleted(saved.id);
+    notify(`Erased “${listedTitle(saved)}”.`);
+  });
+}
+
+/** The title of a saved design. A damaged record has none. */
+export function listedTitle({ title }: SavedDesign): string {
+  return title || 'Damaged design';
+}
+
+function load({ text }: SavedDesign): Design | undefined {
+  const loaded = engine.load(text);
+  return loaded.ok ? loaded.value : undefined;
+}
+
+/** Returns the title of the copy. */
+async function saveCopy(design: Design, suffix: string): Promise<string> {
+  const title = titleWithSuffix(design, suffix);
+  await writeSaved({ id: newId('design'), title, text: printDesign({ ...design, title }), at: Date.now() }, 0);
+  return title;
+}
+
+function reportGone(): void {
+  notify('This design is no longer in the list. It was deleted in another tab.', 'bad');
 }
 
 async function isBusy(id: string): Promise<boolean> {
   const busy = await isEditedElsewhere(id);
   if (busy) notify('This design is being edited in another tab. Close it there first.', 'bad');
   return busy;
+}
+
+/** Runs an action once the open design is saved, and reloads the list. */
+async function changing(act: () => Promise<void>): Promise<void> {
+  await saveNow();
+  await trying(act);
+  await refreshDesignList();
 }
 
 async function trying(act: () => Promise<void>): Promise<void> {

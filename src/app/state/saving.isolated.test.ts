@@ -1,10 +1,11 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Design } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
-import { blankDesign } from '#engine/blankDesign.ts';
 import { engine } from '#engine/engine.ts';
 import { lastOpenId, rememberOpen } from '#platform/persistence/lastOpen.ts';
-import { park, readParked } from '#platform/persistence/parked.ts';
+import { allParked, park } from '#platform/persistence/parked.ts';
+import { fakeStorage } from '#tests/support/fakeStorage.ts';
+import { blankAppDesign } from './appDefaults.ts';
 
 /** A fake of the parts of IndexedDB that saving and loading use. Reads wait until `opened` resolves. */
 function fakeDatabase(opened: Promise<void> = Promise.resolve()) {
@@ -28,15 +29,6 @@ function fakeDatabase(opened: Promise<void> = Promise.resolve()) {
       transaction: () => ({ store, done: Promise.resolve() }),
     },
   };
-}
-
-function fakeStorage(): Storage {
-  const texts = new Map<string, string>();
-  return {
-    getItem: (key: string) => texts.get(key) ?? null,
-    setItem: (key: string, text: string) => void texts.set(key, text),
-    removeItem: (key: string) => void texts.delete(key),
-  } as unknown as Storage;
 }
 
 /** Simulates a reload that keeps the browser's storage. */
@@ -95,6 +87,7 @@ const nas = engine.fromTemplate('nas') as Design;
 const titled = (title: string) => (design: Design) => ({ ...design, title });
 const SAVED = 400;
 const settle = () => vi.advanceTimersByTimeAsync(SAVED);
+const readParked = (id) => allParked(id)[0];
 const titlesIn = (rows) => [...rows.values()].map(({ title }) => title);
 const copyOf = (id, title, revision) => ({ id, title, text: printDesign(titled(title)(nas)), revision, at: 7 });
 
@@ -154,7 +147,7 @@ test('a design that comes back by undo after it was deleted is written again', a
   page.replaceDesign('Start', titled('Another')(nas));
   await vi.advanceTimersByTimeAsync(SAVED);
   rows.delete(designId);
-  page.untrackSavedCopy(designId);
+  page.closeDeleted(designId);
   page.undoStep();
   await vi.advanceTimersByTimeAsync(SAVED);
   expect(rows.get(designId)).toMatchObject({ title: nas.title });
@@ -240,7 +233,7 @@ test('with full storage, an update waits until the design is saved to a file', a
 
 test('an empty design does not stay in the saving state', async () => {
   const page = await begin(fakeDatabase().database);
-  page.replaceDesign('New design', blankDesign());
+  page.replaceDesign('New design', blankAppDesign());
   await vi.advanceTimersByTimeAsync(SAVED);
   expect(page.useSaving.getState().phase).toBe('saved');
 });
@@ -541,27 +534,19 @@ test('an edit that could not be saved still needs a confirmation when its design
   expect(page.window.dispatchEvent(new Event('beforeunload', { cancelable: true }))).toBe(false);
 });
 
-test('a copy that this page has restored is no conflict', async () => {
-  const { page, rows, id } = await savedPage();
-  rows.set(id, copyOf(id, 'Restored', 2));
-  page.trackSavedCopy(rows.get(id));
-  page.commit('Rename', titled('Edited'));
-  await settle();
-  expect(titlesIn(rows)).toEqual(['Edited']);
-});
-
 test('the failed write of a deleted design is not retried', async () => {
   const { rows, disk, page, designId } = await leaveUnsavedEdit();
   rows.delete(designId);
-  page.untrackSavedCopy(designId);
+  page.closeDeleted(designId);
   disk.isFull = false;
   await page.saveNow();
   expect(titlesIn(rows)).toEqual(['Another']);
 });
 
 test.each([
-  ['elements but no title', { ...nas, title: blankDesign().title }],
-  ['a title but no elements', titled('Named')(blankDesign())],
+  ['elements but no title', { ...nas, title: blankAppDesign().title }],
+  ['a title but no elements', titled('Named')(blankAppDesign())],
+  ['only a note', { ...blankAppDesign(), note: 'Ask Bob.' }],
 ])('a design with %s is saved', async (_what, design) => {
   const { rows, database } = fakeDatabase();
   (await revisit(database)).replaceDesign('Start', design);
@@ -695,7 +680,7 @@ test('the next visit opens the design that was written last, and a mere notice c
 
 test('an empty design does not replace the one that the next visit opens', async () => {
   const { page, id } = await savedPage();
-  page.replaceDesign('New design', blankDesign());
+  page.replaceDesign('New design', blankAppDesign());
   await settle();
   expect(lastOpenId()).toBe(id);
 });
@@ -746,4 +731,64 @@ test('a tab that follows another one keeps showing a design that was deleted', a
   rows.delete(id);
   await hearOfSave(page, id);
   expect(page.currentDesign().title).toBe(nas.title);
+});
+
+/** The next write reaches the database, but the page never learns of it. */
+async function beginEndlessWrite({ page, database, rows }) {
+  const { store } = database.transaction();
+  vi.spyOn(database, 'transaction').mockReturnValueOnce({ store, done: new Promise(() => {}) });
+  page.commit('Rename', titled('Edited'));
+  void page.saveNow();
+  await vi.advanceTimersByTimeAsync(0);
+  expect(titlesIn(rows)).toEqual(['Edited']);
+}
+
+test('an undo during a write is not called saved, and survives a page that closes before that write ends', async () => {
+  const saved = await savedPage();
+  await beginEndlessWrite(saved);
+  saved.page.undoStep();
+  const { phase } = saved.page.useSaving.getState();
+  expect([phase, (await revisit(saved.database)).currentDesign().title]).toEqual(['pending', nas.title]);
+});
+
+test('a redo of the edit that is being written, after an undo, survives a closed page', async () => {
+  const saved = await savedPage();
+  await beginEndlessWrite(saved);
+  saved.page.undoStep();
+  void saved.page.saveNow();
+  saved.page.redoStep();
+  expect((await revisit(saved.database)).currentDesign().title).toBe('Edited');
+});
+
+test('an edit after a write was queued survives a page that closes during that write', async () => {
+  const { page, database } = await savedPage();
+  const { store } = database.transaction();
+  vi.spyOn(database, 'transaction').mockReturnValueOnce({ store, done: new Promise(() => {}) });
+  page.commit('Rename', titled('Queued'));
+  void page.saveNow();
+  page.commit('Rename', titled('Last'));
+  await vi.advanceTimersByTimeAsync(0);
+  expect((await revisit(database)).currentDesign().title).toBe('Last');
+});
+
+test('the last edit of a large design survives a crash just after another design was started', async () => {
+  const { page, id } = await savedPage();
+  const network = Object.values(nas.elements).find(({ type }) => type === 'network');
+  const elements = Object.fromEntries(Array.from({ length: 301 }, (_, at) => [`n${at}`, { ...network, id: `n${at}` }]));
+  page.commit('Grow', (design) => ({ ...design, title: 'Large', elements }));
+  page.replaceDesign('Start', titled('Another')(nas));
+  expect(readParked(id)?.title).toBe('Large');
+  await settle();
+});
+
+test('a failed write does not replace the later edit with which its design was left', async () => {
+  const { page, rows, disk } = await savedPage();
+  disk.isFull = true;
+  page.commit('Rename', titled('Failed'));
+  await settle();
+  disk.isFull = false;
+  page.commit('Rename', titled('Later'));
+  page.replaceDesign('Start', titled('Another')(nas));
+  await settle();
+  expect(titlesIn(rows)).toEqual(['Later', 'Another']);
 });

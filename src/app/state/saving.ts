@@ -1,20 +1,24 @@
 import { shownTitle, titleWithSuffix, type Design } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { newId } from '#platform/newId.ts';
+import { isStorageFull } from '#platform/persistence/isStorageFull.ts';
 import { lastOpenId, rememberOpen, lastView, rememberView } from '#platform/persistence/lastOpen.ts';
 import { dropParked, park } from '#platform/persistence/parked.ts';
-import type { SavedDesign } from '#platform/persistence/savedDesign.ts';
+import type { SavedDesign, Stamp } from '#platform/persistence/savedDesign.ts';
 import { readBase, readSaved, saveBase, writeSaved, type SavedRecord } from '#platform/persistence/savedStore.ts';
 import { dropOrphans } from '#platform/persistence/versions.ts';
 import { createStore, onReset } from '../ui/createStore.ts';
 import { afterEdit } from './afterEdit.ts';
+import { blankAppDesign } from './appDefaults.ts';
 import { elementCount } from './elementCount.ts';
+import { isBlank } from './isBlank.ts';
 import { rememberSave, useLastSave } from './lastSave.ts';
 import { loadEngine } from './loadEngine.ts';
 import { hasUnsavedChanges, pendingWrites } from './pendingWrites.ts';
 import { broadcastSaved, lockDesign, startTabCoordination } from './sharing.ts';
 import {
   continueUnderNewId,
+  currentDesign,
   followDesign,
   notify,
   openDesign,
@@ -22,7 +26,7 @@ import {
   showView,
   type EditorState,
 } from './store.ts';
-import { saveVersion } from './versions.ts';
+import { OPENED, saveStoredAsVersion, saveVersion, VERSION_GAP_MS } from './versions.ts';
 
 /** The state of the autosave. It is `restoring` until the design of the last visit has been looked up. */
 export type SavePhase = 'restoring' | 'saved' | 'pending' | 'failed';
@@ -35,21 +39,37 @@ interface SavingState {
   readonly failure?: 'full' | 'refused' | undefined;
 }
 
+/** What this page knows of the saved copy of a design. */
+interface Copy extends SavedRecord {
+  /** The saved text as it is in the undo history. */
+  readonly shown: Design;
+  /** The edit that produced it, if this page has written it. */
+  readonly label?: string;
+}
+
+/** A state of a design that is to be written. */
+interface Snapshot {
+  readonly design: Design;
+  readonly at: number;
+  readonly label: string;
+  readonly stamp: Stamp;
+}
+
 const PAUSE_MS = 300;
-/** The label of the version that holds a design as it was when opened. */
-const OPENED = 'When opened';
 /** Designs with more elements get their synchronous backup ("parked" copy) only when the page closes, because the write is noticeably slow. */
 const MAX_PARKED = 4_000;
 /** For designs with more elements, the synchronous backup waits until the edit has been painted. */
 const MAX_PARKED_AT_ONCE = 300;
 
-/** The state of the saved copy of each design that this page has opened. */
-const copies = new Map<string, { readonly revision: number; readonly design: Design | undefined }>();
+const PAGE = newId('page');
+let serial = 0;
+/** The saved copy of each design that this page has opened. */
+const copies = new Map<string, Copy>();
+/** The newest snapshot of each design, from the request for its write until that has ended. */
+const queued = new Map<string, Snapshot>();
 let timer: ReturnType<typeof setTimeout> | undefined;
 let cancelParking = (): void => {};
-let writing: Promise<void> = Promise.resolve();
-/** The write that has begun, but whose revision is not yet in `copies`. */
-let inFlight: { readonly id: string; readonly design: Design } | undefined;
+let queue: Promise<void> = Promise.resolve();
 
 export const useSaving = createStore<SavingState>(() => ({ phase: 'restoring' }));
 
@@ -109,8 +129,14 @@ export function saveNow(): Promise<void> {
   clearTimeout(timer);
   timer = undefined;
   const { designId, readOnly, history } = useEditor.getState();
-  for (const [id, design] of pendingWrites) if (id !== designId) void keep(id, design);
-  return readOnly ? writing : keep(designId, history.present);
+  for (const [id, design] of pendingWrites) if (id !== designId && !queued.has(id)) void keep(id, design);
+  return readOnly ? queue : keep(designId, history.present);
+}
+
+/** Writes the design on the screen at once, and makes it a version. */
+export function saveAsVersion(): Promise<void> {
+  void saveNow();
+  return keepVersion(useEditor.getState().designId);
 }
 
 /**
@@ -128,7 +154,7 @@ export async function reopen(
     return true;
   }
   const found = await readSaved(id);
-  if (found.state === 'none') return false;
+  if (found.state === 'none' || (found.state === 'kept' && isTrashed(found))) return false;
   const { engine } = await loadEngine();
   const loaded = found.state === 'kept' ? engine.load(found.design.text) : undefined;
   if (found.state === 'broken' || !loaded?.ok) {
@@ -137,7 +163,7 @@ export async function reopen(
   }
   if (!isWanted()) return false;
   const { at } = found.design;
-  noteCopy(id, found, loaded.value);
+  copies.set(id, { ...found, shown: loaded.value });
   const position = lastView(id);
   openDesign(loaded.value, id);
   showView(position);
@@ -158,19 +184,22 @@ async function restoreBaseline(id: string, design: Design): Promise<void> {
 function follow(now: EditorState, before: EditorState): void {
   const { designId, readOnly, history } = now;
   if (designId !== before.designId) {
-    if (!before.readOnly) void keep(before.designId, before.history.present);
+    if (!before.readOnly) {
+      parkUnlessKept(before.designId, before.history.present);
+      void keep(before.designId, before.history.present, before);
+      void keepVersion(before.designId);
+    }
     lockDesign(designId);
     if (copies.has(designId)) {
       void restoreBaseline(designId, history.present).catch(() => undefined);
       // Another tab may have changed the design since it was loaded.
-      void catchUp().catch(() => undefined);
+      void catchUp();
     }
   }
   if (history.present === before.history.present || readOnly) return;
   if (isKept(designId, history.present)) {
     // An older backup ("parked") copy or failed write would otherwise look newer than the saved copy.
-    dropParked(designId);
-    pendingWrites.delete(designId);
+    discardUnwritten(designId);
     if (copies.has(designId)) rememberOpen(designId);
     describePhase('saved');
     return;
@@ -191,20 +220,14 @@ function saveSoon(): void {
   timer ??= setTimeout(() => void saveNow(), PAUSE_MS);
 }
 
-/** Records the current saved copy of a design. A backup ("parked") copy alone does not count as saved. */
-function noteCopy(id: string, { design: { revision }, isParked }: SavedRecord, design: Design): void {
-  copies.set(id, isParked ? { revision: revision - 1, design: undefined } : { revision, design });
-}
-
-/** Records a copy that other code in this page wrote, so that the next save is not taken for a conflict. */
-export function trackSavedCopy({ id, revision }: SavedDesign): void {
-  copies.set(id, { revision, design: undefined });
-}
-
-/** Forgets the saved state of a deleted design, so that it is written again if it is restored. */
-export function untrackSavedCopy(id: string): void {
-  copies.delete(id);
-  pendingWrites.delete(id);
+/** Closes a design that was deleted, if it is open, without writing it again. */
+export function closeDeleted(id: string): void {
+  discardUnwritten(id);
+  if (useEditor.getState().designId === id) {
+    abandon(id, currentDesign());
+    openDesign(blankAppDesign(), newId('design'));
+  }
+  describeOpenDesign();
 }
 
 /** Sets the autosave state. A failed write takes precedence over `phase`. */
@@ -212,45 +235,74 @@ function describePhase(phase: 'saved' | 'pending'): void {
   if (pendingWrites.size === 0) useSaving.setState({ phase, failure: undefined });
 }
 
-/** Queues a write of the design. Writes run in sequence, so that each knows the revision that the previous write produced. */
-function keep(id: string, design: Design): Promise<void> {
-  const at = Date.now();
-  const { present, past } = useEditor.getState().history;
-  const label = (present === design ? past.at(-1)?.label : undefined) ?? OPENED;
-  writing = writing.then(() => write(id, design, at, label));
-  return writing;
+/** Sets the autosave state after the saved copy has changed, and schedules a save if the open design differs from it. */
+function describeOpenDesign(): void {
+  const { designId, history, readOnly } = useEditor.getState();
+  const isSaved = readOnly !== false || isKept(designId, history.present);
+  if (!isSaved) saveSoon();
+  // The same state may have been parked after its write began.
+  else if (!readOnly) dropParked({ id: designId, stamp: nextStamp() });
+  describePhase(isSaved ? 'saved' : 'pending');
 }
 
-async function write(id: string, design: Design, at: number, label: string): Promise<void> {
-  if (isKept(id, design)) {
-    if (pendingWrites.delete(id)) describePhase('saved');
-    return;
-  }
+/** Runs a task after the earlier ones, so that each knows the revision that the one before has produced or read. */
+function enqueue(task: () => Promise<void>): Promise<void> {
+  queue = queue.then(task);
+  return queue;
+}
+
+function keepVersion(id: string): Promise<void> {
+  return enqueue(() => saveStoredAsVersion(id, copies.get(id)?.label));
+}
+
+function nextStamp(): Stamp {
+  serial += 1;
+  return { page: PAGE, serial };
+}
+
+/** Queues a write of the design. It replaces an earlier one that has not begun. */
+function keep(id: string, design: Design, { history }: EditorState = useEditor.getState()): Promise<void> {
+  if (isKept(id, design) && !pendingWrites.has(id)) return queue;
+  const label = (history.present === design ? history.past.at(-1)?.label : undefined) ?? OPENED;
+  queued.set(id, { design, at: Date.now(), label, stamp: nextStamp() });
+  return enqueue(async () => {
+    const snapshot = queued.get(id);
+    if (!snapshot) return;
+    const isDone = await write(id, snapshot);
+    if (queued.get(id) === snapshot) queued.delete(id);
+    if (isDone) describeOpenDesign();
+  });
+}
+
+/** Returns false if the browser refuses the write. */
+async function write(id: string, { design, at, label, stamp }: Snapshot): Promise<boolean> {
   try {
-    const copy = { id, title: shownTitle(design), text: printDesign(design), at };
-    inFlight = { id, design };
-    const written = await writeSaved(copy, copies.get(id)?.revision ?? 0).finally(() => (inFlight = undefined));
+    if (isStored(id, design)) dropParked({ id, stamp });
+    else await replaceCopy({ id, title: shownTitle(design), text: printDesign(design), at, stamp }, design, label);
     pendingWrites.delete(id);
-    if (!written) return saveAsConflictCopy(id, design);
-    copies.set(id, { revision: written.revision, design });
-    const { designId, history, readOnly } = useEditor.getState();
-    const isSaved = isKept(designId, history.present);
-    if (!isSaved && !readOnly) {
-      // The design has changed during the write. A backup from before it began has the revision that was just written, and would be ignored.
-      parkSoon(elementCount(history.present));
-      saveSoon();
-    }
-    describePhase(isSaved ? 'saved' : 'pending');
-    if (designId !== id) return;
-    rememberOpen(id);
-    useSaving.setState({ at: written.at });
-    broadcastSaved(id);
-    void saveVersion(id, { text: copy.text, at, label }, 'each minute');
+    return true;
   } catch (error) {
     pendingWrites.set(id, design);
-    const isFull = error instanceof DOMException && /quota/i.test(error.name);
-    useSaving.setState({ phase: 'failed', failure: isFull ? 'full' : 'refused' });
+    useSaving.setState({ phase: 'failed', failure: isStorageFull(error) ? 'full' : 'refused' });
+    return false;
   }
+}
+
+async function replaceCopy(record: Omit<SavedDesign, 'revision'>, shown: Design, label: string): Promise<void> {
+  const { id, text, at } = record;
+  const old = copies.get(id);
+  // The user had stopped at the state that is replaced: it is from another page, or has lasted for a while.
+  if (old && ((old.label ?? OPENED) === OPENED || at - old.design.at >= VERSION_GAP_MS))
+    await saveStoredAsVersion(id, old.label);
+  const written = await writeSaved(record, old?.design.revision ?? 0);
+  if (!written) return saveAsConflictCopy(id, queued.get(id)?.design ?? shown);
+  if (old?.isParked) dropParked(old.design);
+  copies.set(id, { state: 'kept', design: written, isParked: false, shown, label });
+  broadcastSaved(id);
+  if (useEditor.getState().designId !== id) return;
+  rememberOpen(id);
+  useSaving.setState({ at });
+  void saveVersion(id, { text, at, label }, 'each minute');
 }
 
 /** Resolves a write conflict with another tab by saving this version as a separate design, whether it is open or not. */
@@ -259,60 +311,107 @@ function saveAsConflictCopy(id: string, design: Design): void {
   const newest = designId === id ? history.present : design;
   const title = titleWithSuffix(newest, ' (this tab)');
   const aside = { ...newest, title };
-  // Mark the design as saved, so that switching to the new id does not write it under the old id again.
-  copies.set(id, { revision: copies.get(id)?.revision ?? 0, design: newest });
+  abandon(id, newest);
   if (designId === id) {
     continueUnderNewId('Save as a separate design', aside);
     notify(`The design was changed in another tab. Your changes in this tab continue as “${title}”.`, 'bad');
   } else {
-    void keep(newId('design'), aside);
+    const asideId = newId('design');
+    parkUnlessKept(asideId, aside);
+    void keep(asideId, aside);
     notify(
       `“${shownTitle(design)}” was changed in another tab. Your changes in this tab were saved as “${title}”.`,
       'bad',
     );
   }
-  dropParked(id);
 }
 
-async function catchUp(): Promise<void> {
+/** Treats a state as saved, so that it is not written under this id. If Undo returns to it, it gives way to what is stored. */
+function abandon(id: string, shown: Design): void {
+  const revision = copies.get(id)?.design.revision ?? 0;
+  const design = { id, title: shownTitle(shown), text: printDesign(shown), revision, at: 0 };
+  copies.set(id, { state: 'kept', design, isParked: false, shown });
+  discardUnwritten(id);
+}
+
+/** Shows the open design as it is saved now. If storage is refused, it stays as it is. */
+export function catchUp(): Promise<void> {
   const { designId } = useEditor.getState();
-  await writing;
-  const found = await readSaved(designId);
-  if (found.state !== 'kept' || found.design.revision <= (copies.get(designId)?.revision ?? 0)) return;
-  // Ignore a backup ("parked") copy that this tab wrote itself because the storage was full.
-  if (found.isParked && pendingWrites.has(designId)) return;
-  const loaded = (await loadEngine()).engine.load(found.design.text);
-  if (!loaded.ok || useEditor.getState().designId !== designId) return;
-  const own = pendingWrites.get(designId);
-  pendingWrites.delete(designId);
-  if (own && printDesign(own) !== found.design.text) return saveAsConflictCopy(designId, own);
-  noteCopy(designId, found, loaded.value);
-  followDesign(loaded.value);
-  useSaving.setState({ at: found.design.at });
-  describePhase('saved');
+  return enqueue(() => followSaved(designId).catch(() => undefined));
 }
 
-/** Whether the browser's copy is this exact design. An empty new design needs no copy. */
-function isKept(id: string, design: Design): boolean {
+async function followSaved(id: string): Promise<void> {
+  const [found, { engine }] = await Promise.all([readSaved(id), loadEngine()]);
+  const { designId, readOnly, history } = useEditor.getState();
+  if (designId !== id || found.state === 'broken') return;
+  if (found.state === 'none') {
+    copies.delete(id);
+    return describeOpenDesign();
+  }
+  if (found.isParked && found.design.stamp?.page === PAGE) return;
   const known = copies.get(id);
-  return known ? known.design === design : isBlank(design);
+  const { text, at } = found.design;
+  if (text === known?.design.text) copies.set(id, { ...known, ...found });
+  else if (text === printDesign(history.present)) {
+    copies.set(id, { ...found, shown: history.present });
+    discardUnwritten(id);
+  } else if (history.present !== known?.shown) return saveAsConflictCopy(id, history.present);
+  else {
+    const loaded = engine.load(text);
+    if (!loaded.ok) return;
+    copies.set(id, { ...found, shown: loaded.value });
+    discardUnwritten(id);
+    followDesign(loaded.value);
+  }
+  useSaving.setState({ at });
+  // A design that Undo has brought back is written again instead, which takes it out of the trash.
+  if (readOnly && isTrashed(found) && currentDesign() === copies.get(id)?.shown) {
+    closeDeleted(id);
+    notify(`“${found.design.title}” was moved to the trash in another tab.`);
+  } else describeOpenDesign();
 }
 
-function isBlank(design: Design): boolean {
-  return elementCount(design) === 0 && shownTitle(design) === 'Untitled design';
+/** Whether the database has this exact design, and no write is about to replace it. */
+function isKept(id: string, design: Design): boolean {
+  return !queued.has(id) && isStored(id, design);
+}
+
+/** A backup ("parked") copy alone does not count, and a blank new design needs no copy. */
+function isStored(id: string, design: Design): boolean {
+  const known = copies.get(id);
+  return known ? known.shown === design && !known.isParked && !isTrashed(known) : isBlank(design);
+}
+
+function isTrashed({ design }: SavedRecord): boolean {
+  return design.deletedAt !== undefined;
+}
+
+/** Forgets this page's backup ("parked") copy of a design, and its queued or failed write. */
+function discardUnwritten(id: string): void {
+  queued.delete(id);
+  dropParked({ id, stamp: nextStamp() });
+  pendingWrites.delete(id);
 }
 
 function parkShown(): void {
   const { designId, readOnly, history } = useEditor.getState();
-  const design = history.present;
-  if (readOnly || isKept(designId, design)) return;
+  if (readOnly || isKept(designId, history.present)) return;
   rememberOpen(designId);
-  const followsWrite = inFlight?.id === designId && inFlight.design !== design;
-  park({
-    id: designId,
+  parkUnlessKept(designId, history.present);
+}
+
+function parkUnlessKept(id: string, design: Design): void {
+  if (isKept(id, design)) return;
+  const old = copies.get(id);
+  const revision = (old?.design.revision ?? 0) + 1;
+  const copy = {
+    id,
     title: shownTitle(design),
     text: printDesign(design),
-    revision: (copies.get(designId)?.revision ?? 0) + (followsWrite ? 2 : 1),
+    revision,
     at: Date.now(),
-  });
+    stamp: nextStamp(),
+  };
+  // This edit continues the one that another page has parked.
+  if (park(copy) && old?.isParked) dropParked(old.design);
 }

@@ -92,4 +92,6 @@ async function resume(id: string): Promise<void> {
   if (useEditor.getState().designId !== id) return;
   setReadOnly(false);
   notify('You can now edit this design in this tab.');
+  // The last edit of the other tab may only be parked.
+  await saver?.flush();
 }

@@ -4,6 +4,7 @@ import type { LoadProblem } from '#core/model/integrity.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import type { ConfigImport } from '#engine/importConfig.ts';
 import type { ImportChoice } from '#import/draft.ts';
+import type { SavedDesign } from '#platform/persistence/savedDesign.ts';
 import { createStore } from '../ui/createStore.ts';
 import type { FixPlan } from './findings/planFix.ts';
 
@@ -31,6 +32,7 @@ export type OpenDialog =
   | { readonly name: 'change-storage'; readonly elementId: ElementId }
   | { readonly name: 'bundle' }
   | { readonly name: 'versions' }
+  | { readonly name: 'erase'; readonly saved: SavedDesign }
   /** `versionAt`: the time of the saved version that the plan starts from. The default is the imported version. */
   | { readonly name: 'plan'; readonly versionAt?: number }
   | { readonly name: 'waive'; readonly finding: Finding }

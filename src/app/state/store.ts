@@ -13,7 +13,6 @@ import { newId } from '#platform/newId.ts';
 import { createStore } from '../ui/createStore.ts';
 import { toPastTense } from '../ui/toPastTense.ts';
 import { blankAppDesign } from './appDefaults.ts';
-import { rememberFile } from './fileOnDisk.ts';
 import { firstView, followViews, goToView } from './followViews.ts';
 import { rememberSave } from './lastSave.ts';
 import { sessionAfterEdit, sessionAfterUndo, pruneSession, type Session } from './sessionHistory.ts';
@@ -237,14 +236,10 @@ export function setReadOnly(readOnly: EditorState['readOnly']): void {
 
 /**
  * Replaces the open design with a template, import or new design as one undo step, and resets the baseline for changes. The previous design stays
- * saved unless empty.
+ * saved under its own id.
  */
 export function replaceDesign(label: string, design: Design): void {
-  const { readOnly, designId } = get();
-  const isFree = !readOnly && Object.keys(currentDesign().elements).length === 0;
-  // The new design reuses the id of the empty design, but must not be saved to the empty design's file.
-  if (isFree) rememberFile(designId, undefined);
-  advance(label, design, isFree ? designId : newId('design'));
+  continueUnderNewId(label, design);
   rememberSave(design, `“${label}”`);
   set({ selection: NOTHING, line: undefined, ...firstView(design) });
 }

@@ -1,29 +1,27 @@
 import 'fake-indexeddb/auto';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { abortAfter } from '#tests/support/abortAfter.ts';
+import { fakeStorage } from '#tests/support/fakeStorage.ts';
 import { savedDatabase, TABLES } from './database.ts';
 import { lastOpenId, lastView, rememberOpen, rememberView } from './lastOpen.ts';
-import { park, readParked } from './parked.ts';
-import { hasSaved, listSaved, readBase, readSaved, removeSaved, saveBase, writeSaved } from './savedStore.ts';
-
-/** Like the browser's, it has its items as own properties. */
-class FakeStorage {
-  getItem(key) {
-    return this[key] ?? null;
-  }
-  setItem(key, text) {
-    this[key] = text;
-  }
-  removeItem(key) {
-    Reflect.deleteProperty(this, key);
-  }
-}
+import { allParked, park } from './parked.ts';
+import {
+  changeSaved,
+  hasSaved,
+  listOvertaken,
+  listSaved,
+  readBase,
+  readSaved,
+  removeSaved,
+  saveBase,
+  writeSaved,
+} from './savedStore.ts';
 
 const copy = (id, at, revision = 1) => ({ id, title: '', text: `text ${at}`, at, revision });
 
 beforeEach(async () => {
-  vi.stubGlobal('localStorage', new FakeStorage());
-  vi.stubGlobal('sessionStorage', new FakeStorage());
+  vi.stubGlobal('localStorage', fakeStorage());
+  vi.stubGlobal('sessionStorage', fakeStorage());
   await (await savedDatabase()).clear(TABLES.kept);
 });
 
@@ -43,13 +41,35 @@ test('a writer that has not seen the stored revision is refused', async () => {
   expect((await readSaved('a')).design).toEqual(copy('a', 2, 2));
 });
 
+const edit = (page, serial, at = 1, revision = 1) => ({
+  ...copy('a', at, revision),
+  text: `${page} ${serial}`,
+  stamp: { page, serial },
+});
+
 test.each([
-  [500, undefined],
-  [501, copy('a', 501)],
-])('a write at 500 leaves of a copy parked at %i: %j', async (at, left) => {
-  park(copy('a', at));
-  await writeSaved(copy('a', 500), 0);
-  expect(readParked('a')).toEqual(left);
+  ['an earlier edit', edit('one', 4, 900), []],
+  ['a later edit, although the clock was set back', edit('one', 6, 100), [edit('one', 6, 100)]],
+  ['the edit of another page', edit('two', 1), [edit('two', 1)]],
+])('a write removes only the parked copy that it replaces: %s', async (_what, parked, left) => {
+  park(parked);
+  await writeSaved(edit('one', 5, 500), 0);
+  expect(allParked('a')).toEqual(left);
+});
+
+test('a parked edit follows the earlier edits of its page, and is overtaken by those of another', async () => {
+  await writeSaved(edit('one', 1), 0);
+  await writeSaved(edit('one', 2), 1);
+  park(edit('one', 3));
+  park(edit('two', 9, 1, 2));
+  expect(await readSaved('a')).toMatchObject({ design: { text: 'one 3', revision: 2 }, isParked: true });
+  expect(await listOvertaken()).toEqual([edit('two', 9, 1, 2)]);
+});
+
+test('a change starts again from what another tab has written in between', async () => {
+  await writeSaved(copy('a', 1), 0);
+  await Promise.all(['x', 'y'].map((end) => changeSaved('a', ({ text }) => ({ title: '', text: text + end, at: 2 }))));
+  expect((await readSaved('a')).design.text).toBe('text 1xy');
 });
 
 test.each([200, 50])('a copy from %i that does not fit removes the one parked before it at 100', (at) => {
@@ -58,7 +78,7 @@ test.each([200, 50])('a copy from %i that does not fit removes the one parked be
     throw new DOMException('There is no room.', 'QuotaExceededError');
   };
   park(copy('a', at));
-  expect(readParked('a')).toBeUndefined();
+  expect(allParked('a')).toEqual([]);
 });
 
 test('the list has stored and parked designs once each, the newest first and the damaged last', async () => {
@@ -70,7 +90,7 @@ test('the list has stored and parked designs once each, the newest first and the
   localStorage.setItem('quorate-parked-e', '{');
   const listed = await listSaved();
   expect(listed.map(({ id }) => id)).toEqual(['c', 'd', 'b', 'a']);
-  expect(listed[3].found).toEqual({ state: 'broken', text: '{"text":5}' });
+  expect(listed[3]).toEqual({ id: 'a', title: '', text: '{"text":5}', revision: 0, at: 0 });
 });
 
 test.each([
@@ -80,7 +100,7 @@ test.each([
   rememberOpen('a');
   await save(copy('a', 1));
   expect(await hasSaved()).toBe(true);
-  await removeSaved('a');
+  await removeSaved(copy('a', 1));
   expect([await hasSaved(), await readSaved('a')]).toEqual([false, { state: 'none' }]);
 });
 
@@ -92,7 +112,7 @@ test('each design has its own baseline', async () => {
 test('a tab reopens its own design, and a new tab the one that was opened last', () => {
   const first = sessionStorage;
   rememberOpen('a');
-  vi.stubGlobal('sessionStorage', new FakeStorage());
+  vi.stubGlobal('sessionStorage', fakeStorage());
   expect(lastOpenId()).toBe('a');
   rememberOpen('b');
   vi.stubGlobal('sessionStorage', first);

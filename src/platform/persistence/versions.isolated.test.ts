@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { abortAfter } from '#tests/support/abortAfter.ts';
 import { savedDatabase, TABLES } from './database.ts';
 import { readBase, saveBase, writeSaved } from './savedStore.ts';
-import { addVersion, dropOrphans, IMPORTED_LABEL, listVersions } from './versions.ts';
+import { addVersion, dropOrphans, IMPORTED_LABEL, listVersions, mergeVersions, nameVersion } from './versions.ts';
 
 const add = (id, at, label = 'Edit', text = `text ${at}`) => addVersion(id, { text, at, label }, 10);
 const timesOf = async (id) => (await listVersions(id)).map(({ at }) => at);
@@ -51,7 +51,7 @@ test('only the versions and baselines of deleted designs are dropped', async () 
 });
 
 test('a version whose transaction is aborted is reported as not saved', async () => {
-  abortAfter('getAllKeys');
+  abortAfter('put');
   await expect(add('f', 1)).rejects.toMatchObject({ name: 'AbortError' });
   expect(await timesOf('f')).toEqual([]);
 });
@@ -69,4 +69,25 @@ test('several versions too many are cut to thirty at once', async () => {
   for (let at = 1; at <= 32; at += 1) await database.put(TABLES.versions, { text: '', at, label: 'Edit' }, ['h', at]);
   await add('h', 100);
   expect((await timesOf('h')).slice(28)).toEqual([5, 4]);
+});
+
+test('a named version neither expires nor counts toward the thirty, until its name is removed', async () => {
+  await add('i', 1);
+  const [first] = await listVersions('i');
+  await nameVersion('i', first, 'Deployed');
+  for (let at = 100; at <= 3_500; at += 100) await add('i', at);
+  expect((await listVersions('i')).slice(29)).toMatchObject([{ at: 600 }, { ...first, name: 'Deployed' }]);
+  await nameVersion('i', first, '');
+  await add('i', 3_600);
+  expect((await timesOf('i')).slice(29)).toEqual([700]);
+});
+
+test('a version of the same millisecond overwrites no other, and is added once', async () => {
+  const named = { text: 'named', at: 5, label: 'Edit', name: 'Deployed' };
+  const other = { text: 'other', at: 5, label: 'Edit' };
+  for (const _ of ['first', 'again']) {
+    await mergeVersions('j', [named]);
+    await addVersion('j', other, 0);
+  }
+  expect(await listVersions('j')).toEqual([{ ...other, at: 6 }, named]);
 });

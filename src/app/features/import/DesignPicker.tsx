@@ -30,13 +30,13 @@ interface Choice {
 export function DesignPicker({ onPick }: { readonly onPick: (picked: PickedDesign | undefined) => void }) {
   const openId = useEditor((state) => state.designId);
   const { listed, state } = useDesignList();
-  const versions = useVersions();
+  const [versions] = useVersions();
   const [last, setLast] = useState<{ readonly key: string; readonly problems: readonly ImportProblem[] }>();
   useEffect(() => void refreshDesignList(), []);
   const groups: Readonly<Record<string, readonly Choice[]>> = {
-    'Versions of this design': (typeof versions === 'string' ? [] : versions).map(({ at, label, text }) => ({
+    'Versions of this design': (typeof versions === 'string' ? [] : versions).map(({ at, label, name, text }) => ({
       key: `version ${at}`,
-      label: `${label} (${formatDateTime(at)})`,
+      label: `${name ?? label} (${formatDateTime(at)})`,
       name: `the version of ${formatDateTime(at)}`,
       read: () => readVersion(text),
     })),

@@ -29,9 +29,9 @@ export function CurrentSelect({
         onChange={({ target: { value } }) => onChoose(value === 'files' ? value : Number(value))}
       >
         {choice === undefined && <option value="">Not selected</option>}
-        {versions.map(({ at, label }) => (
+        {versions.map(({ at, label, name }) => (
           <option key={at} value={at}>
-            {label} ({formatDateTime(at)})
+            {name ?? label} ({formatDateTime(at)})
           </option>
         ))}
         <option value="files">Configuration files or a design file</option>

@@ -35,12 +35,12 @@ export function PlanDialog({
   readonly onClose: () => void;
 }) {
   const target = useEditor((state) => state.history.present);
-  const versions = useVersions();
+  const [versions] = useVersions();
   const [chosen, choose] = useState<CurrentChoice | undefined>(versionAt);
   const [files, setFiles] = useState<{ readonly name: string; readonly read: ReadInput }>();
   const [replaced, setReplaced] = useState<readonly string[]>([]);
   const listed = typeof versions === 'string' ? [] : versions;
-  // A design that replaces an empty one inherits its versions, which may include an import that was undone.
+  // A design that was stored by an earlier release may have the versions of an import that was undone.
   const choice = chosen ?? (target.imported && listed.find(({ label }) => label === IMPORTED_LABEL)?.at);
   const text = listed.find(({ at }) => at === choice)?.text;
   const saved = useMemo(() => (text === undefined ? undefined : readVersion(text)), [text]);

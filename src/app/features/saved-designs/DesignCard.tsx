@@ -1,7 +1,14 @@
 import { Copy, Ellipsis, FileWarning, PenLine, Trash2 } from 'lucide-react';
 import { useLayoutEffect, useRef, useState } from 'react';
 import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
-import { copySaved, deleteSaved, openSaved, renameSaved, type ListedDesign } from '../../state/designList.ts';
+import {
+  copySaved,
+  deleteSaved,
+  listedTitle,
+  openSaved,
+  renameSaved,
+  type ListedDesign,
+} from '../../state/designList.ts';
 import { focusLocation, returnFocus } from '../../ui/focusLocation.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { Menu, MenuItem } from '../../ui/Menu.tsx';
@@ -11,7 +18,7 @@ import { formatRelativeTime } from './formatRelativeTime.ts';
 /** A saved design on the start page: its thumbnail, title, modification time and actions. The thumbnail's button covers the whole card. */
 export function DesignCard({ item, isOpen }: { readonly item: ListedDesign; readonly isOpen: boolean }) {
   const [renaming, setRenaming] = useState(false);
-  const title = item.title || 'Damaged design';
+  const title = listedTitle(item);
   return (
     <div className="relative flex h-full flex-col rounded-xl border border-line bg-surface transition-[border-color,box-shadow] hover:border-accent hover:shadow-raised">
       <button
@@ -76,7 +83,9 @@ function RenameField({ item, onEnd }: { readonly item: ListedDesign; readonly on
       maxLength={MAX_NAME_LENGTH}
       autoComplete="off"
       spellCheck={false}
-      onBlur={(event) => void renameSaved(item, event.currentTarget.value).then(onEnd)}
+      onBlur={({ currentTarget: { value } }) =>
+        value.trim() === item.title ? onEnd() : void renameSaved(item, value).then(onEnd)
+      }
       onKeyDown={(event) => {
         if (event.key === 'Enter') event.currentTarget.blur();
         if (event.key === 'Escape') onEnd();

@@ -1,27 +1,24 @@
-import { Archive, HardDrive, RotateCw, Undo2 } from 'lucide-react';
+import { Archive, HardDrive, RotateCw } from 'lucide-react';
 import { useEffect } from 'react';
-import { refreshDesignList, restoreDeleted, useDesignList } from '../../state/designList.ts';
+import { refreshDesignList, useDesignList } from '../../state/designList.ts';
+import { isBlank } from '../../state/isBlank.ts';
 import { useEditor } from '../../state/store.ts';
 import { useIsEvictable } from '../../state/useIsEvictable.ts';
 import { Button } from '../../ui/Button.tsx';
 import { testIds } from '../../ui/testIds.ts';
 import { backUpEverything } from './backUp.ts';
 import { DesignCard } from './DesignCard.tsx';
+import { Trash } from './Trash.tsx';
 
 /** Lists the designs saved in this browser. Renders nothing on a first visit. */
 export function SavedDesigns() {
-  const { state, listed, deleted } = useDesignList();
+  const { state, listed, trashed } = useDesignList();
   const designId = useEditor((editor) => editor.designId);
-  useEffect(() => {
-    void refreshDesignList();
-    return () => useDesignList.setState({ deleted: undefined });
-  }, []);
-  // Empty designs alone do not cause the list to be shown.
-  const shown = listed.filter(
-    ({ id, design }) => id !== designId || !design || Object.keys(design.elements).length > 0,
-  );
+  useEffect(() => void refreshDesignList(), [designId]);
+  // The open design alone does not cause the list to be shown if it is blank.
+  const shown = listed.filter(({ id, design }) => id !== designId || !design || !isBlank(design));
   const isEvictable = useIsEvictable(shown.length > 0);
-  if (state === 'loading' || (state === 'ready' && shown.length === 0 && !deleted)) return null;
+  if (state === 'loading' || (state === 'ready' && shown.length === 0 && trashed.length === 0)) return null;
   return (
     <section aria-label="Your designs" data-test={testIds.keptDesigns} className="flex flex-col gap-3">
       <div className="flex flex-wrap items-center gap-3">
@@ -32,16 +29,6 @@ export function SavedDesigns() {
         <Button onClick={() => void backUpEverything()}>
           <Archive aria-hidden="true" size={14} /> Back up all designs
         </Button>
-      </div>
-      <div role="status" className={deleted ? '' : 'sr-only'}>
-        {deleted && (
-          <p className="flex items-center gap-3 rounded-lg border border-line bg-surface py-1.5 pr-1.5 pl-3.5 text-sm">
-            <span className="min-w-0 flex-1 truncate">Deleted “{deleted.title || 'Damaged design'}”.</span>
-            <Button onClick={() => void restoreDeleted()}>
-              <Undo2 aria-hidden="true" size={14} /> Undo delete
-            </Button>
-          </p>
-        )}
       </div>
       {state === 'failed' ? (
         <p className="flex flex-wrap items-center gap-3 rounded-lg border border-line bg-bad-soft px-3.5 py-2 text-sm">
@@ -60,6 +47,7 @@ export function SavedDesigns() {
           ))}
         </ul>
       )}
+      {state === 'ready' && trashed.length > 0 && <Trash designs={trashed} />}
     </section>
   );
 }

@@ -28,7 +28,7 @@ export function VersionPreview({
   );
   if (!loaded.ok) return <EmptyPanel icon={FileWarning}>This version is damaged and cannot be opened.</EmptyPanel>;
   return (
-    <section aria-label="Version" className="flex min-w-0 flex-col gap-3">
+    <section aria-label="Version" className="flex min-w-0 flex-1 flex-col gap-3">
       <div className="rounded-lg border border-line bg-sunken p-2">
         <div className="mx-auto max-w-80">
           <DesignThumbnail design={loaded.value} />

@@ -6,20 +6,18 @@ import { MAX_FILE_BYTES } from '#import/limits.ts';
 import { decodeBlob } from '#platform/decodeFile.ts';
 import { downloadFile } from '#platform/files.ts';
 import { newId } from '#platform/newId.ts';
-import { listSaved, writeSaved } from '#platform/persistence/savedStore.ts';
-import { addVersion, listVersions } from '#platform/persistence/versions.ts';
-import { refreshDesignList } from '../../state/designList.ts';
+import { writeSaved } from '#platform/persistence/savedStore.ts';
+import { listVersions, mergeVersions } from '#platform/persistence/versions.ts';
+import { readDesigns, refreshDesignList } from '../../state/designList.ts';
 import { pendingWrites } from '../../state/pendingWrites.ts';
-import { saveNow } from '../../state/saving.ts';
 import { openDialog } from '../../state/shellState.ts';
 import { notify } from '../../state/store.ts';
 import { serializeBackup, readBackup, type BackupEntry } from './backupFile.ts';
 
-/** Downloads all designs of this browser, with their earlier versions, as one file. */
+/** Downloads all designs outside the trash, with their earlier versions, as one file. */
 export async function backUpEverything(): Promise<void> {
   try {
-    await saveNow();
-    const kept = (await listSaved()).flatMap(({ found }) => (found.state === 'kept' ? found.design : []));
+    const kept = await readDesigns();
     const newer = [...pendingWrites].map(([id, design]) => ({
       id,
       title: shownTitle(design),
@@ -43,7 +41,7 @@ export async function backUpEverything(): Promise<void> {
   }
 }
 
-/** Adds the designs of a backup to the saved ones, without overwriting any. */
+/** Adds the designs of a backup to the saved ones, without overwriting any. One that is already there gets the named versions that it lacks. */
 export async function restoreBackup(file: File): Promise<void> {
   const refuse = (problems: readonly LoadProblem[]): void =>
     openDialog({ name: 'problems', title: `Cannot restore ${file.name}`, problems });
@@ -54,12 +52,19 @@ export async function restoreBackup(file: File): Promise<void> {
     return;
   }
   try {
-    await saveNow();
-    const here = new Set((await listSaved()).flatMap(({ found }) => (found.state === 'kept' ? found.design.text : [])));
+    const here = new Map((await readDesigns()).map(({ text, id }) => [text, id]));
     const wanted = read.value.filter((design) => !here.has(design.text));
     const broken = wanted.filter((design) => !engine.load(design.text).ok);
     const good = wanted.filter((design) => !broken.includes(design));
     for (const design of good) await addDesign(design);
+    for (const { text, versions } of read.value) {
+      const id = here.get(text);
+      if (id !== undefined)
+        await addVersions(
+          id,
+          versions.filter(({ name }) => name !== undefined),
+        );
+    }
     await refreshDesignList();
     notify(`Restored: ${countOf(good.length)}. Already present: ${read.value.length - wanted.length}.`);
     if (broken.length > 0) {
@@ -73,10 +78,13 @@ export async function restoreBackup(file: File): Promise<void> {
 async function addDesign({ title, text, at, versions }: BackupEntry): Promise<void> {
   const id = newId('design');
   // The backup's timestamps may be in the future if the clock of the machine that wrote it was ahead.
+  await writeSaved({ id, title, text, at: Math.min(at, Date.now()) }, 0);
+  await addVersions(id, versions);
+}
+
+function addVersions(id: string, newestFirst: BackupEntry['versions']): Promise<void> {
   const now = Date.now();
-  await writeSaved({ id, title, text, at: Math.min(at, now) }, 0);
-  // Add the versions oldest first.
-  for (const version of versions.toReversed()) await addVersion(id, { ...version, at: Math.min(version.at, now) }, 0);
+  return mergeVersions(id, newestFirst.map((version) => ({ ...version, at: Math.min(version.at, now) })).toReversed());
 }
 
 function countOf(designs: number): string {

@@ -77,3 +77,12 @@ test.each([
 ])('the error for %s names the place, if it has one', (file, place) => {
   expect(readBackup(file).error).toMatch(place);
 });
+
+test('named versions are never left out, however many there are', () => {
+  const { versions, ...mail } = design('mail', 45);
+  const named = versions.slice(5).map((one) => ({ ...one, label: 'Edit', name: `Release ${one.at}` }));
+  const limit = serializeBackup([{ ...mail, versions: named }], PLENTY).length;
+  const all = [{ ...mail, versions: [...versions.slice(0, 5), ...named] }];
+  expect(readBackup(serializeBackup(all, limit)).value[0].versions).toEqual(named);
+  expect(serializeBackup(all, limit - 1)).toBeUndefined();
+});

@@ -2,13 +2,18 @@ import { MAX_DESIGN_LENGTH, parseJson } from '#core/model/loadDesign.ts';
 import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
 import { z } from '#core/schema.ts';
-import { MAX_VERSIONS } from '#platform/persistence/versions.ts';
 
 const MAX_LABEL = 300;
 export const MAX_DESIGNS = 1_000;
 
 const time = z.int().min(0);
 const text = z.string().max(MAX_DESIGN_LENGTH);
+const version = z.strictObject({
+  text,
+  at: time,
+  label: z.string().max(MAX_LABEL),
+  name: z.string().min(1).max(MAX_NAME_LENGTH).optional(),
+});
 const backup = z.strictObject({
   format: z.literal('quorate-backup'),
   version: z.literal(1),
@@ -18,7 +23,7 @@ const backup = z.strictObject({
         title: z.string().max(MAX_NAME_LENGTH),
         text,
         at: time,
-        versions: z.array(z.strictObject({ text, at: time, label: z.string().max(MAX_LABEL) })).max(MAX_VERSIONS),
+        versions: z.array(version),
       }),
     )
     .max(MAX_DESIGNS),
@@ -27,20 +32,27 @@ const backup = z.strictObject({
 /** A design in a backup with its earlier versions, as unparsed texts. Times are in milliseconds since 1970. */
 export type BackupEntry = z.output<typeof backup>['designs'][number];
 
-/** Serializes all designs into one file. Earlier versions are added, design by design, up to `maxBytes`. Undefined if the designs alone exceed it. */
+/**
+ * Serializes all designs with their named versions into one file, or returns undefined if that exceeds `maxBytes`. The other
+ * versions are added, design by design, as far as they fit.
+ */
 export function serializeBackup(designs: readonly BackupEntry[], maxBytes: number): string | undefined {
-  const packed = designs.map((design): BackupEntry => ({ ...design, versions: [] }));
-  let size = sizeOf(print(packed));
+  const whole = designs.map((design) => ({
+    ...design,
+    versions: design.versions.map((one) => ({ ...one, label: one.label.slice(0, MAX_LABEL) })),
+  }));
+  const all = whole.flatMap(({ versions }) => versions);
+  const packed = new Set(all.filter(({ name }) => name !== undefined));
+  const printPacked = (): string =>
+    print(whole.map((design) => ({ ...design, versions: design.versions.filter((one) => packed.has(one)) })));
+  let size = sizeOf(printPacked());
   if (size > maxBytes) return undefined;
-  for (const [at, design] of designs.entries()) {
-    for (const version of design.versions) {
-      const cut = { ...version, label: version.label.slice(0, MAX_LABEL) };
-      size += sizeOf(JSON.stringify(cut)) + 1;
-      if (size > maxBytes) return print(packed);
-      packed[at]?.versions.push(cut);
-    }
+  for (const unnamed of all.filter((one) => !packed.has(one))) {
+    size += sizeOf(JSON.stringify(unnamed)) + 1;
+    if (size > maxBytes) break;
+    packed.add(unnamed);
   }
-  return print(packed);
+  return printPacked();
 }
 
 /** Parses a backup. The error is a sentence. The designs in it are not validated yet. */

@@ -6,6 +6,7 @@ import { startFromExample, startFromTemplate, startNew } from '../../commands/st
 import { openFilePicker } from '../../features/import/filePicker.ts';
 import { startTour } from '../../features/tour/tour.ts';
 import { openDialog, showStart } from '../../state/shellState.ts';
+import { unlessHidden } from '../../state/startPage.ts';
 import { currentDesign, redoStep, undoStep } from '../../state/store.ts';
 import { chooseContrast, chooseDensity, chooseTheme, toggleTheme } from '../../state/theme.ts';
 import { chooseSingleKeys } from '../../ui/singleKeys.ts';
@@ -13,7 +14,15 @@ import { testIds } from '../../ui/testIds.ts';
 import { chooseWheel } from '../../ui/wheel.ts';
 
 const UNDO: readonly Command[] = [
-  { id: 'undo', group: 'Edit', label: 'Undo', keys: ['Ctrl+Z'], whileTyping: 'live', isHeld: true, run: undoStep },
+  {
+    id: 'undo',
+    group: 'Edit',
+    label: 'Undo',
+    keys: ['Ctrl+Z'],
+    whileTyping: 'live',
+    isHeld: true,
+    run: () => unlessHidden(undoStep),
+  },
   {
     id: 'redo',
     group: 'Edit',
@@ -21,7 +30,7 @@ const UNDO: readonly Command[] = [
     keys: ['Ctrl+Shift+Z', 'Ctrl+Y'],
     whileTyping: 'live',
     isHeld: true,
-    run: redoStep,
+    run: () => unlessHidden(redoStep),
   },
 ];
 

@@ -18,7 +18,9 @@ import { LazySavedDesigns } from '../../features/saved-designs/LazySavedDesigns.
 import { RestoreButton } from '../../features/saved-designs/RestoreButton.tsx';
 import { TourOffer } from '../../features/tour/TourOffer.tsx';
 import { loadEditor } from '../../state/editorLoader.ts';
-import { openDialog, showStart, useShell } from '../../state/shellState.ts';
+import { isBlank } from '../../state/isBlank.ts';
+import { openDialog } from '../../state/shellState.ts';
+import { leaveStart, useIsDesignHidden } from '../../state/startPage.ts';
 import { useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { testIds } from '../../ui/testIds.ts';
@@ -67,12 +69,12 @@ export function StartPanel() {
 }
 
 function BackButton() {
-  const isOver = useShell((state) => state.startOver !== undefined);
+  const isOver = useIsDesignHidden();
   const design = useEditor((state) => state.history.present);
-  if (!isOver || Object.keys(design.elements).length === 0) return null;
+  if (!isOver || isBlank(design)) return null;
   return (
     <div className="-mb-2">
-      <Button onClick={() => showStart(undefined)}>
+      <Button onClick={leaveStart}>
         <ArrowLeft aria-hidden="true" size={15} /> Back to {shownTitle(design)}
       </Button>
     </div>

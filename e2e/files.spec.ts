@@ -1,5 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { CHOOSE, PICK, READ } from './support/pickers.ts';
+import { example } from './support/examples.ts';
+import { CHOOSE, PICK, READ, WRITE } from './support/pickers.ts';
 import { expect, test } from './support/workbench.ts';
 
 test('an engineer saves repeatedly to one file, and sees when there are unsaved changes', async ({
@@ -87,4 +88,50 @@ test('a file that was opened is saved into, and is found again among the recent 
   await page.getByRole('button', { name: 'File', exact: true }).click();
   await expect(page.getByRole('menuitem', { name: 'New design' })).toBeVisible();
   await expect(recent).toHaveCount(0);
+});
+
+test('saving to a file that has changed on disk asks first', async ({ workbench, page }) => {
+  const name = page.getByLabel('Design name');
+  const mark = workbench.part(testIds.fileState);
+  const question = page.getByRole('dialog', { name: 'The file has changed on disk' });
+  const pull = (title: string) => page.evaluate(WRITE, ['kolab.json', JSON.stringify({ ...example('nas'), title })]);
+  const titleIn = async (file: string) => (await page.evaluate(READ, file)).title;
+  const save = async (title: string, answer?: string): Promise<void> => {
+    await name.fill(title);
+    await expect(mark).toContainText('modified');
+    await page.keyboard.press('Control+s');
+    if (answer) await question.getByRole('button', { name: answer }).click();
+  };
+  await pull('Opened');
+  await page.evaluate(PICK);
+  await page.keyboard.press('Control+o');
+  await expect(mark).toHaveText('kolab.json');
+
+  await pull('Pulled');
+  await save('Mine');
+  await expect(question.getByRole('button', { name: 'Cancel' })).toBeFocused();
+  await workbench.expectAccessible();
+  await page.keyboard.press('Enter');
+  expect(await titleIn('kolab.json')).toBe('Pulled');
+  await save('Mine', 'Open the file');
+  await expect(name).toHaveValue('Pulled');
+  await expect(mark).toHaveText('kolab.json');
+
+  // A file that was only written again with the same content has not changed.
+  await pull('Pulled');
+  await save('Saved');
+  await expect(mark).toHaveText('kolab.json');
+
+  await pull('Pulled again');
+  await save('Overwritten', 'Overwrite');
+  await expect(mark).toHaveText('kolab.json');
+  expect(await titleIn('kolab.json')).toBe('Overwritten');
+
+  await pull('Theirs');
+  await page.evaluate(CHOOSE, 'copy.json' as const);
+  await save('Aside', 'Save as');
+  await expect(mark).toHaveText('copy.json');
+  expect([await titleIn('kolab.json'), await titleIn('copy.json')]).toEqual(['Theirs', 'Aside']);
+  await page.getByRole('button', { name: 'Designs' }).click();
+  await expect(workbench.part(testIds.keptDesigns).getByRole('heading', { level: 4 })).toHaveText(['Aside', 'Mine']);
 });

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { tabTo } from './support/gestures.ts';
+import { CHOOSE } from './support/pickers.ts';
 import { expect, test } from './support/workbench.ts';
 
 const NAME = 'Design name';
@@ -98,4 +99,44 @@ test('the changes since a saved version are summarized and drawn @fresh', async 
   await page.getByRole('button', { name: 'Download figure' }).click();
   expect(readFileSync(await (await download).path(), 'utf8')).toContain('Kolab Server 1 (removed)');
   await workbench.expectAccessible();
+});
+
+test('the current state is saved under a name, and a plan starts from it', async ({ workbench, page }) => {
+  const choose = async (item: string): Promise<void> => {
+    await page.getByRole('button', { name: 'File', exact: true }).click();
+    await page.getByRole('menuitem', { name: item }).click();
+  };
+  await workbench.startFrom('NAS');
+  await workbench.waitUntilSaved();
+  await page.getByLabel(NAME).fill('Mail');
+  await choose('Version history');
+  const versions = page.getByRole('list', { name: 'Versions' }).getByRole('button');
+  await expect(versions).toHaveText([/Current · Rename design/, /Start from NAS/]);
+  await page.getByLabel('Version name').fill('Deployed');
+  await page.keyboard.press('Enter');
+  await expect(versions).toHaveText([/^Deployed/, /Start from NAS/]);
+  await page.keyboard.press('Escape');
+
+  await workbench.clickCard(/^Kolab Server 1/);
+  await page.keyboard.press('Delete');
+  await choose('Version history');
+  await versions.filter({ hasText: 'Deployed' }).click();
+  await page.getByRole('button', { name: 'Plan change from this version' }).click();
+  await expect(page.getByLabel('Current state').locator('option:checked')).toContainText('Deployed');
+});
+
+test('the state that was saved to a file is a version', async ({ workbench, page }) => {
+  await workbench.startFrom('NAS');
+  await workbench.waitUntilSaved();
+  await page.evaluate(CHOOSE, 'kolab.json' as const);
+  await page.getByLabel(NAME).fill('In the file');
+  await page.keyboard.press('Control+s');
+  await expect(workbench.part(testIds.fileState)).toHaveText('kolab.json');
+  await page.getByLabel(NAME).fill('Later');
+  await page.getByRole('button', { name: 'File', exact: true }).click();
+  await page.getByRole('menuitem', { name: 'Version history' }).click();
+  await page.getByRole('list', { name: 'Versions' }).getByRole('button').nth(1).click();
+  await expect(page.getByRole('region', { name: 'Version', exact: true }).getByRole('heading')).toHaveText(
+    'In the file',
+  );
 });

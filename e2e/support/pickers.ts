@@ -26,3 +26,11 @@ export const READ = async (name: string): Promise<{ title: string }> => {
   const file = await (await root.getFileHandle(name)).getFile();
   return JSON.parse(await file.text());
 };
+
+/** Writes such a file, as another program would. */
+export const WRITE = async ([name, text]: readonly [string, string]): Promise<void> => {
+  const root = await navigator.storage.getDirectory();
+  const stream = await (await root.getFileHandle(name, { create: true })).createWritable();
+  await stream.write(text);
+  await stream.close();
+};

@@ -46,6 +46,9 @@ const VersionsDialog = lazyWithPreload(() =>
 const EraseDialog = lazyWithPreload(() =>
   import('../features/saved-designs/EraseDialog.tsx').then((module) => module.EraseDialog),
 );
+const FileChangedDialog = lazyWithPreload(() =>
+  import('../features/import/FileChangedDialog.tsx').then((module) => module.FileChangedDialog),
+);
 const PlanDialog = lazyWithPreload(() => import('../features/plan/PlanDialog.tsx').then((module) => module.PlanDialog));
 const FixDialog = lazyWithPreload(() =>
   import('../features/findings/FixDialog.tsx').then((module) => module.FixDialog),
@@ -105,6 +108,8 @@ export function Dialogs() {
       return <VersionsDialog onClose={closeDialog} />;
     case 'erase':
       return <EraseDialog saved={dialog.saved} onClose={closeDialog} />;
+    case 'file-changed':
+      return <FileChangedDialog handle={dialog.handle} onClose={closeDialog} />;
     case 'plan':
       return <PlanDialog versionAt={dialog.versionAt} onClose={closeDialog} />;
     case 'waive':

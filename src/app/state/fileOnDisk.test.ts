@@ -8,7 +8,7 @@ const nas = engine.fromTemplate('nas') ?? engine.newDesign('x');
 test('the replacement of an emptied design is not saved to its file', () => {
   openDesign(nas, 'design-1');
   const handle = { name: 'kolab.quorate.json' } as FileSystemFileHandle;
-  rememberFile('design-1', { handle, design: nas });
+  rememberFile('design-1', { handle, design: nas, text: '' });
   commit('Delete all', (design) => ({ ...design, elements: {} }));
   expect(fileOf('design-1')?.handle).toBe(handle);
   replaceDesign('Start from NAS', nas);

@@ -5,6 +5,8 @@ import { createStore } from '../ui/createStore.ts';
 export interface FileOnDisk {
   readonly handle: FileSystemFileHandle;
   readonly design: Design;
+  /** The text of the file when it was last read or written here. */
+  readonly text: string;
 }
 
 /** The files that designs were saved to since the page was opened, by design id. */

@@ -33,6 +33,7 @@ export type OpenDialog =
   | { readonly name: 'bundle' }
   | { readonly name: 'versions' }
   | { readonly name: 'erase'; readonly saved: SavedDesign }
+  | { readonly name: 'file-changed'; readonly handle: FileSystemFileHandle }
   /** `versionAt`: the time of the saved version that the plan starts from. The default is the imported version. */
   | { readonly name: 'plan'; readonly versionAt?: number }
   | { readonly name: 'waive'; readonly finding: Finding }

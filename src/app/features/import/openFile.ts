@@ -32,6 +32,7 @@ export async function openFile(file: File, handle?: FileSystemFileHandle): Promi
   if (!handle || opened === undefined) return;
   // An image can embed a design, but must not become the save target: saving would overwrite the image.
   const isDesignFile = opened === 'json' && decoded.value.encoding !== 'png';
-  if (isDesignFile) rememberFile(useEditor.getState().designId, { handle, design: currentDesign() });
+  if (isDesignFile)
+    rememberFile(useEditor.getState().designId, { handle, design: currentDesign(), text: decoded.value.text });
   await saveRecent(handle);
 }

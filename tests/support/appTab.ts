@@ -4,7 +4,7 @@ import { engine } from '#engine/engine.ts';
 import { turns, type BrowserPage } from './browserTabs.ts';
 
 /** More turns of the event loop than any action of the app takes. */
-const ALL_TURNS = 400;
+export const ALL_TURNS = 400;
 
 /** Lets every page finish what it has begun, including the delayed autosave. */
 export async function settle(): Promise<void> {

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { loadApp, PAGE_MOCKS, settle } from '#tests/support/appTab.ts';
-import { startBrowser } from '#tests/support/browserTabs.ts';
+import { ALL_TURNS, loadApp, PAGE_MOCKS, settle } from '#tests/support/appTab.ts';
+import { startBrowser, turns } from '#tests/support/browserTabs.ts';
 import { fakeStorage } from '#tests/support/fakeStorage.ts';
 
 const DAY = 86_400_000;
@@ -185,7 +185,8 @@ test('a tab that takes over does not bring back an edit that the other has undon
   tab.app.run(() => tab.app.commit('Edit', (design) => ({ ...design, note: 'undone' })));
   vi.resetModules();
   const follower = await loadApp(openPage(fakeStorage()));
-  await vi.waitFor(() => expect(follower.useEditor.getState().readOnly).toBe('other tab'), { interval: 1 });
+  await turns(ALL_TURNS);
+  expect([follower.useEditor.getState().readOnly, follower.currentDesign().note]).toEqual(['other tab', 'undone']);
   await tab.act('undoStep');
   tab.app.end('closed');
   await settle();

@@ -35,6 +35,8 @@ export function RowsField({
   const owner = field.index.get(field.selfId);
   const shown = Object.entries(columns).filter(([, schema]) => !owner || isShown(metadataOf(schema), owner));
   return (
+    // The group is no control. It only learns that the focus has left its fields.
+    // eslint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <div
       id={field.id}
       role="group"

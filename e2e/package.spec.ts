@@ -45,7 +45,7 @@ for (const [source, install] of Object.entries(SOURCES)) {
 
     cpSync('tests/fixtures/three-graphs.txt', folder.path('page.txt'));
     const run = folder.sh(`set -e; q=node_modules/.bin/quorate
-      $q import page.txt -o all.json; $q render all.json -o all.png
+      $q import page.txt -o all.json; $q render all.json --embed -o all.png
       $q import page.txt --graph 2 -o one.json; $q check one.json all.png`);
     expect(run.out).toMatch(/one\.json: 0 errors[^]*all\.png: 1 error/);
 

@@ -37,7 +37,7 @@ test('an author chooses what the diagram shows, and copies it for any text: by m
     },
     await copied('SVG'),
   );
-  expect(picture).toMatchObject({ title: 'DRBD, single-primary', paper: '#10151c' });
+  expect(picture).toMatchObject({ title: 'Diagram of alice and bob', paper: '#10151c' });
   expect(picture.words).toEqual(expect.arrayContaining(['IPMI fencing', '192.0.2.10']));
   expect(picture.words).not.toContain('OS Disk');
 

@@ -1,6 +1,6 @@
 import { outlineTestId, testIds } from '../src/app/ui/testIds.ts';
 import { BROKEN, dialog, group, groupBy, openFindings, PORT, PROTOCOL, SAME_PORT } from './support/findings.ts';
-import { expect, exportButton, test } from './support/workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 test('a finding is found, explained and fixed, and the fix is undone', async ({ workbench, page }) => {
   await openFindings(workbench, BROKEN);
@@ -97,7 +97,7 @@ test('all that can be fixed is shown first and fixed as one step', async ({ work
   await expect(workbench.finding(PORT)).toHaveCount(2);
 });
 
-test('waived findings are shown in the status bar, in the inspector and before the export', async ({
+test('waived findings are shown in the status bar, in the inspector and before the download of a bundle', async ({
   workbench,
   page,
 }) => {
@@ -109,8 +109,8 @@ test('waived findings are shown in the status bar, in the inspector and before t
   await page.locator(`[data-test="${outlineTestId('drbd-data')}"]`).click();
   const waived = workbench.part(testIds.inspector).getByRole('list', { name: 'Waived findings' });
   await expect(waived.getByRole('listitem')).toHaveText(/Waived: A lab without data\./);
-  await exportButton(page).click();
+  await page.getByRole('banner').getByRole('button', { name: 'Download bundle…' }).click();
   await expect(
-    page.getByRole('dialog', { name: 'Export' }).getByRole('list', { name: 'Waived findings' }),
+    page.getByRole('dialog', { name: 'Download bundle' }).getByRole('list', { name: 'Waived findings' }),
   ).toContainText('A lab without data.');
 });

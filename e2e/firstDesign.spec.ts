@@ -108,7 +108,7 @@ test('a paste with a bad cell is kept until it is corrected, and is then one und
   await expect(hosts(page).getByRole('button', { name: 'Undo' })).toBeDisabled();
 });
 
-test('a click beside the wizard keeps what was typed', async ({ page }) => {
+test('a click beside the wizard keeps what was typed', async ({ workbench: { page } }) => {
   await page.getByRole('button', { name: 'Create with the wizard' }).click();
   const hostNames = page.getByRole('dialog').getByLabel('Hostnames');
   await hostNames.fill('mail1, mail2');

@@ -55,7 +55,7 @@ test('the page opens a UTF-16 design and a PNG from the command, whatever their 
   folder.write('design.txt', utf16(template('nas')));
   await workbench.part(testIds.fileInput).setInputFiles(folder.path('design.txt'));
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
-  folder.sh('quorate new glusterfs | quorate render - --format png -o image');
+  folder.sh('quorate new glusterfs | quorate render - --format png --embed -o image');
   await workbench.part(testIds.fileInput).setInputFiles(folder.path('image'));
   await expect(workbench.drawn(/^GFS Mount,/)).toHaveCount(2);
 });

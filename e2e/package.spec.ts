@@ -23,8 +23,8 @@ import { readFileSync } from 'node:fs';
 import { bundle, check, load, render, simulate, QuorateError, type Finding } from 'quorate';
 const design = load(readFileSync('one.json'));
 const findings: Finding[] = check(design);
-const png: Uint8Array = await render(design, { format: 'png' });
-const svg: string = await render(design);
+const png: Uint8Array = await render(design, { format: 'png', embed: true });
+const svg: string = await render(design, { embed: true });
 const files = await bundle(design);
 // @ts-expect-error: the declarations must reject an unknown format.
 const refused = await render(design, { format: 'gif' }).catch((error) => error instanceof QuorateError);

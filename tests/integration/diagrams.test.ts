@@ -108,7 +108,8 @@ describe('native Graphviz gives the workbench style the same structure', () => {
       everyNth(3),
     ),
   )('%i: %s', (_at, _title, design) => {
-    const diagram = diagramOf(design, []);
+    // Without their types, all nodes are named after their elements.
+    const diagram = { ...diagramOf(design, []), types: {} };
     const run = spawnSync('dot', ['-Tjson'], { input: dotOf(diagram, 'workbench'), encoding: 'utf8', maxBuffer: 1e8 });
     const graph = JSON.parse(run.stdout) as {
       objects: { name: string; pos?: string }[];

@@ -103,10 +103,10 @@ test('the report, the command and the export dialog list the free text that was 
 }) => {
   const files = CARRIERS.cib([
     { name: 'options', value: `--user app --password ${MARK}` },
-    { name: 'pin', value: '4711' },
+    { name: 'unlock', value: '4711' },
   ]);
   const kept = page.getByRole('region', { name: 'Free-text values kept' }).getByRole('listitem');
-  const listed = [/^options=--user app --password CHANGE_MEdb, cib\.xml:22$/, /^pin=4711db, cib\.xml:22$/];
+  const listed = [/^options=--user app --password CHANGE_MEdb, cib\.xml:22$/, /^unlock=4711db, cib\.xml:22$/];
   await dropFiles(workbench.part(testIds.start), files);
   await expect(kept).toHaveText(listed);
   await page.getByRole('button', { name: 'Replace design' }).click();
@@ -116,7 +116,7 @@ test('the report, the command and the export dialog list the free text that was 
 
   folder.writeAll('files', files);
   const { err } = folder.sh('quorate import files -o design.json');
-  expect(err).toContain('files/cib.xml:22: Kept in db: pin=4711');
+  expect(err).toContain('files/cib.xml:22: Kept in db: unlock=4711');
   expect(err + folder.read('design.json')).not.toContain(MARK);
 });
 

@@ -17,7 +17,7 @@ test('a wizard adds a GlusterFS volume to an open design by keyboard, as one und
   await expect(sums).toContainText('3 × Server');
   await dialog.getByLabel('Volume type').selectOption({ label: 'Dispersed 2 + 1' });
   await dialog.getByLabel('Sets').fill('2');
-  await dialog.getByLabel('Hostnames').fill('brick-a, brick-b, brick-c');
+  await dialog.getByRole('textbox', { name: 'Hostnames' }).fill('brick-a, brick-b, brick-c');
   await expect(sums).toContainText('6 × Brick');
   await expect(sums).toContainText(/Introduces/);
   await workbench.expectAccessibleInAllLooks();

@@ -88,6 +88,20 @@ export function replaceSecretsIn(id: ElementId, field: string, catalog: ElementC
   };
 }
 
+/** A new value for a field, with placeholders for its secrets. Undefined if it has none, or if the field only describes something. */
+export function guardSetting(
+  element: ElementBase | undefined,
+  field: string,
+  value: unknown,
+  catalog: ElementCatalog,
+): (SecretPlace & { readonly value: unknown }) | undefined {
+  if (!element) return undefined;
+  const { clean, places } = secretsOfElement({ ...element, [field]: value }, catalog);
+  const place = places.find((each) => each.field === field && each.fate !== 'removed');
+  const guarded = fieldValue(clean, field);
+  return place && guarded !== value ? { ...place, value: guarded } : undefined;
+}
+
 export function describeRefusal({ place }: SecretPlace): string {
   return `${place} holds a secret that cannot be entered on the hosts.`;
 }
@@ -105,12 +119,12 @@ function placeholderFor(id: ElementId, title: string, position: string): string 
 }
 
 function cleanDescription(data: unknown): Omit<Cleaned<unknown>, 'places'> {
-  return typeof data === 'object' && data !== null ? cleanObject(data) : cleanAnew(data);
+  return typeof data === 'object' && data !== null ? cleanObject(data) : cleanData(data);
 }
 
-const cleanObject = memoize<object, Omit<Cleaned<unknown>, 'places'>>(cleanAnew);
+const cleanObject = memoize<object, Omit<Cleaned<unknown>, 'places'>>(cleanData);
 
-function cleanAnew(data: unknown): Omit<Cleaned<unknown>, 'places'> {
+function cleanData(data: unknown): Omit<Cleaned<unknown>, 'places'> {
   const values: string[] = [];
   const clean = replaceInData(data, undefined, (secret) => {
     values.push(secret);

@@ -1,7 +1,7 @@
 // collect.sh has the same rules in awk. tests/integration/collectScript.test.ts compares the two.
 
 const SECRET_WORD =
-  /passw(or)?d|passphrase|secret|community|token|pwd|cookie|psk|authorization|masterauth|hexadecimal_kg|(api|access|auth|private|shared|encryption|account|license)[_-]?key|(^|[^a-z])pass([^a-z]|$)|(pass|(^|[^a-z]|bind|root|admin)pw)[0-9]*$/;
+  /passw(or)?d|pass(phrase|code|key)|bearer|secret|community|token|pwd|cookie|psk|authorization|masterauth|hexadecimal_kg|(api|access|auth|private|shared|encryption|account|license)[_-]?key|(^|[^a-z])pass([^a-z]|$)|(pass|(^|[^a-z]|bind|root|admin)pw)[0-9]*$|(^-*|(user|admin|so|key|hsm|card|tpm)[_.-]?)pin(code)?[0-9]*$|(^|[^a-z])t?otp[0-9]*$/;
 /** Matches names that only mention a secret: flags and settings such as `--no-password` and `token_timeout`. */
 const ORDINARY_NAME =
   /^-+(no|skip|ask)-|(by|com|multi)pass$|[_.-](timeout|ttl|lifetime|length|size|type|method|mode|policy|encryption|stdin|prompt|const|retransmit|coefficient|warning)$/;
@@ -11,7 +11,7 @@ const SWITCH_VALUE = /^(yes|no|true|false|on|off|none)$/i;
 
 /** A quick prefilter. It matches whatever could be a secret: part of a name, a short option, a URL with a user, or an XML entity. */
 const HINT =
-  /pass|pw|secret|community|token|cookie|psk|auth|_kg|key[^=]|(api|access|private|shared|encryption|account|license).?key|user|login|cred|identified|[^\w.-]-[a-z]|^-|@|&#/i;
+  /pass|pw|pin|otp|bearer|secret|community|token|cookie|psk|auth|_kg|key[^=]|(api|access|private|shared|encryption|account|license).?key|user|login|cred|identified|[^\w.-]-[a-z]|^-|@|&#/i;
 
 /** A quick test of whether a text may contain a secret and needs a full scan. Most lines do not. */
 export function mayHaveSecret(text: string): boolean {

@@ -65,15 +65,20 @@ test('a subnet that is too small for the servers of a wizard is reported at its 
   expect(document.activeElement).toBe(await screen.findByRole('textbox', { name: 'Storage subnet', description }));
 });
 
-test('each type of the wizard keeps its values while another is chosen', async () => {
-  await renderEditor('nas', <WizardDialog target="new design" onClose={vi.fn()} />);
-  await fill(field('Hostnames'), 'mail1 mail2');
+test('each type of the wizard keeps its values while another is chosen, also rejected ones', async () => {
+  const onClose = vi.fn();
+  await renderEditor('nas', <WizardDialog target="new design" onClose={onClose} />);
+  const shown = (name) => screen.getByRole('textbox', { name, hidden: false });
+  await fill(shown('Hostnames'), 'mail1 mail2');
+  await fill(shown('Servers'), 'nine');
   await user.click(screen.getByText('GlusterFS volume'));
-  await fill(field('Hostnames'), 'g1 g2 g3');
+  await fill(shown('Hostnames'), 'g1 g2 g3');
   await user.click(screen.getByText('DRBD cluster'));
-  expect(field('Hostnames').value).toBe('mail1, mail2');
+  expect([shown('Hostnames').value, shown('Servers').value]).toEqual(['mail1, mail2', 'nine']);
   await user.click(screen.getByText('GlusterFS volume'));
-  expect(field('Hostnames').value).toBe('g1, g2, g3');
+  expect(shown('Hostnames').value).toBe('g1, g2, g3');
+  await user.click(screen.getByRole('button', { name: 'Create' }));
+  expect(onClose).toHaveBeenCalled();
 });
 
 test.each([

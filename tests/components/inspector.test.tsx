@@ -1,5 +1,5 @@
 import { act, render, screen, waitFor, within } from '@testing-library/react';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { Notices } from '#app/components/Notices.tsx';
 import { Inspector } from '#app/features/inspector/Inspector.tsx';
 import { TopBar } from '#app/shell/TopBar.tsx';
@@ -159,8 +159,31 @@ test('the automatic setting for identical clients is not stored', async () => {
   expect(printDesign(currentDesign())).not.toContain('"clients":');
 });
 
-test('a typed password becomes a placeholder when its list is left, and other parameters stay', async () => {
+/** Collects every design that the editor holds from now on. Autosave, versions and undo steps are taken from these. */
+function recordDesigns() {
+  const texts = [];
+  onTestFinished(useEditor.subscribe(() => texts.push(printDesign(currentDesign()))));
+  return () => texts.join('\n');
+}
+
+test('a password that is typed into a text setting is never stored, and can be typed to its end', async () => {
+  await inspect('drbd-single-primary', 'mount');
+  const recorded = recordDesigns();
+  await user.clear(field('Mount options'));
+  for (const key of 'password=Qz9,noatime') {
+    await user.keyboard(key);
+    act(showCurrentState);
+  }
+  expect(field('Mount options').value).toBe('password=Qz9,noatime');
+  await user.click(field('Note'));
+  expect(field('Mount options').value).toBe('password=CHANGE_ME, noatime');
+  expect(recorded()).toContain('CHANGE_ME');
+  expect(recorded()).not.toContain('password=Q');
+});
+
+test('a password that is typed into a list is never stored, and other parameters stay', async () => {
   await inspect('drbd-single-primary', 'fence-device');
+  const recorded = recordDesigns();
   for (const [name, value] of [
     ['power_wait', '4'],
     ['passwd', 'Hunter2Secret'],
@@ -172,11 +195,17 @@ test('a typed password becomes a placeholder when its list is left, and other pa
     await fill(group.getAllByLabelText('Value').at(-1), value);
     act(showCurrentState);
   }
-  expect(printDesign(currentDesign())).toContain('Hunter2Secret');
+  await user.keyboard('!');
+  act(showCurrentState);
+  const value = document.activeElement;
+  expect(value.value).toBe('Hunter2Secret!');
   await user.click(field('Note'));
+  expect(value.value).toMatch(/^CHANGE_ME_/);
+  expect(recorded()).toContain('power_wait');
+  expect(recorded()).not.toContain('Hunter2Secret');
   expect(currentDesign().elements['fence-alice'].parameters).toEqual([
     { name: 'power_wait', value: '4' },
     { name: 'passwd', value: expect.stringMatching(/^CHANGE_ME_\w*passwd/) },
   ]);
-  expect(useEditor.getState().notice.text).toContain('You enter it on the hosts');
+  await waitFor(() => expect(useEditor.getState().notice.text).toContain('You enter it on the hosts'));
 });

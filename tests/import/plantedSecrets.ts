@@ -61,7 +61,20 @@ export interface Planted {
 const planted: fc.Arbitrary<Planted>[] = [
   ...FORMS.map(([form, secret]) => secret.map((text) => ({ name: 'extra', value: fill(form, text) }))),
   fc.record({
-    name: fc.constantFrom('password', 'requirepass', 'db_passwd', 'bindpw', 'erlang_cookie', 'PSK', 'secret_key'),
+    name: fc.constantFrom(
+      'password',
+      'requirepass',
+      'db_passwd',
+      'bindpw',
+      'erlang_cookie',
+      'PSK',
+      'secret_key',
+      'pin',
+      'user-pin',
+      'passcode',
+      'otp',
+      'bearer',
+    ),
     value: secretWith(`${PLAIN}  ,;&=<>#'"`),
   }),
 ];

@@ -126,14 +126,14 @@ describe('kept values', () => {
     const design = importedCluster({
       'crm.txt': [
         ['fstype=xfs', 'fstype=xfs options="noatime,logbufs=8"'],
-        ['systemd:mariadb', 'ocf:site:app params password=a pin=4711'],
+        ['systemd:mariadb', 'ocf:site:app params password=a unlock=4711'],
       ],
       'corosync.conf': [['version: 2', 'version: 2\n  netmtu: 1400']],
     });
     expect(keptValuesOf(design).map(({ elementName, text, place }) => [elementName, text, place])).toEqual([
       ['forest', 'netmtu=1400', 'corosync.conf:3'],
       ['/srv/db', 'noatime,logbufs=8', 'crm.txt:6'],
-      ['db', 'pin=4711', 'crm.txt:8'],
+      ['db', 'unlock=4711', 'crm.txt:8'],
     ]);
   });
 

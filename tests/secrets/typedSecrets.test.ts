@@ -52,6 +52,20 @@ describe('a fence password in a design file', () => {
     expect(files.filter(({ content }) => String(content).includes(PASSWORD))).toEqual([]);
   });
 
+  test('takes the place of the generated password of its device', () => {
+    const scripts = (design) => filesOf(design)['cluster/cib.xml'].match(/name="password_script"/g).length;
+    const questions = (design) => filesOf(design)['secrets/README.md'].match(/read -rsp/g).length;
+    const plain = withParameter('power_wait', '4');
+    expect([scripts(plain), scripts(typed)]).toEqual([2, 1]);
+    expect(questions(typed)).toBe(questions(plain));
+  });
+
+  test.each(['pin', 'user_pin', 'passcode', 'otp', 'bearer'])('is also found under the name %s', (name) => {
+    const files = filesOf(withParameter(name, '493817'));
+    expect(Object.keys(files).filter((path) => files[path].includes('493817'))).toEqual([]);
+    expect(files['cluster/cib.xml']).toContain(`name="${name}" value="CHANGE_ME_`);
+  });
+
   test('reaches the CIB from the secret on the host', ({ folder }) => {
     const files = filesOf(typed);
     const [, name] = /name="passwd" value="CHANGE_ME_(\w+)"/.exec(files['cluster/cib.xml']);
@@ -119,7 +133,7 @@ describe('the README of a bundle', () => {
   });
 
   test('names the files with a copy of the secret that the filter cannot recognize', () => {
-    const design = withParameter('pin', PASSWORD, 'fence-bob');
+    const design = withParameter('unlock', PASSWORD, 'fence-bob');
     expect(claimOf(filesOf(design))).toMatch(/may contain a secret.*`cluster\/cib\.xml`.*`design\.quorate\.json`/);
   });
 

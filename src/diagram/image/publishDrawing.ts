@@ -18,7 +18,7 @@ export interface PublishedDrawing extends Drawing {
 
 /**
  * The drawing for a file that is passed on. The labels and keys of a drawing can tell more than its picture, so its tooltips, title, description and
- * ids are made anew here, from the text that is drawn.
+ * ids are rebuilt here, from the text that is drawn.
  */
 export function publishDrawing(drawing: Drawing, diagram: Pick<Diagram, 'types'>): PublishedDrawing {
   const { items } = drawing;

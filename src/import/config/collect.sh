@@ -47,8 +47,9 @@ function is_secret(name) {
   name = tolower(name)
   if (name ~ /^-+(no|skip|ask)-|(by|com|multi)pass$/) return 0
   if (name ~ /[_.-](timeout|ttl|lifetime|length|size|type|method|mode|policy|encryption|stdin|prompt|const|retransmit|coefficient|warning)$/) return 0
-  return name ~ /passw(or)?d|passphrase|secret|community|token|pwd|cookie|psk|authorization|masterauth|hexadecimal_kg/ ||
+  return name ~ /passw(or)?d|pass(phrase|code|key)|bearer|secret|community|token|pwd|cookie|psk|authorization|masterauth|hexadecimal_kg/ ||
     name ~ /(api|access|auth|private|shared|encryption|account|license)[_-]?key/ ||
+    name ~ /^-*pin(code)?[0-9]*$|(user|admin|so|key|hsm|card|tpm)[_.-]?pin(code)?[0-9]*$/ || ("_" name) ~ /[^a-z]t?otp[0-9]*$/ ||
     ("_" name "_") ~ /[^a-z]pass[^a-z]/ || ("_" name) ~ /(pass|([^a-z]|bind|root|admin)pw)[0-9]*$/
 }
 function is_account(name) { return tolower(name) ~ /^-u$|(user|username|login|auth|credentials?|creds)$/ }
@@ -274,7 +275,7 @@ function scan(d, kind,    at, end, c) {
 function print_statement() {
   size[0] = length(text[0])
   copied = 1
-  if (tolower(text[0]) ~ /pass|pw|secret|community|token|cookie|psk|auth|_kg|key[^=]|(api|access|private|shared|encryption|account|license).?key|user|login|cred|identified|[^a-z0-9_.-]-[a-z]|^-|@|&#/)
+  if (tolower(text[0]) ~ /pass|pw|pin|otp|bearer|secret|community|token|cookie|psk|auth|_kg|key[^=]|(api|access|private|shared|encryption|account|license).?key|user|login|cred|identified|[^a-z0-9_.-]-[a-z]|^-|@|&#/)
     scan(0, ahead(0, 1) ~ /^[ \t#]*[^ \t\n#][^ \t\n]*[ \t]+(\/[^ \t\n]*|none)[ \t]+[A-Za-z0-9_.]+[ \t]/ ? "fstab" : "parameters")
   print substr(text[0], copied)
 }

@@ -99,8 +99,7 @@ function TypedBox({ kind, ...field }: EditedField & { readonly kind: 'number' | 
     if (!raw.ok) return raw;
     const valid = validate(field.schema, raw.value, (limit) => written(limit, unit));
     if (!valid.ok) return valid;
-    field.store(valid.value, true);
-    return succeed(written(valid.value, unit));
+    return succeed(written(field.store(valid.value, true) ?? valid.value, unit));
   };
   return (
     <TextBox

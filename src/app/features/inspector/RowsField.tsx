@@ -1,5 +1,5 @@
 import { Plus, X } from 'lucide-react';
-import { useRef, useState, type ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { metadataOf } from '#core/model/field.ts';
 import { fieldShape, isOptional } from '#core/model/fieldShape.ts';
 import { isShown } from '#core/model/isShown.ts';
@@ -8,7 +8,6 @@ import { referenceTargets } from '../../state/referenceTargets.ts';
 import { Button } from '../../ui/Button.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import type { EditedField } from './editedField.ts';
-import { replaceTypedSecrets } from './storeField.ts';
 import { validate } from './validate.ts';
 
 type Row = Readonly<Record<string, unknown>>;
@@ -22,14 +21,15 @@ export function RowsField({
   readonly columns: Readonly<Record<string, z.ZodType>>;
   readonly editor: (field: EditedField) => ReactNode;
 }) {
-  const rows = Array.isArray(field.value) ? (field.value as readonly Row[]) : [];
+  // Rows with a secret are shown as typed until the focus leaves the list. The design has only their placeholders.
+  const [draft, setDraft] = useState<{ readonly rows: readonly Row[]; readonly stored: unknown }>();
+  const stored = Array.isArray(field.value) ? (field.value as readonly Row[]) : [];
+  const rows = draft && JSON.stringify(draft.stored) === JSON.stringify(stored) ? draft.rows : stored;
   const [problem, setProblem] = useState<string>();
-  const wasTyped = useRef(false);
   const storeRows = (next: readonly Row[], typing = false): void => {
     const valid = validate(field.schema, next);
     setProblem(valid.ok ? undefined : valid.error);
-    wasTyped.current ||= typing;
-    if (valid.ok) field.store(next, typing);
+    if (valid.ok) setDraft({ rows: next, stored: field.store(valid.value, typing) });
   };
   const fresh = freshRow(field, columns);
   const owner = field.index.get(field.selfId);
@@ -43,7 +43,7 @@ export function RowsField({
       aria-label={field.note?.label}
       className="flex flex-col gap-1.5"
       onBlur={({ currentTarget, relatedTarget }) => {
-        if (wasTyped.current && !currentTarget.contains(relatedTarget)) replaceTypedSecrets(field.selfId);
+        if (!currentTarget.contains(relatedTarget)) setDraft(undefined);
       }}
     >
       {rows.map((row, at) => (

@@ -16,5 +16,6 @@ export interface EditedField {
   readonly placeholder?: string | undefined;
   /** Why the value conflicts with others, although it is valid by itself. */
   readonly problem?: string | undefined;
-  store(value: unknown, typing: boolean): void;
+  /** Returns the value with its placeholders, if secrets were replaced in it. */
+  store(value: unknown, typing: boolean): unknown;
 }

@@ -1,23 +1,31 @@
 import type { Edit } from '#core/edits/edit.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { engine } from '#engine/editorEngine.ts';
-import { replaceSecretsIn, secretsOfElement } from '#secrets/designSecrets.ts';
-import { commit, currentDesign, notify } from '../../state/store.ts';
+import { guardSetting, type SecretPlace } from '#secrets/designSecrets.ts';
+import { afterPause, commit, currentDesign, notify } from '../../state/store.ts';
+
+// A typed secret is replaced before the value is stored, so that it reaches no undo step, autosave or version.
+// Both functions return the value with its placeholders, or undefined if nothing was replaced.
 
 /** Stores a field value as one undo step, or shows why it was refused. */
-export function storeField(elementId: ElementId, field: string, value: unknown, coalesceKey: string | undefined): void {
-  const verdict = engine.fieldVerdict(currentDesign(), elementId, field, value);
-  if (verdict.ok) commit(verdict.label, verdict.edit, coalesceKey, verdict.subject);
-  else notify(verdict.why, 'bad');
+export function storeField(id: ElementId, field: string, value: unknown, coalesceKey: string | undefined): unknown {
+  const guarded = guardSetting(currentDesign().elements[id], field, value, engine.catalog);
+  const verdict = engine.fieldVerdict(currentDesign(), id, field, guarded?.value ?? value);
+  if (!verdict.ok) return notify(verdict.why, 'bad');
+  commit(verdict.label, verdict.edit, coalesceKey, verdict.subject);
+  if (guarded) announce(guarded);
+  return guarded?.value;
 }
 
 /** Stores a value in the same field of several elements as one undo step. If any element refuses it, none is changed. */
 export function storeFieldOfAll(
   ids: readonly ElementId[],
-  { field, label, value }: { readonly field: string; readonly label: string; readonly value: unknown },
+  { field, label, value: typed }: { readonly field: string; readonly label: string; readonly value: unknown },
   coalesceKey: string | undefined,
-): void {
+): unknown {
   const before = currentDesign();
+  const guarded = guardSetting(ids.map((id) => before.elements[id])[0], field, typed, engine.catalog);
+  const value = guarded?.value ?? typed;
   for (const id of ids) {
     const verdict = engine.fieldVerdict(before, id, field, value);
     if (!verdict.ok) return notify(`${before.elements[id]?.name ?? id}: ${verdict.why}`, 'bad');
@@ -28,14 +36,12 @@ export function storeFieldOfAll(
       return verdict.ok ? verdict.edit(current, newId) : current;
     }, design);
   commit(`Set ${label} of ${ids.length} elements`, edit, coalesceKey, { ids, field });
+  if (guarded) announce(guarded);
+  return guarded?.value;
 }
 
-/** Takes typed secrets out of the options of an element, as an import does, where the hosts can fill them in. */
-export function replaceTypedSecrets(id: ElementId): void {
-  const element = currentDesign().elements[id];
-  for (const { field, place, fate } of element ? secretsOfElement(element, engine.catalog).places : []) {
-    if (fate !== 'entered') continue;
-    commit(`Replace the secret in ${place}`, replaceSecretsIn(id, field, engine.catalog));
-    notify(`Replaced the secret in ${place} with a placeholder. You enter it on the hosts when you deploy the bundle.`);
-  }
+function announce({ place, fate }: SecretPlace): void {
+  const rest =
+    fate === 'entered' ? 'You enter it on the hosts when you deploy the bundle.' : 'It cannot be entered on the hosts.';
+  afterPause(() => notify(`Replaced the secret in ${place} with a placeholder. ${rest}`));
 }

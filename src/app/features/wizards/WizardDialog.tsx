@@ -33,14 +33,19 @@ export function WizardDialog({
   const { title, verb, run } = TARGETS[target];
   const design = useEditor((state) => (target === 'new design' ? BLANK : state.history.present));
   const [wizard, setWizard] = useState<Wizard>(wizards[0]);
-  // Each type keeps its values while another is chosen.
+  // The fields of a type stay mounted while another is chosen, so that they also keep text that they have rejected.
+  const [visited, setVisited] = useState<ReadonlySet<Wizard>>(new Set([wizard]));
+  const choose = (chosen: Wizard): void => {
+    setWizard(chosen);
+    setVisited(new Set([...visited, chosen]));
+  };
   const [values, setValues] = useState<Readonly<Record<string, WizardRequest['values']>>>({});
   const wanted = useMemo((): WizardRequest => ({ wizard, values: values[wizard.id] ?? {} }), [wizard, values]);
   const preview = usePreview(design, wanted);
-  const form = useRef<HTMLFormElement>(null);
+  const fields = useRef<HTMLDivElement>(null);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    const wrong = [...(form.current?.querySelectorAll<HTMLElement>('[aria-invalid="true"]') ?? [])];
+    const wrong = [...(fields.current?.querySelectorAll<HTMLElement>('[aria-invalid="true"]') ?? [])];
     // The preview can lag behind, so its invalid parameter may have been corrected. Validate again.
     const previewErrorId = preview.ok ? undefined : parameterId(wizard, preview.parameter ?? '');
     const unread = wrong.find(({ id }) => id !== previewErrorId);
@@ -53,7 +58,7 @@ export function WizardDialog({
   };
   return (
     <Dialog title={title} wide isSteady onClose={onClose}>
-      <form ref={form} onSubmit={submit} data-test={testIds.insert} className="@container flex flex-col gap-4">
+      <form onSubmit={submit} data-test={testIds.insert} className="@container flex flex-col gap-4">
         <div className="grid gap-4 @xl:grid-cols-[15rem_minmax(0,1fr)]">
           <fieldset className="flex flex-col gap-1">
             <legend className="sr-only">Deployment type</legend>
@@ -63,18 +68,21 @@ export function WizardDialog({
                 title={each.title}
                 summary={each.summary}
                 isChosen={each === wizard}
-                onChoose={() => setWizard(each)}
+                onChoose={() => choose(each)}
               />
             ))}
           </fieldset>
-          <WizardFields
-            key={wizard.id}
-            wanted={wanted}
-            preview={preview}
-            onChoose={(name, value) =>
-              setValues((all) => ({ ...all, [wizard.id]: { ...all[wizard.id], [name]: value } }))
-            }
-          />
+          {[...visited].map((each) => (
+            <div key={each.id} ref={each === wizard ? fields : undefined} hidden={each !== wizard}>
+              <WizardFields
+                wanted={{ wizard: each, values: values[each.id] ?? {} }}
+                preview={preview}
+                onChoose={(name, value) =>
+                  setValues((all) => ({ ...all, [each.id]: { ...all[each.id], [name]: value } }))
+                }
+              />
+            </div>
+          ))}
         </div>
         <WizardPreview preview={preview} />
         <DialogActions>

@@ -267,7 +267,7 @@ compare_config() {
     eval "$to_facts" <<<"$live" | sed 's/^/live /'
   } | TITLE="$title on $HOST" OPTIONAL=$optional IGNORED=$ignored awk -v mode="$2" '
     function shown(key, value) {
-      if (tolower(key " " value) ~ /pass|pw|secret|community|priv|key|auth|cred|cookie|psk|_kg/ || (key " " value) ~ /token/ && value !~ /^[0-9]+$/) return "a hidden value"
+      if (tolower(key " " value) ~ /pass|pw|pin(code)?[0-9]* |otp|bearer|secret|community|priv|key|auth|cred|cookie|psk|_kg/ || (key " " value) ~ /token/ && value !~ /^[0-9]+$/) return "a hidden value"
       return value ~ /^[A-Za-z0-9 ._\/-]*(:[0-9]+)?$/ && value !~ /(^| )-[A-Za-z-]/ || value ~ /^(-INFINITY|ocf:[A-Za-z0-9:_-]*)$/ ? "\"" value "\"" : "a hidden value"
     }
     function report(key, state) {

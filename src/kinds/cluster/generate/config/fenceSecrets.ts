@@ -2,7 +2,7 @@ import type { Secret } from '#bundle/runbook/deployment.ts';
 import { escapeMarkdown } from '#formats/markdown.ts';
 import { plugsOf } from '../../model/fenceTexts.ts';
 import type { ClusterPlan } from './planCluster.ts';
-import { userOf } from './planFence.ts';
+import { hasOwnPassword, userOf } from './planFence.ts';
 import { secretName } from './secretName.ts';
 
 /** The secrets for fence devices: passwords stored on the hosts, and placeholder values in the files. */
@@ -17,16 +17,21 @@ export function fenceSecrets({ fences, members }: ClusterPlan): readonly Secret[
       elementIds: [device.id],
     });
     const place = device.ip === '' ? id : `at ${device.ip}`;
-    const password = (): Secret => ({
-      ...secret(secretName(device), `Password of the user ${userOf(device)} on the fence device ${place}`),
-      otherSide: `On the device ${escapeMarkdown(place)}, configure the user ${userOf(device)} with this password and with permission to power off, power on and query the power status.`,
-    });
+    const password = (): readonly Secret[] =>
+      hasOwnPassword(device)
+        ? []
+        : [
+            {
+              ...secret(secretName(device), `Password of the user ${userOf(device)} on the fence device ${place}`),
+              otherSide: `On the device ${escapeMarkdown(place)}, configure the user ${userOf(device)} with this password and with permission to power off, power on and query the power status.`,
+            },
+          ];
     switch (device.agent) {
       case 'fence_ipmilan':
       case 'fence_virsh':
-        return [password()];
+        return password();
       case 'other':
-        return device.userName === undefined ? [] : [password()];
+        return device.userName === undefined ? [] : password();
       case 'fence_apc_snmp': {
         const untold = targets.filter(({ serverId }) => plugsOf(device, serverId).length === 0);
         const outlets = untold.map(({ host }) =>
@@ -36,7 +41,7 @@ export function fenceSecrets({ fences, members }: ClusterPlan): readonly Secret[
           return [secret(secretName(device), `SNMP community of the PDU at ${device.ip}`), ...outlets];
         }
         return [
-          password(),
+          ...password(),
           secret(secretName(device, 'privacy'), `SNMP privacy passphrase of the PDU at ${device.ip}`),
           ...outlets,
         ];

@@ -164,8 +164,14 @@ export function userOf(device: FenceDevice): string {
   return requireGrammar(device.userName ?? DEFAULT_USER, isLoginName, { elementId: device.id, field: 'userName' });
 }
 
+/** Whether the agent parameters give the password, so that none is generated. */
+export function hasOwnPassword({ parameters = [] }: FenceDevice): boolean {
+  return parameters.some(({ name }) => /^passw(or)?d(_script)?$/.test(name));
+}
+
 function loginOf(device: FenceDevice): Readonly<Record<string, string>> {
-  return { username: userOf(device), password_script: passwordCommand(secretName(device)) };
+  const password = hasOwnPassword(device) ? {} : { password_script: passwordCommand(secretName(device)) };
+  return { username: userOf(device), ...password };
 }
 
 /** SNMP version 3 authenticates and encrypts. Older versions need the community string in the configuration itself. */

@@ -59,3 +59,29 @@ test('a hostile or damaged backup is refused with a reason, and its valid design
   await page.keyboard.press('Escape');
   await expect(workbench.part(testIds.keptDesigns)).toHaveCount(0);
 });
+
+test('a password that is being typed while the design is saved is in no version of a backup @fresh @full', async ({
+  workbench,
+  page,
+}) => {
+  await workbench.startFrom('DRBD, single-primary');
+  await workbench
+    .part(testIds.outline)
+    .getByRole('treeitem', { name: /^fence_alice/ })
+    .click();
+  const inspector = workbench.part(testIds.inspector);
+  await inspector.getByText('Advanced', { exact: true }).click();
+  const rows = inspector.getByRole('group', { name: 'Agent parameters' });
+  await rows.getByRole('button', { name: 'Add row' }).click();
+  await rows.getByLabel('Name').fill('passwd');
+  await rows.getByLabel('Value').pressSequentially('Zq7 hunter2', { delay: 100 });
+  await expect(rows.getByLabel('Value')).toHaveValue('Zq7 hunter2');
+  await expect(workbench.part(testIds.status)).toContainText('You enter it on the hosts');
+  await page.reload();
+  await workbench.editorLoaded();
+  await page.getByRole('button', { name: 'Designs' }).click();
+  const backUp = workbench.part(testIds.keptDesigns).getByRole('button', { name: 'Back up all designs' });
+  const text = (await workbench.download(() => backUp.click())).bytes.toString();
+  expect(text).toContain('CHANGE_ME_fence_alice_passwd');
+  expect(text).not.toContain('Zq7');
+});

@@ -30,8 +30,8 @@ test('a wizard adds a deployment with the given sizes and addresses, once the su
   await page.getByRole('menuitem', { name: /^Insert into this design/ }).click();
   const dialog = page.getByRole('dialog', { name: 'Insert into this design' });
   await dialog.getByText('GlusterFS volume', { exact: true }).click();
-  await dialog.getByLabel('Data disk size').fill('1,5 TiB');
-  const subnet = dialog.getByLabel('Storage subnet');
+  await dialog.getByRole('textbox', { name: 'Data disk size' }).fill('1,5 TiB');
+  const subnet = dialog.getByRole('textbox', { name: 'Storage subnet' });
   await subnet.fill('10.77.1.0/30');
   await dialog.getByRole('button', { name: 'Insert' }).click();
   await expect(subnet).toBeFocused();

@@ -35,7 +35,7 @@ test('a SAN is added by a wizard and undone, and an element is renamed, by taps 
   await page.getByRole('menuitem', { name: /^Insert into this design/ }).tap();
   const dialog = page.getByRole('dialog', { name: 'Insert into this design' });
   await dialog.locator('label').filter({ hasText: /^SAN/ }).tap();
-  await dialog.getByLabel('Servers', { exact: true }).fill('3');
+  await dialog.getByRole('textbox', { name: 'Servers', exact: true }).fill('3');
   await expectToFit(workbench);
   await dialog.getByRole('button', { name: 'Insert' }).tap();
   await expect(dialog).toHaveCount(0);

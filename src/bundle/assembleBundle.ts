@@ -53,6 +53,8 @@ export interface BundleContents {
   readonly files: readonly ConfigFile[];
   /** The secrets that were taken out of the design. */
   readonly secrets?: readonly string[];
+  /** The names of the elements with free-text options. */
+  readonly withFreeValues?: readonly string[];
   /** The number of rules that checked the design. */
   readonly rules: number;
   readonly notes?: readonly ElementNote[];
@@ -98,6 +100,7 @@ export function assembleBundle(contents: BundleContents): BundleEntry[] {
     files,
     findings,
     withSecrets: filesWithSecrets(others, contents.secrets ?? []),
+    withFreeValues: contents.withFreeValues ?? [],
     hasSvg: isLater || svg !== undefined,
     designNote: design.note,
     notes: contents.notes ?? [],

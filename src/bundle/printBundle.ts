@@ -26,6 +26,8 @@ export interface BundleSource {
   readonly design: Design;
   /** The secrets that were taken out of the design. The files are searched for them. */
   readonly secrets: readonly string[];
+  /** The names of the elements with free-text options. */
+  readonly withFreeValues: readonly string[];
   /** The number of rules that check the design. */
   readonly rules: number;
   readonly notes: readonly ElementNote[];
@@ -92,6 +94,7 @@ export function printBundle(
       findings,
       files,
       secrets: source.secrets,
+      withFreeValues: source.withFreeValues,
       rules: source.rules,
       notes: source.notes,
       connections: source.connections ?? [],

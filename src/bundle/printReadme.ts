@@ -16,6 +16,8 @@ export interface ReadmeFacts {
   readonly findings: readonly Finding[];
   /** The paths of the files in which a secret was found. */
   readonly withSecrets: readonly string[];
+  /** The names of the elements with free-text options, where no search can rule out a secret. */
+  readonly withFreeValues: readonly string[];
   readonly hasSvg: boolean;
   readonly designNote: string | undefined;
   readonly notes: readonly ElementNote[];
@@ -72,7 +74,7 @@ export function printReadme(facts: ReadmeFacts): string {
         ]),
     `The design has ${active} open ${active === 1 ? 'finding' : 'findings'} and ${waived} waived ${waived === 1 ? 'finding' : 'findings'}. See \`report/validation.md\`.`,
     '',
-    formatSecrets(facts.withSecrets),
+    formatSecrets(facts),
     '',
     ...runbookSection(files, LAB_STATUS_HEADING),
     ...exampleLines(facts.examples),
@@ -82,10 +84,12 @@ export function printReadme(facts: ReadmeFacts): string {
   ].join('\n');
 }
 
-function formatSecrets(paths: readonly string[]): string {
-  return paths.length === 0
+function formatSecrets({ withSecrets, withFreeValues }: ReadmeFacts): string {
+  if (withSecrets.length > 0)
+    return `**This bundle may contain a secret.** Check these files before you share it: ${withSecrets.map((path) => `\`${path}\``).join(', ')}.`;
+  return withFreeValues.length === 0
     ? 'This bundle contains no secrets. Files contain `CHANGE_ME_` placeholders instead, which `secrets/README.md` describes.'
-    : `**This bundle may contain a secret.** Check these files before you share it: ${paths.map((path) => `\`${path}\``).join(', ')}.`;
+    : `This bundle contains options as they were entered for ${withFreeValues.map(escapeMarkdown).join(', ')}. None looks like a secret, but read them before you share it. Known secrets are \`CHANGE_ME_\` placeholders, which \`secrets/README.md\` describes.`;
 }
 
 function row(cells: readonly string[]): string {

@@ -13,6 +13,7 @@ import type { Engine } from './addRules.ts';
 import type { Analysis } from './createEngine.ts';
 import { designFiles } from './designFiles.ts';
 import { engine } from './engine.ts';
+import { freeValuesOf } from './keptValues.ts';
 import { listConnections } from './listConnections.ts';
 import { listExamples } from './listExamples.ts';
 import { describeAssumed, listStandbys } from './standbyStates.ts';
@@ -69,6 +70,7 @@ function createGenerator(engine: Engine, printing: readonly KindGenerator[]): Ge
       const source = {
         design,
         secrets,
+        withFreeValues: [...new Set(freeValuesOf(design).map(({ elementName }) => elementName))],
         rules: engine.rules.length,
         notes: listNotes(healthy.index),
         connections: listConnections(engine.kinds, healthy.index),

@@ -22,16 +22,19 @@ export interface KeptValue {
 }
 
 /** Matches the placeholder that replaces a secret in a source line or an agent parameter. */
-const PLACEHOLDER = /REMOVED|CHANGE_ME/g;
+const PLACEHOLDER = /REMOVED|CHANGE_ME\w*/g;
 
 /**
  * The imported values that could hide a secret that the filter missed: agent parameters, extra options and mount options. Any other text that looks
  * like a secret is included too. Likely secrets come first.
  */
 export function keptValuesOf(design: Design): readonly KeptValue[] {
-  const elements = Object.values(design.elements);
-  if (!design.imported && !elements.some(({ imported }) => imported)) return [];
-  const values = elements.flatMap((element) => [
+  return design.imported || Object.values(design.elements).some(({ imported }) => imported) ? freeValuesOf(design) : [];
+}
+
+/** The same values for any design, whether they were imported or typed. */
+export function freeValuesOf(design: Design): readonly KeptValue[] {
+  const values = Object.values(design.elements).flatMap((element) => [
     ...fieldValuesOf(element),
     ...statementValuesOf(element),
     ...secretLinesOf(element),

@@ -16,6 +16,7 @@ function prerequisitesOf(design: Design): readonly string[] {
     targetOs: '',
     findings: [],
     withSecrets: [],
+    withFreeValues: [],
     hasSvg: false,
     designNote: undefined,
     notes: [],

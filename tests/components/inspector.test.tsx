@@ -190,6 +190,8 @@ test('a password that is typed into a list is never stored, and other parameters
   ]) {
     const group = await addRow('Agent parameters');
     act(showCurrentState);
+    // Without its name, the value would be stored as ordinary text.
+    await user.type(group.getAllByLabelText('Value').at(-1), value);
     await fill(group.getAllByLabelText('Name').at(-1), name);
     act(showCurrentState);
     await fill(group.getAllByLabelText('Value').at(-1), value);

@@ -2,7 +2,9 @@ import { expect, test } from 'vitest';
 import { engine } from '#engine/engine.ts';
 import { findDifferences } from '#engine/findDifferences.ts';
 import { generator } from '#engine/generator.ts';
+import { freeValuesOf } from '#engine/keptValues.ts';
 import { planChange } from '#plan/planChange.ts';
+import { withoutSecrets } from '#secrets/designSecrets.ts';
 import { everyNth, sample } from '../support/full.ts';
 import { openedAndWaived, SECRET, typedFields } from './typedFields.ts';
 
@@ -40,7 +42,8 @@ test.each(FIELDS)(
     if (!bundle.ok) return expect(bundle.error).toMatchObject({ elementId: element.id, field });
 
     const textOf = (wanted: string) => String(bundle.value.entries.find(({ path }) => path === wanted)?.content);
-    expect(textOf('README.md')).toContain('This bundle contains no secrets.');
+    const hasFreeValues = freeValuesOf(withoutSecrets(design, engine.catalog)).length > 0;
+    expect(textOf('README.md')).toContain(hasFreeValues ? 'None looks like a secret' : 'contains no secrets');
     expect(engine.load(textOf('design.quorate.json')).ok).toBe(true);
     if (!isOptionList) return;
     const [, name] = /CHANGE_ME_(\w+)/.exec(textOf('design.quorate.json'));

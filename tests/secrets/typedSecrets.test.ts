@@ -9,6 +9,7 @@ import type { Design } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { engine } from '#engine/engine.ts';
 import { generator } from '#engine/generator.ts';
+import { freeValuesOf } from '#engine/keptValues.ts';
 import { planChange } from '#plan/planChange.ts';
 import { withoutSecrets } from '#secrets/designSecrets.ts';
 import { test } from '../cli/quorate.ts';
@@ -137,6 +138,12 @@ describe('the README of a bundle', () => {
     expect(claimOf(filesOf(design))).toMatch(/may contain a secret.*`cluster\/cib\.xml`.*`design\.quorate\.json`/);
   });
 
+  test('claims no absence of secrets while an option has a value that no filter can judge', () => {
+    const claim = claimOf(filesOf(withParameter('unlock', '4711')));
+    expect(claim).toContain('contains options as they were entered for fence\\_alice.');
+    expect(claim).not.toMatch(/no secrets|4711/);
+  });
+
   test('names a file with a secret that is not from the design', () => {
     const entries = ['a', 'CHANGE_ME_a', '$(secret a)'].map((word) => ({
       path: word,
@@ -146,8 +153,9 @@ describe('the README of a bundle', () => {
     expect(filesWithSecrets(entries, [])).toEqual(['a']);
   });
 
-  test.each(sample(variants, everyNth(12)))('of $id states that it has no secrets', ({ design }) => {
-    expect(claimOf(filesOf(design()))).toContain('contains no secrets');
+  test.each(sample(variants, everyNth(12)))('of $id states that its search found no secret', ({ design }) => {
+    const hasFreeValues = freeValuesOf(design()).length > 0;
+    expect(claimOf(filesOf(design()))).toContain(hasFreeValues ? 'None looks like a secret' : 'contains no secrets');
   });
 });
 

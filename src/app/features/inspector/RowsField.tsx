@@ -4,6 +4,7 @@ import { metadataOf } from '#core/model/field.ts';
 import { fieldShape, isOptional } from '#core/model/fieldShape.ts';
 import { isShown } from '#core/model/isShown.ts';
 import type { z } from '#core/schema.ts';
+import { isOption } from '#secrets/replaceInData.ts';
 import { referenceTargets } from '../../state/referenceTargets.ts';
 import { Button } from '../../ui/Button.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
@@ -50,18 +51,24 @@ export function RowsField({
         <div key={at} className="flex items-start gap-1 rounded-md border border-line p-1.5">
           <div className="grid min-w-0 flex-1 gap-1">
             {shown.map(([key, schema]) => (
-              <label key={key} className="grid gap-0.5 text-xs text-muted">
-                {metadataOf(schema)?.label ?? key}
-                <Editor
-                  id={`${field.id}-${at}-${key}`}
-                  schema={schema}
-                  note={metadataOf(schema)}
-                  value={row[key]}
-                  index={field.index}
-                  selfId={field.selfId}
-                  store={(value, typing) => storeRows(rows.with(at, withValue(row, key, value)), typing)}
-                />
-              </label>
+              <fieldset
+                key={key}
+                disabled={key === 'value' && isBlankOption(draft?.rows[at] ?? row)}
+                className="min-w-0 disabled:opacity-50"
+              >
+                <label className="grid gap-0.5 text-xs text-muted">
+                  {metadataOf(schema)?.label ?? key}
+                  <Editor
+                    id={`${field.id}-${at}-${key}`}
+                    schema={schema}
+                    note={metadataOf(schema)}
+                    value={row[key]}
+                    index={field.index}
+                    selfId={field.selfId}
+                    store={(value, typing) => storeRows(rows.with(at, withValue(row, key, value)), typing)}
+                  />
+                </label>
+              </fieldset>
             ))}
           </div>
           {/* The key keeps the focus from passing to the button of the next row. */}
@@ -83,6 +90,11 @@ export function RowsField({
       )}
     </div>
   );
+}
+
+/** An option gets its name before its value, because only the name tells that the value is a secret. */
+function isBlankOption(row: Row): boolean {
+  return isOption(row) && row.name === '' && row.value === '';
 }
 
 /** The row with one field changed or removed. */

@@ -24,7 +24,8 @@ export function storeFieldOfAll(
   coalesceKey: string | undefined,
 ): unknown {
   const before = currentDesign();
-  const guarded = guardSetting(ids.map((id) => before.elements[id])[0], field, typed, engine.catalog);
+  const [first] = ids.map((id) => before.elements[id]);
+  const guarded = guardSetting(first, field, typed, engine.catalog);
   const value = guarded?.value ?? typed;
   for (const id of ids) {
     const verdict = engine.fieldVerdict(before, id, field, value);

@@ -79,6 +79,14 @@ export interface View extends ViewSettings {
   readonly deleted?: Readonly<Record<ElementId, string>>;
 }
 
+/** The looks of the Graphviz style. */
+export const LOOK_NAMES = ['modern', 'kolab'] as const;
+export type LookName = (typeof LOOK_NAMES)[number];
+
+export function lookNameOf({ look = 'kolab' }: Design): LookName {
+  return look;
+}
+
 /** How the members of a cluster or pool are drawn: side by side, or stacked. */
 export type MemberLayout = 'row' | 'column';
 
@@ -125,6 +133,8 @@ export interface Design {
   readonly document?: DocumentSettings;
   /** Present if the design was imported from configuration files. */
   readonly imported?: DesignOrigin;
+  /** The look of the Graphviz style, in all views. Without one, it is Kolab. */
+  readonly look?: LookName;
   /** The first view. */
   readonly view: View;
   /** The other views, in order. */

@@ -1,7 +1,7 @@
 import { fail, succeed, type Result } from '../result.ts';
 import { z } from '../schema.ts';
 import { ASSUMPTION_KEYS, maximumOf } from './assumptions.ts';
-import { SEPARATION, TARGET_OS, type Design, type Separation, type TargetOs } from './design.ts';
+import { LOOK_NAMES, SEPARATION, TARGET_OS, type Design, type Separation, type TargetOs } from './design.ts';
 import { documentSettingsSchema } from './documentSettings.ts';
 import { goalSchema } from './goal.ts';
 import { designOriginSchema } from './imported.ts';
@@ -34,6 +34,7 @@ export const designEnvelope = z.strictObject({
   goal: goalSchema.exactOptional(),
   document: documentSettingsSchema.exactOptional(),
   imported: designOriginSchema.exactOptional(),
+  look: z.enum(LOOK_NAMES).exactOptional(),
   view: firstViewSchema,
   views: otherViewsSchema.exactOptional(),
   elements: z.record(z.string(), z.unknown()),

@@ -20,6 +20,7 @@ export function printDesign(design: Design): string {
     ...(design.goal && { goal: sortKeys(design.goal) }),
     ...(design.document && { document: sortKeys(design.document) }),
     ...(design.imported && { imported: sortKeys(design.imported) }),
+    ...(design.look && { look: design.look }),
     view: sortKeys(view),
     ...(design.views && { views: sortKeys(design.views) }),
     elements: {},

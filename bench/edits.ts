@@ -65,10 +65,9 @@ async function measure(browser: Browser, url: string, subject: Subject): Promise
   return samples;
 }
 
-/** The exported DOT of the style on the screen. */
+/** The DOT of the Graphviz style. */
 function dotOf(design: Design, events: TimedEdit['events']): string {
-  const style = design.view.graphviz ? 'docs' : 'workbench';
-  return printDiagramDot(engine.draw(engine.analyze(design, events), []), { style, theme: 'light' });
+  return printDiagramDot(engine.draw(engine.analyze(design, events), []));
 }
 
 function targetRow(title: string, target: number, median: Median): string[] {

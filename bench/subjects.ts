@@ -1,5 +1,6 @@
 import { patchView } from '../src/core/edits/patchView.ts';
 import type { Design } from '../src/core/model/design.ts';
+import { styleFields } from '../src/core/model/views.ts';
 import {
   designOfDependencies,
   designOfGlusterPool,
@@ -21,14 +22,18 @@ export interface Subject {
 
 export function timedSubjects(): Subject[] {
   const inGraphviz = (design: Design): Subject => ({
-    design: { ...patchView(design, { graphviz: true }), title: `${design.title}, Graphviz style` },
+    design: { ...patchView(design, styleFields('docs')), title: `${design.title}, Graphviz style` },
   });
-  return [
+  const inWorkbench = (subject: Subject): Subject => ({
+    ...subject,
+    design: patchView(subject.design, styleFields('workbench')),
+  });
+  const arranged: Subject[] = [
     ...smallDesigns().map((design): Subject => ({ design, target: 0.5, isSmall: true })),
     { design: withNetworks(designOfPairs(100)), target: 3 },
     { design: designOfDependencies(100), target: 1 },
     ...[designOfPairs(100), designOfGlusterPool(), designOfSanCluster()].map((design) => ({ design })),
     { design: designOfPairs(1_000), hasBaseline: false },
-    ...[designOfPairs(100), designOfDependencies(100)].map(inGraphviz),
   ];
+  return [...arranged.map(inWorkbench), ...[designOfPairs(100), designOfDependencies(100)].map(inGraphviz)];
 }

@@ -1,12 +1,15 @@
 import type { BundleEntry } from '#bundle/files/bundleEntry.ts';
-import { BUNDLE_DIAGRAM, type BundleProgress } from '#bundle/printBundle.ts';
+import type { BundleProgress } from '#bundle/printBundle.ts';
 import type { Design } from '#core/model/design.ts';
 import { isBlocking } from '#core/rules/runRules.ts';
+import { printImage } from '#diagram/image/printImage.ts';
 import { engine } from '#engine/engine.ts';
 import { generator } from '#engine/generator.ts';
+import { figureIn } from '#figures/figure.ts';
+import { layOutInAnyStyle } from '#figures/layOutFigure.ts';
 import { withoutSecrets } from '#secrets/designSecrets.ts';
 import { QuorateError } from './errors.ts';
-import { drawSvg } from './renderDesign.ts';
+import { layOutInThread, valueOf } from './renderDesign.ts';
 
 /** The fraction of the progress bar that the diagram layout takes up. */
 const LAYOUT_SHARE = 0.3;
@@ -23,12 +26,11 @@ export async function bundleDesign(
     const problems = errors.map(({ ruleId, message, remedy }) => ({ place: ruleId, message: `${message} ${remedy}` }));
     throw new QuorateError('design-has-errors', problems);
   }
-  const svg = await drawSvg(
-    engine.draw(engine.analyze(withoutSecrets(design, engine.catalog))),
-    BUNDLE_DIAGRAM,
-    {},
-    (done) => onProgress?.({ doing: 'Laying out the diagram', done: done * LAYOUT_SHARE }),
-  );
+  const figure = figureIn(engine, engine.analyze(withoutSecrets(design, engine.catalog)), { style: 'docs' });
+  const onLayout = (done: number): void => onProgress?.({ doing: 'Laying out the diagram', done: done * LAYOUT_SHARE });
+  onLayout(0);
+  const { layout, diagram, style } = valueOf(await layOutInAnyStyle(figure, layOutInThread(onLayout)));
+  const svg = printImage(layout, diagram, { style, theme: 'light' });
   const bundle = generator.bundle(analysis, {
     images: { svg: svg.text },
     onProgress: ({ doing, done }) => onProgress?.({ doing, done: LAYOUT_SHARE + done * (1 - LAYOUT_SHARE) }),

@@ -1,13 +1,12 @@
 import { patchViews, withPatch, type ViewPatch } from '#core/edits/patchView.ts';
-import { PAGE_WIDTHS, type Design, type View } from '#core/model/design.ts';
+import { LOOK_NAMES, PAGE_WIDTHS, type Design, type View } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
-import { styleOf as styleOfView, viewName, viewsOf, viewStem } from '#core/model/views.ts';
+import { STYLES, viewName, viewsOf, viewStem } from '#core/model/views.ts';
 import { succeed, type Result } from '#core/result.ts';
 import { printDiagramDot } from '#diagram/dot/printDiagramDot.ts';
 import { embedDesignInPng } from '#diagram/image/extractDesignFromPng.ts';
 import { withPrintSize } from '#diagram/image/pngSize.ts';
-import { printDrawio, printImage, printPlacedDot, type ImageExtras, type SvgImage } from '#diagram/image/printImage.ts';
-import type { Diagram } from '#diagram/model/diagram.ts';
+import { printDrawio, printImage, printPlacedDot, type ImageExtras } from '#diagram/image/printImage.ts';
 import { layersHiddenIn, PRESET_NAMES } from '#diagram/model/layerPresets.ts';
 import { misfitOf } from '#diagram/model/page.ts';
 import { withHiddenLayers } from '#diagram/model/setLayers.ts';
@@ -31,7 +30,7 @@ type Unchecked<Options> = Omit<Options, Choice | 'pages'> &
 export type UncheckedRenderOptions = Unchecked<RenderOptions>;
 export type UncheckedViewsOptions = Unchecked<RenderViewsOptions> & { readonly pages?: readonly string[] | undefined };
 type OnLayout = (done: number) => void;
-type Choice = 'format' | 'style' | 'theme' | 'background';
+type Choice = 'format' | 'style' | 'look' | 'theme' | 'background';
 
 const FORMATS = ['svg', 'dot', 'png', 'drawio'] as const;
 type Format = (typeof FORMATS)[number];
@@ -40,15 +39,11 @@ type Format = (typeof FORMATS)[number];
 export async function renderDesign(source: Design, options: UncheckedRenderOptions): Promise<string | Uint8Array> {
   const format = formatOf(options);
   const named = findView(source, options.view);
-  const design = named ? source : withPreset(source, options.view);
+  const design = withLook(named ? source : withPreset(source, options.view), options);
   const view = withPatch(named ?? design.view, pageOf(options));
   const only = options.only && elementsNamed(design, 'only', options.only).flatMap((all) => all.map(({ id }) => id));
-  const style = styleOf(options);
-  // Without a name, a view is arranged unless the caller asks otherwise, as it was before views could choose Graphviz.
-  const graphviz = graphvizOf(options) ?? (style === undefined && named?.graphviz === true);
   const figure = figureOf(engine, design, view, {
-    style: style ?? styleOfView(view) ?? (!graphviz && (named || format === 'drawio') ? 'workbench' : 'docs'),
-    graphviz,
+    style: styleOf(options),
     events: (options.fail ?? options.isolate) === undefined ? undefined : scenarioOf(design, options),
     only,
     hasBadges: isEnabled('badges', options.badges, true),
@@ -61,7 +56,8 @@ export async function renderDesign(source: Design, options: UncheckedRenderOptio
 }
 
 /** Draws every view of a design, and writes the pages that include them. */
-export async function renderViews(design: Design, options: UncheckedViewsOptions): Promise<FigureFile[]> {
+export async function renderViews(source: Design, options: UncheckedViewsOptions): Promise<FigureFile[]> {
+  const design = withLook(source, options);
   const { pages = [] } = options;
   if (!Array.isArray(pages)) throw invalidOption('pages', 'expected an array of page formats.');
   const metadata = isEnabled('embed', options.embed, false) ? printEmbedded(design) : undefined;
@@ -73,7 +69,6 @@ export async function renderViews(design: Design, options: UncheckedViewsOptions
       formats: [formatOf(options)],
       pages: pages.map((page) => oneOf('pages', page, PAGE_FORMATS)),
       style: styleOf(options),
-      graphviz: graphvizOf(options),
       hasBadges: isEnabled('badges', options.badges, true),
       print: (figure, format) => {
         const onWarning = (message: string): void => {
@@ -99,17 +94,17 @@ export async function printFigure(
   options: UncheckedViewsOptions,
   metadata: string | undefined,
 ): Promise<Result<string | Uint8Array, string>> {
-  const { style, graphviz } = figure;
-  const look: DiagramAppearance = { style, graphviz, theme: oneOf('theme', options.theme, ['light', 'dark']) };
+  const { style } = figure;
+  const look: DiagramAppearance = { style, theme: oneOf('theme', options.theme, ['light', 'dark']) };
   const extras: ImageExtras = {
     background: oneOf('background', options.background, ['theme', 'transparent']),
     hasTitle: options.title === true,
     hasLegend: options.legend === true,
   };
   const warn = ({ warnings }: Figure): void => warnings.forEach((warning) => options.onWarning?.(warning));
-  if (format === 'dot' && options.placed !== true) {
+  if (format === 'dot' && style === 'docs' && options.placed !== true) {
     warn(figure);
-    return succeed(printDiagramDot(figure.diagram, look));
+    return succeed(printDiagramDot(figure.diagram, look.theme));
   }
   const laidOut = await layOutFigure(figure, layOutInThread(options.onLayout), look.theme);
   if (!laidOut.ok) return laidOut;
@@ -131,17 +126,7 @@ export async function printFigure(
 }
 
 export function layOutInThread(onLayout?: OnLayout): LayOut {
-  return { arrange: (diagram, style) => layoutDiagram(diagram, style, onLayout), drawDot };
-}
-
-/** Lays out a diagram and draws it. */
-export async function drawSvg(
-  diagram: Diagram,
-  look: DiagramAppearance,
-  extras: ImageExtras,
-  onLayout?: OnLayout,
-): Promise<SvgImage> {
-  return printImage(valueOf(await layoutDiagram(diagram, look.style, onLayout)), diagram, look, extras);
+  return { arrange: (diagram) => layoutDiagram(diagram, onLayout), drawDot };
 }
 
 export function valueOf<T>(drawn: Result<T, string>): T {
@@ -162,14 +147,6 @@ function formatOf(options: UncheckedViewsOptions): Format {
   return format;
 }
 
-/** Undefined leaves the choice to the view. Placed DOT and draw.io files are always arranged. */
-function graphvizOf(options: UncheckedViewsOptions): boolean | undefined {
-  const graphviz = options.graphviz === undefined ? undefined : isEnabled('graphviz', options.graphviz, false);
-  if (options.placed !== true && options.format !== 'drawio') return graphviz;
-  if (graphviz === true) throw invalidOption('graphviz', 'does not apply to placed DOT or to draw.io files.');
-  return false;
-}
-
 export function pageOf({ width }: UncheckedViewsOptions): ViewPatch {
   const { least, most } = PAGE_WIDTHS;
   if (width === undefined) return {};
@@ -177,8 +154,17 @@ export function pageOf({ width }: UncheckedViewsOptions): ViewPatch {
   throw invalidOption('width', `expected a number of millimeters from ${least} to ${most}.`);
 }
 
-function styleOf({ style }: UncheckedViewsOptions): DrawingStyle | undefined {
-  return style === undefined ? undefined : oneOf('style', style, ['docs', 'workbench']);
+/** Undefined leaves the choice to the view. `style` takes precedence over `graphviz`. */
+function styleOf({ style, graphviz }: UncheckedViewsOptions): DrawingStyle | undefined {
+  const isGraphviz = isEnabled('graphviz', graphviz, false);
+  if (style !== undefined) return oneOf('style', style, STYLES);
+  if (graphviz === undefined) return undefined;
+  return isGraphviz ? 'docs' : 'workbench';
+}
+
+/** The design in the look that the caller has chosen, if any. */
+export function withLook(design: Design, { look }: Pick<UncheckedViewsOptions, 'look'>): Design {
+  return look === undefined ? design : { ...design, look: oneOf('look', look, LOOK_NAMES) };
 }
 
 /** The view with this name or file name. It takes precedence over a preset. */

@@ -118,13 +118,12 @@ export interface SimulationEvent {
 export interface RenderOptions extends SimulateOptions {
   /** Default: `svg`. */
   readonly format?: 'dot' | 'svg' | 'png' | 'drawio' | undefined;
-  /** Default: the style of the view. Without one, `workbench` for a named view and for draw.io, and otherwise `docs`. */
+  /** `docs` is the Graphviz style. Default: the style of the view, as in the app. */
   readonly style?: 'docs' | 'workbench' | undefined;
-  /**
-   * SVG and PNG: the picture that Graphviz makes of the style's DOT, instead of Quorate's arrangement. The style is then `docs` by default.
-   * Default: as in a named view, unless `style` is given.
-   */
+  /** Another way to choose the style: true is `docs`, and false is `workbench`. `style` takes precedence. */
   readonly graphviz?: boolean | undefined;
+  /** The look of the Graphviz style. Default: that of the design. */
+  readonly look?: 'modern' | 'kolab' | undefined;
   /** Default: `light`. */
   readonly theme?: 'light' | 'dark' | undefined;
   /**
@@ -134,7 +133,7 @@ export interface RenderOptions extends SimulateOptions {
   readonly view?: string | undefined;
   /** Names or ids of the only elements to draw. They replace the selection of the view. */
   readonly only?: readonly string[] | undefined;
-  /** Write DOT with the positions and routes of the SVG, instead of leaving them to Graphviz. It cannot be imported. */
+  /** Write DOT with the positions and routes of the SVG, instead of leaving them to Graphviz. The DOT of `workbench` is always placed. */
   readonly placed?: boolean | undefined;
   /** The page width in millimeters, which replaces that of the view. */
   readonly width?: number | undefined;
@@ -158,7 +157,7 @@ export interface RenderOptions extends SimulateOptions {
 
 /** `style` replaces the style of every view. */
 export interface RenderViewsOptions extends Omit<RenderOptions, 'view' | 'only' | 'fail' | 'isolate'> {
-  /** Adds `figures.md` with the SVG files that it includes, `figures.rst` with the placed DOT files, or `figures-svg.rst` with the SVG files. */
+  /** Adds `figures.md` with the SVG files that it includes, `figures.rst` with the DOT files, or `figures-svg.rst` with the SVG files. */
   readonly pages?: readonly ('md' | 'rst' | 'rst-svg')[] | undefined;
 }
 
@@ -269,7 +268,7 @@ export interface DiffSummary {
 }
 
 /** The options of `writeDocument`. Customer, author, revision, paper and sections replace the settings in the design. */
-export interface DocumentOptions extends Pick<RenderOptions, 'fonts' | 'onWarning'> {
+export interface DocumentOptions extends Pick<RenderOptions, 'look' | 'fonts' | 'onWarning'> {
   /** Default: `docx`. */
   readonly format?: 'docx' | 'html' | 'md' | 'rst' | undefined;
   /** The name of the main file, without its extension. Default: `design`. */

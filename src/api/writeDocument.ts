@@ -12,12 +12,16 @@ import { today } from '#platform/today.ts';
 import { summarizeInputs } from './describeDiff.ts';
 import { invalidOption, oneOf } from './options.ts';
 import { rasterize } from './rasterize.ts';
-import { layOutInThread, valueOf } from './renderDesign.ts';
+import { layOutInThread, valueOf, withLook } from './renderDesign.ts';
 import type { DocumentOptions } from './types.ts';
 
 /** Options as a caller gives them: the choices are still to be validated. */
-export interface UncheckedDocumentOptions extends Omit<DocumentOptions, 'format' | 'paper' | 'sections' | 'since'> {
+export interface UncheckedDocumentOptions extends Omit<
+  DocumentOptions,
+  'format' | 'look' | 'paper' | 'sections' | 'since'
+> {
   readonly format?: string | undefined;
+  readonly look?: string | undefined;
   readonly paper?: string | undefined;
   readonly sections?: readonly string[] | undefined;
   readonly since?: DiffInput | undefined;
@@ -37,7 +41,7 @@ export async function writeDocument(
     throw invalidOption('name', 'expected a file name without a folder.');
   if (typeof date !== 'string' || !/^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])$/.test(date))
     throw invalidOption('date', 'expected a date such as 2030-01-31.');
-  const design = withSettings(source, options);
+  const design = withSettings(withLook(source, options), options);
   const report =
     options.report ?? analyzeResilience(engine.simulate(design), 2, (done) => onProgress?.('Analyzing', done));
   const changes = since && {
@@ -58,7 +62,7 @@ export async function writeDocument(
     },
     layOutInThread(),
   );
-  const warnings = new Set<string>();
+  const warnings = new Set(valueOf(document).warnings);
   const files = await printDocument(valueOf(document), format, {
     stem: name,
     rasterize: ({ svg, width, height }, scale) =>

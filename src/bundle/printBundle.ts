@@ -8,7 +8,6 @@ import { fail, succeed, type Result } from '#core/result.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import { printDiagramDot } from '#diagram/dot/printDiagramDot.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
-import type { DiagramAppearance } from '#diagram/model/theme.ts';
 import { assembleBundle, type BundleImages } from './assembleBundle.ts';
 import type { BundleEntry } from './files/bundleEntry.ts';
 import type { ConfigFile, ConfigLine } from './files/configFragment.ts';
@@ -38,9 +37,6 @@ export interface BundleSource {
   files(onDrill: OnDrill): readonly ConfigFile[];
   diagram(): Diagram;
 }
-
-/** The appearance of the bundle's diagram. It is fixed, so that a design always produces the same bundle. */
-export const BUNDLE_DIAGRAM: DiagramAppearance = { style: 'docs', theme: 'light' };
 
 export interface BundleOptions {
   /** The diagram images, or `later` for a preview. */
@@ -85,7 +81,7 @@ export function printBundle(
       tell('Simulating failover drills', AFTER_HOSTS + (AFTER_DRILLS - AFTER_HOSTS) * (done / total)),
     );
     tell('Generating the diagram', AFTER_DRILLS);
-    const dot = printDiagramDot(source.diagram(), BUNDLE_DIAGRAM);
+    const dot = printDiagramDot(source.diagram());
     const onChecksum = (done: number, total: number): void =>
       tell('Computing checksums', AFTER_DIAGRAM + (1 - AFTER_DIAGRAM) * (done / total));
     const entries = assembleBundle({

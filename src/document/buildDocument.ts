@@ -8,6 +8,7 @@ import type { ScenarioEvent } from '#core/model/simulationState.ts';
 import { eventsIn, viewsOf } from '#core/model/views.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
+import { READABLE_SIZE } from '#diagram/model/page.ts';
 import type { Engine } from '#engine/addRules.ts';
 import type { DiffInput } from '#engine/findDifferences.ts';
 import { describeChanges } from '#figures/describeChanges.ts';
@@ -41,6 +42,11 @@ export interface DocumentInput {
   readonly onProgress?: ((done: number) => void) | undefined;
 }
 
+export interface DesignDocument extends Document {
+  /** For the author. They are not printed. */
+  readonly warnings: readonly string[];
+}
+
 /** What a heading and a caption take from the page of a figure, in millimeters. */
 const AROUND_FIGURE = 24;
 /** For the estimate of a text's height: the characters in a line, and in millimeters the height of a line and the space after a paragraph. */
@@ -53,7 +59,7 @@ export async function buildDocument(
   engine: Engine,
   input: DocumentInput,
   layOut: LayOut,
-): Promise<Result<Document, string>> {
+): Promise<Result<DesignDocument, string>> {
   const { report, date, onProgress } = input;
   const design = withoutSecrets(input.design, engine.catalog);
   const { paper = 'a4', customer, author, revision } = design.document ?? {};
@@ -77,6 +83,10 @@ export async function buildDocument(
       paper,
       cover: { subtitle: 'Design document', customer, author, revision, date },
       sections: withExampleNote(sections),
+      warnings: [...illustrator.inWorkbench].map(
+        (caption) =>
+          `The figure “${caption.replace(/\.$/, '')}” is in the Workbench style, because its Graphviz picture is too large to print with text of ${READABLE_SIZE} pt.`,
+      ),
     });
   } catch (error) {
     if (error instanceof LayoutFailure) return fail(error.message);

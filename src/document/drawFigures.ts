@@ -1,11 +1,13 @@
 import { putElements } from '#core/edits/edit.ts';
+import { once } from '#core/lazy.ts';
 import { appearanceAt, calloutIdOf } from '#core/model/appearance.ts';
 import { ancestorsOf } from '#core/model/ancestorsOf.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
 import type { Design, View } from '#core/model/design.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
-import { settingsOf, viewName, viewsOf } from '#core/model/views.ts';
+import { settingsOf, styleFields, styleOf, viewName, viewsOf } from '#core/model/views.ts';
+import { succeed, type Result } from '#core/result.ts';
 import type { PublishedDrawing } from '#diagram/image/publishDrawing.ts';
 import { imageDrawing } from '#diagram/image/printImage.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
@@ -17,13 +19,15 @@ import { altTextOf } from '#figures/printPages.ts';
 import type { FigureBlock } from '#formats/document.ts';
 import { failedWith, Server } from '#kinds/common/index.ts';
 import type { Facts } from './facts.ts';
-import { fitFigure, splitFigure, type Room } from './fitFigure.ts';
+import { fitFigure, splitFigure, type Picture, type Room } from './fitFigure.ts';
 
 /** A figure that Graphviz could not lay out. */
 export class LayoutFailure extends Error {}
 
 /** Draws the figures of a document. Each function can throw a `LayoutFailure`. */
 export interface Illustrator {
+  /** The captions of the figures so far that are in Workbench because their Graphviz picture would not be readable. */
+  readonly inWorkbench: ReadonlySet<string>;
   /** A figure that has its own legend, in as many parts as it needs. */
   draw(figure: Figure, caption: string): Promise<readonly FigureBlock[]>;
   view(view: View): Promise<readonly FigureBlock[]>;
@@ -31,6 +35,14 @@ export interface Illustrator {
   main(height: number): Promise<{ readonly view: View; readonly block: FigureBlock } | undefined>;
   /** The state after some events, on one page: of the whole design, or else of the servers around them. Empty if neither fits. */
   failure(events: readonly ScenarioEvent[], caption: string): Promise<readonly FigureBlock[]>;
+}
+
+interface Drawn {
+  readonly drawing: PublishedDrawing;
+  /** In the style in which it is drawn. */
+  readonly figure: Figure;
+  /** True if that is not the style of its view. */
+  readonly isReplaced: boolean;
 }
 
 export function createIllustrator(
@@ -41,6 +53,7 @@ export function createIllustrator(
 ): Illustrator {
   const { design } = analysis;
   const { width: pageWidth } = page;
+  const inWorkbench = new Set<string>();
   const figureFor = (view: View): Figure =>
     figureOf(
       engine,
@@ -57,43 +70,44 @@ export function createIllustrator(
           : { groups: diagram.groups, boxes: diagram.boxes, arrows: diagram.arrows },
       ),
     );
-  const drawingOf = async (figure: Figure, hasLegend = true): Promise<PublishedDrawing> => {
-    const { style, graphviz } = figure;
-    const healthy = figure.healthy && withMarks(figure.healthy, figure);
-    const laidOut = await layOutFigure({ ...figure, diagram: withMarks(figure.diagram, figure), healthy }, layOut);
-    if (!laidOut.ok) throw new LayoutFailure(`View “${viewName(figure.view)}”: ${laidOut.error}`);
-    onFigure();
-    const drawing = imageDrawing(
-      laidOut.value.layout,
-      laidOut.value.diagram,
-      { style, graphviz, theme: 'light' },
-      { hasLegend },
+  const drawingIn = async (figure: Figure, hasLegend: boolean): Promise<Result<Drawn, string>> => {
+    const { diagram, healthy, style } = figure;
+    const laidOut = await layOutFigure(
+      { ...figure, diagram: withMarks(diagram, figure), healthy: healthy && once(() => withMarks(healthy(), figure)) },
+      layOut,
     );
-    // Graphviz does not wrap its rows to the page.
-    return graphviz && !fitFigure(drawing, page) ? drawingOf({ ...figure, graphviz: false }) : drawing;
+    if (!laidOut.ok) return laidOut;
+    const drawing = imageDrawing(laidOut.value.layout, laidOut.value.diagram, { style, theme: 'light' }, { hasLegend });
+    return succeed({ drawing, figure, isReplaced: false });
   };
-  const known = new Map<View, Promise<PublishedDrawing>>();
-  const drawingOfView = (view: View): Promise<PublishedDrawing> => {
+  const drawingOf = async (figure: Figure, hasLegend = true): Promise<Drawn> => {
+    const own = await drawingIn(figure, hasLegend);
+    // Graphviz does not wrap its rows to the page, and refuses a very large graph.
+    const isReplaced = figure.style === 'docs' && !(own.ok && fitFigure(own.value.drawing, page));
+    const drawn = isReplaced ? await drawingIn({ ...figure, style: 'workbench' }, hasLegend) : own;
+    if (!drawn.ok) throw new LayoutFailure(`View “${viewName(figure.view)}”: ${drawn.error}`);
+    onFigure();
+    return { ...drawn.value, isReplaced };
+  };
+  const known = new Map<View, Promise<Drawn>>();
+  const drawingOfView = (view: View): Promise<Drawn> => {
     const drawing = known.get(view) ?? drawingOf(figureFor(view));
     known.set(view, drawing);
     return drawing;
   };
-  const blocksOf = (drawing: PublishedDrawing, figure: Figure, caption: string): FigureBlock[] =>
-    splitFigure(drawing, page).map((picture, at, { length }) => ({
-      type: 'figure',
-      ...picture,
-      description: altTextOf(figure),
-      caption: length === 1 ? caption : `${caption} Part ${at + 1} of ${length}.`,
-    }));
+  const blockOf = ({ figure, isReplaced }: Drawn, picture: Picture, caption: string): FigureBlock => {
+    if (isReplaced) inWorkbench.add(captionOf(figure));
+    return { type: 'figure', ...picture, description: altTextOf(figure), caption };
+  };
+  const blocksOf = (drawn: Drawn, caption = captionOf(drawn.figure)): FigureBlock[] =>
+    splitFigure(drawn.drawing, page).map((picture, at, { length }) =>
+      blockOf(drawn, picture, length === 1 ? caption : `${caption} Part ${at + 1} of ${length}.`),
+    );
   const firstThatFits = async (views: readonly View[], room: Room): ReturnType<Illustrator['main']> => {
     for (const view of views) {
-      const picture = fitFigure(await drawingOfView(view), room);
-      if (!picture) continue;
-      const figure = figureFor(view);
-      return {
-        view,
-        block: { type: 'figure', ...picture, description: altTextOf(figure), caption: captionOf(figure) },
-      };
+      const drawn = await drawingOfView(view);
+      const picture = fitFigure(drawn.drawing, room);
+      if (picture) return { view, block: blockOf(drawn, picture, captionOf(drawn.figure)) };
     }
     return undefined;
   };
@@ -103,7 +117,12 @@ export function createIllustrator(
     'overview',
     engine.kinds.flatMap(({ layers }) => layers),
   );
-  const overview: View = { ...settings, hiddenLayers, caption: 'Overview of the design.' };
+  const overview: View = {
+    ...settings,
+    ...styleFields(styleOf(design, design.view) ?? 'docs'),
+    hiddenLayers,
+    caption: 'Overview of the design.',
+  };
   const servers = analysis.index.all(Server);
   const wholes = servers.length > MAX_WHOLE_SERVERS ? [] : [...wholeViews, overview];
   /** The servers around some elements: those of their independent groups, and then fewer. */
@@ -128,8 +147,9 @@ export function createIllustrator(
     );
   };
   return {
-    draw: async (figure, caption) => blocksOf(await drawingOf(figure, false), figure, caption),
-    view: async (view) => blocksOf(await drawingOfView(view), figureFor(view), captionOf(figureFor(view))),
+    inWorkbench,
+    draw: async (figure, caption) => blocksOf(await drawingOf(figure, false), caption),
+    view: async (view) => blocksOf(await drawingOfView(view)),
     main: (height) => {
       const parts = partsAround(servers.slice(0, 1).map(({ id }) => id)).filter(({ length }) => length > 1);
       const views = parts.map((selection) => ({

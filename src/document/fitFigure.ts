@@ -11,7 +11,7 @@ export interface Room {
   readonly height: number;
 }
 
-type Picture = Pick<FigureBlock, 'svg' | 'width' | 'height'>;
+export type Picture = Pick<FigureBlock, 'svg' | 'width' | 'height'>;
 type Span = readonly [start: number, end: number];
 
 /** The size of a figure's smallest text if there is room, in points. Larger figures would only add pages. */

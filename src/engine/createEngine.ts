@@ -8,7 +8,7 @@ import type { ElementCatalog, ElementId } from '#core/model/element.ts';
 import type { LoadProblem } from '#core/model/integrity.ts';
 import { loadDesign } from '#core/model/loadDesign.ts';
 import type { Nesting } from '#core/model/nesting.ts';
-import { settingsOf, viewAt } from '#core/model/views.ts';
+import { settingsOf, styleFields, viewAt } from '#core/model/views.ts';
 import type { Result } from '#core/result.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import type { StorageLayers } from '#core/storage/offer.ts';
@@ -132,7 +132,7 @@ export function createEngine(kinds: readonly Kind[], templates: readonly Templat
       return markUncertain(describe(analysis), uncertain);
     },
     openDraft: (draft) => {
-      const empty = emptyDesign(draft.title, versions);
+      const { look: _, ...empty } = emptyDesign(draft.title, versions);
       return putElements(
         { ...empty, view: draft.view ? { ...FIXED_VIEW, ...draft.view } : empty.view },
         draft.elements,
@@ -159,11 +159,12 @@ function fillTemplate(engine: EditorEngine, template: Template): Design {
   const waivers = (template.waivers ?? []).map(
     (waiver) => [waiverKey(waiver.ruleId, waiver.elementId), waiver] as const,
   );
-  const view = { ...FIXED_VIEW, ...template.view };
+  const settings = { ...FIXED_VIEW, ...template.view };
+  // One of several views is in Workbench unless it specifies Graphviz. The views of a layer preset need the details of the cards.
+  const view = { ...settings, ...(template.views && styleFields('docs')) };
   const layers = engine.kinds.flatMap((kind) => kind.layers);
   const views = template.views?.map(({ preset, ...own }) => ({
-    ...view,
-    ...(preset && { hiddenLayers: layersHiddenIn(preset, layers) }),
+    ...(preset ? { ...settings, hiddenLayers: layersHiddenIn(preset, layers) } : view),
     ...own,
   }));
   const marked = markInvented(engine.catalog, empty, builder.design, 'mark');

@@ -1,3 +1,4 @@
+import { once } from '#core/lazy.ts';
 import { describeDefects } from '#core/model/defect.ts';
 import { describeScenario } from '#core/model/describeScenario.ts';
 import { shownTitle, type Design, type View } from '#core/model/design.ts';
@@ -20,11 +21,9 @@ import { describeDeleted } from './describeDeleted.ts';
 export interface Figure {
   readonly view: View;
   readonly style: DrawingStyle;
-  /** Whether Graphviz draws the DOT of that style. */
-  readonly graphviz: boolean;
   readonly diagram: Diagram;
-  /** With a failure scenario, the same diagram without it. Its boxes give the figure's boxes their places, unless Graphviz does. */
-  readonly healthy: Diagram | undefined;
+  /** With a failure scenario, the same diagram without it. In Workbench, its boxes give the figure's boxes their places. */
+  readonly healthy: (() => Diagram) | undefined;
   /** The failure scenario in words. Empty if there is none. */
   readonly scenario: string;
   /** Whether the figure is limited to some elements, and whether none of them is drawn. */
@@ -36,8 +35,6 @@ export interface Figure {
 /** What replaces the view's own values. */
 export interface FigureOptions {
   readonly style?: DrawingStyle | undefined;
-  /** Default: as in the view, unless `style` is given. */
-  readonly graphviz?: boolean | undefined;
   readonly events?: readonly ScenarioEvent[] | undefined;
   readonly only?: readonly ElementId[] | undefined;
   /** Whether to mark elements that have findings. Default: true. */
@@ -50,11 +47,10 @@ export type FigureEngine = Pick<EditorEngine, 'analyze'> &
 
 const NO_FINDINGS: readonly Finding[] = [];
 
-/** Builds the figure of a view. A view without a style has the one in which the app starts. */
+/** Builds the figure of a view. */
 export function figureOf(engine: FigureEngine, design: Design, view: View, options: FigureOptions = {}): Figure {
   const {
-    graphviz = options.style === undefined && view.graphviz === true,
-    style = styleOf(view) ?? (graphviz ? 'docs' : 'workbench'),
+    style = styleOf(design, view) ?? 'docs',
     events = eventsIn(design, view.scenario),
     only = view.selection,
   } = options;
@@ -80,12 +76,11 @@ export function figureOf(engine: FigureEngine, design: Design, view: View, optio
   return {
     view,
     style,
-    graphviz,
     diagram: patchDiagram(drawn, {
       title: view.name === undefined ? drawn.title : `${shownTitle(design)}: ${view.name}`,
       notes: [...notes.map((text) => ({ text })), ...drawn.notes],
     }),
-    healthy: events.length === 0 || graphviz ? undefined : draw(engine.analyze(design), false),
+    healthy: events.length === 0 ? undefined : once(() => draw(engine.analyze(design), false)),
     scenario,
     scope: only === undefined ? 'whole' : isEmpty ? 'nothing' : 'part',
     warnings: [

@@ -5,13 +5,13 @@ import type { AnyLayout } from '#diagram/drawing/makeDrawing.ts';
 import type { DiagramLayout } from '#diagram/drawing/parts.ts';
 import type { GraphvizPicture } from '#diagram/drawing/readGraphviz.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
-import type { DrawingStyle, DrawingTheme } from '#diagram/model/theme.ts';
+import type { DrawingTheme } from '#diagram/model/theme.ts';
 import { printDot } from '#formats/dot/printDot.ts';
 import type { Figure } from './figure.ts';
 
 /** Runs Graphviz, which the page does in a worker and the CLI in its own thread. */
 export interface LayOut {
-  arrange(diagram: Diagram, style: DrawingStyle): Promise<Result<DiagramLayout, string>>;
+  arrange(diagram: Diagram): Promise<Result<DiagramLayout, string>>;
   drawDot(dot: string): Promise<Result<GraphvizPicture, string>>;
 }
 
@@ -26,15 +26,21 @@ export async function layOutFigure(
   theme: DrawingTheme = 'light',
 ): Promise<Result<LaidOutFigure, string>> {
   const { diagram, style } = figure;
-  if (figure.graphviz) {
-    const graph = diagramDot(diagram, { style, theme });
+  if (style === 'docs') {
+    const graph = diagramDot(diagram, theme);
     const picture = await layOut.drawDot(printDot(graph));
     return picture.ok ? succeed({ ...figure, layout: { graph, picture: picture.value } }) : picture;
   }
-  const own = await layOut.arrange(diagram, style);
+  const own = await layOut.arrange(diagram);
   if (!own.ok) return own;
-  const healthy = figure.healthy && (await layOut.arrange(figure.healthy, style));
+  const healthy = figure.healthy && (await layOut.arrange(figure.healthy()));
   return healthy?.ok === false ? healthy : succeed(withLayouts(figure, own.value, healthy?.value));
+}
+
+/** Lays out a figure that must not fail for its size: in Workbench if Graphviz cannot draw it. */
+export async function layOutInAnyStyle(figure: Figure, layOut: LayOut): Promise<Result<LaidOutFigure, string>> {
+  const own = await layOutFigure(figure, layOut);
+  return own.ok || figure.style === 'workbench' ? own : layOutFigure({ ...figure, style: 'workbench' }, layOut);
 }
 
 const NOT_HELD =
@@ -43,10 +49,6 @@ const NOT_HELD =
 /** Completes a figure with the layouts of its diagram and of its healthy diagram. */
 function withLayouts(figure: Figure, layout: DiagramLayout, healthyLayout: DiagramLayout | undefined): LaidOutFigure {
   if (!figure.healthy || !healthyLayout) return { ...figure, layout };
-  const held = holdLayout(
-    { diagram: figure.diagram, layout },
-    { diagram: figure.healthy, layout: healthyLayout },
-    figure.style,
-  );
+  const held = holdLayout({ diagram: figure.diagram, layout }, { diagram: figure.healthy(), layout: healthyLayout });
   return held ? { ...figure, layout: held } : { ...figure, layout, warnings: [...figure.warnings, NOT_HELD] };
 }

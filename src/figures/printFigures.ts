@@ -16,7 +16,7 @@ export interface FigureFile {
 }
 
 /** Which files to write, and how to write one. */
-export interface FigureSet<Format extends string> extends Pick<FigureOptions, 'style' | 'graphviz' | 'hasBadges'> {
+export interface FigureSet<Format extends string> extends Pick<FigureOptions, 'style' | 'hasBadges'> {
   /** The extensions of the figures. */
   readonly formats: readonly Format[];
   /** The pages that include the figures. Each adds the format that it needs. */
@@ -26,7 +26,6 @@ export interface FigureSet<Format extends string> extends Pick<FigureOptions, 's
 
 const PAGES = {
   md: { path: 'figures.md', formats: ['svg'], print: printMarkdownPage },
-  // The user's own pages can include the DOT for editing.
   rst: { path: 'figures.rst', formats: ['dot', 'placed.dot'], print: printGraphvizPage },
   'rst-svg': { path: 'figures-svg.rst', formats: ['svg'], print: printRestPage },
 } as const;
@@ -45,7 +44,7 @@ export async function printFigures<Format extends string>(
     const name = viewName(figure.view);
     for (const format of formats) {
       // The page includes the DOT of such a view as it is.
-      if (format === 'placed.dot' && figure.graphviz) continue;
+      if (format === 'placed.dot' && figure.style === 'docs') continue;
       const content = await set.print(figure, format);
       if (!content.ok) return fail(`View “${name}”: ${content.error}`);
       files.push({ path: `${viewStem(name)}.${format}`, content: content.value });

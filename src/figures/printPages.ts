@@ -23,7 +23,12 @@ export function printMarkdownPage(title: string, figures: readonly Figure[]): st
 
 /** A page for Sphinx that includes the DOT of each figure, with its positions unless Graphviz draws the view. It needs the extension `sphinx.ext.graphviz`. */
 export function printGraphvizPage(title: string, figures: readonly Figure[]): string {
-  return printSections(title, figures, ({ graphviz }) => (graphviz ? 'dot' : 'placed.dot'), printGraphvizDirective);
+  return printSections(
+    title,
+    figures,
+    ({ style }) => (style === 'docs' ? 'dot' : 'placed.dot'),
+    printGraphvizDirective,
+  );
 }
 
 /** A reST page that includes the SVG file of each figure. */

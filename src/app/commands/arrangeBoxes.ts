@@ -2,6 +2,7 @@ import { allow } from '#core/edits/verdict.ts';
 import { ownerOf } from '#core/model/appearance.ts';
 import type { Design } from '#core/model/design.ts';
 import { filterGrid, idsIn } from '#core/model/grid.ts';
+import { styleFields } from '#core/model/views.ts';
 import { gridToStore, siblingsOf, type Siblings } from '#diagram/placement/siblings.ts';
 import { moveToSlot, slotsToward } from '#diagram/placement/slots.ts';
 import { offerArrangedStyle, useDiagramStyle } from '../state/diagramStyle.ts';
@@ -25,7 +26,7 @@ export function storeSiblings(design: Design, siblings: Siblings): Design {
 export function nudgeSelected(direction: Direction): void {
   const [design, layout] = [currentDesign(), shownDrawing()?.layout()];
   const selected = selectedElements().length > 0 ? selectedElements() : appearanceTarget().keys;
-  if (useDiagramStyle.getState().graphviz) return offerArrangedStyle();
+  if (useDiagramStyle.getState().style === 'docs') return offerArrangedStyle();
   const siblings = layout && selected.map((id) => siblingsOf(layout, id)).find(Boolean);
   const ids = idsIn(siblings?.grid).filter((id) => selected.includes(id));
   const [first] = ids;
@@ -46,9 +47,12 @@ export function nudgeSelected(direction: Direction): void {
 
 /** Discards what the author has placed in the shown view. */
 export function autoArrange(): void {
-  if (useDiagramStyle.getState().graphviz) return offerArrangedStyle();
-  const { grid, positions } = shownView(currentDesign());
+  if (useDiagramStyle.getState().style === 'docs') return offerArrangedStyle();
+  const { grid, positions, style } = shownView(currentDesign());
   if (grid === undefined && positions === undefined) notify('The diagram is already arranged automatically.');
-  else
-    applyVerdict(allow('Auto-arrange', (design) => patchShownView(design, { grid: undefined, positions: undefined })));
+  else {
+    // A view can be in Workbench only because of its arrangement.
+    const patch = { grid: undefined, positions: undefined, ...(style !== 'workbench' && styleFields('workbench')) };
+    applyVerdict(allow('Auto-arrange', (design) => patchShownView(design, patch)));
+  }
 }

@@ -1,5 +1,5 @@
 import type { Design } from '#core/model/design.ts';
-import type { StyleId } from '#core/model/views.ts';
+import { styleOf } from '#core/model/views.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
 import { blankAppDesign, withAppDefaults } from '../state/appDefaults.ts';
 import { chosenStyle, replaceInChosenStyle } from '../state/diagramStyle.ts';
@@ -9,9 +9,9 @@ import { loadEngine } from '../state/loadEngine.ts';
 import { startEmpty } from '../state/shellState.ts';
 import { currentDesign, notify, replaceDesign } from '../state/store.ts';
 
-/** Replaces the design by a template, as one undo step. A new user sees it in Graphviz, as the Kolab documentation shows it. */
+/** Replaces the design by a template, as one undo step. */
 export async function startFromTemplate(templateId: string): Promise<void> {
-  await startFrom((engine) => Promise.resolve(engine.fromTemplate(templateId)), 'graphviz docs');
+  await startFrom((engine) => Promise.resolve(engine.fromTemplate(templateId)));
 }
 
 /** Replaces the design with a gallery example, as one undo step. */
@@ -32,16 +32,16 @@ export function startNew(): void {
 /** Starts an empty design. The open design stays saved in the browser. */
 export function startOver(): void {
   const design = currentDesign();
-  if (!isBlank(design) || chosenStyle().graphviz !== (design.view.graphviz === true))
+  if (!isBlank(design) || chosenStyle() !== styleOf(design, design.view))
     replaceInChosenStyle('New design', blankAppDesign());
   startEmpty(true);
 }
 
-async function startFrom(make: (engine: EditorEngine) => Promise<Design | undefined>, style?: StyleId): Promise<void> {
+async function startFrom(make: (engine: EditorEngine) => Promise<Design | undefined>): Promise<void> {
   try {
     const [{ engine }] = await Promise.all([loadEngine(), loadEditor()]);
     const design = await make(engine);
-    if (design) replaceInChosenStyle(`Start from ${design.title}`, withAppDefaults(design), style);
+    if (design) replaceInChosenStyle(`Start from ${design.title}`, withAppDefaults(design));
   } catch {
     notify('The editor could not be loaded. Check your connection and try again.', 'bad');
   }

@@ -12,7 +12,7 @@ import { progress } from '../progress.ts';
 
 export const document: Command = {
   usage:
-    'document FILE -o NAME.docx|.html|.md|.rst [--customer TEXT] [--author TEXT] [--revision TEXT] [--date YYYY-MM-DD] [--paper a4|letter] [--sections LIST] [--appendix] [--since FILE] [--font FILE]',
+    'document FILE -o NAME.docx|.html|.md|.rst [--customer TEXT] [--author TEXT] [--revision TEXT] [--date YYYY-MM-DD] [--paper a4|letter] [--look modern|kolab] [--sections LIST] [--appendix] [--since FILE] [--font FILE]',
   summary:
     'Write the design document for a customer. The figures of Markdown and reST are written beside it. The options replace the settings in the design. --sections chooses from summary, design, failures, requirements, risks and appendix. --since adds what has changed since an earlier design.',
   run: async (args) => {
@@ -23,6 +23,7 @@ export const document: Command = {
       revision: text,
       date: text,
       paper: text,
+      look: text,
       sections: text,
       appendix: { type: 'boolean' },
       since: text,
@@ -40,7 +41,7 @@ export const document: Command = {
     const sections = listOption(read, 'sections');
     const files = await writeDocument(design, {
       ...Object.fromEntries(
-        ['customer', 'author', 'revision', 'date', 'paper'].map((option) => [option, textOption(read, option)]),
+        ['customer', 'author', 'revision', 'date', 'paper', 'look'].map((option) => [option, textOption(read, option)]),
       ),
       format,
       name: basename(output, extname(output)),

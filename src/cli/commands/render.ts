@@ -27,9 +27,9 @@ const OTHER_IMAGES = /^(?:avif|bmp|emf|eps|gif|jpe?g|pdf|ps|svgz|tiff?|webp)$/;
 
 export const render: Command = {
   usage:
-    'render FILE [--format dot|svg|png|drawio] [--graphviz] [--placed] [--width MM] [--style docs|workbench] [--theme light|dark] [--only NAME[,NAME]] [--view NAME|everything|overview|storage|replication|services|network|power] [--fail NAME[,NAME]] [--isolate NAME[,NAME]] [--all-views] [--page md|rst|rst-svg] [--check] [--background theme|transparent] [--title] [--legend] [--no-badges] [--embed] [--no-embed] [--scale N] [--font FILE] [-o FILE|FOLDER]',
+    'render FILE [--format dot|svg|png|drawio] [--graphviz] [--placed] [--width MM] [--style docs|workbench] [--look modern|kolab] [--theme light|dark] [--only NAME[,NAME]] [--view NAME|everything|overview|storage|replication|services|network|power] [--fail NAME[,NAME]] [--isolate NAME[,NAME]] [--all-views] [--page md|rst|rst-svg] [--check] [--background theme|transparent] [--title] [--legend] [--no-badges] [--embed] [--no-embed] [--scale N] [--font FILE] [-o FILE|FOLDER]',
   summary:
-    'Render a diagram of a design, of one of its views or of selected elements. The format is DOT unless the output file ends in .svg, .png or .drawio, or --graphviz asks for SVG. --graphviz draws the image as Graphviz lays out the DOT; otherwise Quorate arranges it, unless a named view is saved in the Graphviz style. --placed writes DOT with the positions and routes of the SVG. --width wraps rows for a page of that width in millimeters, such as 170 for A4. The style is that of the view, or else docs, or workbench for draw.io. --fail and --isolate draw a failure, as in simulate. --all-views writes one file for each view into a folder, as SVG by default; --page adds a Markdown or reST page that includes them, and --check writes nothing and exits with 1 if a file is stale or missing. --background, --title, --legend, --no-badges (omit finding badges) and --embed (the whole design, including fence addresses, notes and all that is hidden, so that the image can be opened again; --no-embed is the default) apply to SVG and PNG. --scale (default 2) and --font (an additional font file) apply to PNG.',
+    'Render a diagram of a design, of one of its views or of selected elements. The format is DOT unless the output file ends in .svg, .png or .drawio, or --graphviz asks for SVG. The style is that of the view. --style docs and --graphviz choose the Graphviz style, and --look its look. --placed writes DOT with the positions and routes of the SVG; the DOT of --style workbench is always placed. --width fits the figure to a page of that width in millimeters, such as 170 for A4. --fail and --isolate draw a failure, as in simulate. --all-views writes one file for each view into a folder, as SVG by default; --page adds a Markdown or reST page that includes them, and --check writes nothing and exits with 1 if a file is stale or missing. --background, --title, --legend, --no-badges (omit finding badges) and --embed (the whole design, including fence addresses, notes and all that is hidden, so that the image can be opened again; --no-embed is the default) apply to SVG and PNG. --scale (default 2) and --font (an additional font file) apply to PNG.',
   run: async (args) => {
     const read = readArguments(args, {
       format: { type: 'string' },
@@ -37,6 +37,7 @@ export const render: Command = {
       placed: { type: 'boolean' },
       width: { type: 'string' },
       style: { type: 'string' },
+      look: { type: 'string' },
       theme: { type: 'string' },
       only: { type: 'string' },
       view: { type: 'string' },
@@ -133,6 +134,7 @@ async function commonOptions(read: Arguments): Promise<UncheckedViewsOptions> {
     placed: read.options['placed'] === true,
     width: read.options['width'] === undefined ? undefined : Number(read.options['width']),
     style: textOption(read, 'style'),
+    look: textOption(read, 'look'),
     theme: textOption(read, 'theme'),
     background: textOption(read, 'background'),
     title: read.options['title'] === true,
@@ -160,7 +162,8 @@ function formatOf(read: Arguments, output = ''): Format {
     );
   }
   const isImage = !isExplicit && (extension === 'svg' || extension === 'png' || extension === 'drawio');
-  const isDrawn = !isExplicit && read.options['graphviz'] === true && extension !== 'dot' && extension !== 'gv';
+  const isDot = extension === 'dot' || extension === 'gv' || read.options['placed'] === true;
+  const isDrawn = !isExplicit && !isDot && read.options['graphviz'] === true;
   const format = isImage ? extension : isDrawn ? 'svg' : choiceOption(read, 'format', ['dot', 'svg', 'png', 'drawio']);
   const forImages = firstGiven(read, 'background', 'title', 'legend', 'no-badges', 'embed', 'no-embed');
   const forPng = firstGiven(read, 'scale', 'font');

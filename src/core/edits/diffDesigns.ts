@@ -1,5 +1,5 @@
 import { ASSUMPTION_KEYS } from '../model/assumptions.ts';
-import { SEPARATION, TARGET_OS, type Design } from '../model/design.ts';
+import { LOOK_TITLES, lookNameOf, SEPARATION, TARGET_OS, type Design } from '../model/design.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
 import { DOCUMENT_SECTIONS, PAPER_SIZES, sectionsOf } from '../model/documentSettings.ts';
 import type { ElementBase, ElementId } from '../model/element.ts';
@@ -142,6 +142,7 @@ function settingChanges(before: Design, after: Design): FieldChange[] {
     { label: 'Target OS', before: TARGET_OS[before.targetOs], after: TARGET_OS[after.targetOs] },
     { label: 'Profile', before: PROFILES[before.profile], after: PROFILES[after.profile] },
     { label: 'Failure domain level', before: SEPARATION[before.separation], after: SEPARATION[after.separation] },
+    { label: 'Look', before: LOOK_TITLES[lookNameOf(before)], after: LOOK_TITLES[lookNameOf(after)] },
     { label: 'Goal', before: before.goal && describeGoal(before.goal), after: after.goal && describeGoal(after.goal) },
     ...Object.entries(DOCUMENT_FIELDS).map(([label, read]) => ({ label, before: read(before), after: read(after) })),
     ...ASSUMPTION_KEYS.map((key) => ({

@@ -6,7 +6,7 @@ import { memberLayoutOf, type Design, type View, type ViewSettings } from '../mo
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementId } from '../model/element.ts';
 import { filterGrid, idsIn } from '../model/grid.ts';
-import { STYLE_NAMES, styleIdOf, styleOf, viewName, viewsOf } from '../model/views.ts';
+import { STYLE_NAMES, styleOf, viewName, viewsOf } from '../model/views.ts';
 import type { FieldChange } from './fieldChange.ts';
 
 const DIRECTIONS = { LR: 'Left to right', TB: 'Top to bottom' } as const;
@@ -20,7 +20,11 @@ const MEMBER_LAYOUTS = { automatic: 'Automatic', row: 'Side by side', column: 'S
 export function viewChanges(before: DesignIndex, after: DesignIndex): FieldChange[] {
   const namesOf = ({ design }: DesignIndex): string => viewsOf(design).map(viewName).join(', ');
   const changes = pairViews(before.design, after.design).flatMap(([old, now]) =>
-    [...contentChanges(old, now, after), ...settingChanges(old, now)].map((change) => ({
+    [
+      { label: 'Style', before: styleName(before.design, old), after: styleName(after.design, now) },
+      ...contentChanges(old, now, after),
+      ...settingChanges(old, now),
+    ].map((change) => ({
       ...change,
       label: labelIn(after.design, now, change.label),
     })),
@@ -41,6 +45,12 @@ function pairViews(before: Design, after: Design): (readonly [View, View])[] {
   });
 }
 
+/** Only a style that the view stores, so that adding a view or moving a box is not also a change of style. */
+function styleName(design: Design, view: View): string | undefined {
+  const style = (view.style ?? view.graphviz) === undefined ? undefined : styleOf(design, view);
+  return style && STYLE_NAMES[style];
+}
+
 function labelIn({ views }: Design, view: View, label: string): string {
   return views ? `${label} in “${viewName(view)}”` : label;
 }
@@ -49,10 +59,6 @@ function labelIn({ views }: Design, view: View, label: string): string {
 function contentChanges(old: View, now: View, index: DesignIndex): FieldChange[] {
   const fields: Readonly<Record<string, (view: View) => string | undefined>> = {
     Caption: ({ caption }) => caption,
-    Style: (view) => {
-      const style = styleOf(view);
-      return style && STYLE_NAMES[styleIdOf(style, view.graphviz)];
-    },
     Selection: ({ selection }) => selection?.map((id) => index.get(id)?.name ?? 'a deleted element').join(', '),
     Scenario: ({ scenario }) => scenario && describeScenario(scenario, index),
   };
@@ -65,7 +71,7 @@ function settingChanges(before: ViewSettings, after: ViewSettings): FieldChange[
     ['Direction', view.autoDirection === true ? 'Automatic' : DIRECTIONS[view.direction]],
     ['Direction of the workbench style', DIRECTIONS[view.workbenchDirection ?? 'TB']],
     ['Page width', view.pageWidth === undefined ? 'Any' : `${view.pageWidth} mm`],
-    ['Layers of the docs style', describeDocsLayers(view)],
+    ['Layers of the Graphviz style', describeDocsLayers(view)],
     ['Server labels', TITLES[view.titles]],
     ['Line style', LINES[view.lines ?? 'curved']],
     ['Frame style', FRAMES[view.frames ?? 'filled']],

@@ -64,13 +64,17 @@ export interface ViewSettings {
   readonly appearance?: Appearances;
 }
 
+/** `docs` is the Graphviz style, which Graphviz draws from the exported DOT. The user arranges the `workbench` style. */
+export type DrawingStyle = 'docs' | 'workbench';
+
 /** One figure of the design: its diagram settings, and what it shows. */
 export interface View extends ViewSettings {
   /** The name also gives the figure's file its name. Only the first view can lack one. */
   readonly name?: string;
   readonly caption?: string;
-  readonly style?: 'workbench' | 'docs';
-  /** If true, Graphviz draws the DOT of the style, which is then `docs` by default. */
+  /** See `styleOf`. */
+  readonly style?: DrawingStyle;
+  /** If true, the view is in the Graphviz style even if it has an arrangement, unless `style` is `workbench`. */
   readonly graphviz?: boolean;
   /** The only elements to show, with their contents. */
   readonly selection?: readonly ElementId[];
@@ -82,6 +86,7 @@ export interface View extends ViewSettings {
 /** The looks of the Graphviz style. */
 export const LOOK_NAMES = ['modern', 'kolab'] as const;
 export type LookName = (typeof LOOK_NAMES)[number];
+export const LOOK_TITLES: Readonly<Record<LookName, string>> = { modern: 'Modern', kolab: 'Kolab' };
 
 export function lookNameOf({ look = 'kolab' }: Design): LookName {
   return look;
@@ -163,6 +168,7 @@ export function emptyDesign(title: string, versions: Readonly<Record<string, num
     targetOs: DEFAULT_TARGET_OS,
     profile: 'production',
     separation: 'rack',
+    look: 'modern',
     view: DEFAULT_VIEW,
     elements: {},
     waivers: {},

@@ -1,5 +1,5 @@
 import { memoize } from '../lazy.ts';
-import type { Design, View, ViewSettings } from './design.ts';
+import type { Design, DrawingStyle, View, ViewSettings } from './design.ts';
 import type { ElementId } from './element.ts';
 import { NO_EVENTS, type ScenarioEvent } from './simulationState.ts';
 
@@ -21,27 +21,23 @@ export function viewName({ name }: Pick<View, 'name'>): string {
   return name ?? 'Main';
 }
 
-/** The style that a view has chosen, if any. */
-export function styleOf({ style, graphviz }: View): View['style'] {
-  return style ?? (graphviz === true ? 'docs' : undefined);
+/**
+ * The style that a view specifies. Only Workbench can show an arrangement. Undefined for the only view of a design if it has neither a style nor an
+ * arrangement: the command then draws it in Graphviz, and the app in the style that the user chose last.
+ */
+export function styleOf({ views }: Design, { style, graphviz, grid, positions }: View): DrawingStyle | undefined {
+  if (graphviz === true) return style ?? 'docs';
+  if ((grid ?? positions) !== undefined) return 'workbench';
+  return style ?? (views && 'workbench');
 }
 
-/** The names of the styles, as Quorate arranges them and as Graphviz draws their DOT. */
-export const STYLE_NAMES = {
-  workbench: 'Workbench',
-  docs: 'Docs',
-  'graphviz docs': 'Graphviz',
-  'graphviz workbench': 'Graphviz (workbench DOT)',
-} as const;
-export type StyleId = keyof typeof STYLE_NAMES;
-
-export function styleIdOf(style: NonNullable<View['style']>, graphviz: boolean | undefined): StyleId {
-  return graphviz === true ? `graphviz ${style}` : style;
+/** The fields with which a view specifies a style, whatever its arrangement is. */
+export function styleFields(style: DrawingStyle): Required<Pick<View, 'style' | 'graphviz'>> {
+  return { style, graphviz: style === 'docs' };
 }
 
-export function styleWithId(id: StyleId): Required<Pick<View, 'style' | 'graphviz'>> {
-  return { style: id.endsWith('docs') ? 'docs' : 'workbench', graphviz: id.startsWith('graphviz') };
-}
+export const STYLE_NAMES: Readonly<Record<DrawingStyle, string>> = { docs: 'Graphviz', workbench: 'Workbench' };
+export const STYLES = ['docs', 'workbench'] as const;
 
 /** The diagram settings of a view, which draw the whole design. */
 export const settingsOf = memoize((view: View): ViewSettings => {

@@ -3,20 +3,18 @@ import { dotText } from '#formats/dot/dotText.ts';
 import { printDot } from '#formats/dot/printDot.ts';
 import type { Diagram } from '../model/diagram.ts';
 import { notesOf } from '../model/notesOf.ts';
-import type { DiagramAppearance } from '../model/theme.ts';
-import { cardsDot } from './cardsDot.ts';
+import type { DrawingTheme } from '../model/theme.ts';
 import { docsDot } from './docsDot.ts';
-import { withPublicNames } from './withPublicNames.ts';
 
-/** The diagram as DOT text. */
-export function printDiagramDot(diagram: Diagram, look: DiagramAppearance): string {
-  return printDot(diagramDot(diagram, look));
+/** The DOT text of the Graphviz style. */
+export function printDiagramDot(diagram: Diagram, theme?: DrawingTheme): string {
+  return printDot(diagramDot(diagram, theme));
 }
 
 /** The diagram as a DOT graph. The notes are its label. */
-export function diagramDot(diagram: Diagram, { style, theme }: DiagramAppearance): DotAst {
-  const graph = style === 'docs' ? docsDot(diagram) : withPublicNames(cardsDot(diagram, theme), diagram);
-  const lines = notesOf(diagram, style).flatMap((note) => note.split('\n').flatMap(breakLine));
+export function diagramDot(diagram: Diagram, _theme: DrawingTheme = 'light'): DotAst {
+  const graph = docsDot(diagram);
+  const lines = notesOf(diagram, 'docs').flatMap((note) => note.split('\n').flatMap(breakLine));
   // Set the graph label last, so that the Graphviz clusters (subgraphs) do not inherit it.
   // An empty line gets a blank, for the reason that `labelText` gives.
   const label: DotStatement = {

@@ -1,11 +1,10 @@
 import type { ElementId } from '#core/model/element.ts';
-import { arrangeCards } from '../cards/arrangeCards.ts';
 import type { Outline } from '../cards/arrangement.ts';
 import { footnoteOf } from '../cards/footnotes.ts';
 import type { BadgeSeverity } from '../model/badges.ts';
-import type { Card, CardDiagram, Link, LinkEnd, Row } from '../model/cardDiagram.ts';
+import type { Card, CardDiagram, Link, Row } from '../model/cardDiagram.ts';
 import { describeFinding } from './drawBadge.ts';
-import { VERBS, type LineSubject, type Subject, type Subjects } from './drawing.ts';
+import { VERBS, type Subject } from './drawing.ts';
 
 /** The keys and accessible labels of the workbench style. `worst` is the finding that a label mentions. */
 interface Context {
@@ -87,40 +86,6 @@ export function linkSubject(
   const label = phrase(...link.label, ends, state);
   const { id, elementId, alsoIds, mergedIds } = link;
   return { key: `arrow ${id}`, elementId, alsoIds, mergedIds, kind: 'arrow', label, state, verb: VERBS[link.meaning] };
-}
-
-/** The subjects of all parts of a diagram, for a layout that is not Quorate's own. */
-export function cardSubjects(diagram: CardDiagram, findings: CardDiagram['findings']): Subjects {
-  const parts = arrangeCards(diagram);
-  const takeWorst = createFindingTaker(findings);
-  const [frames, boxes, rows] = [new Map<string, Subject>(), new Map<string, Subject>(), new Map<string, Subject>()];
-  const blocks = parts.flatMap((part) => part.blocks);
-  for (const { regions, spans, cards, buses } of blocks) {
-    const around = (first: number, last: number): Outline[] => [
-      ...regions,
-      ...spans.filter((span) => span.first <= first && last <= span.last),
-    ];
-    around(0, cards.length - 1).forEach((span, at, all) => {
-      if (frames.has(span.id)) return;
-      frames.set(span.id, frameSubject(span, { parent: all[at - 1], worst: span.frame && takeWorst(span.frame) }));
-    });
-    [...cards, ...buses.map(({ network }) => network)].forEach((card, at) => {
-      boxes.set(card.elementId, cardSubject(card, { parent: around(at, at).at(-1), worst: takeWorst(card) }));
-      for (const row of card.rows) rows.set(row.id, rowSubject(row, card, row.isStandby ? undefined : takeWorst(row)));
-    });
-  }
-  const names = new Map([...diagram.frames, ...diagram.cards].map(({ elementId, name }) => [elementId, name]));
-  const keyOf = ({ cardId, rowId = '' }: LinkEnd): string =>
-    (rows.get(rowId) ?? boxes.get(cardId) ?? frames.get(cardId))?.key ?? '';
-  const lineOf = (link: Link): LineSubject => ({
-    ...linkSubject(link, [names.get(link.from.cardId) ?? '', names.get(link.to.cardId) ?? ''], takeWorst(link)),
-    ends: { fromKey: keyOf(link.from), toKey: keyOf(link.to), heads: link.heads },
-  });
-  const links = [
-    ...blocks.flatMap((block) => [...block.links, ...block.buses.flatMap((bus) => bus.links)]),
-    ...parts.flatMap(({ edges }) => edges.map(({ link }) => link)),
-  ];
-  return { frames, boxes, rows, lines: new Map(links.map((link) => [link.id, lineOf(link)])) };
 }
 
 function kindOf({ role, isGroup }: Card): 'group' | 'box' {

@@ -1,14 +1,12 @@
-import type { DotAst, DotNodeStatement, DotStatement } from '#formats/dot/dotAst.ts';
+import type { DotAst, DotStatement } from '#formats/dot/dotAst.ts';
 import { distance, pointOnCurve } from '../layout/geometry.ts';
 import type { Point, Rect } from '../layout/layout.ts';
-import { boundsAround, centerOf } from '../layout/rects.ts';
+import { centerOf } from '../layout/rects.ts';
 import type { CardDiagram } from '../model/cardDiagram.ts';
 import type { Diagram } from '../model/diagram.ts';
 import { patchDiagram } from '../model/patchDiagram.ts';
 import { withWorstFindings } from '../model/placeFindings.ts';
-import type { DrawingStyle } from '../model/theme.ts';
-import { cardSubjects } from './cardSubjects.ts';
-import { docsSubjects } from './drawDocs.ts';
+import { docsSubjects } from './docsSubjects.ts';
 import type { Drawing, DrawingItem, Subjects } from './drawing.ts';
 import { pointsOf } from './pointsOf.ts';
 import type { GraphvizPicture } from './readGraphviz.ts';
@@ -27,8 +25,7 @@ export function viewOfPicture({ width, height }: GraphvizPicture): Drawing['view
 }
 
 /** What the statements of a diagram's DOT stand for. `findings` replace those of the diagram. */
-export function subjectsOf(diagram: Diagram, style: DrawingStyle, findings?: CardDiagram['findings']): Subjects {
-  if (style === 'workbench') return cardSubjects(diagram.cards, findings ?? diagram.cards.findings);
+export function subjectsOf(diagram: Diagram, findings?: CardDiagram['findings']): Subjects {
   return docsSubjects(
     findings ? patchDiagram(diagram, { status: withWorstFindings(diagram.status, findings) }) : diagram,
   );
@@ -43,7 +40,7 @@ export function drawGraphviz({ graph, picture }: GraphvizLayout, subjects: Subje
       edgeIds.push(statement.partId);
     } else if (statement.statement === 'node') {
       const [subject, drawn] = [subjects.boxes.get(statement.partId ?? ''), picture.nodes.get(statement.name)];
-      if (subject && drawn) boxes.push(...withRows({ ...subject, ...drawn, ...parent }, statement, subjects));
+      if (subject && drawn) boxes.push({ ...subject, ...drawn, ...parent });
     } else if (statement.statement === 'subgraph') {
       const [subject, drawn] = [
         subjects.frames.get(statement.partId ?? ''),
@@ -71,18 +68,6 @@ export function drawGraphviz({ graph, picture }: GraphvizLayout, subjects: Subje
     isCaption: true,
   } as const;
   return [...frames, ...boxes, ...arrows, ...(picture.label.length > 0 ? [notes] : [])];
-}
-
-/** Splits a table into its card and its rows. Graphviz starts each cell with its filled background. */
-function withRows(box: DrawingItem, { cellIds }: DotNodeStatement, { rows }: Subjects): DrawingItem[] {
-  if (!cellIds) return [box];
-  const starts = box.shapes.flatMap((shape, at) => (shape.tag === 'polygon' && shape.fill !== 'none' ? [at] : []));
-  const items = starts.flatMap((start, at): DrawingItem[] => {
-    const [subject, shapes] = [rows.get(cellIds[at] ?? ''), box.shapes.slice(start, starts[at + 1])];
-    return subject ? [{ ...subject, shapes, frame: boundsAround(shapes.flatMap(pointsOf)), parentKey: box.key }] : [];
-  });
-  const taken = new Set(items.flatMap(({ shapes }) => shapes));
-  return [{ ...box, shapes: box.shapes.filter((shape) => !taken.has(shape)) }, ...items];
 }
 
 function flatten(curve: readonly Point[]): Point[] {

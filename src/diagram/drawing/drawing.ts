@@ -92,8 +92,8 @@ export interface LineSubject extends Subject {
   readonly ends: Omit<NonNullable<DrawingItem['connector']>, 'points'>;
 }
 
-/** The subjects of a diagram in one style, by the ids of its parts. */
-export interface Subjects extends Readonly<Record<'frames' | 'boxes' | 'rows', ReadonlyMap<string, Subject>>> {
+/** The subjects of a diagram in the Graphviz style, by the ids of its parts. */
+export interface Subjects extends Readonly<Record<'frames' | 'boxes', ReadonlyMap<string, Subject>>> {
   readonly lines: ReadonlyMap<string, LineSubject>;
 }
 

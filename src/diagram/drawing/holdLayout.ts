@@ -1,9 +1,7 @@
 import type { Rect } from '../layout/layout.ts';
 import { atOrigin } from '../layout/packLayouts.ts';
 import { routeEdges } from '../layout/routes/routeEdges.ts';
-import type { Diagram, DrawnBox, DrawnGroup } from '../model/diagram.ts';
-import type { DrawingStyle } from '../model/theme.ts';
-import { titleOf } from '../model/titleOf.ts';
+import type { Diagram } from '../model/diagram.ts';
 import { fitCard } from '../typeset/fitCard.ts';
 import { cardParts, partsOf, type DiagramLayout, type Part } from './parts.ts';
 
@@ -13,11 +11,7 @@ export interface LaidOutDiagram {
 }
 
 /** Puts the frames and boxes of a diagram where they are in the healthy one, and routes its lines there. Undefined if the two have different boxes. */
-export function holdLayout(
-  own: LaidOutDiagram,
-  healthy: LaidOutDiagram,
-  style: DrawingStyle,
-): DiagramLayout | undefined {
+export function holdLayout(own: LaidOutDiagram, healthy: LaidOutDiagram): DiagramLayout | undefined {
   const { rects, contents } = healthy.layout;
   if (own.layout.rects.size !== rects.size || [...rects.keys()].some((id) => !own.layout.rects.has(id)))
     return undefined;
@@ -29,10 +23,7 @@ export function holdLayout(
     if (parents.get(id) !== parentId || moved.has(parentId)) moved.add(id);
   }
   if ([...rects].every(([id, rect]) => moved.has(id) || isSame(rect, own.layout.rects.get(id)))) return own.layout;
-  const parts =
-    style === 'docs'
-      ? partsOf(withHealthyNesting(own.diagram, healthy.diagram), style)
-      : fitCards(own.diagram, healthy.diagram);
+  const parts = fitCards(own.diagram, healthy.diagram);
   if (!parts?.[0]) return undefined;
   const graph = {
     ...parts[0].graph,
@@ -49,25 +40,9 @@ function isSame(a: Rect, b: Rect | undefined): boolean {
   return b !== undefined && (['x', 'y', 'width', 'height'] as const).every((key) => Math.abs(a[key] - b[key]) < 0.01);
 }
 
-/** A box or frame that has failed over stays where it was, and names its new server. */
-function withHealthyNesting(diagram: Diagram, healthy: Diagram): Diagram {
-  const parts = new Map([...diagram.groups, ...diagram.boxes].map((part) => [part.elementId, part]));
-  const status = new Map(diagram.status);
-  const hold = <T extends DrawnGroup | DrawnBox>(before: T): T => {
-    const { elementId } = before;
-    const now = (parts.get(elementId) ?? before) as T;
-    if (now.parentId === before.parentId) return now;
-    const server = parts.get(now.parentId ?? '');
-    if (server?.part === 'group')
-      status.set(elementId, { ...status.get(elementId), movedTo: titleOf(server, diagram) });
-    return before;
-  };
-  return { ...diagram, groups: healthy.groups.map(hold), boxes: healthy.boxes.map(hold), status };
-}
-
 /** The parts with each card typeset into its healthy size. Undefined if one does not fit. */
 function fitCards(diagram: Diagram, healthy: Diagram): readonly Part[] | undefined {
-  const typeset = partsOf(healthy, 'workbench').flatMap(({ cards = [] }) => cards);
+  const typeset = partsOf(healthy).flatMap(({ cards }) => cards);
   const places = new Map(typeset.map((one) => [one.card.elementId, one]));
   let fits = true;
   const parts = cardParts(diagram, (own) => {

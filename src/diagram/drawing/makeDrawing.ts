@@ -8,7 +8,7 @@ import { drawGraphviz, subjectsOf, viewOfPicture, type GraphvizLayout } from './
 import { addNotes } from './drawNotes.ts';
 import type { DiagramLayout } from './parts.ts';
 
-/** Quorate's own layout of a diagram, or Graphviz's. */
+/** The layout of a diagram in the Workbench style, or in the Graphviz style. */
 export type AnyLayout = DiagramLayout | GraphvizLayout;
 
 /** Turns a layout into shapes. `findings` replace those of the diagram, and get no badges. */
@@ -18,15 +18,13 @@ export function makeDrawing(
   appearance: DiagramAppearance,
   findings?: CardDiagram['findings'],
 ): Drawing {
-  const { style } = appearance;
   const palette = paletteFor(appearance);
   const colors = { paper: palette.paper, ink: palette.ink };
   if ('picture' in layout) {
-    const items = drawGraphviz(layout, subjectsOf(diagram, style, findings));
+    const items = drawGraphviz(layout, subjectsOf(diagram, findings));
     return { ...colors, view: viewOfPicture(layout.picture), items };
   }
-  const margin = MARGIN[style];
-  const view = { x: -margin, y: -margin, width: layout.width + 2 * margin, height: layout.height + 2 * margin };
+  const view = { x: -MARGIN, y: -MARGIN, width: layout.width + 2 * MARGIN, height: layout.height + 2 * MARGIN };
   const items = layout.parts.flatMap((part) => part.draw(layout, palette, findings));
-  return addNotes({ ...colors, view, items }, notesOf(diagram, style), layout);
+  return addNotes({ ...colors, view, items }, notesOf(diagram, 'workbench'), layout);
 }

@@ -3,7 +3,6 @@ import type { ElementId } from '#core/model/element.ts';
 import { idsIn } from '#core/model/grid.ts';
 import { arrangeCards } from '../cards/arrangeCards.ts';
 import { cardGraph } from '../graphs/cardGraph.ts';
-import { docsGraph } from '../graphs/docsGraph.ts';
 import { fitToPage } from '../layout/fitToPage.ts';
 import type { Layout, LayoutGraph, Rankings, Rect } from '../layout/layout.ts';
 import { layOutGraph } from '../layout/layOutGraph.ts';
@@ -12,28 +11,23 @@ import { dotsOf } from '../layout/rankUnits.ts';
 import type { BadgeSeverity } from '../model/badges.ts';
 import type { Card, Link, Row } from '../model/cardDiagram.ts';
 import type { Diagram } from '../model/diagram.ts';
-import { siblingKey } from '../model/nestParts.ts';
 import { layoutWidthFor, roomyWidthFor } from '../model/page.ts';
-import { withWorstFindings } from '../model/placeFindings.ts';
 import type { Positioned } from '../model/readingOrder.ts';
 import type { SortKey } from '../model/sortKey.ts';
-import { positionOf, splitDiagram } from '../model/splitDiagram.ts';
-import type { DrawingStyle, Palette } from '../model/theme.ts';
+import type { Palette } from '../model/theme.ts';
 import type { TypesetCard } from '../typeset/typesetPeers.ts';
-import { drawDocs } from './drawDocs.ts';
 import type { DrawingItem } from './drawing.ts';
 import { drawScene } from './drawScene.ts';
 import { sceneOf } from './scene.ts';
 
-/** A piece of a diagram in one style that is laid out on its own: a connected component, or the whole of a diagram that the author has arranged. */
+/** A piece of a Workbench diagram that is laid out on its own: a connected component, or the whole of a diagram that the author has arranged. */
 export interface Part extends Positioned {
   readonly graph: LayoutGraph;
   readonly sortKey: SortKey;
   /** The elements that it shows as frames, boxes or rows, and as lines. */
   readonly boxIds: readonly ElementId[];
   readonly lineIds: readonly ElementId[];
-  /** Its cards, in the workbench style. */
-  readonly cards?: readonly TypesetCard[];
+  readonly cards: readonly TypesetCard[];
   /** One rectangle for each box, and that of its card for each row. */
   boxesIn(layout: Layout): readonly Rect[];
   /** The items in painting order. `findings` replace those of the diagram, and appear only in the accessible labels. */
@@ -45,12 +39,8 @@ export interface DiagramLayout extends Layout {
   readonly parts: readonly Part[];
 }
 
-const PARTS = { workbench: memoize((diagram: Diagram) => cardParts(diagram)), docs: memoize(docsParts) } as const;
-
 /** The parts in reading order. */
-export function partsOf(diagram: Diagram, style: DrawingStyle): readonly Part[] {
-  return PARTS[style](diagram);
-}
+export const partsOf = memoize((diagram: Diagram) => cardParts(diagram));
 
 /** The distinct DOT texts that Graphviz must rank for some parts. */
 export function dotsFor(parts: readonly Part[]): string[] {
@@ -62,17 +52,17 @@ export function layOutParts(parts: readonly Part[], rankings: Rankings): Diagram
   return { ...joinLayouts(layouts, packParts(layouts, parts, parts[0]?.graph.maxWidth)), parts };
 }
 
-/** The parts in the workbench style. `fit` can give a card another size. */
+/** The parts of a diagram. `fit` can give a card another size. */
 export function cardParts(diagram: Diagram, fit?: (card: TypesetCard) => TypesetCard): readonly Part[] {
   const { lines = 'curved', frames, placement } = diagram;
   const settings = {
     direction: placement.workbenchDirection ?? 'TB',
     hasDiagonals: lines === 'straight',
-    maxWidth: layoutWidthFor(placement.pageWidth, 'workbench'),
+    maxWidth: layoutWidthFor(placement.pageWidth),
   };
   const placed = new Map(idsIn(placement.grid).map((id, at) => [id, at]));
   const look = { isOutlined: frames === 'outlined', isRounded: lines === 'curved' };
-  return toParts(arrangeCards(diagram.cards), diagram, 'workbench', (arrangement, wrapWidth) => {
+  return toParts(arrangeCards(diagram.cards), diagram, (arrangement, wrapWidth) => {
     const content = cardGraph(arrangement, placed, wrapWidth, fit);
     const typeset = [...content.cards.values()].map(({ card }) => card);
     const cards = [...typeset, ...content.networks.values()];
@@ -103,42 +93,10 @@ function idsOf({ elementId, alsoIds }: Card | Row | Link): ElementId[] {
   return [elementId, ...alsoIds];
 }
 
-function docsParts(diagram: Diagram): readonly Part[] {
-  const { direction, lines, placement } = diagram;
-  const settings = {
-    direction,
-    hasDiagonals: lines !== 'angular',
-    maxWidth: layoutWidthFor(placement.pageWidth, 'docs'),
-  };
-  const stacked = new Set(
-    placement.memberLayouts && diagram.cards.frames.flatMap((frame) => (frame.isStacked ? frame.memberIds : [])),
-  );
-  const pieces = splitDiagram(diagram).flatMap((part) => {
-    const nested = [...part.groups, ...part.boxes];
-    return nested.slice(0, 1).map((first) => ({ part, nested, first, graph: docsGraph(part, stacked) }));
-  });
-  return toParts(pieces, diagram, 'docs', ({ part, nested, first, graph }, wrapWidth) => ({
-    graph: { ...graph, ...settings, isTight: wrapWidth !== undefined },
-    position: positionOf(part),
-    // As in `splitDiagram`, connected components without a group come last.
-    sortKey: { numbers: [first.part === 'group' ? 0 : 1, ...siblingKey(first).numbers], id: first.elementId },
-    boxIds: nested.map(({ elementId }) => elementId),
-    lineIds: part.arrows.map(({ elementId }) => elementId),
-    boxesIn: ({ rects }) => part.boxes.flatMap(({ elementId }) => rects.get(elementId) ?? []),
-    draw: (layout, palette, findings) =>
-      drawDocs(layout, findings ? { ...part, status: withWorstFindings(part.status, findings) } : part, palette),
-  }));
-}
-
 /** The part of each connected component. A stored grid can put any two things side by side, so it makes one part of all. */
-function toParts<T>(
-  pieces: readonly T[],
-  diagram: Diagram,
-  style: DrawingStyle,
-  describe: (piece: T, wrapWidth?: number) => Part,
-): Part[] {
+function toParts<T>(pieces: readonly T[], diagram: Diagram, describe: (piece: T, wrapWidth?: number) => Part): Part[] {
   const [[first, ...others], { grid, pageWidth }] = [pieces, diagram.placement];
-  const width = roomyWidthFor(pageWidth, style);
+  const width = roomyWidthFor(pageWidth);
   if (first === undefined || grid === undefined)
     return pieces.map((piece) => fitToPage((wrapWidth) => describe(piece, wrapWidth), width));
   const describeAll = (wrapWidth?: number): Part =>
@@ -163,7 +121,7 @@ function joinParts(parts: readonly [Part, ...Part[]], diagram: Diagram): Part {
       edges: parts.flatMap(({ graph }) => graph.edges),
     },
     sortKey: first.sortKey,
-    cards: parts.flatMap(({ cards = [] }) => cards),
+    cards: parts.flatMap(({ cards }) => cards),
     boxIds: parts.flatMap(({ boxIds }) => boxIds),
     lineIds: parts.flatMap(({ lineIds }) => lineIds),
     boxesIn: (layout) => parts.flatMap((part) => part.boxesIn(layout)),

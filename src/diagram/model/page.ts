@@ -1,15 +1,14 @@
 import { PAGE_WIDTHS } from '#core/model/design.ts';
-import type { DrawingStyle } from './theme.ts';
 
-/** Space around the diagram, in points. */
-export const MARGIN: Readonly<Record<DrawingStyle, number>> = { docs: 8, workbench: 10 };
+/** Space around a Workbench diagram, in points. */
+export const MARGIN = 10;
 
 /** The smallest text that can be read in print, in typographic points. */
 export const READABLE_SIZE = 6;
 /** A diagram whose text would be smaller than this in print is set tightly. */
 const COMFORTABLE_SIZE = 7;
 
-/** The smallest text of either style, in the units of the drawing. */
+/** The smallest text of the Workbench style, in the units of the drawing. */
 const SMALLEST_FONT = 11;
 export const PIXELS_PER_MM = 96 / 25.4;
 export const POINTS_PER_PIXEL = 0.75;
@@ -20,18 +19,14 @@ function pageHeightFor(pageWidth: number): number {
 }
 
 /** The greatest width of a layout whose text can be read at a page width in millimeters. */
-export function layoutWidthFor(
-  pageWidth: number | undefined,
-  style: DrawingStyle,
-  textSize = READABLE_SIZE,
-): number | undefined {
+export function layoutWidthFor(pageWidth: number | undefined, textSize = READABLE_SIZE): number | undefined {
   const scale = textSize / POINTS_PER_PIXEL / SMALLEST_FONT;
-  return pageWidth && Math.floor((pageWidth * PIXELS_PER_MM) / scale) - 2 * MARGIN[style];
+  return pageWidth && Math.floor((pageWidth * PIXELS_PER_MM) / scale) - 2 * MARGIN;
 }
 
 /** The greatest width of a layout that needs no tight setting. */
-export function roomyWidthFor(pageWidth: number | undefined, style: DrawingStyle): number | undefined {
-  return layoutWidthFor(pageWidth, style, COMFORTABLE_SIZE);
+export function roomyWidthFor(pageWidth: number | undefined): number | undefined {
+  return layoutWidthFor(pageWidth, COMFORTABLE_SIZE);
 }
 
 /** The scale at which a drawing fits the page width. It also fits the page's height, if its text stays readable. */

@@ -1,18 +1,12 @@
+import type { DrawingStyle } from '#core/model/design.ts';
 import type { RowState } from './cardParts.ts';
 
-/** The drawing style: plain, as in the Kolab documentation, or modern. */
-export type DrawingStyle = 'docs' | 'workbench';
+export type { DrawingStyle };
 export type DrawingTheme = 'light' | 'dark';
 
-/** A style, and who places its boxes. */
-export interface DiagramStyle {
-  readonly style: DrawingStyle;
-  /** True for the picture that Graphviz makes of the style's DOT. Otherwise Quorate arranges the style. */
-  readonly graphviz?: boolean | undefined;
-}
-
 /** The style, theme and contrast of a diagram. */
-export interface DiagramAppearance extends DiagramStyle {
+export interface DiagramAppearance {
+  readonly style: DrawingStyle;
   readonly theme: DrawingTheme;
   /** High contrast: at least 7:1 for text and 4.5:1 for frames (WCAG 2.2, 1.4.6). */
   readonly contrast?: 'normal' | 'more';
@@ -170,9 +164,8 @@ const docsInGraphviz: Palette = {
 };
 
 /** The palette of a picture, which its title and legend share. DOT has no high-contrast form. */
-export function paletteFor({ style, graphviz, theme, contrast }: DiagramAppearance): Palette {
-  if (!graphviz) return paletteOf(style, theme, contrast);
-  return style === 'docs' ? docsInGraphviz : paletteOf(style, theme);
+export function paletteFor({ style, theme, contrast }: DiagramAppearance): Palette {
+  return style === 'docs' ? docsInGraphviz : paletteOf(style, theme, contrast);
 }
 
 export function rowTone(tone: RowState['tone'], palette: Palette): Tone {

@@ -13,12 +13,12 @@ import { notesOf } from '../model/notesOf.ts';
 import { MARGIN } from '../model/page.ts';
 import { placeFindings } from '../model/placeFindings.ts';
 import type { DiagramSection, SectionedDiagram } from '../model/sections.ts';
-import { paletteOf, type DiagramAppearance, type DrawingStyle } from '../model/theme.ts';
+import { paletteOf, type DiagramAppearance } from '../model/theme.ts';
 import { itemsById, shownAs } from './itemsById.ts';
 import type { DrawnTile, TiledDrawing } from './tiledDrawing.ts';
 import { ownersIn, type Tile } from './tilesOf.ts';
 
-/** A diagram, its tiles in one style, and Graphviz's rankings for them. */
+/** A diagram, its tiles, and Graphviz's rankings for them. */
 export interface LaidOutTiles {
   readonly diagram: SectionedDiagram;
   readonly tiles: readonly Tile[];
@@ -26,15 +26,15 @@ export interface LaidOutTiles {
 }
 
 const itemLists = createKeyedCache<PlacedTile, readonly DrawingItem[]>();
-const legends = createKeyedCache<DiagramSection, ReturnType<typeof legendOf>>();
+const legendIn = memoize(({ diagram }: DiagramSection) => legendOf(diagram, 'workbench'));
 
 /** Puts the tiles together. This costs a few operations per tile; a tile's items are drawn when they are first read. */
 export function drawTiles(
   { diagram, tiles, rankings }: LaidOutTiles,
   findings: readonly Finding[],
-  { style, theme, contrast }: DiagramAppearance,
+  { theme, contrast }: Omit<DiagramAppearance, 'style'>,
 ): TiledDrawing {
-  const palette = paletteOf(style, theme, contrast);
+  const palette = paletteOf('workbench', theme, contrast);
   const layoutOf = (tile: Tile): Layout => layOutGraph(tile.graph, rankings);
   const layouts = tiles.map(layoutOf);
   const size = packParts(layouts, tiles, tiles[0]?.graph.maxWidth);
@@ -42,10 +42,10 @@ export function drawTiles(
   const bySection = once(() => groupBy(findings, ({ elementId }) => diagram.sectionOf(elementId)));
   const findingsIn = memoize((section: DiagramSection) => {
     const own = bySection().get(section) ?? [];
-    const owners = ownersIn(section, style);
+    const owners = ownersIn(section);
     return {
       worst: groupBy(placeFindings(own, section.index, owners), ([id]) => owners.get(id)?.tile),
-      all: groupBy(own, ({ elementId }) => owners.get(shownIn(section, elementId, style) ?? '')?.tile),
+      all: groupBy(own, ({ elementId }) => owners.get(shownIn(section, elementId) ?? '')?.tile),
     };
   });
   const drawn = tiles.map((tile, at): DrawnTile => {
@@ -61,10 +61,9 @@ export function drawTiles(
     return { id: tile.sortKey.id, x, y, bounds: placed.bounds, items: once(draw), findings: own };
   });
 
-  const margin = MARGIN[style];
-  const view = { x: -margin, y: -margin, width: size.width + 2 * margin, height: size.height + 2 * margin };
+  const view = { x: -MARGIN, y: -MARGIN, width: size.width + 2 * MARGIN, height: size.height + 2 * MARGIN };
   const items: readonly DrawingItem[] = [];
-  const notes = addNotes({ view, ink: palette.ink, items }, notesOf(diagram, style), size);
+  const notes = addNotes({ view, ink: palette.ink, items }, notesOf(diagram, 'workbench'), size);
   const noteTiles = notes.items.map((item): DrawnTile => {
     return {
       id: item.key,
@@ -84,26 +83,24 @@ export function drawTiles(
     layout: once(() => joinLayouts(layouts, size)),
     locate: (elementId) => {
       const section = diagram.sectionOf(elementId);
-      const id = shownIn(section, elementId, style) ?? '';
-      const owner = ownersIn(section, style).get(id);
+      const id = shownIn(section, elementId) ?? '';
+      const owner = ownersIn(section).get(id);
       const tile = owner && drawn[tiles.indexOf(owner.tile)];
       const item = tile && itemsById(tile.items()).get(id);
       return item && { tile, item };
     },
     legend: () => {
-      const worst = diagram.sections.flatMap((section) =>
-        style === 'docs' || !bySection().has(section)
-          ? []
-          : [...findingsIn(section).worst].flatMap(([tile, own]) => (tile ? own.map(([, severity]) => severity) : [])),
-      );
-      const own = diagram.sections.map((section) => legends(section, [style], () => legendOf(section.diagram, style)));
-      return joinLegends(own, new Set(worst));
+      const worst = diagram.sections
+        .filter((section) => bySection().has(section))
+        .flatMap((section) => [...findingsIn(section).worst])
+        .flatMap(([tile, own]) => (tile ? own.map(([, severity]) => severity) : []));
+      return joinLegends(diagram.sections.map(legendIn), new Set(worst));
     },
   };
 }
 
-function shownIn(section: DiagramSection, elementId: ElementId, style: DrawingStyle): ElementId | undefined {
-  const owners = ownersIn(section, style);
+function shownIn(section: DiagramSection, elementId: ElementId): ElementId | undefined {
+  const owners = ownersIn(section);
   return shownAs(
     section.index,
     elementId,

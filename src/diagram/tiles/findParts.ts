@@ -6,11 +6,11 @@ import { shownAs } from './itemsById.ts';
 
 /** The ids of the parts that pass a test, or that show some elements or stand in for them. */
 export function findParts(
-  { diagram, style, index }: Omit<DrawnDot, 'layout'>,
+  { diagram, index }: Omit<DrawnDot, 'layout'>,
   wanted: readonly ElementId[] | ((subject: Subject) => boolean),
 ): ReadonlySet<string> {
-  const { frames, boxes, rows, lines } = subjectsOf(diagram, style);
-  const all = [...frames, ...boxes, ...rows, ...lines];
+  const { frames, boxes, lines } = subjectsOf(diagram);
+  const all = [...frames, ...boxes, ...lines];
   if (typeof wanted === 'function') return new Set(all.flatMap(([id, subject]) => (wanted(subject) ? id : [])));
   const idsOf = ({ elementId, alsoIds = [] }: Subject): ElementId[] => [elementId, ...alsoIds];
   const [drawn, asLines] = [all, [...lines]].map((some) => new Set(some.flatMap(([, subject]) => idsOf(subject))));

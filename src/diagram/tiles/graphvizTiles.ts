@@ -6,25 +6,23 @@ import type { DrawingItem } from '../drawing/drawing.ts';
 import { legendOf } from '../legend/legendOf.ts';
 import type { Diagram } from '../model/diagram.ts';
 import { placeFindings } from '../model/placeFindings.ts';
-import type { DrawingStyle } from '../model/theme.ts';
 import { itemsById, shownAs } from './itemsById.ts';
 import type { DrawnTile, TiledDrawing } from './tiledDrawing.ts';
 
 /** A diagram whose DOT Graphviz has drawn. */
 export interface DrawnDot {
   readonly diagram: Diagram;
-  readonly style: DrawingStyle;
   readonly index: DesignIndex;
   readonly layout: GraphvizLayout;
 }
 
 /** Graphviz's picture as the drawing that the page edits. It is one tile, on the background that the DOT has. */
-export function graphvizTiles({ diagram, style, index, layout }: DrawnDot, findings: readonly Finding[]): TiledDrawing {
+export function graphvizTiles({ diagram, index, layout }: DrawnDot, findings: readonly Finding[]): TiledDrawing {
   const { picture } = layout;
   const view = viewOfPicture(picture);
-  const plain = drawGraphviz(layout, subjectsOf(diagram, style));
+  const plain = drawGraphviz(layout, subjectsOf(diagram));
   const worst = placeFindings(findings, index, itemsById(plain));
-  const drawn = worst.size === 0 ? plain : drawGraphviz(layout, subjectsOf(diagram, style, worst));
+  const drawn = worst.size === 0 ? plain : drawGraphviz(layout, subjectsOf(diagram, worst));
   const shapes = [{ tag: 'rect', ...view, fill: picture.paper } as const];
   const paper: DrawingItem = {
     key: 'paper',
@@ -55,6 +53,6 @@ export function graphvizTiles({ diagram, style, index, layout }: DrawnDot, findi
       const item = byId.get(id ?? '');
       return item && { tile, item };
     },
-    legend: once(() => legendOf(diagram, style)),
+    legend: once(() => legendOf(diagram, 'docs')),
   };
 }

@@ -27,8 +27,6 @@ export interface DotNodeStatement extends Drawn {
   readonly attributes: DotAttributes;
   /** An HTML-like label. Text in it goes through `dotHtml` first. */
   readonly html?: string;
-  /** The same as `partId` for each filled cell of that label, in order. Each such cell starts a line. */
-  readonly cellIds?: readonly (string | undefined)[];
 }
 
 export interface DotEdgeStatement extends Drawn {

@@ -29,9 +29,9 @@ function linesOf(statement: DotStatement, indent: string, ownerId?: string): Dot
     case 'defaults':
       return [line(`${statement.of} ${printAttributes(statement.attributes) || '[]'};`, ownerId)];
     case 'node': {
-      const { name, attributes, html, partId, cellIds } = statement;
+      const { name, attributes, html, partId } = statement;
       const [start, ...rest] = (html === undefined ? '' : ` [label=<${html}>]`).concat(';').split('\n');
-      const cells = rest.map((text, at) => line(text, cellIds?.[at] ?? partId));
+      const cells = rest.map((text) => line(text, partId));
       return [line(`${quoteDot(name)}${spaced(attributes)}${start}`, partId), ...cells];
     }
     case 'edge': {

@@ -1,9 +1,7 @@
-import { HTML_LABEL } from '#formats/dot/dotAst.ts';
 import type { DotGraph } from '#formats/dot/dotGraph.ts';
 import type { DrawnTopology } from './drawnTopology.ts';
 import { nestingOf } from './graphParts.ts';
 import { readBoxes } from './readBoxes.ts';
-import { readCards } from './readCards.ts';
 
 const MACHINES = ['server', 'array', 'filer'];
 const GRAPH_NAMES = ['drbd', 'glusterfs', 'san', 'nas'];
@@ -18,10 +16,6 @@ export function readQuorateDot(graph: DotGraph): DrawnTopology | undefined {
 }
 
 function readStyle(graph: DotGraph): DrawnTopology | undefined {
-  const hasCards = graph.nodes.some(
-    ({ attributes }) => /^(server|storage)$/.test(attributes['class'] ?? '') && HTML_LABEL in attributes,
-  );
-  if (hasCards) return readCards(graph);
   // `rankdir` has no effect on a subgraph, so other graphs rarely have it there.
   const clusters = [...nestingOf(graph).clusters.keys()].filter(({ attributes }) => 'rankdir' in attributes);
   if (clusters.some(({ attributes }) => MACHINES.includes(attributes['class'] ?? ''))) return readBoxes(graph, 'docs');

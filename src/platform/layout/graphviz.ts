@@ -75,7 +75,7 @@ export async function drawDot(dot: string): Promise<Result<GraphvizPicture, stri
   const edges = dot.split(' -> ').length - 1;
   if (edges > MAX_RANKED_EDGES) {
     return fail(
-      `The diagram is too large for Graphviz: it has ${edges} edges, and the limit is ${MAX_RANKED_EDGES}. Use the Workbench or Docs style, or show a selection.`,
+      `The diagram is too large for Graphviz: it has ${edges} edges, and the limit is ${MAX_RANKED_EDGES}. Use the Workbench style, or show a selection.`,
     );
   }
   return withGraphviz((graphviz) => readGraphviz(graphviz.layout(dot, 'svg', 'dot')));

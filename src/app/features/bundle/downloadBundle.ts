@@ -1,12 +1,15 @@
-import { BUNDLE_DIAGRAM } from '#bundle/printBundle.ts';
 import type { Design } from '#core/model/design.ts';
+import { succeed } from '#core/result.ts';
+import { printImage } from '#diagram/image/printImage.ts';
 import { engine } from '#engine/engine.ts';
+import { figureIn } from '#figures/figure.ts';
+import { layOutInAnyStyle } from '#figures/layOutFigure.ts';
 import { downloadStem } from '#platform/downloadName.ts';
 import { downloadFile } from '#platform/files.ts';
 import { withoutSecrets } from '#secrets/designSecrets.ts';
 import { notify } from '../../state/store.ts';
 import { pngOf } from '../diagram/pngOf.ts';
-import { svgOf } from '../diagram/svgOf.ts';
+import { layOutInWorker } from '../diagram/svgOf.ts';
 import { setPackingProgress } from './packing.ts';
 import { bundleService } from './service/bundleService.ts';
 
@@ -36,7 +39,10 @@ export async function downloadBundle(design: Design): Promise<void> {
 async function packAndDownload(design: Design): Promise<void> {
   const name = `${downloadStem(design.title)}.zip`;
   const analysis = engine.analyze(withoutSecrets(design, engine.catalog));
-  const svg = await svgOf(analysis, BUNDLE_DIAGRAM);
+  const laidOut = await layOutInAnyStyle(figureIn(engine, analysis, { style: 'docs' }), layOutInWorker());
+  const svg = laidOut.ok
+    ? succeed(printImage(laidOut.value.layout, laidOut.value.diagram, { style: laidOut.value.style, theme: 'light' }))
+    : laidOut;
   const png = svg.ok ? await pngOf(svg.value, undefined, 2) : svg;
   const images = {
     ...(svg.ok ? { svg: svg.value.text } : {}),

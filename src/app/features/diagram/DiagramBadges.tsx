@@ -75,7 +75,7 @@ function placesOf(tile: DrawnTile, badges: readonly Badge[], size: number): read
     height: HEIGHT * size,
   }));
   return knownPlaces(items, [size, ...sized.flatMap(({ item, width }) => [item, width])], () => {
-    const [{ x, y, width, height }, margin] = [tile.bounds, MARGIN.workbench];
+    const [{ x, y, width, height }, margin] = [tile.bounds, MARGIN];
     const view = { x: x - margin, y: y - margin, width: width + 2 * margin, height: height + 2 * margin };
     return placeBadges({ view, items }, sized);
   });

@@ -99,7 +99,7 @@ function DiagramLegend({
               width={width}
               height={height}
               className="shrink-0 forced-color-adjust-none"
-              style={look.graphviz ? { background: palette.paper } : undefined}
+              style={look.style === 'docs' ? { background: palette.paper } : undefined}
             >
               <Shapes shapes={drawSample(entry, { x: EDGE, y: height / 2 }, { style: look.style, palette })} />
             </svg>
@@ -127,8 +127,8 @@ export function DiagramPane({
   readonly editing?: Editing;
 }) {
   const isFixed = editing === undefined;
-  const { style, graphviz, hasLegend } = useDiagramStyle();
-  const look = { style, graphviz, theme, contrast };
+  const { style, hasLegend } = useDiagramStyle();
+  const look = { style, theme, contrast };
   const { drawing, design, isStale, isDraft, problem, retry } = useDrawing(look, !isFixed);
   const selection = useEditor((state) => state.selection);
   const isSimulating = useEditor((state) => state.events.length > 0);
@@ -165,7 +165,7 @@ export function DiagramPane({
       {hasViews && <ViewTabs isEditable={!isFixed} />}
       <DiagramTools
         style={style}
-        graphviz={graphviz}
+        hasLook={!isFixed && style === 'docs'}
         scale={controls.viewport.scale}
         zoomBy={controls.zoomBy}
         fit={controls.fit}
@@ -187,7 +187,6 @@ export function DiagramPane({
             selection={selection}
             design={design}
             isStale={isStale}
-            hasBadges={style === 'workbench' || graphviz}
             marksExamples={!isFixed}
           />
         ) : null}

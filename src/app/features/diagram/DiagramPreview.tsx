@@ -3,17 +3,18 @@ import type { Design } from '#core/model/design.ts';
 import type { Result } from '#core/result.ts';
 import type { SvgImage } from '#diagram/image/printImage.ts';
 import { engine } from '#engine/engine.ts';
+import { chosenStyle } from '../../state/diagramStyle.ts';
 import { useTheme } from '../../state/theme.ts';
 import { Skeleton } from '../../ui/Skeleton.tsx';
 import { svgOf } from './svgOf.ts';
 
-/** A static diagram of a design that is not open. */
+/** A static diagram of a design that is not open, in the style in which it will open. */
 export function DiagramPreview({ design }: { readonly design: Design }) {
   const [theme, asker] = [useTheme(), useId()];
   const [image, setImage] = useState<Result<SvgImage, string>>();
   useEffect(() => {
     let isWanted = true;
-    void svgOf(engine.analyze(design), { style: 'workbench', theme }, asker).then((result) => {
+    void svgOf(engine.analyze(design), { style: chosenStyle(), theme }, asker).then((result) => {
       if (isWanted) setImage(result);
     });
     return () => {

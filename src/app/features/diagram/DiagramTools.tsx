@@ -1,20 +1,20 @@
 import { Expand, Info, Maximize, PanelsTopLeft, Shrink, ZoomIn, ZoomOut } from 'lucide-react';
 import { memo, type ComponentType } from 'react';
-import { STYLE_NAMES } from '#core/model/views.ts';
+import { LOOK_NAMES, LOOK_TITLES, lookNameOf, type LookName } from '#core/model/design.ts';
+import { STYLE_NAMES, STYLES } from '#core/model/views.ts';
 import type { DrawingStyle } from '#diagram/model/theme.ts';
-import { setDiagramStyle, toggleLegend, useDiagramStyle } from '../../state/diagramStyle.ts';
+import { setDiagramStyle, setLook, toggleLegend, useDiagramStyle } from '../../state/diagramStyle.ts';
 import { openDialog } from '../../state/shellState.ts';
+import { useEditor } from '../../state/store.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { useFullScreen } from '../../ui/useFullScreen.ts';
 import { toggleFullScreen } from './fullScreen.ts';
 import { ZOOM_STEP } from './useViewRegistration.ts';
 import type { ViewportControls } from './useViewport.ts';
 
-const STYLES = ['workbench', 'docs', 'graphviz docs'] as const;
-
 interface ViewProps {
   readonly style: DrawingStyle;
-  readonly graphviz: boolean;
+  readonly hasLook: boolean;
   readonly extra: ComponentType | undefined;
   /** True while there are no tabs, which have their own button for it. */
   readonly canAddView: boolean;
@@ -48,7 +48,7 @@ export const DiagramTools = memo(function DiagramTools({ scale, zoomBy, fit, ...
 });
 
 /** The tools that do not change with the scale, which many edits change. */
-const ViewTools = memo(function ViewTools({ style, graphviz, extra: Extra, canAddView }: ViewProps) {
+const ViewTools = memo(function ViewTools({ style, hasLook, extra: Extra, canAddView }: ViewProps) {
   const hasLegend = useDiagramStyle((state) => state.hasLegend);
   return (
     <>
@@ -62,7 +62,7 @@ const ViewTools = memo(function ViewTools({ style, graphviz, extra: Extra, canAd
               type="radio"
               name="diagram-style"
               value={value}
-              checked={value === (graphviz ? 'graphviz docs' : style)}
+              checked={value === style}
               onChange={() => setDiagramStyle(value)}
               className="sr-only"
             />
@@ -70,17 +70,7 @@ const ViewTools = memo(function ViewTools({ style, graphviz, extra: Extra, canAd
           </label>
         ))}
       </div>
-      {graphviz && (
-        <select
-          aria-label="DOT that Graphviz draws"
-          className="rounded-md bg-surface px-1 py-1 text-xs text-muted @max-4xl:hidden"
-          value={style}
-          onChange={({ target }) => setDiagramStyle(target.value === 'docs' ? 'graphviz docs' : 'graphviz workbench')}
-        >
-          <option value="docs">Docs DOT</option>
-          <option value="workbench">Workbench DOT</option>
-        </select>
-      )}
+      {hasLook && <LookChoice />}
       <IconButton
         icon={Info}
         label="Legend"
@@ -100,3 +90,21 @@ const ViewTools = memo(function ViewTools({ style, graphviz, extra: Extra, canAd
     </>
   );
 });
+
+function LookChoice() {
+  const look = useEditor((state) => lookNameOf(state.history.present));
+  return (
+    <select
+      aria-label="Look"
+      className="rounded-md bg-surface px-1 py-1 text-xs text-muted"
+      value={look}
+      onChange={({ target }) => setLook(target.value as LookName)}
+    >
+      {LOOK_NAMES.map((name) => (
+        <option key={name} value={name}>
+          {LOOK_TITLES[name]}
+        </option>
+      ))}
+    </select>
+  );
+}

@@ -43,7 +43,6 @@ interface Props {
   readonly isStale: boolean;
   readonly controls: Pick<ViewportControls, 'viewport' | 'paneSize' | 'show'>;
   readonly selection: readonly ElementId[];
-  readonly hasBadges: boolean;
   readonly marksExamples: boolean;
 }
 
@@ -64,7 +63,6 @@ export function DiagramView({
   isStale,
   controls: { viewport, paneSize, show },
   selection,
-  hasBadges,
   marksExamples,
 }: Props) {
   // The selection frame may lag by one frame, so that the marquee stays responsive.
@@ -185,7 +183,7 @@ export function DiagramView({
           />
         ))}
         <SinglePointMarks drawing={drawing} />
-        {hasBadges && <DiagramBadges drawing={drawing} area={area} scale={viewport.scale} />}
+        <DiagramBadges drawing={drawing} area={area} scale={viewport.scale} />
       </g>
     </svg>
   );

@@ -12,10 +12,7 @@ import { needsWorker } from '#diagram/layout/layOutGraph.ts';
 const SUPERSEDED = 'Rendering was superseded by a newer diagram.';
 
 export interface ImageOptions
-  extends
-    Omit<FigureChoice, 'style' | 'graphviz'>,
-    DiagramAppearance,
-    Pick<ImageExtras, 'background' | 'hasTitle' | 'hasLegend'> {}
+  extends Omit<FigureChoice, 'style'>, DiagramAppearance, Pick<ImageExtras, 'background' | 'hasTitle' | 'hasLegend'> {}
 
 /** Renders the diagram as SVG. A newer request from the same `asker` cancels it. */
 export async function svgOf(
@@ -38,8 +35,8 @@ export function layOut(figure: Figure, theme?: DrawingTheme, asker?: string): Pr
 /** Runs Graphviz in the worker. A newer request from the same `asker` cancels an older one. */
 export function layOutInWorker(asker?: string): LayOut {
   return {
-    arrange: async (diagram, style) => {
-      const parts = partsOf(diagram, style);
+    arrange: async (diagram) => {
+      const parts = partsOf(diagram);
       const ranked = await layoutService.rank(dotsFor(parts), asker);
       const large = parts.map(({ graph }) => graph).filter((graph) => needsWorker(graph));
       const rankings = ranked.ok ? await layoutService.place(large, ranked.value, asker) : ranked;

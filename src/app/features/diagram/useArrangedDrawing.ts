@@ -1,10 +1,10 @@
-import { useCallback, useDeferredValue, useEffect, useLayoutEffect, useMemo, useState } from 'react';
+import { useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import type { Design, View } from '#core/model/design.ts';
 import type { Result } from '#core/result.ts';
 import { dotsFor } from '#diagram/drawing/parts.ts';
 import type { Rankings } from '#diagram/layout/layout.ts';
 import { needsWorker } from '#diagram/layout/layOutGraph.ts';
-import type { DiagramAppearance, DrawingStyle } from '#diagram/model/theme.ts';
+import type { DiagramAppearance } from '#diagram/model/theme.ts';
 import { drawTiles, type LaidOutTiles } from '#diagram/tiles/drawTiles.ts';
 import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
 import { tilesOf, type Tile } from '#diagram/tiles/tilesOf.ts';
@@ -38,28 +38,19 @@ interface Answer {
   readonly rankings: Result<Rankings, string | undefined>;
 }
 
-/** In the docs style, a section with more elements than this takes several frames to draw, so the rest of the page updates first. */
-export const LARGE_SECTION = 200;
-
 /** Layouts are saved when the diagram has been unchanged for this many milliseconds. */
 const SAVE_DELAY = 300;
 
 /** Arranges a view, unless it is undefined. While a worker computes the layout, it gives the old drawing. */
 export function useArrangedDrawing(
   wanted: Wanted | undefined,
-  { style, theme, contrast = 'normal' }: DiagramAppearance,
+  { theme, contrast = 'normal' }: DiagramAppearance,
   savesLayouts: boolean,
 ): LiveDrawing {
-  const [last, setLast] = useState<LaidOutTiles & { readonly style: DrawingStyle; readonly design: Design }>();
-  const isSlow =
-    wanted !== undefined &&
-    last?.style === 'docs' &&
-    last.diagram.sections.some(({ index }) => index.elements.length > LARGE_SECTION);
-  const deferred = useDeferredValue(isSlow ? wanted : undefined);
-  const drawn = (isSlow ? deferred : undefined) ?? wanted;
-  const diagram = drawn && engine.drawSections(drawn.analysis, drawn.view);
+  const [last, setLast] = useState<LaidOutTiles & { readonly design: Design }>();
+  const diagram = wanted && engine.drawSections(wanted.analysis, wanted.view);
   const findings = useFindings();
-  const tiles = useMemo(() => (diagram ? tilesOf(diagram, style) : []), [diagram, style]);
+  const tiles = useMemo(() => (diagram ? tilesOf(diagram) : []), [diagram]);
   const dots = useMemo(() => dotsFor(tiles), [tiles]);
   const [answer, setAnswer] = useState<Answer>();
 
@@ -86,27 +77,26 @@ export function useArrangedDrawing(
     };
   }, [tiles, dots, large, isWaiting]);
   useEffect(() => {
-    // Only workbench rankings are saved, because that is the style of a design that has not chosen one.
-    if (!savesLayouts || !diagram || !rankings || style !== 'workbench') return undefined;
+    if (!savesLayouts || !diagram || !rankings) return undefined;
     const timer = setTimeout(() => saveLayouts(rankings), SAVE_DELAY);
     return () => clearTimeout(timer);
-  }, [savesLayouts, diagram, style, rankings]);
+  }, [savesLayouts, diagram, rankings]);
 
-  const design = drawn?.analysis.design;
+  const design = wanted?.analysis.design;
   const current = useMemo(
-    () => (diagram && design && rankings ? { diagram, tiles, rankings, style, design } : undefined),
-    [diagram, tiles, rankings, style, design],
+    () => (diagram && design && rankings ? { diagram, tiles, rankings, design } : undefined),
+    [diagram, tiles, rankings, design],
   );
   if ((current !== undefined || !wanted) && current !== last) setLast(current);
   const shown = current ?? last;
   const drawing = useMemo(
-    () => shown && drawTiles(shown, findings, { style: shown.style, theme, contrast }),
+    () => shown && drawTiles(shown, findings, { theme, contrast }),
     [shown, findings, theme, contrast],
   );
   return {
     drawing,
     design: shown?.design,
-    isStale: current === undefined || drawn !== wanted,
+    isStale: current === undefined,
     problem: answered?.ok === false ? answered.error : undefined,
     retry: useCallback(() => setAnswer(undefined), []),
   };

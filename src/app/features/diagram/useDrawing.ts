@@ -4,9 +4,12 @@ import { graphvizTiles } from '#diagram/tiles/graphvizTiles.ts';
 import { withRenames } from '#diagram/tiles/withRenames.ts';
 import { useFindings } from '../../state/findings/checkedAnalysis.ts';
 import { useShownView } from '../../state/shownView.ts';
-import { LARGE_SECTION, useArrangedDrawing, type LiveDrawing, type Wanted } from './useArrangedDrawing.ts';
+import { useArrangedDrawing, type LiveDrawing, type Wanted } from './useArrangedDrawing.ts';
 import { dotSourceOf, useGraphviz } from './useGraphviz.ts';
 import { useTypedNames } from './useTypedNames.ts';
+
+/** The DOT of more elements than this takes several frames to write, so the rest of the page updates first. */
+const LARGE_DESIGN = 200;
 
 /**
  * Draws the view on the screen whenever it changes. `savesLayouts` stores the layouts for the next page load. `isDraft` is true while a typed name
@@ -16,13 +19,14 @@ export function useDrawing(
   look: DiagramAppearance,
   savesLayouts: boolean,
 ): LiveDrawing & { readonly isDraft: boolean } {
+  const isGraphviz = look.style === 'docs';
   // The DOT is made from the whole design, which takes longer than the time between two keys.
-  const { analysis, renames } = useTypedNames(look.graphviz === true);
+  const { analysis, renames } = useTypedNames(isGraphviz);
   const view = useShownView();
   const wanted = useMemo(() => ({ analysis, view }), [analysis, view]);
-  const arranged = useArrangedDrawing(look.graphviz ? undefined : wanted, look, savesLayouts);
-  const byGraphviz = useGraphvizDrawing(look.graphviz ? wanted : undefined, look);
-  const { drawing, ...live } = look.graphviz ? byGraphviz : arranged;
+  const arranged = useArrangedDrawing(isGraphviz ? undefined : wanted, look, savesLayouts);
+  const byGraphviz = useGraphvizDrawing(isGraphviz ? wanted : undefined, look);
+  const { drawing, ...live } = isGraphviz ? byGraphviz : arranged;
   return {
     ...live,
     drawing: useMemo(() => (drawing && renames ? withRenames(drawing, renames) : drawing), [drawing, renames]),
@@ -30,14 +34,11 @@ export function useDrawing(
   };
 }
 
-function useGraphvizDrawing(wanted: Wanted | undefined, { style, theme }: DiagramAppearance): LiveDrawing {
-  const isSlow = wanted !== undefined && wanted.analysis.index.elements.length > LARGE_SECTION;
+function useGraphvizDrawing(wanted: Wanted | undefined, { theme }: DiagramAppearance): LiveDrawing {
+  const isSlow = wanted !== undefined && wanted.analysis.index.elements.length > LARGE_DESIGN;
   const deferred = useDeferredValue(isSlow ? wanted : undefined);
   const asked = (isSlow ? deferred : undefined) ?? wanted;
-  const source = useMemo(
-    () => asked && dotSourceOf(asked.analysis, asked.view, { style, theme }),
-    [asked, style, theme],
-  );
+  const source = useMemo(() => asked && dotSourceOf(asked.analysis, asked.view, theme), [asked, theme]);
   const { drawn, isStale, problem, retry } = useGraphviz(source);
   const findings = useFindings();
   const drawing = useMemo(() => drawn && graphvizTiles(drawn, findings), [drawn, findings]);

@@ -4,7 +4,7 @@ import type { ElementId } from '#core/model/element.ts';
 import { succeed, type Result } from '#core/result.ts';
 import { diagramDot } from '#diagram/dot/printDiagramDot.ts';
 import type { GraphvizPicture } from '#diagram/drawing/readGraphviz.ts';
-import type { DiagramAppearance } from '#diagram/model/theme.ts';
+import type { DrawingTheme } from '#diagram/model/theme.ts';
 import type { DrawnDot } from '#diagram/tiles/graphvizTiles.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/editorEngine.ts';
@@ -22,7 +22,7 @@ export interface DotSource extends Omit<DrawnDot, 'layout'> {
 export function dotSourceOf(
   analysis: Analysis,
   view: View,
-  { style, theme }: DiagramAppearance,
+  theme: DrawingTheme,
   only?: readonly ElementId[],
 ): DotSource {
   // DOT shows no findings, so it does not wait for the rules.
@@ -31,9 +31,9 @@ export function dotSourceOf(
     simulate: (_design, events = []) => analysis.replay(events),
     draw: (state, findings = [], own) => engine.draw(state, findings, own),
   };
-  const { diagram } = figureIn(withoutRules, analysis, { view, style, only, graphviz: true, hasBadges: false });
-  const graph = diagramDot(diagram, { style, theme });
-  return { diagram, style, index: analysis.index, graph, text: printDot(graph) };
+  const { diagram } = figureIn(withoutRules, analysis, { view, style: 'docs', only, hasBadges: false });
+  const graph = diagramDot(diagram, theme);
+  return { diagram, index: analysis.index, graph, text: printDot(graph) };
 }
 
 export interface LiveGraphviz {

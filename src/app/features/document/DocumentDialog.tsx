@@ -1,7 +1,10 @@
 import { Download, Printer } from 'lucide-react';
-import { useCallback, useEffect, useState } from 'react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
+import { patchView } from '#core/edits/patchView.ts';
+import { styleFields } from '#core/model/views.ts';
 import { DOCUMENT_FORMATS, type DocumentFormat } from '#formats/printers/printDocument.ts';
 import { Dialog } from '../../components/Dialog.tsx';
+import { useDiagramStyle } from '../../state/diagramStyle.ts';
 import { useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
@@ -22,7 +25,10 @@ const FORMAT_NAMES: Readonly<Record<DocumentFormat, string>> = {
 
 /** The design document with its settings, a preview and its downloads. With `prints`, it is printed as soon as it is ready. */
 export function DocumentDialog({ prints, onClose }: { readonly prints: boolean; readonly onClose: () => void }) {
-  const design = useEditor((state) => state.history.present);
+  const present = useEditor((state) => state.history.present);
+  const style = useDiagramStyle((state) => state.style);
+  // The only view of a design has the style of the screen, even if it does not store one.
+  const design = useMemo(() => (present.views ? present : patchView(present, styleFields(style))), [present, style]);
   const events = useEditor((state) => state.events);
   const [showsChanges, setShowsChanges] = useState(false);
   const [earlier, setEarlier] = useState<PickedDesign>();
@@ -70,6 +76,11 @@ export function DocumentDialog({ prints, onClose }: { readonly prints: boolean; 
           {events.length > 0 && (
             <p className="mt-2 text-sm text-warn">The document shows the current failure scenario.</p>
           )}
+          {document?.warnings.map((warning) => (
+            <p key={warning} className="mt-2 text-sm text-warn">
+              {warning}
+            </p>
+          ))}
         </div>
         <div
           style={{ flex: '100 1 26rem', height: 'clamp(15rem, 86vh - 9rem, 45rem)' }}

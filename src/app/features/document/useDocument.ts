@@ -4,11 +4,10 @@ import { sectionsOf } from '#core/model/documentSettings.ts';
 import { isSameValue } from '#core/model/isSameValue.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
 import { fail, type Result } from '#core/result.ts';
-import { buildDocument, type DocumentInput } from '#document/buildDocument.ts';
+import { buildDocument, type DesignDocument, type DocumentInput } from '#document/buildDocument.ts';
 import { engine } from '#engine/engine.ts';
 import type { DiffInput } from '#engine/findDifferences.ts';
 import type { LayOut } from '#figures/layOutFigure.ts';
-import type { Document } from '#formats/document.ts';
 import { today } from '#platform/today.ts';
 import { layOutInWorker } from '../diagram/svgOf.ts';
 import { useDowntimeChange } from '../differences/useDowntimeChange.ts';
@@ -19,7 +18,7 @@ import { usePorts } from './usePorts.ts';
 export interface LiveDocument {
   readonly analysis: LiveReport;
   /** The newest document. It belongs to earlier settings unless `isReady`. */
-  readonly document: Document | undefined;
+  readonly document: DesignDocument | undefined;
   readonly isReady: boolean;
   /** The progress of the figures, from 0 to 1. */
   readonly done: number;
@@ -62,7 +61,7 @@ export function useDocument(
   );
 
   const [done, setDone] = useState(0);
-  const [built, setBuilt] = useState<{ readonly input: Input; readonly result: Result<Document, string> }>();
+  const [built, setBuilt] = useState<{ readonly input: Input; readonly result: Result<DesignDocument, string> }>();
   useEffect(() => {
     if (!input) return undefined;
     const controller = new AbortController();
@@ -95,7 +94,7 @@ function layOutUntil(signal: AbortSignal): LayOut {
     return signal.aborted ? fail('The document was canceled.') : work();
   };
   return {
-    arrange: (diagram, style) => unlessAborted(() => inWorker.arrange(diagram, style)),
+    arrange: (diagram) => unlessAborted(() => inWorker.arrange(diagram)),
     drawDot: (dot) => unlessAborted(() => inWorker.drawDot(dot)),
   };
 }

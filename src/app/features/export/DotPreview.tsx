@@ -18,9 +18,7 @@ export function DotPreview({
 }) {
   const { drawn, isStale, problem, retry } = useGraphviz(source);
   const svg = useMemo(
-    () =>
-      drawn &&
-      printImage(drawn.layout, drawn.diagram, { style: drawn.style, theme, graphviz: true }, { scale: 1 }).text,
+    () => drawn && printImage(drawn.layout, drawn.diagram, { style: 'docs', theme }, { scale: 1 }).text,
     [drawn, theme],
   );
   return (

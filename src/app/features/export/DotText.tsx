@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useRef } from 'react';
+import { useEffect, useMemo, useRef, type ComponentProps } from 'react';
 import { findParts } from '#diagram/tiles/findParts.ts';
 import { dotLines } from '#formats/dot/printDot.ts';
 import { selectedLine, showsLine } from '../../state/selectedLine.ts';
@@ -30,13 +30,7 @@ export function DotText({ source }: { readonly source: DotSource }) {
     if (top < 0 || top > pre.clientHeight - 24) pre.scrollTop = mark.offsetTop - pre.clientHeight / 4;
   }, [selectedKey, hasMark]);
   return (
-    <pre
-      ref={box}
-      tabIndex={0}
-      aria-label="DOT source"
-      data-test={testIds.dotText}
-      className="relative min-h-0 min-w-0 overflow-auto p-3 font-mono text-xs leading-relaxed"
-    >
+    <DotListing ref={box}>
       {runs.map(({ text, isMarked }, at) =>
         isMarked ? (
           <mark key={at} className="block w-fit min-w-full bg-accent-soft text-ink">
@@ -46,6 +40,18 @@ export function DotText({ source }: { readonly source: DotSource }) {
           text
         ),
       )}
-    </pre>
+    </DotListing>
+  );
+}
+
+export function DotListing(props: Pick<ComponentProps<'pre'>, 'ref' | 'children'>) {
+  return (
+    <pre
+      {...props}
+      tabIndex={0}
+      aria-label="DOT source"
+      data-test={testIds.dotText}
+      className="relative min-h-0 min-w-0 overflow-auto p-3 font-mono text-xs leading-relaxed"
+    />
   );
 }

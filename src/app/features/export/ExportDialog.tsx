@@ -1,23 +1,20 @@
-import { useMemo, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { printAsciidoc, printRestructuredText } from '#diagram/dot/printRestructuredText.ts';
 import { printMarkdownImage } from '#formats/markdown.ts';
-import type { DiagramAppearance } from '#diagram/model/theme.ts';
 import { downloadFile } from '#platform/files.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { CopyButton, DownloadButton, Row } from '../../components/ExportRow.tsx';
 import { openDialog } from '../../state/shellState.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
 import { Button } from '../../ui/Button.tsx';
-import { dotSourceOf } from '../diagram/useGraphviz.ts';
 import { DesignRows } from './DesignRows.tsx';
 import { useDiagramOptions } from './diagramOptions.ts';
-import { ScopeChoice, useDiagramScope, type DiagramScope } from './diagramScope.tsx';
-import { dotOf } from './dotOf.ts';
-import { DotPreview } from './DotPreview.tsx';
+import { ScopeChoice, useDiagramScope } from './diagramScope.tsx';
 import { fileStem } from './fileStem.ts';
 import { ImageRows } from './ImageRows.tsx';
 import { ImportedText } from './ImportedText.tsx';
 import { StyleChoice } from './StyleChoice.tsx';
+import { useDot } from './dotOf.ts';
 
 /** The Export dialog: images, text for documentation, the design file and the bundle. `at` is the row that it was opened for. */
 export function ExportDialog({ at, onClose }: { readonly at: 'link' | undefined; readonly onClose: () => void }) {
@@ -27,7 +24,9 @@ export function ExportDialog({ at, onClose }: { readonly at: 'link' | undefined;
   const { analysis, view, only } = scope;
   const caption = view.caption ?? analysis.design.title;
   const name = fileStem(analysis.design, only, view);
-  const dot = dotOf(analysis, { ...choice, view, only });
+  const source = useDot(analysis, { ...choice, view, only }, 'export');
+  const dot = source?.ok ? source.value : '';
+  const hasNoDot = !source?.ok;
   const rest = printRestructuredText(dot, caption);
   const markdown = printMarkdownImage(`${name}.svg`, caption);
   const diagramSection = (
@@ -42,25 +41,36 @@ export function ExportDialog({ at, onClose }: { readonly at: 'link' | undefined;
       <ImageRows scope={scope} choice={choice}>
         <Row
           label="DOT"
-          hint={`For editing by hand; Graphviz draws it as ${choice.graphviz ? 'in the preview' : 'shown below'}`}
+          hint={
+            choice.style === 'docs'
+              ? 'For editing by hand; Graphviz draws it as in the preview'
+              : 'With fixed positions; Graphviz draws it as in the preview, without icons'
+          }
         >
-          <CopyButton name="DOT" text={dot} />
-          <DownloadButton name="DOT" onClick={() => downloadFile(`${name}.dot`, dot, 'text/vnd.graphviz')} />
+          <CopyButton name="DOT" disabled={hasNoDot} text={dot} />
+          <DownloadButton
+            name="DOT"
+            disabled={hasNoDot}
+            onClick={() => downloadFile(`${name}.dot`, dot, 'text/vnd.graphviz')}
+          />
         </Row>
       </ImageRows>
       <Row label="Design document" hint="Describes the whole design for a customer: Word, PDF, HTML, Markdown or reST">
         <Button onClick={() => openDialog({ name: 'document' })}>Create document…</Button>
       </Row>
-      {!choice.graphviz && dot !== '' && <ScopePreview scope={scope} choice={choice} />}
       <Row label="reST block" hint="“.. graphviz::” for Sphinx">
-        <CopyButton name="reST block" text={rest} />
-        <DownloadButton name="reST block" onClick={() => downloadFile(`${name}.rst`, rest, 'text/x-rst')} />
+        <CopyButton name="reST block" disabled={hasNoDot} text={rest} />
+        <DownloadButton
+          name="reST block"
+          disabled={hasNoDot}
+          onClick={() => downloadFile(`${name}.rst`, rest, 'text/x-rst')}
+        />
       </Row>
       <Row label="Markdown image" hint="References the SVG file">
         <CopyButton name="Markdown image" text={markdown} />
       </Row>
       <Row label="AsciiDoc block" hint="For Asciidoctor Diagram">
-        <CopyButton name="AsciiDoc block" text={printAsciidoc(dot, name, caption)} />
+        <CopyButton name="AsciiDoc block" disabled={hasNoDot} text={printAsciidoc(dot, name, caption)} />
       </Row>
     </Section>
   );
@@ -85,16 +95,4 @@ function Section({ title, children }: { readonly title: string; readonly childre
       {children}
     </section>
   );
-}
-
-/** The DOT as Graphviz draws it, for the styles whose images Quorate arranges. */
-function ScopePreview({
-  scope: { analysis, view, only },
-  choice,
-}: {
-  readonly scope: DiagramScope;
-  readonly choice: DiagramAppearance;
-}) {
-  const source = useMemo(() => dotSourceOf(analysis, view, choice, only), [analysis, view, choice, only]);
-  return <DotPreview source={source} theme={choice.theme} className="mt-2 h-40 rounded-md border border-line" />;
 }

@@ -1,7 +1,6 @@
 import { Copy, Download } from 'lucide-react';
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { printDesign } from '#core/model/printDesign.ts';
-import { STYLE_NAMES } from '#core/model/views.ts';
 import type { Result } from '#core/result.ts';
 import { printDrawio, printPlacedDot, type SvgImage } from '#diagram/image/printImage.ts';
 import type { DiagramAppearance } from '#diagram/model/theme.ts';
@@ -75,15 +74,13 @@ export function ImageRows({
     downloadFile(`${name}.png`, png.value, 'image/png');
   };
   const saveAs = async (extension: string, type: string, print: typeof printDrawio): Promise<void> => {
-    const laidOut = await layOut(figureIn(engine, analysis, { style: choice.style, view, only }));
+    const laidOut = await layOut(figureIn(engine, analysis, { style: choice.style, view, only }), choice.theme);
     if (!laidOut.ok) return notify(laidOut.error, 'bad');
     const { layout, diagram } = laidOut.value;
-    downloadFile(`${name}.${extension}`, print(layout, diagram, { ...choice, graphviz: false }), type);
+    downloadFile(`${name}.${extension}`, print(layout, diagram, choice), type);
   };
-  const surface = (isTransparent ? SQUARES : PAPER)[
-    choice.graphviz && choice.style === 'docs' ? 'light' : choice.theme
-  ];
-  const arranged = `Arranged as in the ${STYLE_NAMES[choice.style]} style, not as in the preview`;
+  const surface = (isTransparent ? SQUARES : PAPER)[choice.theme];
+  const isWorkbench = choice.style === 'workbench';
   return (
     <>
       <div className="grid gap-x-4 md:grid-cols-2">
@@ -93,7 +90,7 @@ export function ImageRows({
             {!latest && <p className="text-sm text-muted">Rendering the image…</p>}
             {latest?.drawn.ok === false && <p className="text-sm text-bad">{latest.drawn.error}</p>}
           </div>
-          {svgImage && <PageFit view={view} choice={choice} image={svgImage} />}
+          {svgImage && <PageFit view={view} style={choice.style} image={svgImage} />}
         </div>
         <div className="min-w-0 max-md:order-first">
           {svgImage && (
@@ -137,7 +134,7 @@ export function ImageRows({
             </>
           )}
           {children}
-          <Row label="draw.io" hint={choice.graphviz ? arranged : 'Editable shapes and connectors'}>
+          <Row label="draw.io" hint="Editable shapes and connectors">
             <DownloadButton
               name="draw.io file"
               onClick={() => void saveAs('drawio', 'application/vnd.jgraph.mxfile', printDrawio)}
@@ -147,7 +144,7 @@ export function ImageRows({
             <Tick label="Title" checked={hasTitle} onChange={setTitle} />
             <Tick label="Legend" checked={hasLegend} onChange={setLegend} />
             <Tick label="Transparent background" checked={isTransparent} onChange={setTransparent} />
-            {!choice.graphviz && (
+            {isWorkbench && (
               <Tick
                 label="Finding badges"
                 checked={hasBadges}
@@ -164,12 +161,14 @@ export function ImageRows({
       <Row label="Embed code" hint="HTML that shows this picture in your own page, and holds nothing else">
         <CopyButton name="embed code" disabled={!svgImage || isOld} text={embedCode} />
       </Row>
-      <Row label="Placed DOT" hint={choice.graphviz ? arranged : 'Graphviz draws it as in the preview, without icons'}>
-        <DownloadButton
-          name="placed DOT"
-          onClick={() => void saveAs('placed.dot', 'text/vnd.graphviz', printPlacedDot)}
-        />
-      </Row>
+      {!isWorkbench && (
+        <Row label="Placed DOT" hint="With fixed positions, so that any Graphviz version draws it as in the preview">
+          <DownloadButton
+            name="placed DOT"
+            onClick={() => void saveAs('placed.dot', 'text/vnd.graphviz', printPlacedDot)}
+          />
+        </Row>
+      )}
       <Row label="All figures" hint="A zip with SVG and DOT for each saved view, and pages in Markdown and reST">
         <Button onClick={() => void downloadFigures({ background, hasTitle, hasLegend })}>
           <Download aria-hidden="true" size={14} /> Export all figures

@@ -3,7 +3,7 @@ import type { SvgImage } from '#diagram/image/printImage.ts';
 import { DETAILS_LAYER } from '#diagram/model/layerPresets.ts';
 import { misfitOf, PIXELS_PER_MM } from '#diagram/model/page.ts';
 import { setLayersShown } from '#diagram/model/setLayers.ts';
-import type { DiagramStyle } from '#diagram/model/theme.ts';
+import type { DrawingStyle } from '#diagram/model/theme.ts';
 import { autoArrange } from '../../commands/arrangeBoxes.ts';
 import { commit, shownPosition } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -16,11 +16,11 @@ function compactServers(): void {
 /** The page width, the smallest text at that width, and the ways to enlarge it. */
 export function PageFit({
   view,
-  choice: { style, graphviz },
+  style,
   image,
 }: {
   readonly view: View;
-  readonly choice: DiagramStyle;
+  readonly style: DrawingStyle;
   readonly image: SvgImage;
 }) {
   const misfit = misfitOf(image, view.pageWidth);
@@ -37,7 +37,7 @@ export function PageFit({
           {misfit && style === 'workbench' && !view.hiddenLayers.includes(DETAILS_LAYER) && (
             <Button onClick={compactServers}>Use compact servers</Button>
           )}
-          {misfit && !graphviz && (view.grid ?? view.positions) !== undefined && (
+          {misfit && style === 'workbench' && (view.grid ?? view.positions) !== undefined && (
             <Button onClick={autoArrange}>Discard my arrangement</Button>
           )}
         </>

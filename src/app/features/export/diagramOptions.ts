@@ -8,8 +8,7 @@ import { createStore } from '../../ui/createStore.ts';
  */
 export const useDiagramOptions = createStore<DiagramAppearance>(() => ({
   style: useDiagramStyle.getState().style,
-  graphviz: useDiagramStyle.getState().graphviz,
   theme: 'light',
 }));
 
-useDiagramStyle.subscribe(({ style, graphviz }) => useDiagramOptions.setState({ style, graphviz }));
+useDiagramStyle.subscribe(({ style }) => useDiagramOptions.setState({ style }));

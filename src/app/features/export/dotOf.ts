@@ -1,11 +1,38 @@
+import { useEffect, useMemo, useState } from 'react';
+import { succeed, type Result } from '#core/result.ts';
 import { printDiagramDot } from '#diagram/dot/printDiagramDot.ts';
+import { printPlacedDot } from '#diagram/image/printImage.ts';
 import type { DiagramAppearance } from '#diagram/model/theme.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/engine.ts';
 import { figureIn, type FigureChoice } from '#figures/figure.ts';
+import { layOut } from '../diagram/svgOf.ts';
 
-/** The diagram as readable DOT text. Empty if none of the selected elements is drawn. */
-export function dotOf(analysis: Analysis, choice: DiagramAppearance & FigureChoice): string {
-  const { diagram, scope } = figureIn(engine, analysis, choice);
-  return scope === 'nothing' ? '' : printDiagramDot(diagram, choice);
+type Choice = DiagramAppearance & Pick<FigureChoice, 'view' | 'only'>;
+
+/** The DOT of a diagram. That of Workbench is placed, so it waits for the layout. Empty if none of the selected elements is drawn. */
+export async function dotOf(analysis: Analysis, choice: Choice, asker?: string): Promise<Result<string, string>> {
+  const figure = figureIn(engine, analysis, choice);
+  if (figure.scope === 'nothing') return succeed('');
+  if (choice.style === 'docs') return succeed(printDiagramDot(figure.diagram, choice.theme));
+  const laidOut = await layOut(figure, choice.theme, asker);
+  return laidOut.ok ? succeed(printPlacedDot(laidOut.value.layout, laidOut.value.diagram, choice)) : laidOut;
+}
+
+/** The result of `dotOf`, or undefined until it is ready. */
+export function useDot(
+  analysis: Analysis,
+  { style, theme, view, only }: Choice & Required<Pick<Choice, 'view'>>,
+  asker: string,
+): Result<string, string> | undefined {
+  const asked = useMemo(() => ({ analysis, style, theme, view, only }), [analysis, style, theme, view, only]);
+  const [answer, setAnswer] = useState<{ readonly asked: object; readonly dot: Result<string, string> }>();
+  useEffect(() => {
+    let isWanted = true;
+    void dotOf(asked.analysis, asked, asker).then((dot) => isWanted && setAnswer({ asked, dot }));
+    return () => {
+      isWanted = false;
+    };
+  }, [asked, asker]);
+  return answer?.asked === asked ? answer.dot : undefined;
 }

@@ -18,17 +18,17 @@ export async function downloadFigures(
   extras: Pick<ImageExtras, 'background' | 'hasTitle' | 'hasLegend'> = {},
 ): Promise<void> {
   const design = currentDesign();
-  const { style, graphviz, theme } = useDiagramOptions.getState();
+  const { style, theme } = useDiagramOptions.getState();
   const warnings = new Set<string>();
   const files = await printFigures(engine, design, {
     formats: [],
     pages: ['md', 'rst'],
     // The only view of a design has the style that the dialog shows.
-    ...(!design.views && { style, graphviz }),
+    ...(!design.views && { style }),
     hasBadges: useImageContent.getState().hasBadges,
     print: async (figure, format) => {
-      const look = { style: figure.style, graphviz: figure.graphviz, theme };
-      if (format === 'dot') return succeed(printDiagramDot(figure.diagram, look));
+      const look = { style: figure.style, theme };
+      if (format === 'dot' && figure.style === 'docs') return succeed(printDiagramDot(figure.diagram, theme));
       const laidOut = await layOut(figure, theme);
       if (!laidOut.ok) return laidOut;
       for (const warning of laidOut.value.warnings) warnings.add(`${viewName(figure.view)}: ${warning}`);

@@ -102,7 +102,7 @@ export function DesignSettings({ design }: { readonly design: Design }) {
         />
         <LabeledSelect
           label="Server labels"
-          help="Applies to the docs style."
+          help="Applies to the Graphviz style."
           value={view.titles}
           options={{ names: 'Names', roles: 'Roles' }}
           onChoose={(titles: ViewSettings['titles']) => changeView(`Label servers with ${titles}`, { titles })}

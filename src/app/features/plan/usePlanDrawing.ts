@@ -18,7 +18,7 @@ export function usePlanDrawing(design: Design, plan: PackedPlan): Result<TiledDr
     const { changes, steps } = plan;
     const ids = new Set([...changes.addedIds, ...changes.changedIds, ...steps.flatMap((step) => step.elementIds)]);
     const diagram = engine.drawSections(engine.analyze(engine.reveal(design, [...ids])));
-    const tiles = tilesOf(diagram, 'workbench');
+    const tiles = tilesOf(diagram);
     let isWanted = true;
     void layoutService.rank(dotsFor(tiles), asker).then((rankings) => {
       if (!isWanted) return;
@@ -30,7 +30,7 @@ export function usePlanDrawing(design: Design, plan: PackedPlan): Result<TiledDr
     };
   }, [design, plan, asker]);
   return useMemo(
-    () => (laidOut?.ok ? succeed(drawTiles(laidOut.value, [], { style: 'workbench', theme, contrast })) : laidOut),
+    () => (laidOut?.ok ? succeed(drawTiles(laidOut.value, [], { theme, contrast })) : laidOut),
     [laidOut, theme, contrast],
   );
 }

@@ -21,7 +21,7 @@ export const STEPS: readonly TourStep[] = [
   },
   {
     title: 'Draw',
-    text: 'Graphviz draws the DOT that you export, after every edit. The DOT tab shows its source. To place the boxes yourself, choose Workbench or Docs above the diagram.',
+    text: 'Graphviz draws the DOT that you export, after every edit. The DOT tab shows its source. To place the boxes yourself, choose Workbench above the diagram.',
     mark: testIds.diagram,
     show: () => showEditingPane('diagram'),
   },

@@ -10,8 +10,8 @@ import {
   MAX_VIEW_NAME_LENGTH,
   MAX_VIEWS,
   STYLE_NAMES,
-  styleIdOf,
-  styleWithId,
+  styleFields,
+  styleOf,
   viewName,
   viewsOf,
   viewStem,
@@ -39,7 +39,7 @@ export function ViewDialog({ isNew, onClose }: { readonly isNew: boolean; readon
   const { design, index, events } = useAnalysis();
   const { selection, viewPosition } = useEditor();
   const shown = useShownView();
-  const shownStyle = useDiagramStyle(({ style, graphviz }) => styleIdOf(style, graphviz));
+  const shownStyle = useDiagramStyle(({ style }) => style);
   const others = viewsOf(design).filter((_view, at) => isNew || at !== viewPosition);
   const isSimulationSaved = isSameValue(events, savedScenario(design, viewPosition));
 
@@ -65,15 +65,15 @@ export function ViewDialog({ isNew, onClose }: { readonly isNew: boolean; readon
     const patch: ViewPatch = {
       name: !isNew && name.trim() === viewName(shown) ? shown.name : name.trim(),
       caption: caption.replace(/\s+/g, ' ').trim(),
-      ...styleWithId(style),
+      ...styleFields(style),
       selection: { none: undefined, saved: shown.selection, current: selection }[elements],
       scenario: { none: undefined, saved: shown.scenario, current: events.slice(0, MAX_SCENARIO_LENGTH) }[scenario],
     };
     // The only view of a design has the style of the screen, which it must keep now.
     const kept =
-      design.views || shownStyle === 'workbench'
+      design.views || (shownStyle === 'workbench' && shown.style === undefined)
         ? others
-        : others.map((view) => withPatch(view, styleWithId(shownStyle)));
+        : others.map((view) => withPatch(view, styleFields(shownStyle)));
     const all = kept.toSpliced(position, 0, withPatch(shown, patch));
     if (
       !applyVerdict(allow(`${isNew ? 'Add' : 'Change'} the view ${name.trim()}`, (present) => withViews(present, all)))
@@ -84,7 +84,14 @@ export function ViewDialog({ isNew, onClose }: { readonly isNew: boolean; readon
     onClose();
   };
   const remove = (): void => {
-    applyVerdict(allow(`Delete the view ${viewName(shown)}`, (present) => withViews(present, others)));
+    applyVerdict(
+      allow(`Delete the view ${viewName(shown)}`, (present) =>
+        withViews(
+          present,
+          others.map((view) => withPatch(view, styleFields(styleOf(design, view) ?? 'docs'))),
+        ),
+      ),
+    );
     onClose();
   };
   return (

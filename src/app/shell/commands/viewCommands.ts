@@ -1,11 +1,12 @@
-import { STYLE_NAMES, type StyleId } from '#core/model/views.ts';
+import { LOOK_NAMES, LOOK_TITLES } from '#core/model/design.ts';
+import { STYLE_NAMES, STYLES } from '#core/model/views.ts';
 import { describePreset, LAYER_PRESETS, PRESET_NAMES } from '#diagram/model/layerPresets.ts';
 import { autoArrange } from '../../commands/arrangeBoxes.ts';
 import type { Command } from '../../commands/command.ts';
 import { showPreset } from '../../commands/showLayers.ts';
 import { stepFinding } from '../../commands/stepFinding.ts';
 import { toggleFullScreen } from '../../features/diagram/fullScreen.ts';
-import { setDiagramStyle } from '../../state/diagramStyle.ts';
+import { setDiagramStyle, setLook } from '../../state/diagramStyle.ts';
 import { findImprovements } from '../../state/improving.ts';
 import {
   openDialog,
@@ -157,13 +158,21 @@ export const viewCommands: readonly Command[] = [
     keys: ['Alt+Shift+V'],
     run: () => setTool('select'),
   },
-  ...(Object.keys(STYLE_NAMES) as StyleId[]).map((id): Command => ({
-    id: `style-${id.replace(' ', '-')}`,
+  ...STYLES.map((style): Command => ({
+    id: `style-${style}`,
     group: 'View',
-    label: `Diagram style: ${STYLE_NAMES[id]}`,
-    words: id.startsWith('graphviz') ? 'live dot picture' : 'arranged',
+    label: `Diagram style: ${STYLE_NAMES[style]}`,
+    words: style === 'docs' ? 'live dot picture' : 'arranged',
     keys: [],
-    run: () => setDiagramStyle(id),
+    run: () => setDiagramStyle(style),
+  })),
+  ...LOOK_NAMES.map((look): Command => ({
+    id: `look-${look}`,
+    group: 'View',
+    label: `Graphviz look: ${LOOK_TITLES[look]}`,
+    words: 'diagram style colors shapes',
+    keys: [],
+    run: () => setLook(look),
   })),
   ...PRESET_NAMES.map((view): Command => ({
     id: `view-${view}`,

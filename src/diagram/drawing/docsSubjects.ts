@@ -1,56 +1,13 @@
 import type { ElementId } from '#core/model/element.ts';
-import { hasCenteredTitles } from '../graphs/docsGraph.ts';
-import type { Layout, Rect } from '../layout/layout.ts';
 import type { Diagram, DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
 import { dottedArrowsOf, findInterrupted } from '../model/findInterrupted.ts';
 import { isSketchArrow } from '../model/isSketchArrow.ts';
 import { accessLabel, roleLabel } from '../model/statusLabels.ts';
-import type { Palette } from '../model/theme.ts';
 import { titleOf } from '../model/titleOf.ts';
 import { describeFinding } from './drawBadge.ts';
-import { VERBS, type DrawingItem, type LineSubject, type Shape, type Subject, type Subjects } from './drawing.ts';
-import { drawPlainArrow, drawPlainBox, drawPlainGroup, type RenderContext } from './plain.ts';
+import { VERBS, type LineSubject, type Subject, type Subjects } from './drawing.ts';
 
-/** The items of a diagram in the docs style, in painting order. */
-export function drawDocs(layout: Layout, diagram: Diagram, palette: Palette): DrawingItem[] {
-  const { frames, boxes, lines } = docsSubjects(diagram);
-  const look = (id: ElementId, title: string): RenderContext => ({
-    palette,
-    title,
-    isOutlined: diagram.frames === 'outlined',
-    isRounded: (diagram.lines ?? 'curved') === 'curved',
-    status: diagram.status.get(id) ?? {},
-  });
-  const itemOf = (
-    { part, elementId, parentId }: DrawnGroup | DrawnBox,
-    draw: (place: Rect) => Shape[],
-  ): DrawingItem[] => {
-    const [subject, place] = [(part === 'group' ? frames : boxes).get(elementId), layout.rects.get(elementId)];
-    if (!subject || !place) return [];
-    const [{ x, y, width, height }, parent] = [place, frames.get(parentId ?? '')];
-    return [
-      { ...subject, frame: { x, y, width, height }, ...(parent && { parentKey: parent.key }), shapes: draw(place) },
-    ];
-  };
-  const isCentered = hasCenteredTitles(diagram);
-  return [
-    ...diagram.groups.flatMap((group) =>
-      itemOf(group, (place) =>
-        drawPlainGroup(group, place, look(group.elementId, titleOf(group, diagram)), isCentered),
-      ),
-    ),
-    ...dottedArrowsOf(diagram).flatMap((arrow): DrawingItem[] => {
-      const [line, place] = [lines.get(arrow.id), layout.routes.get(arrow.id)];
-      if (!line || !place) return [];
-      const { ends, ...subject } = line;
-      const shapes = drawPlainArrow(arrow, place, look(arrow.elementId, arrow.label ?? ''));
-      return [{ ...subject, shapes, connector: { ...ends, points: place.points } }];
-    }),
-    ...diagram.boxes.flatMap((box) => itemOf(box, (place) => drawPlainBox(box, place, look(box.elementId, box.label)))),
-  ];
-}
-
-/** The keys and accessible labels of the docs style. */
+/** The keys and accessible labels of the Graphviz style. */
 export function docsSubjects(diagram: Diagram): Subjects {
   const wordsOf = createLabeler(diagram);
   const groupIds = new Set(diagram.groups.map((group) => group.elementId));
@@ -67,7 +24,6 @@ export function docsSubjects(diagram: Diagram): Subjects {
   return {
     frames: new Map(diagram.groups.map(subjectOf)),
     boxes: new Map(diagram.boxes.map(subjectOf)),
-    rows: new Map(),
     lines: new Map(dottedArrowsOf(diagram).map(lineOf)),
   };
 }

@@ -13,6 +13,7 @@ import { createDraftBuilder, type DraftBuilder } from '#import/draftBuilder.ts';
 import type { DrawnTopology } from '#import/exported/drawnTopology.ts';
 import { readQuorateDot } from '#import/exported/readQuorateDot.ts';
 import { createImportState, finishImport } from '#import/exported/topologyImport.ts';
+import { fromPlacedDot } from '#import/fromPlacedDot.ts';
 import { formatCount } from '#import/limits.ts';
 import { isMarkedAsSketch, withoutMarkedSketch } from '#import/ownClasses.ts';
 import { readSketch } from '#import/sketch/readSketch.ts';
@@ -26,9 +27,8 @@ import { engine } from './editorEngine.ts';
  * recognizes it; other kinds may add to the result. The rest becomes boxes, frames and arrows. `earlier` holds elements from previous graphs: the
  * draft reuses their networks and avoids their names and addresses.
  */
-export function importDot(graph: DotGraph, newId: NewId, earlier: readonly ElementBase[] = []): Result<Draft, string> {
-  if (graph.attributes['class'] === PLACED_CLASS)
-    return fail('This is placed DOT, which holds only a picture. Import the DOT for editing, or open the design file.');
+export function importDot(source: DotGraph, newId: NewId, earlier: readonly ElementBase[] = []): Result<Draft, string> {
+  const graph = source.attributes['class'] === PLACED_CLASS ? fromPlacedDot(source) : source;
   const sketch = readSketch(graph);
   const builder = createDraftBuilder(newId, earlier);
   const next = ({ elements }: Draft): DraftBuilder => ({

@@ -8,39 +8,23 @@ import { importedDot, topologyOf } from '../diagrams/importedDot.ts';
 import { fieldsOf } from './observe.ts';
 import { runIn, test } from '../cli/quorate.ts';
 
-const HA_NFS = {
-  template: 'ha-nfs',
-  hidden: { disks: ['alice/Data Disk 1 data', 'bob/Data Disk 1 data'] },
-  notes: [/no virtual IP address for the NFS server/],
+/** Each export of the Graphviz style: its template, the parts of that which it does not draw, and the notes on what it draws. */
+const GRAPHS = {
+  'glusterfs.docs.dot': { template: 'glusterfs', hidden: { services: [] }, notes: [] },
+  'ha-nfs.dot': {
+    template: 'ha-nfs',
+    hidden: { disks: ['alice/Data Disk 1 data', 'bob/Data Disk 1 data'] },
+    notes: [/no virtual IP address for the NFS server/],
+  },
+  'recovery-site.dot': { template: 'drbd-recovery-site', hidden: {}, notes: [] },
 };
 
-/** Each DOT export: its template, the parts of that which it does not draw, and the notes on what it draws. */
-const GRAPHS = {
-  'cross-link.workbench.dot': {
-    template: 'drbd-cross-link',
-    hidden: {},
-    notes: [/address moves with/, /address moves with/, /Fence devices/, /Fence devices/],
-  },
-  'glusterfs.docs.dot': { template: 'glusterfs', hidden: { services: [] }, notes: [] },
-  'groupware.workbench.dot': {
-    template: 'groupware',
-    hidden: {
-      services: [],
-      disks: [
-        ...[1, 2, 3].map((node) => `GlusterFS Node ${node}/Data Disk 1 data`),
-        ...['alice', 'bob'].flatMap((server) => [1, 2].map((disk) => `${server}/Data Disk ${disk} data`)),
-      ],
-    },
-    notes: [],
-  },
-  'ha-nfs.dot': HA_NFS,
-  'ha-nfs-workbench.dot': HA_NFS,
-  'recovery-site.dot': { template: 'drbd-recovery-site', hidden: {}, notes: [] },
-  'web-application.workbench.dot': {
-    template: 'web-application',
-    hidden: { disks: ['db1/Data Disk 1 data', 'db2/Data Disk 1 data'] },
-    notes: [],
-  },
+/** Each export of Workbench's cards as tables, with its template. */
+const CARDS = {
+  'cross-link.workbench.dot': 'drbd-cross-link',
+  'groupware.workbench.dot': 'groupware',
+  'ha-nfs-workbench.dot': 'ha-nfs',
+  'web-application.workbench.dot': 'web-application',
 };
 
 const WEB = 'templates/web-application.quorate.json';
@@ -73,7 +57,7 @@ describe.each(releasesWithExports)(
       const tested = [
         ...designs,
         ...images,
-        ...Object.keys({ ...GRAPHS, ...OUTPUTS }),
+        ...Object.keys({ ...GRAPHS, ...CARDS, ...OUTPUTS }),
         'rule-ids.txt',
         'view-files.txt',
         'bundle-files.txt',
@@ -97,6 +81,21 @@ describe.each(releasesWithExports)(
           ...topologyOf(load(read(`templates/${template}.quorate.json`))),
           ...hidden,
         });
+      },
+    );
+
+    test.each(present(CARDS))(
+      '%s opens with a box for each host and an arrow for each line',
+      async (path, template) => {
+        const elements = Object.values((await importedDot(read(path))).design.elements);
+        const hosts = Object.values(load(read(`templates/${template}.quorate.json`)).elements).flatMap(
+          ({ type, name, hostName }) => (type === 'server' ? expect.toBeOneOf([name, hostName]) : []),
+        );
+        expect(elements.filter(({ type }) => type === 'box').map(({ name }) => name)).toEqual(
+          expect.arrayContaining(hosts),
+        );
+        const lines = read(path).match(/ -> (?!.*invis)(?!.*class="?(?:dependency|member))/g);
+        expect(elements.filter(({ type }) => type === 'arrow')).toHaveLength(lines.length);
       },
     );
 

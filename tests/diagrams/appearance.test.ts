@@ -45,7 +45,7 @@ describe.each(['workbench', 'docs'])('in the %s style', (style) => {
     const callout = drawing.items.filter(({ elementId }) => elementId === calloutIdOf(mount.id));
     expect(textsOf({ items: callout })).toEqual([mount.name, 'Mail data']);
     expect(drawing.items.map(({ key }) => key)).not.toContain('notes');
-    expect(await defectsOf(design, style)).toEqual([]);
+    if (style === 'workbench') expect(await defectsOf(design)).toEqual([]);
   });
 
   test('a hidden server takes the notes and callouts of its parts along', async () => {

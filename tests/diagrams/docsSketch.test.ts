@@ -8,9 +8,8 @@ import { withHiddenLayers } from '../../src/diagram/model/setLayers.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Arrow, Box, Frame, Service, Tier } from '../../src/kinds/common/index.ts';
 import { printDrawio } from '../../src/diagram/image/printImage.ts';
-import { layoutDiagram } from '../../src/platform/layout/layoutDiagram.ts';
 import { loadGraphviz } from '../../src/platform/layout/graphviz.ts';
-import { drawingOf, templateNamed, TEMPLATES } from './drawingOf.ts';
+import { drawingOf, layoutOf, templateNamed, TEMPLATES } from './drawingOf.ts';
 import { withRandomSketch } from './generatedSketches.ts';
 import { exportDot, importedDot } from './importedDot.ts';
 
@@ -66,7 +65,7 @@ const NESTED_ARROWS = sketch(
   SKETCH,
 );
 
-describe('the docs style', () => {
+describe('the Graphviz style', () => {
   test('draws every arrow, each from the border of one end to that of the other', async () => {
     const { items } = await drawingOf(NESTED_ARROWS, [], 'docs');
     const lines = items.flatMap(({ connector }) => connector ?? []);
@@ -143,7 +142,7 @@ describe('the docs style', () => {
 });
 
 /** The boxes, frames, arrows, tiers and dependencies of a design, with names for ids. */
-function sketchOf(design: Design, omitted: readonly string[] = []): string[] {
+function sketchOf(design: Design): string[] {
   const { index } = engine.analyze(design);
   const named = (value: unknown): unknown =>
     Array.isArray(value) ? value.map((one) => String(named(one))).sort() : (index.get(String(value))?.name ?? value);
@@ -153,8 +152,7 @@ function sketchOf(design: Design, omitted: readonly string[] = []): string[] {
       JSON.stringify(
         Object.entries(element)
           .filter(
-            ([key, value]) =>
-              !['id', 'order', 'note', ...omitted].includes(key) && value !== undefined && String(value) !== '',
+            ([key, value]) => !['id', 'order', 'note'].includes(key) && value !== undefined && String(value) !== '',
           )
           .map(([key, value]) => [key, /Ids?$/.test(key) ? named(value) : value])
           .map((entry) => JSON.stringify(entry))
@@ -164,16 +162,13 @@ function sketchOf(design: Design, omitted: readonly string[] = []): string[] {
     .sort();
 }
 
-describe.each(STYLES)('a DOT export in the %s style', (style) => {
-  const lost = style === 'docs' ? [] : ['icon', 'color'];
-  test.each([
-    ['a sketch', style === 'docs' ? NESTED_ARROWS : SKETCH],
-    ['kolab-tiers', templateNamed('kolab-tiers')],
-    ['web-application', templateNamed('web-application')],
-    ['drbd-two-sites', templateNamed('drbd-two-sites')],
-  ])('of %s imports with its boxes, frames, arrows, tiers and dependencies', async (_name, design) => {
-    expect(sketchOf((await importedDot(exportDot(design, style))).design, lost)).toEqual(sketchOf(design, lost));
-  });
+test.each([
+  ['a sketch', NESTED_ARROWS],
+  ['kolab-tiers', templateNamed('kolab-tiers')],
+  ['web-application', templateNamed('web-application')],
+  ['drbd-two-sites', templateNamed('drbd-two-sites')],
+])('the DOT of %s imports with its boxes, frames, arrows, tiers and dependencies', async (_name, design) => {
+  expect(sketchOf((await importedDot(exportDot(design))).design)).toEqual(sketchOf(design));
 });
 
 function elementsIn(xml: string | XmlElement): XmlElement[] {
@@ -221,11 +216,7 @@ describe.each(STYLES)('labels in the %s style', (style) => {
 test.each(STYLES)('draw.io in the %s style has the colors, the line styles and connected ends', async (style) => {
   const diagram = engine.draw(engine.analyze(NESTED_ARROWS));
   // Without their types, all elements keep their ids.
-  const xml = printDrawio(
-    (await layoutDiagram(diagram, style)).value,
-    { ...diagram, types: {} },
-    { style, theme: 'light' },
-  );
+  const xml = printDrawio(await layoutOf(diagram, style), { ...diagram, types: {} }, { style, theme: 'light' });
   const cells = new Map(elementsIn(xml).map(({ attributes }) => [attributes['id'], attributes]));
   const edges = [...cells.values()].filter((cell) => cell['edge'] === '1');
   expect(edges).toHaveLength(11);

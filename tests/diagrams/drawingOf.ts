@@ -1,8 +1,13 @@
+import { valueOf } from '../../src/api/renderDesign.ts';
 import type { Design } from '../../src/core/model/design.ts';
+import { diagramDot } from '../../src/diagram/dot/printDiagramDot.ts';
 import type { Drawing } from '../../src/diagram/drawing/drawing.ts';
-import { makeDrawing } from '../../src/diagram/drawing/makeDrawing.ts';
+import { makeDrawing, type AnyLayout } from '../../src/diagram/drawing/makeDrawing.ts';
+import type { Diagram } from '../../src/diagram/model/diagram.ts';
 import type { DrawingStyle } from '../../src/diagram/model/theme.ts';
 import { engine } from '../../src/engine/engine.ts';
+import { printDot } from '../../src/formats/dot/printDot.ts';
+import { drawDot } from '../../src/platform/layout/graphviz.ts';
 import { layoutDiagram } from '../../src/platform/layout/layoutDiagram.ts';
 import { productionExamples } from '../../src/templates/production/index.ts';
 
@@ -27,7 +32,11 @@ export async function drawingOf(
       failed.map((elementId) => ({ type: 'fail', elementId })),
     ),
   );
-  const layout = await layoutDiagram(diagram, style);
-  if (!layout.ok) throw new Error(layout.error);
-  return makeDrawing(layout.value, diagram, { style, theme: 'light' });
+  return makeDrawing(await layoutOf(diagram, style), diagram, { style, theme: 'light' });
+}
+
+export async function layoutOf(diagram: Diagram, style: DrawingStyle): Promise<AnyLayout> {
+  if (style === 'workbench') return valueOf(await layoutDiagram(diagram));
+  const graph = diagramDot(diagram);
+  return { graph, picture: valueOf(await drawDot(printDot(graph))) };
 }

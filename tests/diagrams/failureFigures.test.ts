@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { renderDesign } from '../../src/api/renderDesign.ts';
 import { once } from '../../src/core/lazy.ts';
 import type { Design } from '../../src/core/model/design.ts';
-import { diagramTree } from '../../src/diagram/model/diagramTree.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { everyNth, sample } from '../support/full.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
@@ -23,8 +22,8 @@ async function render(design: Design, options: object) {
 }
 
 /** The places of all frames, cards and boxes, relative to the first. A row is left out, because its id follows its element to another card. */
-function placesOf({ boxes, ellipses }: Picture, ids: readonly string[]): Record<string, number[]> {
-  const rectOf = (id: string): Rect | undefined => ellipses.get(id) ?? boxes.get(id);
+function placesOf({ boxes }: Picture, ids: readonly string[]): Record<string, number[]> {
+  const rectOf = (id: string): Rect | undefined => boxes.get(id);
   const origin = rectOf(ids[0]!)!;
   const round = (value: number) => Math.round(value * 10) / 10 + 0;
   return Object.fromEntries(
@@ -58,7 +57,8 @@ function collisions(picture: Picture): string[] {
   );
 }
 
-async function expectHeld(design: Design, style: string, view: string | undefined, most: number): Promise<void> {
+async function expectHeld(design: Design, view: string | undefined, most: number): Promise<void> {
+  const style = 'workbench';
   const healthy = await render(design, { style, view });
   const healthyCollisions = once(() => collisions(healthy.picture));
   const before = engine.draw(engine.analyze(design), []);
@@ -67,33 +67,27 @@ async function expectHeld(design: Design, style: string, view: string | undefine
   for (const elementId of failuresOf(design, most)) {
     const failure = await render(design, { style, view, fail: [elementId] });
     expect(failure.warnings, elementId).toEqual([]);
-    const now = once(() => engine.draw(engine.analyze(design, [{ type: 'fail', elementId }]), []));
     const isLeftOut = (id: string): boolean => {
       const element = design.elements[id.replace(/^(box|group)-/, '')];
       if (!element) return true;
-      if (style === 'workbench')
-        return (
-          rows.has(element.id) ||
-          ['service', 'mount', 'network', 'floating-address'].includes(element.type) ||
-          (id.startsWith('box-') && !['box', 'tier'].includes(element.type))
-        );
-      // A box or frame that has failed over either stays and names its server, or moves into room that the server has left for it.
-      const parentIn = (diagram) => diagramTree(diagram).pathOf(element.id).join();
-      return !failure.svg.includes('now on') && parentIn(now()) !== parentIn(before);
+      return (
+        rows.has(element.id) ||
+        ['service', 'mount', 'network', 'floating-address'].includes(element.type) ||
+        (id.startsWith('box-') && !['box', 'tier'].includes(element.type))
+      );
     };
-    const ids = [...healthy.picture.boxes.keys(), ...healthy.picture.ellipses.keys()].filter((id) => !isLeftOut(id));
+    const ids = [...healthy.picture.boxes.keys()].filter((id) => !isLeftOut(id));
     expectSamePlaces(failure.picture, healthy.picture, ids, elementId);
-    if (style === 'workbench') expect(collisions(failure.picture), elementId).toEqual(healthyCollisions());
+    expect(collisions(failure.picture), elementId).toEqual(healthyCollisions());
   }
 }
 
-describe('boxes stay where they are in the healthy figure', () => {
+describe('in Workbench, boxes stay where they are in the healthy figure', () => {
   test.each(sample(TEMPLATES, everyNth(4)).map(([id, design], turn) => [id, design, turn]))(
     '%s',
     async (_id, design, turn) => {
       for (const view of sample([undefined, 'everything', 'overview'], everyNth(3, turn)))
-        await expectHeld(design, 'workbench', view, 3);
-      await expectHeld(design, 'docs', undefined, 4);
+        await expectHeld(design, view, 3);
     },
   );
 
@@ -103,7 +97,7 @@ describe('boxes stay where they are in the healthy figure', () => {
     async (at, base) => {
       const sketched = withRandomSketch(base, { boxes: 4, frames: 2, arrows: 4, dependencies: 4 }, seed + at);
       const design = { ...sketched, view: { ...sketched.view, clients: 'separate' as const } };
-      for (const style of ['workbench', 'docs']) await expectHeld(design, style, undefined, 3);
+      await expectHeld(design, undefined, 3);
     },
   );
 });
@@ -115,22 +109,16 @@ test('a dependency ends at the server that has taken the service over', async ()
   expect(svg).toContain('Scenario: mail1 fails.');
 });
 
-test('in the docs style, a box that stays names its new server, and servers say what happened to them', async () => {
-  const failed = await render(templateNamed('kolab-tiers'), { fail: ['mail1'] });
-  expect(failed.svg).toMatch(/>\/srv\/mail<\/text>\n<rect[^>]*>\n<text[^>]*>now on mail2</);
-  expect(failed.svg).toMatch(/>mail1<\/text>\n<rect[^>]*>\n<text[^>]*>(failed|fenced)</);
-  const isolated = await render(templateNamed('drbd-two-sites'), { isolate: ['North'] });
-  expect(isolated.svg).toMatch(/>North<\/text>\n<rect[^>]*>\n<text[^>]*>cut off</);
-});
-
-test('in the docs style, a frame that fails over moves into the room on its new server, and interrupted replication is dotted', async () => {
+test('in the Graphviz style, a frame that fails over moves to its new server, and interrupted replication is dotted', async () => {
   const design = templateNamed('ha-nfs');
-  const { svg } = await render(design, { fail: ['alice'] });
+  const { svg } = await render(design, { style: 'docs', fail: ['alice'] });
   expect(svg).toContain('<title>NFS, in bob');
   const dotted = /One-Way Replication[^<]*<\/title>\n<path[^>]*stroke-dasharray/;
   expect(svg).toMatch(dotted);
-  expect((await render(design, {})).svg).not.toMatch(dotted);
-  expect(await renderDesign(design, { format: 'dot', fail: ['alice'] })).toMatch(/One-Way Replication[^\n]*dotted/);
+  expect((await render(design, { style: 'docs' })).svg).not.toMatch(dotted);
+  expect(await renderDesign(design, { format: 'dot', style: 'docs', fail: ['alice'] })).toMatch(
+    /One-Way Replication[^\n]*dotted/,
+  );
 });
 
 test.each(['workbench', 'docs'])('a selection in the %s style leaves out what it depends on', async (style) => {
@@ -144,7 +132,7 @@ test.each(['workbench', 'docs'])('a selection in the %s style leaves out what it
 test('DOT marks a failed server in both styles', async () => {
   const dot = (style: string) => renderDesign(templateNamed('groupware'), { format: 'dot', style, fail: ['alice'] });
   expect(await dot('docs')).toMatch(/style\s*=\s*"?dotted[^}]*label\s*=\s*"?alice/);
-  expect(await dot('workbench')).toMatch(/alice[^\n]*(failed|fenced)/);
+  expect(await dot('workbench')).toMatch(/label="(failed|fenced)/);
 });
 
 test('a failure that splits a card of identical clients gets its own layout, with a warning', async () => {
@@ -156,7 +144,7 @@ test('a failure that splits a card of identical clients gets its own layout, wit
 });
 
 test.each(['server-bob', 'disk-bob-kolab'])(
-  'in the docs style, the loss of %s differs from a healthy secondary in grayscale',
+  'in the Graphviz style, the loss of %s differs from a healthy secondary in grayscale',
   async (id) => {
     const grayOf = async (fail) => {
       const { svg } = await render(templateNamed('drbd-single-primary'), { fail });

@@ -16,7 +16,7 @@ test.each([
   const analysis = engine.analyze(design);
   const warnings = analysis.findings.map((finding) => ({ ...finding, severity: 'warning' }));
   const diagram = engine.draw(analysis, warnings);
-  const layout = await layoutDiagram(diagram, 'workbench');
+  const layout = await layoutDiagram(diagram);
   if (!layout.ok) throw new Error(layout.error);
   const signs = (items: readonly DrawingItem[]): string[] =>
     items.flatMap(({ key, shapes }) =>

@@ -4,20 +4,16 @@ import { putElements } from '../../src/core/edits/edit.ts';
 import { patchView } from '../../src/core/edits/patchView.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { groupBy } from '../../src/core/model/groupBy.ts';
-import { layersHiddenIn, PRESET_NAMES } from '../../src/diagram/model/layerPresets.ts';
-import { withHiddenLayers } from '../../src/diagram/model/setLayers.ts';
+import { PRESET_NAMES } from '../../src/diagram/model/layerPresets.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Member } from '../../src/kinds/cluster/index.ts';
 import { Mount, Server } from '../../src/kinds/common/index.ts';
 import { GlusterVolume, Peer } from '../../src/kinds/gluster/index.ts';
 import { Export } from '../../src/kinds/nas/index.ts';
-import { caseDesign } from '../support/caseDesigns.ts';
 import { everyNth, sample } from '../support/full.ts';
-import { defectsOf } from './defectsOf.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
-import { DRAWN } from './drawnDesigns.ts';
 import { generatedDesigns } from './generatedDesigns.ts';
-import { crossings, defects, docsDefects, readPicture, type Picture } from './svgGeometry.ts';
+import { crossings, defects, readPicture, type Picture } from './svgGeometry.ts';
 
 async function pictureOf(
   design: Design,
@@ -144,45 +140,6 @@ describe('generated designs', () => {
   );
 });
 
-const defectsInDocs = (design) => defectsOf(design, 'docs');
-
-describe('the docs style', () => {
-  const layers = engine.kinds.flatMap((kind) => kind.layers);
-
-  describe.each([...TEMPLATES, ...Object.entries(DRAWN).map(([id, design]) => [`drawn ${id}`, design] as const)])(
-    '%s',
-    (_id, design) => {
-      test('has no defect with its own settings, with any line style', async () => {
-        for (const lines of [undefined, 'straight', 'angular'] as const)
-          expect(await defectsInDocs(patchView(design, { lines })), lines).toEqual([]);
-      });
-
-      test.each(['LR', 'TB'] as const)('has no defect in any view in the direction %s', async (direction) => {
-        const turned = patchView(design, { direction, autoDirection: undefined });
-        for (const view of sample(PRESET_NAMES, everyNth(2, direction === 'LR' ? 0 : 1)))
-          expect(await defectsInDocs(withHiddenLayers(turned, layersHiddenIn(view, layers))), view).toEqual([]);
-      });
-    },
-  );
-
-  test.each(sample([...generatedDesigns(20, 27).entries()], everyNth(4)))(
-    'generated design %i has no defect with the default settings',
-    async (_at, design) => {
-      expect(await defectsInDocs({ ...design, view: engine.newDesign('').view })).toEqual([]);
-    },
-  );
-});
-
-const EDITOR_CASES = ['gluster', 'kolab-multi', 'nextcloud', 'san-fibre-channel'];
-
-describe('designs drawn in the editor', () => {
-  test.each(EDITOR_CASES)('%s has no defect in the docs style, as stored and with the defaults', async (name) => {
-    const design = caseDesign(`editor/${name}`);
-    expect(await defectsInDocs(design)).toEqual([]);
-    expect(await defectsInDocs({ ...design, view: engine.newDesign('').view })).toEqual([]);
-  });
-});
-
 describe('the measurement', () => {
   const group = (id: string, body: string) => `<g id="${id}">${body}</g>`;
   const line = (id: string, ...points: number[][]) =>
@@ -199,16 +156,6 @@ describe('the measurement', () => {
 
   test('finds a crossing', () => {
     expect(crossings(read(line('a', [0, 50], [90, 50]), line('b', [40, 0], [40, 90])))).toHaveLength(1);
-  });
-
-  test.each([
-    ['passes through group-a', card],
-    ['passes through box-c', group('box-c', '<ellipse cx="150" cy="130" rx="30" ry="18"/>')],
-    ['passes through "title"', group('group-t', text('title', 140, 124))],
-  ])('finds that a line of the docs style %s', (defect, part) => {
-    const box = (id: string, x: number) => group(id, `<ellipse cx="${x}" cy="120" rx="20" ry="18"/>`);
-    const picture = read(box('box-a', 30), box('box-b', 320), part, line('x', [50, 120], [300, 120]));
-    expect(docsDefects(picture, new Map([['arrow-x', ['box-a', 'box-b']]]))).toEqual([expect.stringContaining(defect)]);
   });
 
   test.each([

@@ -1,9 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { Graphviz } from '@hpcc-js/wasm/graphviz';
 import { parseXml, XmlElement } from '@rgrove/parse-xml';
-import { describe, expect, test } from 'vitest';
-import { renderDesign, renderViews } from '#api/renderDesign.ts';
-import { patchView } from '#core/edits/patchView.ts';
+import { expect, test } from 'vitest';
+import { renderDesign } from '#api/renderDesign.ts';
 import { viewsOf } from '#core/model/views.ts';
 import { diagramDot } from '#diagram/dot/printDiagramDot.ts';
 import { subjectsOf } from '#diagram/drawing/drawGraphviz.ts';
@@ -24,7 +23,6 @@ import { templateNamed } from './drawingOf.ts';
 import { DRAWN } from './drawnDesigns.ts';
 import { importedDot } from './importedDot.ts';
 
-const STYLES = ['docs', 'workbench'];
 const TEMPLATES = [...engine.templates, ...productionExamples].map(({ id }) => id);
 
 function descendants(element) {
@@ -54,8 +52,8 @@ function shapesIn(svg) {
 }
 
 /** Compares an image with Graphviz's own SVG of the exported DOT. */
-async function expectAsGraphviz(design, options) {
-  const dot = await renderDesign(design, { ...options, format: 'dot' });
+async function expectAsGraphviz(design, options = {}) {
+  const dot = await renderDesign(design, { ...options, style: 'docs', format: 'dot' });
   const theirs = (await Graphviz.load()).layout(dot, 'svg', 'dot');
   const expected = shapesIn(theirs);
   const actual = shapesIn(await renderDesign(design, { ...options, graphviz: true }));
@@ -64,124 +62,90 @@ async function expectAsGraphviz(design, options) {
   expect(actual).toHaveLength(expected.length);
 }
 
-async function drawnDot(design, style, view = design.view) {
-  const { diagram } = figureOf(engine, design, view, { style, graphviz: true, hasBadges: false });
-  const graph = diagramDot(diagram, { style, theme: 'light' });
+async function drawnDot(design, view = design.view) {
+  const { diagram } = figureOf(engine, design, view, { hasBadges: false });
+  const graph = diagramDot(diagram);
   const picture = (await drawDot(printDot(graph))).value;
-  return { diagram, style, index: engine.analyze(design).index, layout: { graph, picture } };
+  return { diagram, index: engine.analyze(design).index, layout: { graph, picture } };
 }
 
 const itemsOf = (drawing) => drawing.tiles.flatMap((tile) => tile.items()).filter((item) => !item.isCaption);
 
-describe.each(STYLES)('the Graphviz picture of the %s style', (style) => {
-  test.each(TEMPLATES)('of %s has exactly the shapes that Graphviz draws', async (id) => {
-    const design = templateNamed(id);
-    for (const view of sample(viewsOf(design), everyNth(9))) await expectAsGraphviz(design, { style, view: view.name });
-  });
-
-  test.each([
-    ...TEMPLATES.map((id) => [id, () => templateNamed(id)]),
-    ...Object.entries(DRAWN).map(([id, one]) => [id, () => one]),
-  ])('of %s has an item for each part, inside the item around it', async (_id, designOf) => {
-    const design = designOf();
-    for (const view of sample(viewsOf(design), everyNth(9))) {
-      const drawn = await drawnDot(design, style, view);
-      const items = itemsOf(graphvizTiles(drawn, []));
-      const { frames, boxes, rows, lines } = subjectsOf(drawn.diagram, style);
-      const keys = new Set(items.map(({ key }) => key));
-      expect(keys.size).toBe(items.length);
-      // The workbench DOT turns a local network into lines, and names its switches in their label.
-      const networks = drawn.diagram.cards.cards.filter(({ role }) => role === 'network');
-      const folded = new Set([
-        ...networks.flatMap((card) => [card.elementId, ...card.rows.map(({ id }) => id)]),
-        ...drawn.diagram.cards.links.flatMap(({ id, to }) =>
-          networks.some((one) => one.elementId === to.cardId) ? id : [],
-        ),
-      ]);
-      const wanted = [...frames, ...boxes, ...rows, ...lines].filter(
-        ([id, { isCaption }]) => !isCaption && (style === 'docs' || !folded.has(id)),
-      );
-      expect(wanted.map(([, { key }]) => key).filter((key) => !keys.has(key))).toEqual([]);
-      const isInside = (inner, outer) =>
-        ['x', 'y'].every((axis, at) => {
-          const size = ['width', 'height'][at];
-          return inner[axis] >= outer[axis] - 1 && inner[axis] + inner[size] <= outer[axis] + outer[size] + 1;
-        });
-      const outside = items.filter(({ frame, parentKey }) => {
-        const parent = items.find(({ key }) => key === parentKey);
-        return parent && !isInside(frame, parent.frame);
-      });
-      expect(outside.map(({ key }) => key)).toEqual([]);
-      const isAt = ([x, y], key) =>
-        isInside({ x, y, width: 0, height: 0 }, grow(items.find((item) => item.key === key).frame, 16, 16));
-      const strays = items.filter(
-        ({ connector: line }) =>
-          style === 'docs' && line && !isAt(line.points[0], line.fromKey) && !isAt(line.points.at(-1), line.toKey),
-      );
-      expect(
-        strays.map(({ key }) => key),
-        'each line is the edge between its own ends',
-      ).toEqual([]);
-    }
-  });
-
-  test.each([
-    ...Object.entries(HOSTILE).filter(([name]) => name !== 'long'),
-    ['entities', '&amp; &foo; &#1; &#10; \\N é 日本 "'],
-  ])('shows a name and a note with %s as text', async (_name, text) => {
-    const design = DRAWN.pair;
-    const elements = Object.entries(design.elements).map(([id, one]) => [id, { ...one, name: text }]);
-    await expectAsGraphviz({ ...design, note: text, elements: Object.fromEntries(elements) }, { style });
-  });
-
-  test('shows an empty cluster, so that a server can be dropped into it', async () => {
-    const empty = engine.newDesign('Empty');
-    const design = engine
-      .dropVerdict(empty, { new: 'cluster' }, undefined)
-      .edit(empty, (type) => `${type}-${Math.random()}`.replace('.', ''));
-    const cluster = itemsOf(graphvizTiles(await drawnDot(design, style), [])).find(({ label }) =>
-      label.startsWith('Cluster 1'),
-    );
-    expect(cluster.frame.width).toBeGreaterThan(40);
-    expect(cluster.shapes).toContainEqual(expect.objectContaining({ tag: 'text' }));
-  });
-
-  test('locates a resource at its line, names findings, and marks the DOT lines of a disk', async () => {
-    const design = DRAWN.pair;
-    const idOf = (test) => Object.values(design.elements).find(test).id;
-    const [resourceId, diskId] = [
-      idOf(({ type }) => type.endsWith('resource')),
-      idOf(({ name }) => name === 'Data Disk'),
-    ];
-    const drawn = await drawnDot(design, style);
-    const drawing = graphvizTiles(drawn, [{ elementId: diskId, severity: 'error' }]);
-    const [{ connector }, disk] = [drawing.locate(resourceId).item, drawing.locate(diskId).item];
-    expect(disk.label).toContain('error');
-    expect(connector.fromKey).toBe(disk.key);
-    expect(Math.abs(connector.points[0][0] - disk.frame.x - disk.frame.width / 2)).toBeLessThan(disk.frame.width);
-    const parts = findParts(drawn, [diskId]);
-    const marked = dotLines(drawn.layout.graph).filter(({ partId }) => parts.has(partId));
-    expect(marked.map(({ text }) => text)).toEqual([expect.stringContaining('Data Disk')]);
-  });
+test.each(TEMPLATES)('the Graphviz picture of %s has exactly the shapes that Graphviz draws', async (id) => {
+  const design = templateNamed(id);
+  for (const view of sample(viewsOf(design), everyNth(9))) await expectAsGraphviz(design, { view: view.name });
 });
 
-test('a view that is saved in Graphviz is exported so by name, and the default of a design stays', async () => {
-  const plain = templateNamed('nas');
-  const design = patchView(plain, { graphviz: true });
-  const picture = await renderDesign(plain, { graphviz: true, embed: false });
-  expect(await renderDesign(design, { embed: false })).toBe(await renderDesign(plain, { embed: false }));
-  expect(await renderDesign(design, { view: 'Main' })).toBe(picture);
-  expect(await renderDesign(design, { view: 'Main', style: 'docs' })).not.toBe(picture);
-  expect(await renderDesign(design, { view: 'Main', placed: true })).toContain('pos=');
-  const files = Object.fromEntries(
-    (await renderViews(design, { pages: ['rst'] })).map((one) => [one.path, one.content]),
-  );
-  expect(files).toEqual({
-    'main.svg': picture,
-    'main.dot': await renderDesign(plain, { format: 'dot' }),
-    'figures.rst': expect.stringContaining('.. graphviz:: main.dot'),
-  });
-  await expect(renderDesign(design, { graphviz: true, format: 'drawio' })).rejects.toThrow('does not apply');
+test.each([
+  ...TEMPLATES.map((id) => [id, () => templateNamed(id)]),
+  ...Object.entries(DRAWN).map(([id, one]) => [id, () => one]),
+])('the Graphviz picture of %s has an item for each part, inside the item around it', async (_id, designOf) => {
+  const design = designOf();
+  for (const view of sample(viewsOf(design), everyNth(9))) {
+    const drawn = await drawnDot(design, view);
+    const items = itemsOf(graphvizTiles(drawn, []));
+    const { frames, boxes, lines } = subjectsOf(drawn.diagram);
+    const keys = new Set(items.map(({ key }) => key));
+    expect(keys.size).toBe(items.length);
+    const wanted = [...frames, ...boxes, ...lines].filter(([, { isCaption }]) => !isCaption);
+    expect(wanted.map(([, { key }]) => key).filter((key) => !keys.has(key))).toEqual([]);
+    const isInside = (inner, outer) =>
+      ['x', 'y'].every((axis, at) => {
+        const size = ['width', 'height'][at];
+        return inner[axis] >= outer[axis] - 1 && inner[axis] + inner[size] <= outer[axis] + outer[size] + 1;
+      });
+    const outside = items.filter(({ frame, parentKey }) => {
+      const parent = items.find(({ key }) => key === parentKey);
+      return parent && !isInside(frame, parent.frame);
+    });
+    expect(outside.map(({ key }) => key)).toEqual([]);
+    const isAt = ([x, y], key) =>
+      isInside({ x, y, width: 0, height: 0 }, grow(items.find((item) => item.key === key).frame, 16, 16));
+    const strays = items.filter(
+      ({ connector: line }) => line && !isAt(line.points[0], line.fromKey) && !isAt(line.points.at(-1), line.toKey),
+    );
+    expect(
+      strays.map(({ key }) => key),
+      'each line is the edge between its own ends',
+    ).toEqual([]);
+  }
+});
+
+test.each([
+  ...Object.entries(HOSTILE).filter(([name]) => name !== 'long'),
+  ['entities', '&amp; &foo; &#1; &#10; \\N é 日本 "'],
+])('Graphviz shows a name and a note with %s as text', async (_name, text) => {
+  const design = DRAWN.pair;
+  const elements = Object.entries(design.elements).map(([id, one]) => [id, { ...one, name: text }]);
+  await expectAsGraphviz({ ...design, note: text, elements: Object.fromEntries(elements) });
+});
+
+test('Graphviz shows an empty cluster, so that a server can be dropped into it', async () => {
+  const empty = engine.newDesign('Empty');
+  const design = engine
+    .dropVerdict(empty, { new: 'cluster' }, undefined)
+    .edit(empty, (type) => `${type}-${Math.random()}`.replace('.', ''));
+  const cluster = itemsOf(graphvizTiles(await drawnDot(design), [])).find(({ label }) => label.startsWith('Cluster 1'));
+  expect(cluster.frame.width).toBeGreaterThan(40);
+  expect(cluster.shapes).toContainEqual(expect.objectContaining({ tag: 'text' }));
+});
+
+test('the Graphviz picture locates a resource at its line, names findings, and marks the DOT lines of a disk', async () => {
+  const design = DRAWN.pair;
+  const idOf = (test) => Object.values(design.elements).find(test).id;
+  const [resourceId, diskId] = [
+    idOf(({ type }) => type.endsWith('resource')),
+    idOf(({ name }) => name === 'Data Disk'),
+  ];
+  const drawn = await drawnDot(design);
+  const drawing = graphvizTiles(drawn, [{ elementId: diskId, severity: 'error' }]);
+  const [{ connector }, disk] = [drawing.locate(resourceId).item, drawing.locate(diskId).item];
+  expect(disk.label).toContain('error');
+  expect(connector.fromKey).toBe(disk.key);
+  expect(Math.abs(connector.points[0][0] - disk.frame.x - disk.frame.width / 2)).toBeLessThan(disk.frame.width);
+  const parts = findParts(drawn, [diskId]);
+  const marked = dotLines(drawn.layout.graph).filter(({ partId }) => parts.has(partId));
+  expect(marked.map(({ text }) => text)).toEqual([expect.stringContaining('Data Disk')]);
 });
 
 test('a graph with too many edges is refused, and Graphviz works after a graph that it rejects', async () => {
@@ -194,7 +158,7 @@ describeShared('the Kolab graphs', KOLAB_ORIGINALS, () => {
   test.each(KOLAB_ORIGINALS)('%s opens with all its edges', async (path) => {
     const dot = readFileSync(sharedPath(path), 'utf8');
     const visible = dot.split('\n').filter((line) => line.includes('->') && !line.includes('invis'));
-    const items = itemsOf(graphvizTiles(await drawnDot((await importedDot(dot)).design, 'docs'), []));
+    const items = itemsOf(graphvizTiles(await drawnDot((await importedDot(dot)).design), []));
     expect(items.filter(({ connector }) => connector?.points.length > 1)).toHaveLength(visible.length);
   });
 });

@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest';
 import { putElements } from '../../src/core/edits/edit.ts';
 import { patchView } from '../../src/core/edits/patchView.ts';
 import type { Design } from '../../src/core/model/design.ts';
-import { cardsDot } from '../../src/diagram/dot/cardsDot.ts';
 import { docsDot } from '../../src/diagram/dot/docsDot.ts';
 import type { Diagram } from '../../src/diagram/model/diagram.ts';
 import { engine } from '../../src/engine/engine.ts';
@@ -20,7 +19,7 @@ import { DRAWN } from './drawnDesigns.ts';
 import { generatedDesigns } from './generatedDesigns.ts';
 import { withRandomSketch } from './generatedSketches.ts';
 import { aspectOf, collisionsOf, countLines, disorderOf, PICTURES, type Graph } from './graphvizGeometry.ts';
-import { exportDot, hiding, importedDot } from './importedDot.ts';
+import { hiding, importedDot } from './importedDot.ts';
 
 const draw = (design: Design): Diagram => engine.draw(engine.analyze(design), []);
 
@@ -45,11 +44,6 @@ describe('the bundled Graphviz', () => {
     expect(aspectOf(graph)).toBeLessThan(3.5);
   });
 
-  test.each(['ha-nfs', 'web-application'])('keeps the titles of %s clear in the workbench style', async (id) => {
-    const json = (await loadGraphviz()).layout(exportDot(templateNamed(id), 'workbench'), 'json', 'dot');
-    expect(collisionsOf(JSON.parse(json) as Graph)).toEqual([]);
-  });
-
   test('keeps peers in order from top to bottom', async () => {
     const diagram = draw(patchView(DRAWN.gluster, { autoDirection: undefined, direction: 'LR' }));
     expect(printDot(docsDot(diagram))).toMatch(/^ {4}rankdir=LR/m);
@@ -65,7 +59,7 @@ describe('the bundled Graphviz', () => {
     const box = { id: 'box-1', type: 'box', name: '', icon: 'none', description: 'Firewall', order: 0 };
     const diagram = draw(putElements(engine.newDesign(''), [box]));
     const graphviz = await loadGraphviz();
-    for (const dot of [docsDot(diagram), cardsDot(diagram, 'light')].map(printDot)) {
+    for (const dot of [docsDot(diagram)].map(printDot)) {
       expect(dot).not.toContain('label="\\n');
       for (let run = 0; run < 3; run += 1) expect(graphviz.layout(dot, 'json', 'dot')).toContain('Firewall');
     }

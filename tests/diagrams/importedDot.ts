@@ -16,10 +16,8 @@ import { Lun, SanArray, SanPath } from '../../src/kinds/san/index.ts';
 import { readDot } from '../../src/platform/layout/readDot.ts';
 import { loadValid } from '../support/annotatedDesign.ts';
 
-export type Style = 'docs' | 'workbench';
-
-export function exportDot(design: Design, style: Style): string {
-  return printDiagramDot(engine.draw(engine.analyze(design)), { style, theme: 'light' });
+export function exportDot(design: Design): string {
+  return printDiagramDot(engine.draw(engine.analyze(design)));
 }
 
 /** Imports DOT text, and loads the result as a saved file so that an invalid design fails. */

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { addRules } from '#engine/addRules.ts';
 import { patchElement, putElements } from '../../src/core/edits/edit.ts';
 import type { Design, ViewSettings } from '../../src/core/model/design.ts';
@@ -9,7 +9,6 @@ import { partsOf } from '../../src/diagram/drawing/parts.ts';
 import { legendOf } from '../../src/diagram/legend/legendOf.ts';
 import type { CardDiagram } from '../../src/diagram/model/cardDiagram.ts';
 import { asOneSection } from '../../src/diagram/model/sections.ts';
-import type { DrawingStyle } from '../../src/diagram/model/theme.ts';
 import type { TiledDrawing } from '../../src/diagram/tiles/tiledDrawing.ts';
 import { tilesOf } from '../../src/diagram/tiles/tilesOf.ts';
 import { createEngine } from '../../src/engine/createEngine.ts';
@@ -22,7 +21,6 @@ import { smallerDesign } from '../support/smallerDesign.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
 import { tiledDrawingOf } from './tiledDrawingOf.ts';
 
-const STYLES: readonly DrawingStyle[] = ['workbench', 'docs'];
 const LAYERS = engine.kinds.flatMap((kind) => kind.layers.map(({ id }) => id));
 /** While these are hidden, each group is a section. */
 const SHARED_LAYERS = ['networks', 'sites', 'failure-domains'];
@@ -136,9 +134,8 @@ test('after any edits and failures, the incremental diagram equals that of the w
       fc.tuple(template, template, template),
       fc.boolean(),
       fc.array(step, { minLength: 4, maxLength: 8 }),
-      fc.constantFrom<DrawingStyle>('workbench', 'workbench', 'docs'),
       fc.oneof(fc.constant(SHARED_LAYERS), fc.subarray(SHARED_LAYERS)),
-      async ([first, ...others], share, steps, style, hiddenLayers) => {
+      async ([first, ...others], share, steps, hiddenLayers) => {
         const start = sideBySide([templateNamed(first), ...others.map(templateNamed).map(smallerDesign)], share);
         const history: State[] = [{ design: withView(start, { hiddenLayers }), events: [] }];
         for (const next of [undefined, ...steps]) {
@@ -147,7 +144,7 @@ test('after any edits and failures, the incremental diagram equals that of the w
           const analysis = engine.analyze(design, events);
           const incremental = engine.drawSections(analysis);
           if (incremental.sections.length > 2) sectioned += 1;
-          const tiles = tilesOf(incremental, style);
+          const tiles = tilesOf(incremental);
 
           const fresh = addRules(createEngine(engine.kinds, []), []);
           const copy = fresh.analyze(structuredClone(design), structuredClone(events));
@@ -155,9 +152,9 @@ test('after any edits and failures, the incremental diagram equals that of the w
           const unsplit = drawDiagram(fresh.kinds, copy.view, copy.design, []);
           expect(unordered(whole.cards)).toEqual(unordered(unsplit.cards));
           // Exports and printing find the page's layouts in the cache.
-          expect(tiles.map(({ graph }) => graph)).toEqual(partsOf(whole, style).map(({ graph }) => graph));
-          const actual = await tiledDrawingOf(incremental, analysis.findings, style);
-          const expected = await tiledDrawingOf(asOneSection(whole, copy.index), analysis.findings, style);
+          expect(tiles.map(({ graph }) => graph)).toEqual(partsOf(whole).map(({ graph }) => graph));
+          const actual = await tiledDrawingOf(incremental, analysis.findings);
+          const expected = await tiledDrawingOf(asOneSection(whole, copy.index), analysis.findings);
           expect(JSON.stringify(contentOf(actual, design), null, 1)).toBe(
             JSON.stringify(contentOf(expected, design), null, 1),
           );
@@ -176,55 +173,53 @@ const MIXED = withView(
   },
 );
 
-describe.each(STYLES)('in the %s style', (style) => {
-  test.each([
-    ['independent groups', { ...patchElement(MIXED, 'lun-0-copy0', { note: 'Thin' }), note: 'Draft' }],
-    ['a design with everything shown', withView(templateNamed('drbd-two-sites'), { hiddenLayers: [] })],
-  ])('the page shows the same as an export of %s', async (_what, design) => {
-    const analysis = engine.analyze(design, [{ type: 'fail', elementId: 'server-kolab1-copy0' }]);
-    const whole = engine.draw(analysis);
-    const layout = await layoutDiagram(whole, style);
-    if (!layout.ok) throw new Error(layout.error);
-    const exported = makeDrawing(layout.value, whole, { style, theme: 'light' });
-    const page = await tiledDrawingOf(engine.drawSections(analysis), analysis.findings, style);
-    const near = (value: number | undefined) => (value === undefined ? undefined : expect.closeTo(value, 1));
-    const shown = page.tiles.flatMap(({ x, y, items }) =>
-      items().map(({ key, label, frame, connector }) => {
-        const [left, top] = frame ? [frame.x, frame.y] : (connector?.points[0] ?? []);
-        return [key, { label, x: left === undefined ? left : x + left, y: top === undefined ? top : y + top }] as const;
+test.each([
+  ['independent groups', { ...patchElement(MIXED, 'lun-0-copy0', { note: 'Thin' }), note: 'Draft' }],
+  ['a design with everything shown', withView(templateNamed('drbd-two-sites'), { hiddenLayers: [] })],
+])('the page shows the same as an export of %s', async (_what, design) => {
+  const analysis = engine.analyze(design, [{ type: 'fail', elementId: 'server-kolab1-copy0' }]);
+  const whole = engine.draw(analysis);
+  const layout = await layoutDiagram(whole);
+  if (!layout.ok) throw new Error(layout.error);
+  const exported = makeDrawing(layout.value, whole, { style: 'workbench', theme: 'light' });
+  const page = await tiledDrawingOf(engine.drawSections(analysis), analysis.findings);
+  const near = (value: number | undefined) => (value === undefined ? undefined : expect.closeTo(value, 1));
+  const shown = page.tiles.flatMap(({ x, y, items }) =>
+    items().map(({ key, label, frame, connector }) => {
+      const [left, top] = frame ? [frame.x, frame.y] : (connector?.points[0] ?? []);
+      return [key, { label, x: left === undefined ? left : x + left, y: top === undefined ? top : y + top }] as const;
+    }),
+  );
+  expect(shown).toHaveLength(exported.items.length);
+  expect(Object.fromEntries(shown)).toEqual(
+    Object.fromEntries(
+      exported.items.map(({ key, label, frame, connector }) => {
+        const [x, y] = frame ? [frame.x, frame.y] : (connector?.points[0] ?? []);
+        return [key, { label, x: near(x), y: near(y) }];
       }),
-    );
-    expect(shown).toHaveLength(exported.items.length);
-    expect(Object.fromEntries(shown)).toEqual(
-      Object.fromEntries(
-        exported.items.map(({ key, label, frame, connector }) => {
-          const [x, y] = frame ? [frame.x, frame.y] : (connector?.points[0] ?? []);
-          return [key, { label, x: near(x), y: near(y) }];
-        }),
-      ),
-    );
-    expect(page.view).toEqual({
-      ...exported.view,
-      width: near(exported.view.width),
-      height: near(exported.view.height),
-    });
-    expect(page.legend()).toEqual(legendOf(whole, style));
+    ),
+  );
+  expect(page.view).toEqual({
+    ...exported.view,
+    width: near(exported.view.width),
+    height: near(exported.view.height),
   });
+  expect(page.legend()).toEqual(legendOf(whole, 'workbench'));
+});
 
-  test('an edit, a failure and a new finding redraw only the tile that they affect', async () => {
-    const itemsOf = async (design: Design, events: readonly ScenarioEvent[] = [], withFindings = false) => {
-      const analysis = engine.analyze(design, events);
-      const findings = withFindings ? [{ ...analysis.findings[0]!, elementId: 'server-alice-copy1' }] : [];
-      return (await tiledDrawingOf(engine.drawSections(analysis), findings, style)).tiles.map((tile) => tile.items());
-    };
-    const start = structuredClone(MIXED);
-    const before = await itemsOf(start);
-    const redrawn = (after: typeof before) => after.filter((items) => !before.includes(items)).length;
-    expect(before.length).toBeGreaterThanOrEqual(3);
-    expect(redrawn(await itemsOf(patchElement(start, 'server-alice-copy1', { name: 'carol' })))).toBe(1);
-    expect(redrawn(await itemsOf(start, [{ type: 'fail', elementId: 'server-alice-copy1' }]))).toBe(1);
-    expect(redrawn(await itemsOf(start, [], true))).toBe(1);
-  });
+test('an edit, a failure and a new finding redraw only the tile that they affect', async () => {
+  const itemsOf = async (design: Design, events: readonly ScenarioEvent[] = [], withFindings = false) => {
+    const analysis = engine.analyze(design, events);
+    const findings = withFindings ? [{ ...analysis.findings[0]!, elementId: 'server-alice-copy1' }] : [];
+    return (await tiledDrawingOf(engine.drawSections(analysis), findings)).tiles.map((tile) => tile.items());
+  };
+  const start = structuredClone(MIXED);
+  const before = await itemsOf(start);
+  const redrawn = (after: typeof before) => after.filter((items) => !before.includes(items)).length;
+  expect(before.length).toBeGreaterThanOrEqual(3);
+  expect(redrawn(await itemsOf(patchElement(start, 'server-alice-copy1', { name: 'carol' })))).toBe(1);
+  expect(redrawn(await itemsOf(start, [{ type: 'fail', elementId: 'server-alice-copy1' }]))).toBe(1);
+  expect(redrawn(await itemsOf(start, [], true))).toBe(1);
 });
 
 test.each(['networks', 'sites'])('with %s shown, a rename typesets no card of another group again', (layer) => {
@@ -233,7 +228,7 @@ test.each(['networks', 'sites'])('with %s shown, a rename typesets no card of an
     hiddenLayers: SHARED_LAYERS.filter((one) => one !== layer),
   });
   const cardsOf = (design: Design) =>
-    tilesOf(engine.drawSections(engine.analyze(design)), 'workbench')
+    tilesOf(engine.drawSections(engine.analyze(design)))
       .flatMap(({ cards }) => cards)
       .filter(({ card }) => card.role === 'server');
   const before = cardsOf(start);

@@ -3,12 +3,11 @@ import { expect, test } from 'vitest';
 import { patchElement } from '#core/edits/edit.ts';
 import { layOutGraph, needsWorker } from '#diagram/layout/layOutGraph.ts';
 import { axisOf, grow, segmentHits, segmentsOf } from '#diagram/layout/rects.ts';
-import { drawTiles } from '#diagram/tiles/drawTiles.ts';
 import { tilesOf } from '#diagram/tiles/tilesOf.ts';
 import { engine } from '#engine/engine.ts';
 import { MAX_RANKED_EDGES, rankGraph } from '#platform/layout/graphviz.ts';
 import { productionExamples } from '#templates/production/index.ts';
-import { rankingsFor } from './tiledDrawingOf.ts';
+import { pageOf, rankingsFor } from './tiledDrawingOf.ts';
 
 /** Layouts are cached by their ids, so each test has a prefix of its own. */
 function sketch(prefix, count) {
@@ -29,26 +28,23 @@ function sketch(prefix, count) {
   return engine.openDraft({ title: 'Sketch', elements: elements.flat() });
 }
 
-async function ranked(design, style = 'workbench') {
+async function ranked(design) {
   const diagram = engine.drawSections(engine.analyze(design));
-  const tiles = tilesOf(diagram, style);
+  const tiles = tilesOf(diagram);
   return { diagram, tiles, rankings: await rankingsFor(tiles) };
 }
 
-test.each(['workbench', 'docs'])(
-  'a sketch in the %s style is laid out on the page, but in the worker while a text is typed',
-  async (style) => {
-    const { tiles, rankings } = await ranked(sketch(style, 9), style);
-    const [{ graph }] = tiles;
-    expect([needsWorker(graph), needsWorker(graph, 'whileTyping')]).toEqual([false, true]);
-    layOutGraph(structuredClone(graph), rankings);
-    expect(needsWorker(graph, 'whileTyping')).toBe(false);
-  },
-);
+test('a sketch is laid out on the page, but in the worker while a text is typed', async () => {
+  const { tiles, rankings } = await ranked(sketch('small', 9));
+  const [{ graph }] = tiles;
+  expect([needsWorker(graph), needsWorker(graph, 'whileTyping')]).toEqual([false, true]);
+  layOutGraph(structuredClone(graph), rankings);
+  expect(needsWorker(graph, 'whileTyping')).toBe(false);
+});
 
 test.each(['groupware', 'web-application'])('%s needs no worker for its layout, even while typing', (id) => {
   const design = engine.startFrom(productionExamples.find((example) => example.id === id));
-  const tiles = tilesOf(engine.drawSections(engine.analyze(design)), 'workbench');
+  const tiles = tilesOf(engine.drawSections(engine.analyze(design)));
   // The unique setting keeps the graph out of the cache.
   const graphs = tiles.map(({ graph }) => ({ ...graph, maxWidth: 1_234 }));
   expect(graphs.map((graph) => needsWorker(graph, 'whileTyping'))).toEqual([false]);
@@ -79,7 +75,7 @@ test.each(['workbench', 'docs'])(
   'a typed name is repainted in the %s style, and no other item changes',
   async (style) => {
     const design = sketch('typed', 3);
-    const drawing = drawTiles(await ranked(design, style), [], { style, theme: 'light' });
+    const drawing = await pageOf(design, style);
     const typed = withRenames(drawing, renamesBetween(design, patchElement(design, 'typed-1', { name: 'Mail' })));
     const changed = typed.tiles[0].items().filter((item) => !drawing.tiles[0].items().includes(item));
     expect(changed.flatMap(({ shapes }) => shapes.flatMap(({ text }) => text ?? []))).toEqual(['Mail']);

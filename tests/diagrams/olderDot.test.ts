@@ -63,7 +63,7 @@ function storageOf(design: Design): Design {
 }
 
 test.each(TEMPLATES.map(([id]) => id))('%s imports the same without the class attributes', async (id) => {
-  const dot = exportDot(storageOf(templateNamed(id)), 'docs');
+  const dot = exportDot(storageOf(templateNamed(id)));
   const older = dot.replace(/^ *class=\w+;\n| \[class=\w+\]|, class=\w+/gm, '');
   expect(older).not.toContain('class=');
   expect(topologyOf((await importedDot(older)).design)).toEqual(topologyOf((await importedDot(dot)).design));

@@ -7,26 +7,26 @@ import { drawingOf, templateNamed, TEMPLATES } from './drawingOf.ts';
 
 const MM = 96 / 25.4;
 
-async function expectOnPage(design, style) {
-  const svg = await renderDesign(design, { format: 'svg', style, width: 170, embed: true });
+async function expectOnPage(design) {
+  const svg = await renderDesign(design, { format: 'svg', style: 'workbench', width: 170, embed: true });
   const [, units, width, height] = /viewBox="\S+ \S+ (\S+) \S+" width="(\S+)" height="(\S+)"/.exec(svg).map(Number);
   const smallest = Math.min(...[...svg.matchAll(/font-size="([\d.]+)"/g)].map(([, size]) => Number(size)));
   expect(width / MM).toBeLessThan(170.01);
   expect(height / MM).toBeLessThan(250.01);
   expect((0.75 * smallest * width) / units).toBeGreaterThanOrEqual(6);
-  expect(await defectsOf(patchView(design, { pageWidth: 170 }), style)).toEqual([]);
+  expect(await defectsOf(patchView(design, { pageWidth: 170 }))).toEqual([]);
 }
 
-describe.each(['workbench', 'docs'])('at 170 mm in the %s style', (style) => {
-  test.each(TEMPLATES)('%s fits A4 with readable text', (_id, design) => expectOnPage(design, style));
+describe('Workbench at 170 mm', () => {
+  test.each(TEMPLATES)('%s fits A4 with readable text', (_id, design) => expectOnPage(design));
 
   describe('drawn designs', () => {
     const itemsOf = async (name, view) =>
-      (await drawingOf(patchView(drawnDesign(name), { pageWidth: 170, ...view }), [], style)).items;
+      (await drawingOf(patchView(drawnDesign(name), { pageWidth: 170, ...view }))).items;
     const framesOf = (items, type) =>
       items.filter(({ key }) => key.startsWith(`group ${type}-`)).map(({ frame }) => frame);
 
-    test.each(DRAWING_NAMES)('%s fits A4 with readable text', (name) => expectOnPage(drawnDesign(name), style));
+    test.each(DRAWING_NAMES)('%s fits A4 with readable text', (name) => expectOnPage(drawnDesign(name)));
 
     test('three racks are drawn once, with the replica sets as rows across them', async () => {
       const items = await itemsOf('gluster', { shownLayers: ['sites'] });

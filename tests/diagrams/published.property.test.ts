@@ -38,10 +38,9 @@ const drawnIn = (svg) => [...svg.matchAll(/<text[^>]*>([^<]*)</g)].map(([, text]
 async function filesOf(design, style) {
   const render = (options) => renderDesign(design, { style, ...options });
   const graphviz = await loadGraphviz();
-  const [svg, picture, dot] = [await render({}), await render({ graphviz: true }), await render({ format: 'dot' })];
+  const [svg, dot] = [await render({}), await render({ format: 'dot' })];
   return {
     SVG: [svg, drawnIn(svg)],
-    'SVG of Graphviz': [picture, drawnIn(picture)],
     DOT: [dot, drawnIn(graphviz.dot(dot))],
     'placed DOT': [await render({ placed: true }), drawnIn(svg)],
     'draw.io': [await render({ format: 'drawio' }), drawnIn(svg)],

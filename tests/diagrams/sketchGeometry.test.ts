@@ -79,9 +79,9 @@ describe('random sketches', () => {
       expect(collisions(await pictureOf(design, view)), view).toEqual([]);
     const analysis = engine.analyze(design);
     const diagram = engine.draw(analysis, []);
-    const layout = await layoutDiagram(diagram, 'workbench');
+    const layout = await layoutDiagram(diagram);
     if (!layout.ok) throw new Error(layout.error);
-    const { view } = await tiledDrawingOf(engine.drawSections(analysis), [], 'workbench');
+    const { view } = await tiledDrawingOf(engine.drawSections(analysis));
     const exported = makeDrawing(layout.value, diagram, { style: 'workbench', theme: 'light' }).view;
     expect([view.width, view.height]).toEqual([expect.closeTo(exported.width), expect.closeTo(exported.height)]);
   });

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import { importDot } from '../../src/api/index.ts';
 import { renderDesign } from '../../src/api/renderDesign.ts';
 import { isOutlined } from '../../src/app/features/diagram/isOutlined.ts';
 import { putElements } from '../../src/core/edits/edit.ts';
@@ -19,8 +18,8 @@ const textsOf = ({ items }) => items.flatMap(({ shapes }) => shapes.flatMap(({ t
 const rectOf = ({ items }, name) => items.find(({ label, frame }) => frame && label.split(', ')[0] === name).frame;
 const bottomOf = ({ y, height }) => y + height;
 
-async function printedSize(design, style, options = {}) {
-  const svg = await renderDesign(design, { format: 'svg', style, embed: false, ...options });
+async function printedSize(design, options = {}) {
+  const svg = await renderDesign(design, { format: 'svg', style: 'workbench', embed: false, ...options });
   const [, units, width, height] = /viewBox="\S+ \S+ (\S+) \S+" width="(\S+)" height="(\S+)"/.exec(svg).map(Number);
   expect((width * 25.4) / 96).toBeLessThan(170.01);
   expect((height * 25.4) / 96).toBeLessThan(250.01);
@@ -30,8 +29,8 @@ async function printedSize(design, style, options = {}) {
 
 describe('the trial designs', () => {
   describe.each(TRIAL_NAMES)('%s', (name) => {
-    test.each(['workbench', 'docs'])('has at least 7 pt on A4 in the %s style', async (style) => {
-      expect(await printedSize(trialDesign(name), style)).toBeGreaterThanOrEqual(7);
+    test('has at least 7 pt on A4', async () => {
+      expect(await printedSize(trialDesign(name))).toBeGreaterThanOrEqual(7);
     });
 
     test('shows its virtual IP addresses and mounts, without a defect', async () => {
@@ -43,7 +42,7 @@ describe('the trial designs', () => {
       expect(texts.map(({ text }) => text)).toEqual(
         expect.arrayContaining([...addresses.map(({ ip }) => ip), ...mounts.map(({ path }) => path)]),
       );
-      expect(await defectsOf(design, 'workbench')).toEqual([]);
+      expect(await defectsOf(design)).toEqual([]);
     });
 
     test('has the same words as without a page', async () => {
@@ -71,7 +70,7 @@ describe('the trial designs', () => {
     ['recovery', 'node1'],
     ['grommunio-san', 'san-a'],
   ])('%s keeps 7 pt when %s fails', async (name, failed) => {
-    expect(await printedSize(trialDesign(name), 'workbench', { fail: [failed] })).toBeGreaterThanOrEqual(7);
+    expect(await printedSize(trialDesign(name), { fail: [failed] })).toBeGreaterThanOrEqual(7);
   });
 
   test('the network of each site is at that site', async () => {
@@ -163,14 +162,5 @@ describe('an iSCSI fabric', () => {
       ),
     );
     expect(networkIn(drawing).bus).toBeDefined();
-  });
-
-  test('keeps the names and subnets of its networks in a DOT import', async () => {
-    const { design: imported } = await importDot(await renderDesign(design, { format: 'dot', style: 'workbench' }));
-    const networksOf = (own) =>
-      elementsOf(own, 'network')
-        .map(({ name, cidr }) => `${name} ${cidr}`)
-        .sort((a, b) => a.localeCompare(b));
-    expect(networksOf(imported)).toEqual(networksOf(design));
   });
 });

@@ -11,9 +11,8 @@ import { tiledDrawingOf } from './tiledDrawingOf.ts';
 
 const row = (...items) => ({ direction: 'row', items });
 const column = (...items) => ({ direction: 'column', items });
-const layoutOf = async (design, style) =>
-  (await tiledDrawingOf(engine.drawSections(engine.analyze(design)), [], style)).layout();
-const gridAround = async (design, id, style) => siblingsOf(await layoutOf(design, style), id).grid;
+const layoutOf = async (design) => (await tiledDrawingOf(engine.drawSections(engine.analyze(design)))).layout();
+const gridAround = async (design, id) => siblingsOf(await layoutOf(design), id).grid;
 
 const CHAIN = putElements(
   engine.newDesign(''),
@@ -28,44 +27,40 @@ const CHAIN = putElements(
 );
 const PLACED = patchView(CHAIN, { grid: row('c', column('b', 'a')) });
 
-describe.each(['workbench', 'docs'])('in the %s style', (style) => {
-  test('the keyboard moves a box by one place at a time', async () => {
-    let design = CHAIN;
-    for (const [side, expected] of [
-      ['above', column('a', row('b', 'c'))],
-      ['left', column('a', row('c', 'b'))],
-      ['above', column('a', 'c', 'b')],
-      ['right', row(column('a', 'b'), 'c')],
-      ['below', column('a', 'b', 'c')],
-    ]) {
-      const siblings = siblingsOf(await layoutOf(design, style), 'c');
-      const moved = slotsToward(siblings, 'c', side)
-        .map((slot) => moveToSlot(siblings, ['c'], slot))
-        .find(Boolean);
-      design = patchView(design, { grid: gridToStore(moved, design.view.grid) });
-      expect(await gridAround(design, 'c', style)).toEqual(expected);
-    }
-  });
+test('the keyboard moves a box by one place at a time', async () => {
+  let design = CHAIN;
+  for (const [side, expected] of [
+    ['above', column('a', row('b', 'c'))],
+    ['left', column('a', row('c', 'b'))],
+    ['above', column('a', 'c', 'b')],
+    ['right', row(column('a', 'b'), 'c')],
+    ['below', column('a', 'b', 'c')],
+  ]) {
+    const siblings = siblingsOf(await layoutOf(design), 'c');
+    const moved = slotsToward(siblings, 'c', side)
+      .map((slot) => moveToSlot(siblings, ['c'], slot))
+      .find(Boolean);
+    design = patchView(design, { grid: gridToStore(moved, design.view.grid) });
+    expect(await gridAround(design, 'c')).toEqual(expected);
+  }
+});
 
-  test('a new frame takes the place of its content, which keeps its order', async () => {
-    const framed = ['a', 'b'].reduce(
-      (design, id) => patchElement(design, id, { frameId: 'f' }),
-      putElements(PLACED, [{ id: 'f', type: 'frame', name: 'f', order: 9 }]),
-    );
-    expect(await gridAround(framed, 'f', style)).toEqual(row('c', 'f'));
-    expect(await gridAround(framed, 'a', style)).toEqual(column('b', 'a'));
-  });
+test('a new frame takes the place of its content, which keeps its order', async () => {
+  const framed = ['a', 'b'].reduce(
+    (design, id) => patchElement(design, id, { frameId: 'f' }),
+    putElements(PLACED, [{ id: 'f', type: 'frame', name: 'f', order: 9 }]),
+  );
+  expect(await gridAround(framed, 'f')).toEqual(row('c', 'f'));
+  expect(await gridAround(framed, 'a')).toEqual(column('b', 'a'));
+});
 
-  test('the servers of a hidden cluster take its place', async () => {
-    const nas = templateNamed('nas');
-    const design = patchView(nas, {
-      grid: column('filer-nas1', 'cluster-kolab'),
-      hiddenLayers: [...nas.view.hiddenLayers, 'clusters'],
-    });
-    expect(await gridAround(design, 'filer-nas1', style)).toEqual(
-      column('filer-nas1', row('server-kolab1', 'server-kolab2')),
-    );
+test('the servers of a hidden cluster take its place', async () => {
+  const nas = templateNamed('nas');
+  const design = patchView(nas, {
+    grid: column('filer-nas1', 'cluster-kolab'),
+    hiddenLayers: [...nas.view.hiddenLayers, 'clusters'],
   });
+  expect(await gridAround(design, 'filer-nas1')).toEqual(column('filer-nas1', row('server-kolab1', 'server-kolab2')));
 });
 
 test('a cut box loses its place, and gets it back when it is pasted', () => {

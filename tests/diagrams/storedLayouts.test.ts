@@ -5,9 +5,7 @@ import { readRankings, serializeRankings } from '../../src/platform/layout/store
 import { TEMPLATES } from './drawingOf.ts';
 import { rankingsFor } from './tiledDrawingOf.ts';
 
-const rankings = await rankingsFor(
-  TEMPLATES.flatMap(([, design]) => partsOf(engine.draw(engine.analyze(design), []), 'workbench')),
-);
+const rankings = await rankingsFor(TEMPLATES.flatMap(([, design]) => partsOf(engine.draw(engine.analyze(design), []))));
 const text = serializeRankings(rankings);
 
 test('the app includes the current rankings of every template', async () => {

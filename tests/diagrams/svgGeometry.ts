@@ -25,8 +25,6 @@ export interface Picture {
   readonly boxes: ReadonlyMap<string, Rect>;
   /** The ids of the boxes that have the round corners of a frame. */
   readonly frames: ReadonlySet<string>;
-  /** The bounds of each ellipse, the box of the docs style. */
-  readonly ellipses: ReadonlyMap<string, Rect>;
   readonly lines: readonly Line[];
   readonly texts: readonly { readonly id: string; readonly text: string; readonly rect: Rect }[];
 }
@@ -80,7 +78,6 @@ export function readPicture(svg: string): Picture {
     view: { x, y, width, height },
     boxes: new Map<string, Rect>(),
     frames: new Set<string>(),
-    ellipses: new Map<string, Rect>(),
     lines: [] as Line[],
     texts: [] as Picture['texts'][number][],
   };
@@ -93,11 +90,6 @@ export function readPicture(svg: string): Picture {
       const [left, top, wide, high] = ['x', 'y', 'width', 'height'].map((name) => attribute(rect, name));
       picture.boxes.set(id, { x: left!, y: top!, width: wide!, height: high! });
       if (id.startsWith('group-') && attribute(rect, 'rx') === 10) picture.frames.add(id);
-    }
-    const ellipse = /<ellipse [^>]*>/.exec(body)?.[0];
-    if (ellipse) {
-      const [cx, cy, rx, ry] = ['cx', 'cy', 'rx', 'ry'].map((name) => attribute(ellipse, name));
-      picture.ellipses.set(id, { x: cx! - rx!, y: cy! - ry!, width: 2 * rx!, height: 2 * ry! });
     }
     for (const [element, text = ''] of body.matchAll(/<text [^>]*>([^<]*)<\/text>/g)) {
       const ink = inkOf(element);
@@ -225,46 +217,3 @@ export function defects({ view, boxes, frames, lines, texts }: Picture): string[
   });
   return found;
 }
-
-function entersEllipse(line: Line, rect: Rect): boolean {
-  if (!overlap(boundsOf(line), rect)) return false;
-  const { x, y, width, height } = rect;
-  const isInside = ([px, py]: Point) => Math.hypot((2 * (px - x)) / width - 1, (2 * (py - y)) / height - 1) < 1;
-  return segmentsOf(line).some(([from, to]) => {
-    const steps = Math.ceil(gap(from, to)) + 1;
-    return Array.from({ length: steps }, (_, at) => at / steps).some((t) =>
-      isInside([from[0] + t * (to[0] - from[0]), from[1] + t * (to[1] - from[1])]),
-    );
-  });
-}
-
-/** The boxes and frames that each line of a picture connects, by SVG id. */
-export type LineEnds = ReadonlyMap<string, readonly string[]>;
-
-/** The lines of the docs style that pass through a text, a box, or a frame that contains neither of their ends; and texts that collide. */
-export function docsDefects({ view, boxes: frames, ellipses, lines, texts }: Picture, ends: LineEnds): string[] {
-  const found: string[] = [];
-  for (const line of lines) {
-    const own = ends.get(line.id)!.map((id) => (ellipses.get(id) ?? frames.get(id))!);
-    for (const [id, rect] of frames) {
-      const isRelated = own.some((end) => contains(grow(rect, 0.1), end));
-      if (!isRelated && passes(line, rect)) found.push(`${line.id} passes through ${id}`);
-    }
-    for (const [id, rect] of ellipses) {
-      if (passes(line, rect) && entersEllipse(line, grow(rect, -1.5))) found.push(`${line.id} passes through ${id}`);
-    }
-    for (const { text, rect } of texts) if (passes(line, rect)) found.push(`${line.id} passes through "${text}"`);
-    if (!line.points.every((point) => holds(view, point))) found.push(`${line.id} is outside the image`);
-    const reaches = (end: Rect) => endsOf(line).some((point) => holds(grow(end, DOCS_ARROWHEAD), point));
-    if (!own.every(reaches)) found.push(`${line.id} does not reach its ends`);
-  }
-  texts.forEach(({ text, rect }, at) => {
-    if (!contains(view, rect)) found.push(`"${text}" is outside the image`);
-    for (const other of texts.slice(at + 1))
-      if (overlap(rect, other.rect)) found.push(`"${text}" overlaps "${other.text}"`);
-  });
-  return found;
-}
-
-/** The length of Graphviz's arrowheads, with the gap at their tip. */
-const DOCS_ARROWHEAD = 14;

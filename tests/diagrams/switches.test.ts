@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { drawingOf, templateNamed } from './drawingOf.ts';
-import { exportDot, hiding } from './importedDot.ts';
+import { hiding } from './importedDot.ts';
 
 const SWITCHES = ['switch-1', 'switch-2'];
 
@@ -45,7 +45,6 @@ describe.each([
     const { items } = await drawingOf(design, ['switch-1']);
     const labels = SWITCHES.map((id) => items.find(({ elementId }) => elementId === id)?.label);
     expect(labels.map((label) => label?.includes('failed'))).toEqual([true, false]);
-    for (const id of SWITCHES) expect(exportDot(design, 'workbench')).toContain(`via ${design.elements[id]!.name}`);
   });
 
   test('name it while networks are hidden', async () => {

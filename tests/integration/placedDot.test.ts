@@ -1,9 +1,13 @@
 // What the installed and the bundled Graphviz make of placed DOT, measured against the SVG of the same view.
 import { spawnSync } from 'node:child_process';
 import { describe, expect, test } from 'vitest';
-import { renderViews } from '../../src/api/index.ts';
+import { render } from '../../src/api/index.ts';
+import { viewName, viewsOf } from '../../src/core/model/views.ts';
+import { imageDrawing } from '../../src/diagram/image/printImage.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { figureOf } from '../../src/figures/figure.ts';
 import { loadGraphviz } from '../../src/platform/layout/graphviz.ts';
-import { TEMPLATES } from '../diagrams/drawingOf.ts';
+import { layoutOf, TEMPLATES } from '../diagrams/drawingOf.ts';
 import { withRandomSketch } from '../diagrams/generatedSketches.ts';
 import { readPicture } from '../diagrams/svgGeometry.ts';
 import { everyNth, sample } from '../support/full.ts';
@@ -28,7 +32,7 @@ function sidesOf(points) {
   return [Math.min, Math.max].flatMap((pick) => [0, 1].map((axis) => pick(...points.map((point) => point[axis]))));
 }
 
-function expectSame(json, { view, boxes, ellipses, lines, texts }, path) {
+function expectSame(json, { view, boxes, lines, texts }, path) {
   const { objects, edges = [] } = JSON.parse(json);
   const byId = new Map([...objects, ...edges].map((one) => [one.id, one]));
   const [centerX, centerY] = objects.find(({ name }) => name === 'page').pos.split(',');
@@ -37,7 +41,7 @@ function expectSame(json, { view, boxes, ellipses, lines, texts }, path) {
       view.x + view.width / 2 + x - centerX,
       view.y + view.height / 2 - y + +centerY,
     ]);
-  for (const [id, { x, y, width, height }] of new Map([...boxes, ...ellipses])) {
+  for (const [id, { x, y, width, height }] of boxes) {
     if (id.startsWith('arrow-')) continue;
     const gaps = sidesOf(pointsOf(id)).map((side, at) => Math.abs(side - [x, y, x + width, y + height][at]));
     expect(Math.max(...gaps), `${path} ${id}`).toBeLessThan(TOLERANCE);
@@ -62,16 +66,28 @@ function expectSame(json, { view, boxes, ellipses, lines, texts }, path) {
   ).toHaveLength(texts.length);
 }
 
+/** The geometry of the Graphviz style, in the form that `readPicture` gives that of Workbench. */
+async function graphvizPictureOf(design, view) {
+  const { diagram } = figureOf(engine, design, view, { style: 'docs' });
+  const drawing = imageDrawing(await layoutOf(diagram, 'docs'), diagram, { style: 'docs', theme: 'light' }, {});
+  const items = drawing.items.map((item) => ({ ...item, id: item.key.replaceAll(' ', '-') }));
+  return {
+    view: drawing.view,
+    boxes: new Map(items.filter(({ frame }) => frame).map(({ id, frame }) => [id, frame])),
+    lines: items.flatMap(({ id, connector }) => (connector ? { id, points: connector.points } : [])),
+    texts: items.flatMap(({ shapes }) => shapes.filter(({ tag }) => tag === 'text')),
+  };
+}
+
 async function expectPlaced(design) {
-  for (const style of ['workbench', 'docs']) {
-    const all = await renderViews(design, { style, badges: false, pages: ['rst'] });
-    const files = new Map(all.map(({ path, content }) => [path, content]));
-    const included = files.get('figures.rst').match(/(?<=graphviz:: ).*/g);
-    expect(included).toHaveLength(1 + (design.views?.length ?? 0));
-    for (const path of included) {
-      const [dot, picture] = [files.get(path), readPicture(files.get(path.replace('placed.dot', 'svg')))];
+  for (const view of viewsOf(design)) {
+    for (const style of ['workbench', 'docs']) {
+      const options = { style, badges: false, view: viewName(view) };
+      const dot = await render(design, { ...options, placed: true });
+      const picture =
+        style === 'docs' ? await graphvizPictureOf(design, view) : readPicture(await render(design, options));
       for (const json of [native(dot), (await loadGraphviz()).layout(dot, 'json', 'dot')])
-        expectSame(json, picture, `${style} ${path}`);
+        expectSame(json, picture, `${style} ${options.view}`);
     }
   }
 }

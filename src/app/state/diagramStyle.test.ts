@@ -1,15 +1,18 @@
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { patchView } from '#core/edits/patchView.ts';
 import { printDesign } from '#core/model/printDesign.ts';
+import { styleOf, viewsOf } from '#core/model/views.ts';
 import { engine } from '#engine/editorEngine.ts';
-import { startFromTemplate, startOver } from '../commands/startFrom.ts';
+import { autoArrange } from '../commands/arrangeBoxes.ts';
+import { startFromExample, startFromTemplate, startOver } from '../commands/startFrom.ts';
 import { resetState } from '../ui/createStore.ts';
-import { setDiagramStyle, useDiagramStyle } from './diagramStyle.ts';
+import { setDiagramStyle, setLook, useDiagramStyle } from './diagramStyle.ts';
 import { editedText } from './editedText.ts';
 import { currentDesign, openDesign, setReadOnly, undoStep, useEditor } from './store.ts';
 
 beforeEach(() => {
-  const stored = new Map();
-  vi.stubGlobal('localStorage', { getItem: (key) => stored.get(key), setItem: (key, value) => stored.set(key, value) });
+  const items = new Map();
+  vi.stubGlobal('localStorage', { getItem: (key) => items.get(key), setItem: (key, value) => items.set(key, value) });
   resetState();
   onTestFinished(() => {
     resetState();
@@ -17,44 +20,62 @@ beforeEach(() => {
   });
 });
 
-const shown = () => {
-  const { style, graphviz } = useDiagramStyle.getState();
-  return graphviz ? `graphviz ${style}` : style;
-};
+const shown = () => useDiagramStyle.getState().style;
+const stored = () => viewsOf(currentDesign()).map((view) => styleOf(currentDesign(), view));
+const GRID = { direction: 'column', items: ['filer-nas1', 'cluster-kolab'] };
 
-test('only a basic template opens in Graphviz before a choice, and every new design follows a choice', async () => {
-  await startFromTemplate('nas');
-  expect(shown()).toBe('graphviz docs');
-  startOver();
-  expect(shown()).toBe('workbench');
-  for (const style of ['docs', 'graphviz workbench', 'workbench'] as const) {
-    setDiagramStyle(style);
-    await startFromTemplate('nas');
-    expect(shown()).toBe(style);
-    startOver();
-    expect(shown()).toBe(style);
+test('every new design opens in Graphviz with the Modern look, or else in the style that was chosen last', async () => {
+  for (const style of [undefined, 'workbench', 'docs'] as const) {
+    if (style) setDiagramStyle(style);
+    for (const start of [() => startFromTemplate('nas'), () => startFromExample('ha-nfs'), startOver]) {
+      await start();
+      expect([shown(), stored()[0], currentDesign().look]).toEqual([style ?? 'docs', style ?? 'docs', 'modern']);
+    }
   }
 });
 
-test('a saved design opens as it did, and leaving Graphviz restores its file', () => {
-  const saved = engine.fromTemplate('nas');
-  setDiagramStyle('graphviz docs');
-  openDesign(saved, 'design-saved');
-  expect(shown()).toBe('workbench');
-  setDiagramStyle('graphviz docs');
-  expect(engine.load(printDesign(currentDesign())).value.view).toMatchObject({ style: 'docs', graphviz: true });
-  setDiagramStyle('workbench');
-  expect(printDesign(currentDesign())).toBe(printDesign(saved));
-  undoStep();
-  expect(shown()).toBe('graphviz docs');
+test('the view of the networks stays in Workbench', async () => {
+  await startFromExample('ha-nfs');
+  expect(stored()).toEqual(['docs', 'workbench', 'docs']);
 });
 
-test('a read-only design can be shown in Graphviz, and stays unchanged', () => {
+test('a view without a style has the one that was chosen last, and a choice is saved and can be undone', () => {
+  const saved = engine.fromTemplate('nas');
+  openDesign(saved, 'design-saved');
+  expect(shown()).toBe('docs');
+  setDiagramStyle('workbench');
+  expect(engine.load(printDesign(currentDesign())).value.view.style).toBe('workbench');
+  undoStep();
+  expect([shown(), currentDesign()]).toEqual(['docs', saved]);
+  openDesign(saved, 'design-other');
+  expect(shown()).toBe('workbench');
+});
+
+test('an arranged view opens in Workbench, keeps its arrangement in Graphviz, and stays in Workbench without it', () => {
+  openDesign(patchView(engine.fromTemplate('nas'), { style: 'docs', grid: GRID }), 'design-saved');
+  expect(shown()).toBe('workbench');
+  setDiagramStyle('docs');
+  expect([shown(), stored(), currentDesign().view.grid]).toEqual(['docs', ['docs'], GRID]);
+  undoStep();
+  autoArrange();
+  expect([shown(), stored(), currentDesign().view.grid]).toEqual(['workbench', ['workbench'], undefined]);
+});
+
+test('a read-only design can be shown in another style, and stays unchanged', () => {
   const saved = engine.fromTemplate('nas');
   openDesign(saved, 'design-saved');
   setReadOnly('viewer');
-  setDiagramStyle('graphviz docs');
-  expect([shown(), currentDesign()]).toEqual(['graphviz docs', saved]);
+  setDiagramStyle('workbench');
+  expect([shown(), currentDesign()]).toEqual(['workbench', saved]);
+});
+
+test('the choice of a look is one undo step', async () => {
+  await startFromTemplate('nas');
+  setLook('kolab');
+  setLook('kolab');
+  expect(currentDesign().look).toBe('kolab');
+  undoStep();
+  expect(currentDesign().look).toBe('modern');
 });
 
 test('text that is typed over a role labels the server, and leaves its hostname', async () => {

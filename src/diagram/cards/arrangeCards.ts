@@ -4,15 +4,14 @@ import { areTogether, filterGrid } from '#core/model/grid.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { isRelation, type Card, type CardDiagram, type Frame, type Link, type LinkEnd } from '../model/cardDiagram.ts';
 import { inReadingOrder, topLeftOf } from '../model/readingOrder.ts';
-import type { Arrangement, Block, Edge, EdgeEnd, LocalBus } from './arrangement.ts';
+import type { Arrangement, Block, EdgeEnd, LocalBus, SharedEdge } from './arrangement.ts';
 import { assignRanks } from './assignRanks.ts';
 import { connectBlocks } from './connectBlocks.ts';
 import { findPeers, type Peers } from './findPeers.ts';
 import { isSketch } from './findRegions.ts';
 import { createSpanFinder } from './frameSpans.ts';
 import { mergeFabrics } from './mergeFabrics.ts';
-import { mergeLinks, mergeIntoSharedEdges, type SharedEdge } from './mergeLinks.ts';
-import { rankRanges } from './rankRanges.ts';
+import { mergeLinks, mergeIntoSharedEdges } from './mergeLinks.ts';
 
 /** Groups the cards into blocks and tiers, and reduces the links to the drawn edges. One result per connected component, in reading order. */
 export const arrangeCards: (diagram: CardDiagram) => readonly Arrangement[] = memoize((diagram) =>
@@ -118,18 +117,13 @@ function toPart(own: readonly Omit<Block, 'rank'>[], shared: readonly SharedEdge
     links: shared.map((edge) => edge.link),
   };
   const isSketched = (hasSketch && own.some((block) => block.regions.length > 0)) || isSketch(content);
-  const ranks = assignRanks(own, shared, isSketched);
-  const blocks = own.map((block): Block => ({ ...block, rank: ranks.get(block.id) ?? 0 }));
-  const ranges = rankRanges(blocks);
-  const toEdge = ({ link, from, to }: SharedEdge): Edge => {
-    const isUpward = (ranges.get(from.blockId)?.first ?? 0) > (ranges.get(to.blockId)?.last ?? 0);
-    return { link, upper: isUpward ? to : from, lower: isUpward ? from : to, isUpward };
-  };
+  const position = topLeftOf(own.flatMap((block) => [...block.cards, ...block.buses.map((bus) => bus.network)]));
+  const ranks = position && assignRanks(own, shared, isSketched);
+  const blocks = own.map((block): Block => ({ ...block, rank: ranks?.get(block.id) ?? 0 }));
   return {
     blocks,
-    edges: shared.map(toEdge),
-    isSketch: isSketched,
-    position: topLeftOf(blocks.flatMap((block) => [...block.cards, ...block.buses.map((bus) => bus.network)])),
+    edges: shared,
+    position,
   };
 }
 

@@ -40,7 +40,7 @@ export interface Block {
   readonly buses: readonly LocalBus[];
   /** The cards are one above the other. */
   readonly isStacked: boolean;
-  /** The block's vertical level, counted from the top. Tiers have even ranks, and networks the odd ranks between them. */
+  /** The block's vertical level in a view with `positions`, counted from the top. Tiers have even ranks, and networks the odd ranks between them. */
   readonly rank: number;
 }
 
@@ -51,13 +51,11 @@ export interface EdgeEnd {
   readonly cardId: ElementId | undefined;
 }
 
-/** A line that represents one link, or the same link of several cards. If neither end is above the other, `upper` is the link's start. */
-export interface Edge {
+/** A line that represents one link, or the same link of several cards. */
+export interface SharedEdge {
   readonly link: Link;
-  readonly upper: EdgeEnd;
-  readonly lower: EdgeEnd;
-  /** True if the link points from the lower end to the upper end. */
-  readonly isUpward: boolean;
+  readonly from: EdgeEnd;
+  readonly to: EdgeEnd;
 }
 
 /** In a sketch with more edges than this, lines to the same thing merge. */
@@ -66,7 +64,5 @@ export const MOST_SEPARATE_EDGES = 24;
 /** The blocks and edges of one connected component of a diagram. */
 export interface Arrangement extends Positioned {
   readonly blocks: readonly Block[];
-  readonly edges: readonly Edge[];
-  /** True if the part has boxes, tiers, relations, regions or rows that the author chose. Its rows wrap, and an edge can run in any direction. */
-  readonly isSketch: boolean;
+  readonly edges: readonly SharedEdge[];
 }

@@ -1,13 +1,12 @@
 import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { inRows, topLeftOf } from '../model/readingOrder.ts';
-import { MOST_SEPARATE_EDGES } from './arrangement.ts';
+import { MOST_SEPARATE_EDGES, type SharedEdge } from './arrangement.ts';
 import { connectBlocks, idOf, type Rankable } from './connectBlocks.ts';
-import type { SharedEdge } from './mergeLinks.ts';
 import { sketchLevels } from './sketchLevels.ts';
 
 /**
- * Ranks the blocks of a connected component so that few edges skip a level. A block goes one level below its lowest user; an unused block goes just
+ * Ranks the blocks of a connected component with `view.positions` so that few edges skip a level. A block goes one level below its lowest user; an unused block goes just
  * above the highest block that it uses. Levels have even ranks, networks odd ranks.
  */
 export function assignRanks(

@@ -1,6 +1,5 @@
 import { createDisjointSets } from '#core/model/disjointSets.ts';
-import type { Block } from './arrangement.ts';
-import type { SharedEdge } from './mergeLinks.ts';
+import type { Block, SharedEdge } from './arrangement.ts';
 
 /** What the ranking needs to know about a block. */
 export type Rankable = Pick<Block, 'cards' | 'regions'>;

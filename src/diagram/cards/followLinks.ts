@@ -1,6 +1,6 @@
 import { groupBy } from '#core/model/groupBy.ts';
 import { idOf, type Rankable } from './connectBlocks.ts';
-import type { SharedEdge } from './mergeLinks.ts';
+import type { SharedEdge } from './arrangement.ts';
 
 /** A block, or the top or the bottom of a region. */
 interface Level {

@@ -1,7 +1,7 @@
 import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { isRelation, type Link } from '../model/cardDiagram.ts';
-import type { EdgeEnd } from './arrangement.ts';
+import type { EdgeEnd, SharedEdge } from './arrangement.ts';
 
 const MOST_LABEL_LINES = 4;
 
@@ -23,13 +23,6 @@ export function mergeLinks([first, ...others]: readonly [Link, ...Link[]]): Link
     label: shown === lines ? lines : [...shown, `and ${lines.length - shown.length} more`],
     isInterrupted: all.every((link) => link.isInterrupted),
   };
-}
-
-/** A link between blocks. */
-export interface SharedEdge {
-  readonly link: Link;
-  readonly from: EdgeEnd;
-  readonly to: EdgeEnd;
 }
 
 /**

@@ -1,7 +1,7 @@
 import { groupBy } from '#core/model/groupBy.ts';
 import { idOf, type Rankable } from './connectBlocks.ts';
 import { followLinks } from './followLinks.ts';
-import type { SharedEdge } from './mergeLinks.ts';
+import type { SharedEdge } from './arrangement.ts';
 
 type Levels = Map<string, number>;
 

@@ -85,9 +85,9 @@ export function cardGraph(
     ...blocks
       .flatMap((block) => [...chainNeighbors(block.links, placeOf), ...block.buses.flatMap((bus) => bus.links)])
       .map((link) => ({ link, ends: [link.from.cardId, link.to.cardId] as const })),
-    ...edges.map(({ link, upper, lower, isUpward }) => ({
+    ...edges.map(({ link, from, to }) => ({
       link,
-      ends: [nodeAt(isUpward ? lower : upper, link.from), nodeAt(isUpward ? upper : lower, link.to)] as const,
+      ends: [nodeAt(from, link.from), nodeAt(to, link.to)] as const,
     })),
   ].map(({ link, ends }) => ({
     link: withWrappedLabel(link),

@@ -2,8 +2,9 @@ import { groupBy } from '#core/model/groupBy.ts';
 import type { DrawingItem, Shape } from '../drawing/drawing.ts';
 import { interpolatePoint, distance, roundCoordinate } from '../layout/geometry.ts';
 import type { Point, Rect } from '../layout/layout.ts';
-import { contains } from '../layout/rects.ts';
+import { boundsAround, contains } from '../layout/rects.ts';
 import { measureText } from '#formats/measureText.ts';
+import { outlineOf, RELIEF, type Form } from './outlineOf.ts';
 import type { PublishedDrawing } from './publishDrawing.ts';
 import { escapeXml } from './writeSvg.ts';
 
@@ -27,7 +28,7 @@ export function writeDrawio({ title, paper, view, items }: PublishedDrawing): st
   };
   const cells = items.flatMap((item) => {
     if (item.connector) return writeConnector(item, item.connector, areaOf);
-    const area = areaOf(item.key);
+    const area = areaOf(item.key) ?? (item.key === 'notes' ? areaOfLines(textsOf(item.shapes)) : undefined);
     if (!area) return [];
     const parent = { key: item.parentKey, area: areaOf(item.parentKey) };
     if (item.bus) return writeBus(item, area, parent);
@@ -80,20 +81,31 @@ function labelOf(texts: readonly Text[]): string {
   return escapeXml([...lines.values()].map((line) => line.map(run).join('&nbsp; ')).join('<br>'));
 }
 
+/** The draw.io shapes of Graphviz's forms. */
+const FORMS: Readonly<Record<Exclude<Form, 'box'>, (area: Rect) => Style>> = {
+  ellipse: () => ({ shape: 'ellipse', perimeter: 'ellipsePerimeter' }),
+  cylinder: ({ height }) => ({ shape: 'cylinder3', size: roundCoordinate(height / 11) }),
+  folder: () => ({ shape: 'folder', tabWidth: 27, tabHeight: RELIEF, tabPosition: 'right' }),
+  box3d: () => ({ shape: 'cube', size: RELIEF, flipH: 1 }),
+  hexagon: () => ({ shape: 'hexagon', perimeter: 'hexagonPerimeter2' }),
+  octagon: ({ height }) => ({ shape: 'mxgraph.basic.octagon2', dx: roundCoordinate(0.146 * height) }),
+};
+
 function shapeStyle({ shapes, kind }: DrawingItem, isContainer: boolean): Style {
-  const [outline, header] = shapes;
+  const [first, header] = shapes;
+  const outline = outlineOf(first, header);
   // The separator line above a row becomes the row's border.
   const rule = shapes.find((shape) => shape.tag === 'rect' && shape.height < 1);
-  if (outline === undefined || outline.tag === 'text') return { fillColor: 'none', strokeColor: 'none' };
+  if (!outline) return { fillColor: 'none', strokeColor: 'none' };
+  const { form, area, radius, paint: own } = outline;
   const paint = {
-    fillColor: outline.fill,
-    strokeColor: outline.stroke ?? rule?.fill ?? 'none',
-    strokeWidth: outline.strokeWidth,
-    dashed: outline.strokeDasharray === undefined ? undefined : 1,
+    fillColor: own.fill,
+    strokeColor: own.stroke ?? rule?.fill ?? 'none',
+    strokeWidth: own.strokeWidth,
+    dashed: own.strokeDasharray === undefined ? undefined : 1,
   };
-  if (outline.tag === 'ellipse') return { shape: 'ellipse', perimeter: 'ellipsePerimeter', ...paint };
-  const radius = outline.tag === 'rect' ? outline.rx : undefined;
-  const corners = radius === undefined ? {} : { rounded: 1, absoluteArcSize: 1, arcSize: 2 * radius };
+  if (form !== 'box') return { ...FORMS[form](area), ...paint };
+  const corners = radius === undefined ? {} : { rounded: 1, absoluteArcSize: 1, arcSize: roundCoordinate(2 * radius) };
   if (!isContainer) return { ...paint, ...corners };
   const container = { container: 1, collapsible: 0, recursiveResize: 0, ...paint, ...corners };
   if (kind !== 'group' || header?.tag !== 'rect') return container;
@@ -106,12 +118,13 @@ function shapeStyle({ shapes, kind }: DrawingItem, isContainer: boolean): Style 
     absoluteArcSize: undefined,
     arcSize,
   };
-  return { ...container, ...lane, fillColor: header.fill, swimlaneFillColor: outline.fill };
+  return { ...container, ...lane, fillColor: header.fill, swimlaneFillColor: own.fill };
 }
 
 function textStyle([first]: readonly Text[], { x, y }: Rect): Style {
   if (!first) return {};
   const top = {
+    ...fontOf(first),
     fontSize: Math.min(11, first.fontSize),
     verticalAlign: 'top',
     spacing: 0,
@@ -120,6 +133,20 @@ function textStyle([first]: readonly Text[], { x, y }: Rect): Style {
   return first.textAnchor === 'middle'
     ? { ...top, align: 'center' }
     : { ...top, align: 'left', spacingLeft: roundCoordinate(first.x - x) };
+}
+
+function fontOf(text: Text | undefined): Style {
+  return text?.fontFamily ? { fontFamily: 'Times New Roman' } : {};
+}
+
+/** The room of left-aligned lines of text. */
+function areaOfLines(texts: readonly Text[]): Rect {
+  return boundsAround(
+    texts.flatMap(({ x, y, text, fontSize }): Point[] => [
+      [x, y - fontSize - 2],
+      [x + measureText(text, fontSize), y],
+    ]),
+  );
 }
 
 interface Vertex {
@@ -184,14 +211,15 @@ function writeConnector(
     const [beforeX, beforeY] = points[at] ?? [x, y];
     return Math.abs(x - beforeX) < 0.01 || Math.abs(y - beforeY) < 0.01;
   });
+  const isCurve = !isOrthogonal && points.length > 2;
   const port = (prefix: string, [x, y]: Point = [0, 0], area?: Rect): Style => {
-    if (!area || !(isOrthogonal || isNested)) return {};
+    if (!area || !(isOrthogonal || isNested || isCurve)) return {};
     const share = (offset: number, length: number): number =>
       Math.round(Math.min(1, Math.max(0, offset / length)) * 1e4) / 1e4;
     return {
       [`${prefix}X`]: share(x - area.x, area.width),
       [`${prefix}Y`]: share(y - area.y, area.height),
-      [`${prefix}Perimeter`]: isNested ? 1 : 0,
+      [`${prefix}Perimeter`]: isNested || isCurve ? 1 : 0,
     };
   };
   const style = {
@@ -207,6 +235,7 @@ function writeConnector(
     endFill: isHollow ? 0 : undefined,
     startSize: 4,
     endSize: isHollow ? 8 : 4,
+    ...fontOf(textsOf(shapes)[0]),
     fontSize: 11,
     labelBackgroundColor: 'none',
     ...port('exit', points[0], fromArea),

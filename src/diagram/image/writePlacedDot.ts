@@ -2,9 +2,10 @@ import { PLACED_CLASS, type DotAttributes, type DotStatement } from '#formats/do
 import { dotHtml, dotText } from '#formats/dot/dotText.ts';
 import { printDot } from '#formats/dot/printDot.ts';
 import { FONT_FAMILY, type DrawingItem, type Paint, type Shape } from '../drawing/drawing.ts';
-import { distance, roundCoordinate } from '../layout/geometry.ts';
+import { distance, pointsIn, roundCoordinate } from '../layout/geometry.ts';
 import type { Point, Rect } from '../layout/layout.ts';
 import { measureText } from '#formats/measureText.ts';
+import { outlineOf, RELIEF } from './outlineOf.ts';
 import type { PublishedDrawing } from './publishDrawing.ts';
 
 type Attributes = Readonly<Record<string, string | number | undefined>>;
@@ -42,7 +43,10 @@ function nameOf(key: string): string {
 }
 
 function writeNodes({ key, shapes, connector }: DrawingItem, locate: Locate): DotStatement[] {
-  const nodes = shapes.map((shape) => nodeOf(shape, locate)).filter((node) => node !== undefined);
+  const nodes = shapes
+    .filter(({ tag }) => !connector || (tag !== 'polygon' && tag !== 'path'))
+    .map((shape, at) => nodeOf(shape, shapes[at + 1], locate))
+    .filter((node) => node !== undefined);
   return nodes.map(({ html, ...attributes }, at) => {
     const id = at === 0 && !connector ? nameOf(key) : undefined;
     const name = id ?? `${nameOf(key)} ${at}`;
@@ -55,13 +59,15 @@ function writeNodes({ key, shapes, connector }: DrawingItem, locate: Locate): Do
   });
 }
 
-function nodeOf(shape: Shape, locate: Locate): Attributes | undefined {
+function nodeOf(shape: Shape, next: Shape | undefined, locate: Locate): Attributes | undefined {
   if (shape.tag === 'text') return textNode(shape, locate);
-  if (shape.tag === 'rect') return { ...placed(shape, locate), ...painted(shape, (shape.rx ?? 0) > MAX_SQUARED) };
-  if (shape.tag !== 'ellipse') return undefined;
-  const { cx, cy, rx, ry } = shape;
-  const area = { x: cx - rx, y: cy - ry, width: 2 * rx, height: 2 * ry };
-  return { shape: 'ellipse', ...placed(area, locate), ...painted(shape, false) };
+  const outline = outlineOf(shape, next);
+  if (!outline) return undefined;
+  const { form, area, radius = 0, paint } = outline;
+  // Graphviz draws the tab of a folder above the node.
+  const own = form === 'folder' ? { ...area, y: area.y + RELIEF, height: area.height - RELIEF } : area;
+  const isRounded = shape.tag === 'rect' ? radius > MAX_SQUARED : radius > 0;
+  return { shape: form === 'box' ? undefined : form, ...placed(own, locate), ...painted(paint, isRounded) };
 }
 
 /** Graphviz rounds a corner by a third of the shorter side, up to 12 points. Rows would then stick out of their card, so small radii become square. */
@@ -70,7 +76,8 @@ const MAX_SQUARED = 6;
 const ANCHORS = { start: [0, '\\l'], middle: [0.5, ''], end: [1, '\\r'] } as const;
 
 /** The node can grow, because Graphviz would warn if the installed font needs more room. */
-function textNode({ x, y, text, fontSize, fontWeight, textAnchor, fill }: ShapeOf<'text'>, locate: Locate): Attributes {
+function textNode(shape: ShapeOf<'text'>, locate: Locate): Attributes {
+  const { x, y, text, fontSize, fontFamily, fontWeight, textAnchor, fill } = shape;
   const width = measureText(text, fontSize, fontWeight);
   const [share, justification] = ANCHORS[textAnchor ?? 'start'];
   const area = { x: x - share * width, y: y - (TEXT_CENTER + 0.5) * fontSize, width, height: fontSize };
@@ -79,6 +86,7 @@ function textNode({ x, y, text, fontSize, fontWeight, textAnchor, fill }: ShapeO
     fixedsize: 'false',
     ...placed(area, locate),
     ...(fontWeight ? { html: `<b>${dotHtml(text) || ' '}</b>` } : { label: dotText(text) + justification }),
+    fontname: fontFamily && 'Times-Roman',
     fontsize: fontSize,
     fontcolor: fill,
   };
@@ -86,6 +94,9 @@ function textNode({ x, y, text, fontSize, fontWeight, textAnchor, fill }: ShapeO
 
 /** The first curve of an arrow joins its ends. Any other one, such as a network, is a loop of the page. */
 function writeEdges({ key, shapes, connector }: DrawingItem, locate: Locate): DotStatement[] {
+  // The lines of a cylinder or cuboid come with its node.
+  if (!connector && (shapes[0]?.tag === 'path' || shapes[0]?.tag === 'polygon') && outlineOf(shapes[0], shapes[1]))
+    return [];
   const curves = shapes.filter((shape) => shape.tag === 'path').filter(({ transform }) => transform === undefined);
   return curves.map((line, at) => {
     const curve = pointsIn(line.d);
@@ -120,10 +131,6 @@ function routed(curve: readonly Point[], heads: readonly ShapeOf<'polygon'>[], l
     dir: ['none', 'forward', 'both'][tips.length],
     arrowsize: tips[0] && roundCoordinate(tips[0].length / 10),
   };
-}
-
-function pointsIn(text: string): Point[] {
-  return [...text.matchAll(/(-?[\d.]+),(-?[\d.]+)/g)].map(([, x, y]) => [Number(x), Number(y)]);
 }
 
 function placed({ x, y, width, height }: Rect, locate: Locate): Attributes {

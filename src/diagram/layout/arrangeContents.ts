@@ -25,12 +25,12 @@ export function arrangeContents(graph: LayoutGraph, rankings: Rankings, reserve:
   const measurer = createMeasurer(graph, contents, new Map());
   const placedIn = createPlacer(graph, tree);
   for (const id of tree.containerIds) {
-    const { content, role } = tree.nodeOf(id).frame ?? {};
+    const { role } = tree.nodeOf(id).frame ?? {};
     const margin = tree
       .pathTo(id)
       .reduce((sum, one) => sum + 2 * (tree.nodeOf(one).frame?.padding ?? 0), id === PAGE ? reserve : 0);
-    const automatic = content?.grid ?? automaticGrid(graph, id, rankUnits(graph, id, rankings), { measurer, margin });
-    const placed = role === 'machine' ? undefined : placedIn(id, automatic);
+    const automatic = automaticGrid(graph, id, rankUnits(graph, id, rankings), { measurer, margin });
+    const placed = placedIn(id, automatic);
     const grid = id === PAGE ? withCallouts(placed ?? automatic, graph, tree) : (placed ?? automatic);
     contents.set(id, {
       grid,
@@ -59,7 +59,7 @@ function withCallouts(grid: Grid, graph: LayoutGraph, tree: GraphTree): Grid {
 
 /**
  * Creates the function that applies the stored grid to a container. A child that the grid lacks takes the place of its first content there, or of
- * a hidden container. So an arrangement outlasts grouping, ungrouping, and a change of layers or style.
+ * a hidden container. So an arrangement outlasts grouping, ungrouping, and a change of layers.
  */
 function createPlacer({ grid }: LayoutGraph, tree: GraphTree): (id: string, automatic: Grid) => Grid | undefined {
   const stored = new Set(idsIn(grid).filter((id) => !tree.nodeOf(id).bus?.isLocal));
@@ -140,11 +140,8 @@ function automaticGrid(
       : wrapRow(items, limit(), (row) => measurer.ofGrid(id, joinGrids('row', row)).size[0]);
   const gridOf = ({ rows }: Unit): Grid => gridOfRows(rows.flatMap((row) => wrap(row, true)));
   const stored = id === PAGE && direction === 'TB' ? storedRanks(graph, ranks.flat(), gridOf) : undefined;
-  // What belongs to a whole cluster or pool, such as its address, goes above its members.
-  const { linked = [], isPartial = false } = rankTasks(graph).get(id) ?? {};
-  const hasPeers = id !== PAGE && ranks.flat().some(({ nodes }) => nodes.length > 1);
-  const heading = hasPeers ? ranks.flat().filter((unit) => unit.nodes[0].isRound && !linked.includes(unit)) : [];
-  const grids = stored ?? ranks.map((rank) => rank.filter((unit) => !heading.includes(unit)).map(gridOf));
+  const { isPartial = false } = rankTasks(graph).get(id) ?? {};
+  const grids = stored ?? ranks.map((rank) => rank.map(gridOf));
   // Peers are side by side in either direction, and the rest of their rank stays beside them.
   const isFlat = ranks.length === 1 && (id === PAGE || ranks.flat().some(({ nodes }) => nodes[0].peers !== undefined));
   const rows =
@@ -163,7 +160,7 @@ function automaticGrid(
             ),
           )
         : inColumns(grids, wrap);
-  return gridOfRows([...wrap(heading.map(gridOf)), ...withBuses(rows, tree, id, wrap)]);
+  return gridOfRows(withBuses(rows, tree, id, wrap));
 }
 
 /** Ranks as columns. One that wraps into a row of its own lies flat. */

@@ -21,12 +21,11 @@ export interface Rect extends Size {
 /** The id of the container of all top-level nodes. */
 export const PAGE = '';
 
-/** A box or frame, as a style describes it. The size of a frame is its least size. */
+/** A box or frame. The size of a frame is its least size. */
 export interface LayoutNode extends Size {
   readonly id: string;
   readonly parentId: string;
   readonly frame?: NodeFrame | undefined;
-  readonly isRound?: boolean;
   readonly hasRows?: boolean;
   /** Neighbors with the same value and a similar size get one size. */
   readonly like?: string | undefined;
@@ -37,8 +36,6 @@ export interface LayoutNode extends Size {
   readonly isStacked?: boolean;
   /** Such nodes keep their given order within a rank. */
   readonly keepsOrder?: boolean;
-  /** Makes the node an invisible spacer with the size of another node. */
-  readonly copyOf?: string;
   /** Makes the node the label of a network. The line of a local one runs below the label, and any other starts at its right. */
   readonly bus?: { readonly labelWidth: number; readonly isLocal: boolean };
   /** The containers around the node that are not drawn, innermost first. It takes their place in a stored grid. */
@@ -52,11 +49,8 @@ export interface NodeFrame {
   /** The padding at the top, which includes the title. */
   readonly top: number;
   readonly title: Size;
-  readonly isTitleCentered?: boolean;
-  /** A machine's content cannot be placed. That of a decoration is placed as if the frame were not there. */
-  readonly role?: 'machine' | 'decoration' | undefined;
-  /** A fixed arrangement, with the gap between its rows. */
-  readonly content?: { readonly grid: Grid; readonly gap: number } | undefined;
+  /** The content of a decoration is placed as if the frame were not there. */
+  readonly role?: 'decoration' | undefined;
 }
 
 export interface LayoutEdge {

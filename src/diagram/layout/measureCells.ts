@@ -73,8 +73,8 @@ export function createMeasurer(
   );
 
   const measureNode = (node: LayoutNode): Cell => {
-    const { id: key, frame, copyOf } = node;
-    const size: Pair = copyOf === undefined ? [node.width, node.height] : ofNode(copyOf).size;
+    const { id: key, frame } = node;
+    const size: Pair = [node.width, node.height];
     const leaf: Cell = { ...LEAF, key, node, size, at: [0, 0], insets: NO_INSETS, baseline: -(node.drop ?? 0) };
     const grid = contents.get(key)?.grid;
     if (!frame || grid === undefined) return leaf;
@@ -82,8 +82,7 @@ export function createMeasurer(
     // A box that the title covers moves aside, so that lines can reach it from above.
     const first = tree.nodeOf(idsIn(grid)[0] ?? key);
     // In the author's rows, they can as well come from the side.
-    const isFixed =
-      (graph.isTight === true && graph.grid !== undefined) || frame.isTitleCentered || first.frame || first.isRound;
+    const isFixed = (graph.isTight === true && graph.grid !== undefined) || first.frame;
     const lines = isFixed ? 0 : (entering.get(first.id)?.length ?? 0);
     const covered = lines === 0 ? 0 : Math.max(0, frame.title.width + 8 + 14 * Math.min(3, lines) - first.width);
     const inset = (axis: Axis, side: 0 | 1): number => {
@@ -134,10 +133,9 @@ export function createMeasurer(
       axis,
       isRigid,
     );
-    const fixedGap = axis === 1 ? tree.nodeOf(containerId).frame?.content?.gap : undefined;
     const split = { axis, items, isRigid, spans, gap: graph.isTight && axis === 0 ? TIGHT_GAP : GAP } as const;
     const gaps = items.map((item, at) =>
-      at === 0 ? 0 : (fixedGap ?? gapBefore(at, split, tree)) + (extras.get(gapKey(item, axis, 'before')) ?? 0),
+      at === 0 ? 0 : gapBefore(at, split, tree) + (extras.get(gapKey(item, axis, 'before')) ?? 0),
     );
     const isAligned = isRigid && axis === 0;
     const baseline = isAligned ? Math.max(...items.map((item) => item.baseline)) : (items[0]?.baseline ?? 0);

@@ -52,7 +52,7 @@ export function placeCells(root: Cell, { direction }: LayoutGraph): PlacedCells 
   return {
     rects: new Map(
       cells.flatMap(({ node, at: [x, y], size: [width, height] }) =>
-        node && node.copyOf === undefined ? [[node.id, { x, y, width, height }]] : [],
+        node ? [[node.id, { x, y, width, height }]] : [],
       ),
     ),
     gaps: cells.flatMap(gapsIn),

@@ -62,7 +62,7 @@ export const rankTasks = memoize((graph: LayoutGraph): ReadonlyMap<string, RankT
       return { nodes, rows: hasSeveralSets && (isPartial || ids.length > MOST_IN_ONE_ROW) ? rows : [ids] };
     });
     const unitOf = new Map(units.flatMap((unit) => unit.nodes.map((node) => [node.id, unit] as const)));
-    const pairs = (tree.nodeOf(id).frame?.content ? [] : tree.edgesIn(id)).flatMap(({ edge, children: ends }) => {
+    const pairs = tree.edgesIn(id).flatMap(({ edge, children: ends }) => {
       const [from, to] = ends.map((end) => unitOf.get(end));
       return from && to && from !== to ? [edge.isReversed ? [to, from] : [from, to]] : [];
     });

@@ -87,15 +87,13 @@ export function axisOf(segment: Segment): Axis | undefined {
   return segment[0][1] === segment[1][1] ? 0 : segment[0][0] === segment[1][0] ? 1 : undefined;
 }
 
-/** True if any point of the segment is inside a rectangle, or inside its ellipse. */
-export function segmentHits([from, to]: Segment, { x, y, width, height }: Rect, isRound = false): boolean {
-  // In these coordinates, the obstacle is the unit circle or the square around it.
+/** True if any point of the segment is inside a rectangle. */
+export function segmentHits([from, to]: Segment, { x, y, width, height }: Rect): boolean {
+  // In these coordinates, the obstacle is the square around the unit circle.
   const [ax, ay] = [(2 * (from[0] - x)) / width - 1, (2 * (from[1] - y)) / height - 1];
   const [dx, dy] = [(2 * (to[0] - from[0])) / width, (2 * (to[1] - from[1])) / height];
   if (Math.abs(ax + dx / 2) >= 1 + Math.abs(dx) / 2 || Math.abs(ay + dy / 2) >= 1 + Math.abs(dy) / 2) return false;
-  if (!isRound) return Math.abs(ax * dy - ay * dx) <= Math.abs(dx) + Math.abs(dy);
-  const share = clamp(-(ax * dx + ay * dy) / (dx * dx + dy * dy || 1), [0, 1]);
-  return (ax + share * dx) ** 2 + (ay + share * dy) ** 2 < 1;
+  return Math.abs(ax * dy - ay * dx) <= Math.abs(dx) + Math.abs(dy);
 }
 
 export function contains(outer: Rect, { x, y, width, height }: Rect): boolean {

@@ -18,7 +18,7 @@ export const siblingsIn = memoize((layout: Layout): ReadonlyMap<string, Siblings
     );
   const visit = (containerId: string): void => {
     const content = layout.contents.get(containerId);
-    if (!content || content.role === 'machine') return;
+    if (!content) return;
     const grid = gridOf(containerId);
     found.set(containerId, { layout, containerId, grid });
     idsIn(grid).forEach(visit);
@@ -39,7 +39,7 @@ export function siblingsOf(layout: Layout, id: string): Siblings | undefined {
 
 /**
  * The grid that a view stores after one container has been rearranged. It also fixes the containers around that one, which could otherwise wrap
- * differently. Frames that the author has not arranged stay automatic, and what this style or these layers do not show keeps its place.
+ * differently. Frames that the author has not arranged stay automatic, and what these layers do not show keeps its place.
  */
 export function gridToStore({ layout, containerId, grid }: Siblings, stored: Grid = EMPTY_GRID): Grid {
   const arranged = new Set(idsIn(grid));

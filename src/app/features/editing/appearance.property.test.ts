@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { renderDesign } from '#api/renderDesign.ts';
 import { setNote } from '#core/edits/setNote.ts';
 import { calloutIdOf, ICON_LABELS, ownerOf } from '#core/model/appearance.ts';
 import { idsIn } from '#core/model/grid.ts';
 import { printDesign } from '#core/model/printDesign.ts';
-import { printDiagramDot } from '#diagram/dot/printDiagramDot.ts';
 import { siblingsOf } from '#diagram/placement/siblings.ts';
 import { boxesOf, nodeIdOf } from '#diagram/tiles/boxes.ts';
 import { engine } from '#engine/engine.ts';
 import { generator } from '#engine/generator.ts';
 import { drawingOf, TEMPLATES } from '../../../../tests/diagrams/drawingOf.ts';
-import { tiledDrawingOf } from '../../../../tests/diagrams/tiledDrawingOf.ts';
+import { pageOf } from '../../../../tests/diagrams/tiledDrawingOf.ts';
 import { TRIAL_NAMES, trialDesign } from '../../../../tests/support/caseDesigns.ts';
 import { sampleRuns } from '../../../../tests/support/full.ts';
 import { appearanceTarget, appearanceVerdict } from '../../state/appearance.ts';
@@ -22,7 +22,6 @@ import { planSlide } from './planSlide.ts';
 
 const SEED = Number(process.env['QUORATE_DIAGRAM_SEED'] ?? 105);
 
-const draw = (design, style) => tiledDrawingOf(engine.drawSections(engine.analyze(design)), [], style);
 const itemsOf = (drawing) => drawing.tiles.flatMap((tile) => tile.items());
 const textOf = (items) => items.flatMap(({ shapes }) => shapes.flatMap((shape) => shape.text ?? [])).join(' ');
 
@@ -37,7 +36,7 @@ function effectsOf(design) {
 
 /** Makes one random change to the appearance or the placement of what is drawn, and checks that the drawing follows. */
 async function changeOnce(style, { pick, random }, serial) {
-  const [design, drawing] = [currentDesign(), await draw(currentDesign(), style)];
+  const [design, drawing] = [currentDesign(), await pageOf(currentDesign(), style)];
   setShownDrawing(drawing);
   const items = itemsOf(drawing).filter(({ isCaption }) => !isCaption);
   const item = pick(items);
@@ -50,7 +49,7 @@ async function changeOnce(style, { pick, random }, serial) {
   const isNote = keys[0] === calloutIdOf(ownerOf(keys[0]));
   const change = async (patch, chosen = keys) => {
     applyVerdict(appearanceVerdict('Change', chosen, patch));
-    return itemsOf(await draw(currentDesign(), style));
+    return itemsOf(await pageOf(currentDesign(), style));
   };
   const point = { x: random() * drawing.view.width, y: random() * drawing.view.height };
   const what = `${item.key} in ${JSON.stringify(design.view)}`;
@@ -68,9 +67,11 @@ async function changeOnce(style, { pick, random }, serial) {
       ).not.toContain(item.key),
     callout: () =>
       change({ callout: true }, [calloutIdOf(pick(Object.values(design.elements).filter(({ note }) => note)).id)]),
-    slide: () => line && applyVerdict(planSlide({ drawing, point }, { line, isLabel: true }).verdict),
+    slide: () =>
+      line && drawing.layout() && applyVerdict(planSlide({ drawing, point }, { line, isLabel: true }).verdict),
     place: () => {
       const layout = drawing.layout();
+      if (!layout) return;
       const box = pick(boxesOf(drawing).filter((one) => idsIn(siblingsOf(layout, nodeIdOf(one))?.grid).length > 1));
       if (!box) return;
       const siblings = idsIn(siblingsOf(layout, nodeIdOf(box)).grid);
@@ -96,9 +97,9 @@ async function expectTidyingToChangeNoHost(plain, style, seed) {
   expect(effectsOf(design)).toEqual(effectsOf(start));
 
   // The export draws what the pane does.
-  const [shown, exported] = [itemsOf(await draw(design, style)), (await drawingOf(design, [], style)).items];
+  const [shown, exported] = [itemsOf(await pageOf(design, style)), (await drawingOf(design, [], style)).items];
   expect(new Set(exported.map(({ key }) => key))).toEqual(new Set(shown.map(({ key }) => key)));
-  const dot = printDiagramDot(engine.draw(engine.analyze(design), []), { style, theme: 'light' });
+  const dot = await renderDesign(design, { style, format: 'dot' });
   for (const label of textOf(shown).match(/\bL\d+\b/g) ?? []) expect(dot).toContain(label);
 
   const reloaded = engine.load(printDesign(design));

@@ -7,7 +7,7 @@ import { boxesOf, nodeIdOf } from '#diagram/tiles/boxes.ts';
 import { engine } from '#engine/engine.ts';
 import { defectsOf } from '../../../../tests/diagrams/defectsOf.ts';
 import { TEMPLATES } from '../../../../tests/diagrams/drawingOf.ts';
-import { tiledDrawingOf } from '../../../../tests/diagrams/tiledDrawingOf.ts';
+import { pageOf } from '../../../../tests/diagrams/tiledDrawingOf.ts';
 import { DRAWING_NAMES, drawnDesign } from '../../../../tests/support/caseDesigns.ts';
 import { sampleRuns } from '../../../../tests/support/full.ts';
 import { planMove } from './planGesture.ts';
@@ -42,18 +42,17 @@ function offMarker(id, marker, before, after) {
   });
 }
 
-async function expectDropsToLand(start, style, seed) {
+async function expectDropsToLand(start, seed) {
   const numbers = fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 2_000 });
   const random = () => numbers.pop() / 1_000;
   const pick = (list) => list[Math.floor(random() * list.length)];
-  const draw = (design) => tiledDrawingOf(engine.drawSections(engine.analyze(design)), [], style);
   let design = patchView(start, {
     pageWidth: pick([170, undefined]),
-    ...(style === 'workbench' && random() < 0.5 && { hiddenLayers: [] }),
+    ...(random() < 0.5 && { hiddenLayers: [] }),
   });
   for (let drops = 0; drops < sampleRuns(12, 2);) {
     expect(numbers.length, 'markers are offered').toBeGreaterThan(5);
-    const drawing = await draw(design);
+    const drawing = await pageOf(design);
     const before = drawing.layout();
     const box = pick(boxesOf(drawing).filter((one) => idsIn(siblingsOf(before, nodeIdOf(one))?.grid).length > 1));
     const id = nodeIdOf(box);
@@ -68,27 +67,24 @@ async function expectDropsToLand(start, style, seed) {
     const { verdict, landing, targetId } = planMove({ design, drawing, point, scale: 1 }, box, []);
     if (!landing || targetId !== box.parent?.id) continue;
     const next = verdict.edit(design);
-    const [after, what] = [(await draw(next)).layout(), `${id} in ${JSON.stringify(next.view)}`];
+    const [after, what] = [(await pageOf(next)).layout(), `${id} in ${JSON.stringify(next.view)}`];
     expect(next.elements).toBe(design.elements);
     expect(offMarker(id, landing, before, after), what).toEqual([]);
     expect(changedPairs(before, after, [id]), what).toEqual([]);
-    expect(await defectsOf(next, style), what).toEqual([]);
+    expect(await defectsOf(next), what).toEqual([]);
     [design, drops] = [next, drops + 1];
   }
   const reloaded = engine.load(JSON.stringify(design)).value;
   const added = engine.dropVerdict(reloaded, { new: 'server' }, undefined).edit(reloaded, (type) => `${type}-added`);
-  expect(changedPairs((await draw(design)).layout(), (await draw(added)).layout(), [])).toEqual([]);
+  expect(changedPairs((await pageOf(design)).layout(), (await pageOf(added)).layout(), [])).toEqual([]);
 }
 
-describe.each(['workbench', 'docs'])(
-  'in the %s style, a drop lands at its marker and nothing else changes order',
-  (style) => {
-    test.each(TEMPLATES.map((entry, at) => [...entry, at]))('%s', (_id, design, at) =>
-      expectDropsToLand(design, style, SEED + at),
-    );
+describe('a drop lands at its marker and nothing else changes order', () => {
+  test.each(TEMPLATES.map((entry, at) => [...entry, at]))('%s', (_id, design, at) =>
+    expectDropsToLand(design, SEED + at),
+  );
 
-    describe('drawn designs', () => {
-      test.each(DRAWING_NAMES)('%s', (name) => expectDropsToLand(drawnDesign(name), style, SEED + name.length));
-    });
-  },
-);
+  describe('drawn designs', () => {
+    test.each(DRAWING_NAMES)('%s', (name) => expectDropsToLand(drawnDesign(name), SEED + name.length));
+  });
+});

@@ -4,7 +4,7 @@ import { boxesOf, findBox } from '#diagram/tiles/boxes.ts';
 import { engine } from '#engine/engine.ts';
 import { newId } from '#platform/newId.ts';
 import { productionExamples } from '#templates/production/index.ts';
-import { tiledDrawingOf } from '#tests/diagrams/tiledDrawingOf.ts';
+import { pageOf } from '#tests/diagrams/tiledDrawingOf.ts';
 import { startEditor } from '#tests/support/editor.ts';
 import { everyNth, sample } from '#tests/support/full.ts';
 import { hitBoxes } from './hitBoxes.ts';
@@ -19,16 +19,18 @@ const rowsIn = (grid) => (grid.direction === 'column' ? grid.items : [grid]).map
 
 /** Gestures on the drawing of a design. Each gives its plan and the design afterwards. */
 async function on(design, style = 'workbench') {
-  const drawing = await tiledDrawingOf(engine.drawSections(engine.analyze(design)), [], style);
+  const drawing = await pageOf(design, style);
   const pointer = (point) => ({ design, drawing, point, scale: 1 });
   const done = (plan) => ({ ...plan, after: plan.verdict.ok ? plan.verdict.edit(design, newId) : design });
   const box = (id) => findBox(drawing, id);
   return {
     drawing,
     box,
-    names: rowsIn(drawing.layout().contents.get('').grid)
-      .map((row) => row.flatMap((id) => (design.elements[id]?.type === 'network' ? [] : [design.elements[id]?.name])))
-      .filter((row) => row.length > 0),
+    get names() {
+      return rowsIn(drawing.layout().contents.get('').grid)
+        .map((row) => row.flatMap((id) => (design.elements[id]?.type === 'network' ? [] : [design.elements[id]?.name])))
+        .filter((row) => row.length > 0);
+    },
     add: (item, point) => done(planAddition(pointer(point), { new: item })),
     move: (id, point, along = []) => done(planMove(pointer(point), typeof id === 'string' ? box(id) : id, along)),
     link: (id, point) => done(planLinkEnd(pointer(point), id)),
@@ -52,7 +54,7 @@ test('the boxes under a point are listed from the inside out, without the dragge
   expect(ids('server-bob')).toEqual(['cluster-kolab']);
 });
 
-describe.each(['workbench', 'docs'])('top-level boxes in the %s style', (style) => {
+describe('top-level boxes', () => {
   const servers = (count) => {
     const editor = startEditor();
     for (let at = 0; at < count; at += 1) editor.drop('server');
@@ -68,32 +70,32 @@ describe.each(['workbench', 'docs'])('top-level boxes in the %s style', (style) 
     ['below', [['alice', 'bob'], ['charlie']]],
   ])('a box that is dropped %s of the first is drawn there', async (side, expected) => {
     const { ids, design } = servers(3);
-    const diagram = await on(design, style);
+    const diagram = await on(design);
     const { after, hint, landing } = diagram.move(ids[2], around(diagram.box(ids[0]), 60)[side]);
     expect(hint).toBe('Move charlie');
     expect(landing).toBeDefined();
     expect(after.elements).toBe(design.elements);
-    expect((await on(after, style)).names).toEqual(expected);
+    expect((await on(after)).names).toEqual(expected);
   });
 
   test('selected boxes move together', async () => {
     const { ids, design } = servers(3);
-    const diagram = await on(design, style);
+    const diagram = await on(design);
     const { after } = diagram.move(ids[2], around(diagram.box(ids[0]), 60).above, [ids[1]]);
-    expect((await on(after, style)).names).toEqual([['bob', 'charlie'], ['alice']]);
+    expect((await on(after)).names).toEqual([['bob', 'charlie'], ['alice']]);
   });
 
   test('a box that keeps its place is not an edit', async () => {
     const { ids, design } = servers(2);
-    const diagram = await on(design, style);
+    const diagram = await on(design);
     expect(diagram.move(ids[1], around(diagram.box(ids[1]), 60).right).after).toBe(design);
   });
 
   test.each(['server', 'cluster', 'site', 'filer'])('a new %s goes where it is dropped', async (item) => {
     const { ids, design } = servers(2);
-    const diagram = await on(design, style);
+    const diagram = await on(design);
     const { after } = diagram.add(item, around(diagram.box(ids[0]), 60).above);
-    const { names } = await on(after, style);
+    const { names } = await on(after);
     expect(names).toHaveLength(2);
     expect(names[1]).toEqual(['alice', 'bob']);
   });

@@ -12,8 +12,8 @@ import { MAX_LINK_LENGTH, packLink } from '#formats/link/designLink.ts';
 import { parseGraphs } from '#import/importGraphs.ts';
 import { readInput } from '#import/readInput.ts';
 import { decodeBlob } from '#platform/decodeFile.ts';
-import { layoutDiagram } from '#platform/layout/layoutDiagram.ts';
 import { readDot } from '#platform/layout/readDot.ts';
+import { layoutOf } from '#tests/diagrams/drawingOf.ts';
 import { designOf } from '#tests/support/designOf.ts';
 import { isFull } from '#tests/support/full.ts';
 import { importChoices } from '../../commands/openText.ts';
@@ -46,8 +46,8 @@ const LOOK = { style: 'docs', theme: 'light' } as const;
 async function exportsOf(design: Design): Promise<{ readonly svg: string; readonly dot: string }> {
   const analysis = engine.analyze(design);
   const diagram = engine.draw(analysis);
-  const image = printImage((await layoutDiagram(diagram, LOOK.style)).value, diagram, LOOK);
-  return { svg: image.withDesign(printDesign(design)), dot: dotOf(analysis, LOOK) };
+  const image = printImage(await layoutOf(diagram, LOOK.style), diagram, LOOK);
+  return { svg: image.withDesign(printDesign(design)), dot: (await dotOf(analysis, LOOK)).value };
 }
 
 /** A graph that the import recognizes, with extra attributes wherever Graphviz accepts them. */

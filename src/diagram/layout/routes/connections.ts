@@ -19,7 +19,6 @@ export interface End {
   readonly id: string;
   /** For a network, its line. */
   readonly rect: Rect;
-  readonly isRound: boolean;
   readonly isFrame: boolean;
   readonly hasRows: boolean;
   /** The other end is inside this frame. */
@@ -59,7 +58,6 @@ export function connectionsOf(
     const endAt = (id: string, otherId: string): End => ({
       id,
       rect: rectOf(id),
-      isRound: tree.nodeOf(id).isRound === true,
       isFrame: tree.nodeOf(id).frame !== undefined,
       hasRows: tree.nodeOf(id).hasRows === true,
       isAround: id !== otherId && tree.pathTo(otherId).includes(id),
@@ -118,17 +116,14 @@ function spreadPorts(terminals: readonly [Terminal, ...Terminal[]]): void {
 }
 
 /** Where a line along an axis can meet an end, away from its corners. */
-export function portRange({ rect, isRound, reserved }: End, axis: Axis): Range {
+export function portRange({ rect, reserved }: End, axis: Axis): Range {
   const [start, end] = rangeOf(rect, across(axis));
-  const inset = isRound ? (end - start) / 5 : Math.min(axis === 0 ? 8 : 12, (end - start) / 4);
+  const inset = Math.min(axis === 0 ? 8 : 12, (end - start) / 4);
   const [before, after] = axis === 1 ? reserved : [0, 0];
   return [start + inset + before, end - inset - after];
 }
 
 /** The point at which a line along an axis meets a side of an end. */
-export function borderPoint({ rect, isRound }: End, axis: Axis, side: 0 | 1, port: number): Point {
-  const [along, aside] = [rangeOf(rect, axis), rangeOf(rect, across(axis))];
-  if (!isRound) return pointOn(axis, along[side], port);
-  const reach = Math.sqrt(Math.max(0, 1 - ((2 * (port - middleOf(aside))) / lengthOf(aside)) ** 2));
-  return pointOn(axis, middleOf(along) + reach * (along[side] - middleOf(along)), port);
+export function borderPoint({ rect }: End, axis: Axis, side: 0 | 1, port: number): Point {
+  return pointOn(axis, rangeOf(rect, axis)[side], port);
 }

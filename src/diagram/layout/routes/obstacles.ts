@@ -20,7 +20,6 @@ export interface Obstacle {
   /** The node or edge that it belongs to. */
   readonly id: string;
   readonly rect: Rect;
-  readonly isRound?: boolean | undefined;
   readonly segment?: Segment;
 }
 
@@ -52,7 +51,7 @@ export function obstaclesOf(graph: LayoutGraph, rects: ReadonlyMap<string, Rect>
     for (const key of keysOf(obstacle.rect)) if (!buckets.get(key)?.push(obstacle)) buckets.set(key, [obstacle]);
   };
   for (const node of graph.nodes) {
-    const { id, frame, bus, isRound } = node;
+    const { id, frame, bus } = node;
     const rect = rects.get(id);
     if (!rect) continue;
     if (frame) {
@@ -69,7 +68,7 @@ export function obstaclesOf(graph: LayoutGraph, rects: ReadonlyMap<string, Rect>
         ]),
       );
       add({ kind: 'title', id, rect: { ...rect, width: bus.labelWidth, height: rect.height - (bus.isLocal ? 4 : 0) } });
-    } else add({ kind: 'box', id, rect, isRound });
+    } else add({ kind: 'box', id, rect });
   }
   const near = (area: Rect): Obstacle[] => {
     const found = new Set<Obstacle>();
@@ -88,11 +87,11 @@ function keysOf({ x, y, width, height }: Rect): number[] {
   return keys;
 }
 
-function titleArea({ title, padding, isTitleCentered }: NodeFrame, { x, y, width }: Rect): Rect {
+function titleArea({ title, padding }: NodeFrame, { x, y, width }: Rect): Rect {
   return {
     ...title,
     width: Math.min(title.width, width - 2 * padding),
-    x: x + (isTitleCentered ? (width - title.width) / 2 : padding),
+    x: x + padding,
     y: y + 6,
   };
 }

@@ -154,7 +154,7 @@ export function createRouteSearch(grid: TrackGrid, obstacles: Obstacles, count: 
     const task: Task = {
       starts: new Map(gatesOf(from, isLoop ? [0] : axes, connection, grid)),
       goals: new Map([
-        ...(joints.length === 0 || to.rect.height === 0 || to.isRound
+        ...(joints.length === 0 || to.rect.height === 0
           ? gatesOf(to, isLoop ? [1] : axes, connection, grid).map(withCrossings)
           : []),
         ...joints

@@ -74,7 +74,7 @@ function isBarrier({ kind, id }: Obstacle, { edge, zones }: Connection): boolean
 }
 
 /** A diagonal may run this far sideways for each point that it advances. */
-const FLATTEST = { betweenEllipses: 8, other: 3 };
+const FLATTEST = 3;
 
 /** A line at any angle. Undefined if something is in its way. */
 export function diagonalRoute(connection: Connection, obstacles: Obstacles): Route | undefined {
@@ -84,34 +84,19 @@ export function diagonalRoute(connection: Connection, obstacles: Obstacles): Rou
   } = connection;
   if (from.id === to.id || from.isAround || to.isAround) return undefined;
   const aimsOf = (end: End, other: End): Point[] => {
-    if (end.isRound) return [centerOf(end.rect)];
     const nearest = clamp(other.port, portRange(end, axis));
     return [(end.port + nearest) / 2, nearest, end.port].map((port) => borderPoint(end, axis, end.side, port));
   };
   const isFree = (line: Segment): boolean => {
     const bounds = boundsAround(line);
-    if (
-      lengthOf(rangeOf(bounds, across(axis))) >
-      FLATTEST[from.isRound && to.isRound ? 'betweenEllipses' : 'other'] * lengthOf(rangeOf(bounds, axis))
-    )
-      return false;
+    if (lengthOf(rangeOf(bounds, across(axis))) > FLATTEST * lengthOf(rangeOf(bounds, axis))) return false;
     return obstacles.near(grow(bounds, CLEARANCE.line)).every((one) => {
       if (one.kind === 'line') return one.segment?.every((point) => distance(point, line[1]) > 3);
-      return !isBarrier(one, connection) || !segmentHits(line, grow(one.rect, CLEARANCE.solid - 1), one.isRound);
+      return !isBarrier(one, connection) || !segmentHits(line, grow(one.rect, CLEARANCE.solid - 1));
     });
   };
   const points = aimsOf(from, to)
-    .flatMap((start) => aimsOf(to, from).map((end): Segment => [clip(from, start, end), clip(to, end, start)]))
+    .flatMap((start) => aimsOf(to, from).map((end): Segment => [start, end]))
     .find(isFree);
   return points && { points, joinsRows: false };
-}
-
-/** Where a line from the center of a round end leaves it. */
-function clip({ rect, isRound }: End, start: Point, toward: Point): Point {
-  if (!isRound) return start;
-  return interpolatePoint(
-    start,
-    toward,
-    0.5 / Math.hypot((toward[0] - start[0]) / rect.width, (toward[1] - start[1]) / rect.height),
-  );
 }

@@ -27,7 +27,11 @@ const GRID = { direction: 'column', items: ['filer-nas1', 'cluster-kolab'] };
 test('every new design opens in Graphviz with the Modern look, or else in the style that was chosen last', async () => {
   for (const style of [undefined, 'workbench', 'docs'] as const) {
     if (style) setDiagramStyle(style);
-    for (const start of [() => startFromTemplate('nas'), () => startFromExample('ha-nfs'), startOver]) {
+    for (const start of [
+      () => startFromTemplate('nas'),
+      () => startFromExample('ha-nfs'),
+      () => Promise.resolve(startOver()),
+    ]) {
       await start();
       expect([shown(), stored()[0], currentDesign().look]).toEqual([style ?? 'docs', style ?? 'docs', 'modern']);
     }

@@ -1,10 +1,9 @@
-import { distance, interpolatePoint } from '../geometry.ts';
+import { distance } from '../geometry.ts';
 import type { Point, Range, Route } from '../layout.ts';
 import {
   across,
   axisOf,
   boundsAround,
-  centerOf,
   clamp,
   grow,
   intersect,

@@ -33,6 +33,7 @@ import { drawDiagram } from './drawDiagram.ts';
 import { createDrawer } from './drawSections.ts';
 import { createNesting } from './createNesting.ts';
 import { reveal } from './reveal.ts';
+import { revealEdit, type EditPlace } from './revealEdit.ts';
 
 export type { Analysis };
 
@@ -62,6 +63,8 @@ export interface EditorEngine extends Clipboard, Omit<Gestures, 'settle' | 'fitC
   drawThumbnail(design: Design): Diagram;
   /** Unhides the layers that contain these elements, in the view at a position. A default of the docs style is overridden only if that style is given. */
   reveal(design: Design, ids: readonly ElementId[], style?: DrawingStyle, at?: number): Design;
+  /** Changes a view of `after` so that it shows what an edit has added or connected, with its lines. Incidental details stay hidden. */
+  revealEdit(before: Design, after: Design, place: EditPlace): Design;
   /** The layers that a style omits in the view at a position: those that the author hid, and those that the style hides by default. */
   hiddenLayers(design: Design, style: DrawingStyle, at?: number): readonly string[];
   /** Describes the design and its simulated state in sentences. */
@@ -121,6 +124,7 @@ export function createEngine(kinds: readonly Kind[], templates: readonly Templat
     drawSections: (analysis, view = settingsOf(analysis.design.view)) => drawer.drawSections(analysis, view),
     drawThumbnail: (design) => drawDiagram(kinds, analyze(design).view, design, []),
     reveal: (design, ids, style = 'workbench', at = 0) => reveal(kinds, analyze(design), ids, { style, at, drawer }),
+    revealEdit: (before, after, place) => revealEdit(engine, drawer, [before, after], place),
     hiddenLayers: (design, style, at = 0) => {
       const view = viewAt(design, at);
       return (style === 'docs' ? docsViewOf(kinds, view, indexesOf(analyze(design))) : view).hiddenLayers;

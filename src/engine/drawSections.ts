@@ -41,7 +41,7 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
     const { design, groups } = analysis;
     const { positions, appearance, grid: _grid, ...settings } = settingsOf(view);
     const docsView = docsViewOf(kinds, view, indexesOf(analysis));
-    const settingsKey = JSON.stringify([settings, docsView]);
+    const settingsKey = JSON.stringify([settings, docsView, design.imported && Object.keys(design.waivers)]);
     const colors = seriesColors(
       types,
       groups.map((group) => group.index),
@@ -57,7 +57,7 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
           ...(placed?.key && { positions: placed.own }),
           ...(styled?.key && { appearance: styled.own }),
         };
-        return drawContent(kinds, drawContext(group.view, ownSettings, ownColors), docsView);
+        return drawContent(kinds, drawContext(group.view, ownSettings, ownColors), docsView, design);
       });
     };
     const [shared, own] = [contentOf(groups[0]), groups.slice(1).map(contentOf)];

@@ -4,13 +4,17 @@ import type { ElementBase, ElementCatalog, ElementId } from '#core/model/element
 import { fieldValue } from '#core/model/fieldValue.ts';
 import type { Nesting } from '#core/model/nesting.ts';
 import { referencesIn } from '#core/model/reference.ts';
-import type { EditorEngine } from './createEngine.ts';
+
+interface Engine {
+  readonly catalog: ElementCatalog;
+  nesting(design: Design): Nesting;
+}
 
 /**
  * The main element of an addition: that of the dropped palette `item`, a container rather than its contents, a service rather than its mount, a mount rather than its filesystem, a resource rather
  * than its network. Undefined if the new elements are only side effects of a move or a link.
  */
-export function mainAddition(engine: EditorEngine, before: Design, after: Design, item = ''): ElementId | undefined {
+export function mainAddition(engine: Engine, before: Design, after: Design, item = ''): ElementId | undefined {
   const tree = engine.nesting(after);
   const changed = changedElements(before.elements, after.elements).added.toSorted((a, b) => a.order - b.order);
   const isNew = ({ id }: ElementBase): boolean => !Object.hasOwn(before.elements, id);

@@ -58,17 +58,21 @@ export function reveal(
       return isDetail ? [...layers, DETAILS_LAYER] : layers;
     }),
   );
-  const unhidden = patchView(design, { hiddenLayers: hiddenLayers.filter((layer) => !needed.has(layer)) }, at);
-  if (!hasDefaults) return unhidden;
+  return showLayers(kinds, design, needed, { style, at });
+}
+
+/** Unhides layers in the view at a position. For the docs style, it also overrides the defaults that hide them. */
+export function showLayers(
+  kinds: readonly Kind[],
+  design: Design,
+  needed: ReadonlySet<string | undefined>,
+  { style, at }: { readonly style: DrawingStyle; readonly at: number },
+): Design {
+  const hiddenLayers = viewAt(design, at).hiddenLayers.filter((layer) => !needed.has(layer));
   const optional = kinds
     .flatMap((kind) => kind.layers)
-    .filter(({ id, inDocs = true }) => inDocs !== true && needed.has(id));
-  return setLayersShown(
-    unhidden,
-    optional.map(({ id }) => id),
-    true,
-    at,
-  );
+    .flatMap(({ id, inDocs = true }) => (style === 'docs' && inDocs !== true && needed.has(id) ? id : []));
+  return setLayersShown(patchView(design, { hiddenLayers }, at), optional, true, at);
 }
 
 type StylePart = DiagramGroup | DiagramBox | DiagramArrow | CardDiagramPart;
@@ -94,7 +98,7 @@ function createLayerFinder(parts: readonly StylePart[], index: DesignIndex): (id
   return (id) => nearestShown(index, id, find) ?? [];
 }
 
-const BOX_PARTS: ReadonlySet<string> = new Set(['group', 'box', 'card', 'frame', 'row']);
+export const BOX_PARTS: ReadonlySet<string> = new Set(['group', 'box', 'card', 'frame', 'row']);
 
 function layerOf(part: StylePart): readonly string[] {
   return part.layer === undefined ? [] : [part.layer];

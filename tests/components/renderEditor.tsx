@@ -5,13 +5,13 @@ import { onTestFinished } from 'vitest';
 import { commands } from '#app/shell/commands/commands.ts';
 import { useShortcuts } from '#app/shell/commands/useShortcuts.ts';
 import { withAppDefaults } from '#app/state/appDefaults.ts';
+import { connectEngine } from '#app/state/connectEngine.ts';
 import { startChecking, withFindings } from '#app/state/findings/checkedAnalysis.ts';
 import { reportFirstDiagram } from '#app/state/firstDiagram.ts';
-import { currentDesign, openDesign, select, setEditDescriber } from '#app/state/store.ts';
+import { currentDesign, openDesign, select } from '#app/state/store.ts';
 import { showCurrentState } from '#app/state/useShownState.ts';
 import { resetState } from '#app/ui/createStore.ts';
 import type { Design } from '#core/model/design.ts';
-import { engine } from '#engine/editorEngine.ts';
 import { templateNamed } from '../diagrams/drawingOf.ts';
 
 // The time limit only ends tests that hang. There are no styles, so nothing is gained by computing what is hidden.
@@ -27,7 +27,7 @@ function Shortcuts() {
 /** Renders parts of the editor for a design or a template, with the shortcuts and the checks running. */
 export async function renderEditor(design: Design | string, parts: ReactNode) {
   openDesign(typeof design === 'string' ? withAppDefaults(templateNamed(design)) : design, 'design');
-  setEditDescriber(engine.describeEdit);
+  connectEngine();
   reportFirstDiagram();
   const stopChecking = startChecking();
   onTestFinished(() => {

@@ -3,9 +3,12 @@ import { DRAWN } from '#tests/diagrams/drawnDesigns.ts';
 import { startEditor, type TestEditor } from '#tests/support/editor.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { engine } from '#engine/engine.ts';
+import { connectEngine } from '../state/connectEngine.ts';
 import { setDiagramStyle } from '../state/diagramStyle.ts';
 import { currentDesign, openDesign, select, useEditor } from '../state/store.ts';
 import { applyAddition } from './applyAddition.ts';
+
+connectEngine();
 
 /** Selects an element and runs an action from its menu. Returns the names of the elements that are then selected. */
 function choose(editor: TestEditor, elementId: ElementId, label: RegExp): string[] {

@@ -1,7 +1,7 @@
 import type { ElementId } from '#core/model/element.ts';
 import { openTargets, type Place, type TargetList } from '../state/elementUi.ts';
-import { currentDesign, select, useEditor } from '../state/store.ts';
-import { applyAddition, applyGesture, applyLink } from './applyAddition.ts';
+import { applyVerdict, currentDesign, select, useEditor } from '../state/store.ts';
+import { applyAddition, applyLink } from './applyAddition.ts';
 import { findTargets, type Target } from './findTargets.ts';
 import { focusNewElement } from './focusNewElement.ts';
 import { moveTogether } from './moveTogether.ts';
@@ -11,14 +11,14 @@ export function pickTarget({ elementId, purpose, place }: TargetList, { verdict,
   if (purpose === 'add') {
     if (applyAddition(verdict)) focusNewElement(elementId, place);
   } else if (purpose === 'follow' || purpose === 'surround') {
-    if (targetId === undefined || (purpose === 'surround' && !applyGesture(verdict))) return;
+    if (targetId === undefined || (purpose === 'surround' && !applyVerdict(verdict))) return;
     select([targetId]);
     focusNewElement(undefined, place);
   } else if (purpose !== 'move') applyLink(verdict, elementId);
   else {
     const others = otherSelected(elementId);
     const together = moveTogether(currentDesign(), verdict, [elementId, ...others], targetId);
-    if (applyGesture(together)) select([elementId, ...others]);
+    if (applyVerdict(together)) select([elementId, ...others]);
   }
 }
 

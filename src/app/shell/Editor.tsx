@@ -1,16 +1,16 @@
 import { useEffect, useLayoutEffect } from 'react';
-import { engine } from '#engine/editorEngine.ts';
+import { connectEngine } from '../state/connectEngine.ts';
 import { elementCount } from '../state/elementCount.ts';
 import { startChecking } from '../state/findings/checkedAnalysis.ts';
 import { reportFirstDiagram } from '../state/firstDiagram.ts';
-import { currentDesign, setEditDescriber } from '../state/store.ts';
+import { currentDesign } from '../state/store.ts';
 import { testIds } from '../ui/testIds.ts';
 import { useWide } from '../ui/useWide.ts';
 import { EditorTools } from './lazyEditorParts.tsx';
 import { NarrowWorkspace } from './LazyNarrowWorkspace.tsx';
 import { Workspace } from './Workspace.tsx';
 
-setEditDescriber(engine.describeEdit);
+connectEngine();
 
 /** The design editor. It shows the diagram first and loads the rest afterward. `afterStart` is true if it replaces the start page. */
 export function Editor({ afterStart }: { readonly afterStart: boolean }) {

@@ -65,3 +65,14 @@ test('a hostname that was entered stays, until the offer to change it is accepte
   useEditor.getState().notice.action.run();
   expect(server()).toMatchObject({ name: 'File server A', hostName: 'file-server-a' });
 });
+
+test('typing on the title Master renames the server', () => {
+  openDesign(templateNamed('drbd-single-primary'), 'design');
+  useDiagramStyle.setState({ style: 'docs' });
+  const server = () => currentDesign().elements['server-alice'];
+  editedText(server(), { elementId: 'server-alice', place: 'diagram', shown: 'Master' }).end('db1');
+  expect(server()).toMatchObject({ name: 'db1', hostName: 'db1' });
+  expect(currentDesign().view).toMatchObject({ titles: 'names' });
+  expect(currentDesign().view.appearance).toBeUndefined();
+  expect(useEditor.getState().history.past).toHaveLength(1);
+});

@@ -1,4 +1,5 @@
 import { memoize } from '#core/lazy.ts';
+import { lookNameOf } from '#core/model/design.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import { placementOf } from '#core/model/simulationState.ts';
 import type { DiagramStatus } from '#diagram/model/diagram.ts';
@@ -36,7 +37,7 @@ export function stateOf(
 ): ElementState {
   const group = analysis.groupOf(element.id);
   const mark = contentOf(group).status.get(element.id);
-  const hasRoleTitles = style === 'docs' && titles === 'roles';
+  const hasRoleTitles = style === 'docs' && titles === 'roles' && lookNameOf(analysis.design) === 'kolab';
   return {
     // A healthy secondary is a standby, and must not look like a failure.
     access: mark?.isSecondary === true ? undefined : mark?.access,

@@ -74,11 +74,17 @@ export function currentDesign(): Design {
   return get().history.present;
 }
 
-let describeEdit: EditorEngine['describeEdit'] | undefined;
+interface EditHooks {
+  readonly describe: EditorEngine['describeEdit'];
+  /** Shows what an edit has added or connected. `item` is the palette item that was dropped. */
+  readonly reveal: (before: Design, after: Design, item: string | undefined) => Design;
+}
 
-/** The editor registers how edits are described, because the start page uses this store before the engine has loaded. */
-export function setEditDescriber(describe: EditorEngine['describeEdit']): void {
-  describeEdit = describe;
+let hooks: EditHooks | undefined;
+
+/** The editor registers these, because the start page uses this store before the engine has loaded. */
+export function setEditHooks(given: EditHooks): void {
+  hooks = given;
 }
 
 /** The pause in milliseconds after which typing counts as finished. */
@@ -108,12 +114,18 @@ export function commitAndNotify(label: string, edit: Edit): void {
   if (before) report(before, { label }, 'always');
 }
 
+/** Returns to another version of the open design, with its views as they were, as one undo step. */
+export function restoreDesign(label: string, design: Design): void {
+  if (!refuseIfReadOnly()) advance(label, design, get().designId);
+}
+
 /** Returns the design that the edit was applied to, or undefined if nothing has changed. */
-function applyEdit(label: string, edit: Edit, coalesceKey?: string): Design | undefined {
+function applyEdit(label: string, edit: Edit, coalesceKey?: string, item?: string): Design | undefined {
   if (refuseIfReadOnly()) return undefined;
   const { history, designId } = get();
   const before = designBeforeEdit(history, coalesceKey);
-  advance(label, edit(before, newId), designId, coalesceKey);
+  const after = edit(before, newId);
+  advance(label, hooks?.reveal(before, after, item) ?? after, designId, coalesceKey);
   return currentDesign() === history.present ? undefined : before;
 }
 
@@ -123,7 +135,7 @@ function report(
   request: Pick<Allowed, 'label' | 'note' | 'subject'>,
   when: 'always' | 'effects',
 ): void {
-  const effects = describeEdit?.(before, currentDesign(), request);
+  const effects = hooks?.describe(before, currentDesign(), request);
   if (when === 'effects' && !effects?.text) return;
   const text = [toPastTense(request.label), request.note, effects?.text].filter(Boolean).join(' ');
   showNotice({ text, mood: 'good', details: effects?.details.map(stripBidiControls) });
@@ -177,13 +189,13 @@ export function shownPosition(): number {
 }
 
 /** Applies the edit of a verdict with a notice, or shows why it was refused. Returns true if it was allowed. */
-export function applyVerdict(verdict: Verdict): boolean {
+export function applyVerdict(verdict: Verdict, item?: string): boolean {
   if (!verdict.ok) {
     notify(verdict.why, 'bad');
     return false;
   }
   if (refuseIfReadOnly()) return false;
-  const before = applyEdit(verdict.label, verdict.edit);
+  const before = applyEdit(verdict.label, verdict.edit, undefined, item);
   // A drop that changes nothing needs no notice.
   if (!before) return true;
   const added = changedElements(before.elements, currentDesign().elements).added.find(({ id }) => !before.elements[id]);

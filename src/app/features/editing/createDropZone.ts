@@ -6,7 +6,7 @@ import type { ElementId } from '#core/model/element.ts';
 import { findBox, type Box } from '#diagram/tiles/boxes.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { addedLine } from '#kinds/common/index.ts';
-import { applyAddition, applyGesture, applyLink } from '../../commands/applyAddition.ts';
+import { applyAddition, applyLink } from '../../commands/applyAddition.ts';
 import { duplicate } from '../../commands/copyElements.ts';
 import { findTargets } from '../../commands/findTargets.ts';
 import { focusDropped } from '../../commands/focusNewElement.ts';
@@ -126,7 +126,7 @@ function carryOut(gesture: Gesture, pointer: Pointer, { at, isCopy }: Release): 
     return applyOrAsk(
       planLineEnd(pointer, gesture).verdict,
       at,
-      (verdict) => applyGesture(verdict) && selectLine(addedLine(pointer.design, currentDesign()) ?? gesture.line),
+      (verdict) => applyVerdict(verdict) && selectLine(addedLine(pointer.design, currentDesign()) ?? gesture.line),
     );
   }
   if (gesture.kind === 'slide') {
@@ -145,7 +145,7 @@ function carryOut(gesture: Gesture, pointer: Pointer, { at, isCopy }: Release): 
   if (!plan.verdict.ok && plan.verdict.why === GRAPHVIZ_PLACES) return offerArrangedStyle();
   applyOrAsk(plan.verdict, at, (verdict) => {
     if (gesture.kind === 'link') applyLink(verdict, gesture.box.id);
-    else if (applyGesture(verdict)) {
+    else if (applyVerdict(verdict)) {
       if (!isCallout(gesture.box.id)) select(ids.filter((id) => currentDesign().elements[id]));
       const dragged = Math.hypot(pointer.point.x - gesture.start.x, pointer.point.y - gesture.start.y) * pointer.scale;
       if (currentDesign() === pointer.design && dragged > SLIP) notify(NOTHING_MOVED, 'bad');

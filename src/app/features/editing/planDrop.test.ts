@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { containersOf } from '#core/model/nesting.ts';
 import { engine } from '#engine/engine.ts';
 import { quorumThreeNodes } from '#templates/production/quorumThreeNodes.ts';
 import { startEditor, type TestEditor } from '#tests/support/editor.ts';
+import { applied } from '#tests/support/offeredGestures.ts';
 import { planDrop } from './planDrop.ts';
 
 function pair(): TestEditor {
@@ -104,4 +106,24 @@ test('a member dragged out of its cluster leaves the cluster but not its rack, a
   expect(planDrop(editor.design, { payload, ...at(editor, [site.name]) }).verdict).toMatchObject({
     label: 'Remove alice from Mail and delete fence_alice',
   });
+});
+
+test.each([
+  ['glusterfs', 'gluster-volume'],
+  ['nas', 'export'],
+  ['san', 'lun'],
+])('in the template %s, a %s and a client mount it whichever is dragged onto the other', (template, type) => {
+  const editor = startEditor(engine.fromTemplate(template));
+  const client = editor.drop('server');
+  const storage = editor.all(type)[0]!;
+  const drag = (move: string, targetId: string) => {
+    const { design } = editor;
+    const chain = containersOf(engine.analyze(design).index, engine.nesting(design), targetId);
+    return applied(design, planDrop(design, { payload: { move }, chain, beforeIn: () => undefined }).verdict);
+  };
+  const after = drag(client.id, storage.id);
+  expect(after).toEqual(drag(storage.id, client.id));
+  const mounts = startEditor(after).all<{ serverId: string; standbyIds: string[] }>('mount');
+  expect(mounts.flatMap(({ serverId, standbyIds }) => [serverId, ...standbyIds])).toContain(client.id);
+  expect(startEditor(after).all('gluster-peer')).toEqual(editor.all('gluster-peer'));
 });

@@ -2,12 +2,11 @@ import { useEffect, useState } from 'react';
 import { allow } from '#core/edits/verdict.ts';
 import { describeGoal } from '#core/model/goal.ts';
 import { fail } from '#core/result.ts';
-import { engine } from '#engine/editorEngine.ts';
 import { improvementBlocks } from '#formats/resilience/improvementBlocks.ts';
 import { createWorkerCall } from '#platform/workers/workerCall.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DocumentBlock } from '../../components/DocumentSections.tsx';
-import { applyVerdict, shownPosition, useEditor } from '../../state/store.ts';
+import { applyVerdict, useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import type { ImproveAnswer, ImproveRequest } from './improveWorker.ts';
@@ -39,9 +38,8 @@ export function ImproveDialog({
   const count = found?.steps.length ?? 0;
   const apply = (): void => {
     if (found) {
-      const addedIds = Object.keys(found.design.elements).filter((id) => !Object.hasOwn(request.design.elements, id));
       const label = count === 1 ? 'Apply 1 improvement' : `Apply ${count} improvements`;
-      applyVerdict(allow(label, () => engine.reveal(found.design, addedIds, 'workbench', shownPosition())));
+      applyVerdict(allow(label, () => found.design));
     }
     onClose();
   };

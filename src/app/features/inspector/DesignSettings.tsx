@@ -1,5 +1,12 @@
 import type { ViewPatch } from '#core/edits/patchView.ts';
-import { SEPARATION, type Design, type Profile, type Separation, type ViewSettings } from '#core/model/design.ts';
+import {
+  lookNameOf,
+  SEPARATION,
+  type Design,
+  type Profile,
+  type Separation,
+  type ViewSettings,
+} from '#core/model/design.ts';
 import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
 import { viewName } from '#core/model/views.ts';
 import { fail, succeed } from '#core/result.ts';
@@ -100,13 +107,15 @@ export function DesignSettings({ design }: { readonly design: Design }) {
             changeView('Change diagram direction', isDocs ? inDocs : { workbenchDirection: direction });
           }}
         />
-        <LabeledSelect
-          label="Server labels"
-          help="Applies to the Graphviz style."
-          value={view.titles}
-          options={{ names: 'Names', roles: 'Roles' }}
-          onChoose={(titles: ViewSettings['titles']) => changeView(`Label servers with ${titles}`, { titles })}
-        />
+        {lookNameOf(design) === 'kolab' && (
+          <LabeledSelect
+            label="Server labels"
+            help="Applies to the Kolab look of the Graphviz style. Naming a server selects Names."
+            value={view.titles}
+            options={{ names: 'Names', roles: 'Roles' }}
+            onChoose={(titles: ViewSettings['titles']) => changeView(`Label servers with ${titles}`, { titles })}
+          />
+        )}
         <LabeledSelect
           label="Line style"
           value={view.lines ?? 'curved'}

@@ -6,7 +6,7 @@ import { MAX_VERSIONS } from '#platform/persistence/versions.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { saveAsVersion } from '../../state/saving.ts';
 import { openDialog } from '../../state/shellState.ts';
-import { commit, currentDesign, notify, useEditor } from '../../state/store.ts';
+import { restoreDesign, currentDesign, notify, useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
 import { formatDateTime } from './formatDateTime.ts';
@@ -89,6 +89,6 @@ export function VersionsDialog({ onClose }: { readonly onClose: () => void }) {
 
 /** Restores a version as one undo step. The current design became a version when the dialog opened. */
 function restoreVersion(design: Design, when: string): void {
-  commit(`Restore the version from ${when}`, () => design);
+  restoreDesign(`Restore the version from ${when}`, design);
   if (currentDesign() === design) notify(`Restored the version from ${when}. Use Undo to revert.`);
 }

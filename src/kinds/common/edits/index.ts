@@ -14,6 +14,7 @@ import { dropMovedSketch, dropNewSketch } from './sketch/dropSketch.ts';
 import { fitCopies } from './services/fitCopies.ts';
 import { followFailover } from './services/followFailover.ts';
 import { followMounts } from './storage/followMounts.ts';
+import { followServerNames } from './followServerNames.ts';
 import { followSubnets } from './networks/followSubnets.ts';
 import { keepInOuterFrames, passFramesOn } from './sketch/frames.ts';
 import { followInstanceNames } from './sketch/growTier.ts';
@@ -59,6 +60,7 @@ function settle(before: GroupedState, after: GroupedState): Edit {
       keepRawVolumes,
       passFramesOn,
       followInstanceNames,
+      followServerNames,
     ].map((follow) => follow(before.index, after.index)),
     followFailover(before, after),
   ]);

@@ -79,6 +79,10 @@ export function dropMoved(
   context: EditContext,
 ): Verdict | undefined {
   const { index } = context;
+  if (isA(Server, moved) && isA(GlusterVolume, target)) {
+    const isPeer = index.by(Peer, 'serverId', moved.id).some(({ poolId }) => poolId === target.poolId);
+    return isPeer ? undefined : context.link(moved.id, target.id);
+  }
   if (isA(Server, moved)) return moveServer(moved, target, context);
   if (isA(Disk, moved) && isA(GlusterVolume, target)) return brickVerdict(moved, target, index);
   if (isA(GlusterVolume, moved)) {

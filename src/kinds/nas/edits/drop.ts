@@ -107,6 +107,11 @@ export function dropMoved(
       ? undefined
       : refuse('An export must belong to a NAS filer or an NFS server. Drop it onto one, or onto a server.');
   }
+  if (isA(Server, moved) && isA(Export, target)) {
+    // A node that can serve the export is being arranged among its peers.
+    const isNode = nfsServersOn(moved.id, index).some(({ id }) => id === target.filerId);
+    return isNode ? undefined : mountExport(target, moved, index);
+  }
   if (!isA(Filer, moved)) return undefined;
   if (isA(Site, target) && moved.siteId !== target.id) {
     return allow(

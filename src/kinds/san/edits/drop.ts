@@ -75,6 +75,7 @@ export function dropMoved(
 ): Verdict | undefined {
   const { index } = context;
   if (isA(Lun, moved) && isA(Server, target)) return mountLun(moved, target, index);
+  if (isA(Server, moved) && isA(Lun, target)) return mountLun(target, moved, index);
   if (isA(Lun, moved) && isA(SanArray, target)) return moveLun(moved, target, context);
   if (isA(Lun, moved) && !target) return refuse('A LUN must belong to a SAN array. Drop it onto an array or a server.');
   if (!isA(SanArray, moved) && !isA(SanSwitch, moved)) return undefined;

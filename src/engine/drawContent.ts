@@ -10,18 +10,16 @@ import { applyAppearance, HIDDEN_LAYER, type Concealed } from '#diagram/model/ap
 import { elementsIn, isRelation, type ResolvedCards } from '#diagram/model/cardDiagram.ts';
 import type { LinkPart } from '#diagram/model/cardParts.ts';
 import type { Diagram, DiagramMark, DiagramPart, DiagramProxy, DiagramStatus } from '#diagram/model/diagram.ts';
-import type { DiagramBox, DiagramGroup } from '#diagram/model/docsParts.ts';
 import { isCardPart } from '#diagram/model/isCardPart.ts';
 import { DETAILS_LAYER } from '#diagram/model/layerPresets.ts';
 import { nestParts } from '#diagram/model/nestParts.ts';
 import { placeArrows } from '#diagram/model/placeArrows.ts';
 import { projectDocs, type DocsParts } from '#diagram/model/projectDocs.ts';
-import { leftToRight, type Positioned } from '#diagram/model/readingOrder.ts';
-import { reverseArrows } from '#diagram/model/reverseArrows.ts';
+import { leftToRight } from '#diagram/model/readingOrder.ts';
 import type { DrawContext, Kind } from '#kinds/contract/kind.ts';
 import { collectNotes, type ElementNote } from './collectNotes.ts';
 import type { DocsView } from './docsView.ts';
-import { createPositionFinder, type PositionFinder } from './findPositions.ts';
+import { createPositionFinder } from './findPositions.ts';
 import { markPlaceholders } from './markPlaceholders.ts';
 import { withIdleCards } from '#diagram/cards/withIdleCards.ts';
 
@@ -44,7 +42,7 @@ export interface DiagramContent {
   readonly notes: readonly ElementNote[];
 }
 
-interface DocsContent extends Pick<Diagram, 'groups' | 'boxes' | 'arrows' | 'stacks' | 'fillers'> {
+interface DocsContent extends Pick<Diagram, 'groups' | 'boxes' | 'arrows'> {
   readonly drawn: ReadonlySet<ElementId>;
 }
 
@@ -102,7 +100,7 @@ export function drawContent(
         parts().filter((part) => part.part === 'mark'),
         context,
       ),
-    docs: () => drawDocsContent(docsParts(), standIns(), inDocs, positions()),
+    docs: () => drawDocsContent(docsParts(), standIns(), inDocs, content.concealed),
     arrows: () => relations().filter(({ meaning }) => meaning === 'plain'),
     cards: () => addRelations(content.cardsBeside(new Set()), content.arrows, () => context.index),
     cardsBeside: () => (shownElsewhere) =>
@@ -147,28 +145,16 @@ function layerFilter(hidden: ReadonlySet<string>): (part: object) => boolean {
 function drawDocsContent(
   parts: DocsParts,
   standIns: readonly DiagramProxy[],
-  { hiddenLayers, direction }: DocsView,
-  positionsOf: PositionFinder,
+  { hiddenLayers }: DocsView,
+  { occupiedIds }: Concealed,
 ): DocsContent {
   const isShown = layerFilter(new Set(hiddenLayers));
-  const withPosition = <T extends DiagramGroup | DiagramBox>(part: T): T & Positioned => {
-    const [position] = positionsOf(part.elementId);
-    return position ? { ...part, position } : part;
-  };
-  const nesting = nestParts(
-    parts.groups.filter(isShown).map(withPosition),
-    parts.boxes.filter(isShown).map(withPosition),
-    parts.holders,
-  );
-  const homes = new Map(nesting.boxes.map((box) => [box.elementId, box.parentId]));
-  const arrows = reverseArrows(placeArrows(parts.arrows.filter(isShown), standIns, nesting), nesting, direction);
+  const [groups, boxes] = [parts.groups.filter(isShown), parts.boxes.filter(isShown)];
+  const nesting = nestParts(groups, boxes, parts.holders, new Set(occupiedIds));
+  const arrows = placeArrows(parts.arrows.filter(isShown), standIns, nesting);
   return {
     ...nesting,
     arrows,
-    stacks: parts.stacks.filter(
-      ({ elementIds: [upper, lower] }) => homes.has(upper) && homes.get(upper) === homes.get(lower),
-    ),
-    fillers: parts.fillers.filter(isShown).filter(({ below, groupId }) => homes.get(below) === groupId),
     drawn: new Set([...nesting.groups, ...nesting.boxes, ...arrows].map(({ elementId }) => elementId)),
   };
 }

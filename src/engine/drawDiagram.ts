@@ -1,6 +1,6 @@
 import { lazyObject } from '#core/lazy.ts';
 import { ancestorsOf } from '#core/model/ancestorsOf.ts';
-import type { Design, ViewSettings } from '#core/model/design.ts';
+import { lookNameOf, type Design, type ViewSettings } from '#core/model/design.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import { markFootnotes } from '#diagram/cards/footnotes.ts';
 import { elementsIn } from '#diagram/model/cardDiagram.ts';
@@ -20,8 +20,8 @@ export function drawDiagram(
   findings: readonly Finding[],
 ): Diagram {
   const context = drawContext(view, design.view, seriesColors(coloredTypes(kinds), [view.index]));
-  const content = drawContent(kinds, context, docsViewOf(kinds, design.view, [view.index]));
-  return toDiagram(content, design.title, numberNotes(design, content.notes), findings);
+  const content = drawContent(kinds, context, docsViewOf(kinds, design.view, [view.index], lookNameOf(design)));
+  return toDiagram(content, design, numberNotes(design, content.notes), findings);
 }
 
 export function drawContext(view: ViewContext, settings: ViewSettings, colors: SeriesColors): DrawContext {
@@ -38,14 +38,15 @@ export interface DiagramSources extends Pick<DiagramContent, 'name' | 'direction
 /** Builds a diagram from the content that the element kinds drew, plus the title, notes and findings. */
 export function toDiagram(
   content: DiagramSources,
-  title: string,
+  design: Pick<Design, 'title' | 'look'>,
   notes: readonly DiagramNote[],
   findings: readonly Finding[],
 ): Diagram {
   const { index, settings } = content.context;
   return lazyObject<Diagram>({
     name: () => content.name,
-    title: () => title,
+    title: () => design.title,
+    look: () => lookNameOf(design),
     direction: () => content.direction,
     titles: () => settings.titles,
     lines: () => settings.lines,
@@ -62,8 +63,6 @@ export function toDiagram(
     groups: () => content.docs.groups,
     boxes: () => content.docs.boxes,
     arrows: () => content.docs.arrows,
-    stacks: () => content.docs.stacks,
-    fillers: () => content.docs.fillers,
     status: () =>
       findings.length === 0
         ? content.status

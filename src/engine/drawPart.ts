@@ -28,5 +28,5 @@ export function drawPart(whole: Diagram, index: DesignIndex, ids: readonly Eleme
 /** The part of a diagram that shows nothing. */
 export function emptyPart(whole: Diagram): Diagram {
   const cards = { ...whole.cards, cards: [], frames: [], links: [] };
-  return { ...whole, groups: [], boxes: [], arrows: [], stacks: [], fillers: [], cards, notes: [] };
+  return { ...whole, groups: [], boxes: [], arrows: [], cards, notes: [] };
 }

@@ -1,7 +1,7 @@
 import { createKeyedCache } from '#core/keyedCache.ts';
 import { lazyObject, memoize, once } from '#core/lazy.ts';
 import { ownerOf, type Appearance } from '#core/model/appearance.ts';
-import type { Position, View } from '#core/model/design.ts';
+import { lookNameOf, type Position, type View } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { settingsOf } from '#core/model/views.ts';
@@ -40,7 +40,7 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
   const drawGroups = perView((analysis, view): DrawnGroups => {
     const { design, groups } = analysis;
     const { positions, appearance, grid: _grid, ...settings } = settingsOf(view);
-    const docsView = docsViewOf(kinds, view, indexesOf(analysis));
+    const docsView = docsViewOf(kinds, view, indexesOf(analysis), lookNameOf(design));
     const settingsKey = JSON.stringify([settings, docsView, design.imported && Object.keys(design.waivers)]);
     const colors = seriesColors(
       types,
@@ -88,7 +88,7 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
       docs: () => whole().docs,
       cards,
     });
-    return toDiagram(content, design.title, notes, findings);
+    return toDiagram(content, design, notes, findings);
   };
 
   const drawSections = perView((analysis, view): SectionedDiagram => {
@@ -152,7 +152,7 @@ function joinContents(shared: DiagramContent, own: readonly DiagramContent[]): R
 }
 
 function toSection(content: DiagramContent, notes: readonly DiagramNote[]): DiagramSection {
-  return { diagram: toDiagram(content, '', notes, []), index: content.context.index };
+  return { diagram: toDiagram(content, { title: '' }, notes, []), index: content.context.index };
 }
 
 /** The entries of a record that belong to the elements of an index. The key is undefined if there are none. */

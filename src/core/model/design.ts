@@ -88,7 +88,7 @@ export const LOOK_NAMES = ['modern', 'kolab'] as const;
 export type LookName = (typeof LOOK_NAMES)[number];
 export const LOOK_TITLES: Readonly<Record<LookName, string>> = { modern: 'Modern', kolab: 'Kolab' };
 
-export function lookNameOf({ look = 'kolab' }: Design): LookName {
+export function lookNameOf({ look = 'kolab' }: Pick<Design, 'look'>): LookName {
   return look;
 }
 

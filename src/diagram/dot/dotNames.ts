@@ -1,7 +1,6 @@
 import type { ElementId } from '#core/model/element.ts';
 import { isPlainName } from '#formats/dot/dotText.ts';
-import type { Diagram, DrawnGroup } from '../model/diagram.ts';
-import { titleOf } from '../model/titleOf.ts';
+import type { Picture, PictureFrame } from '../picture/picture.ts';
 
 /** The DOT names of nodes and Graphviz clusters (subgraphs), by element. */
 export interface DotNames {
@@ -13,21 +12,19 @@ export interface DotNames {
  * Readable DOT names, as in the Kolab documentation. A unique label is the name of its node ("LDAP?"), and repeated labels are
  * numbered in print order ("Data Disk 0"). A label that Graphviz might misread is replaced by the type of the box.
  */
-export function readableNames(diagram: Diagram): DotNames {
-  const nodes = nameNodes(diagram);
-  const clusters = nameClusters(diagram);
+export function readableNames(picture: Picture): DotNames {
+  const nodes = nameNodes(picture);
+  const clusters = nameClusters(picture);
   return {
-    nodeOf: (id) => nodes.get(id) ?? clusters.get(id) ?? id,
+    nodeOf: (id) => nodes.get(id) ?? id,
     clusterOf: (id) => clusters.get(id) ?? `cluster_${id}`,
   };
 }
 
 /** A box's number is never below its server's number, so that "OS Disk 2" and "Data Disk 2" are in the same server. */
-function nameNodes({ boxes, groups }: Diagram): ReadonlyMap<ElementId, string> {
+function nameNodes({ boxes, groups }: Picture): ReadonlyMap<ElementId, string> {
   const servers = new Map(groups.filter((group) => group.shape === 'server').map((group, at) => [group.elementId, at]));
-  // An empty group has a node with the name of its subgraph.
-  const isFree = (label: string): boolean => isPlainName(label) && !label.startsWith('cluster_');
-  const stems = boxes.map((box) => (isFree(box.label) ? box.label : capitalised(box.shape)));
+  const stems = boxes.map((box) => (isPlainName(box.label) ? box.label : capitalised(box.shape)));
   const uses = new Map<string, number>();
   for (const stem of stems) uses.set(stem, (uses.get(stem) ?? 0) + 1);
   const unused = createCounter(stems.filter((stem) => uses.get(stem) === 1));
@@ -40,14 +37,14 @@ function nameNodes({ boxes, groups }: Diagram): ReadonlyMap<ElementId, string> {
   );
 }
 
-function nameClusters(diagram: Diagram): ReadonlyMap<ElementId, string> {
+function nameClusters({ groups }: Picture): ReadonlyMap<ElementId, string> {
   const unused = createCounter([]);
   const names = new Map<ElementId, string>();
   const stems = new Map<ElementId, string>();
-  for (const group of diagram.groups) {
+  for (const group of groups) {
     const inherited = group.parentId === undefined ? undefined : stems.get(group.parentId);
     const stem = group.stem ?? inherited;
-    if (stem === undefined) names.set(group.elementId, `cluster_${unused(slugOf(group, diagram), undefined)}`);
+    if (stem === undefined) names.set(group.elementId, `cluster_${unused(slugOf(group), undefined)}`);
     else {
       stems.set(group.elementId, stem);
       names.set(group.elementId, `cluster_${unused(stem, 0)}`);
@@ -56,8 +53,8 @@ function nameClusters(diagram: Diagram): ReadonlyMap<ElementId, string> {
   return names;
 }
 
-function slugOf(group: DrawnGroup, diagram: Diagram): string {
-  const slug = titleOf(group, diagram)
+function slugOf(group: PictureFrame): string {
+  const slug = group.title
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '_')
     .replace(/^_+|_+$/g, '');

@@ -1,108 +1,120 @@
 import { createDisjointSets, type DisjointSets } from '#core/model/disjointSets.ts';
 import { groupBy } from '#core/model/groupBy.ts';
-import type { Diagram, DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
-import { diagramTree, enclosingEnd } from '../model/diagramTree.ts';
-import { patchDiagram } from '../model/patchDiagram.ts';
+import type { DotAttributes } from '#formats/dot/dotAst.ts';
+import { diagramTree, type DiagramTree } from '../model/diagramTree.ts';
+import type { Picture, PictureBox, PictureFrame, PictureLine } from '../picture/picture.ts';
 import type { DotNames } from './dotNames.ts';
+import { rankOutline, type Span } from './rankOutline.ts';
 
 /** A node of the graph: a box, or an invisible node, whose id is its DOT name. */
-export interface Leaf {
+export interface PlannedNode {
   readonly id: string;
   readonly parentId: string | undefined;
-  readonly box?: DrawnBox;
+  readonly rank: number;
+  readonly box?: PictureBox;
+  /** For an invisible node that fills a row of a machine, a box that a peer has in that row. */
+  readonly like?: PictureBox | undefined;
+  /** The attributes that steer its layout. */
+  readonly attributes?: DotAttributes;
   /** Graphviz cannot end an edge at a frame from the inside, so such an edge ends at this node. */
   readonly isBorder?: boolean;
 }
 
-/** An arrow with the leaves or frames at which it visibly ends. */
-export interface Line {
-  readonly arrow: DrawnArrow;
-  readonly from: string;
-  readonly to: string;
-  /** For each end, itself and the frames that surround only that end, innermost first. */
-  readonly paths: readonly [from: readonly string[], to: readonly string[]];
-  /** It joins the disks of two replication partners, which are drawn side by side. */
-  readonly isLevel: boolean;
+/** An edge between two nodes. It is invisible unless it draws a line. */
+export interface PlannedEdge {
+  readonly tail: PlannedNode;
+  readonly head: PlannedNode;
+  readonly attributes: DotAttributes;
+  readonly line?: PictureLine;
+  /** It passes above other nodes of its rank. */
+  readonly isArc?: boolean;
+  /** It runs from the end of its line to the start. */
+  readonly isTurned?: boolean;
 }
 
-/** A diagram as Graphviz needs it: only nodes have ranks and edges, so every frame holds a node. */
-export interface Outline {
+/** A picture as Graphviz needs it: only nodes have ranks and edges, so every frame holds a node, and a machine one in its first and last rank. */
+export interface Outline extends Picture, DiagramTree<PictureFrame, PictureBox> {
   /** In drawing order. */
-  readonly leaves: readonly Leaf[];
-  readonly frames: ReadonlyMap<string, DrawnGroup>;
-  readonly lines: readonly Line[];
-  /** The outermost frames and leaves that lines connect. */
+  readonly nodes: readonly PlannedNode[];
+  /** The outermost frames and boxes that lines connect, or that are peers. */
   readonly parts: DisjointSets;
-  /** A leaf or frame and the frames around it, innermost first. */
-  pathOf(id: string): readonly string[];
-  /** The leaves in a frame at any depth, or the leaf itself. */
-  leavesOf(id: string): readonly Leaf[];
-  /** The outermost server, array or filer around a leaf or frame. */
-  machineOf(id: string): string | undefined;
+  spanOf(id: string): Span;
+  /** The nodes of a frame or of the whole graph, rank by rank. For a box, only itself. */
+  rowsOf(id: string | undefined): readonly (readonly PlannedNode[])[];
+  /** The node for the lines between a frame and its contents, if it has any. */
+  borderOf(id: string): PlannedNode | undefined;
 }
 
-const MACHINES: ReadonlySet<string | undefined> = new Set(['server', 'array', 'filer']);
-
-export function outlineOf(diagram: Diagram, names: DotNames): Outline {
-  const tree = diagramTree(patchDiagram(diagram, { boxes: withServicesInside(diagram) }));
-  const bordered = new Set(diagram.arrows.flatMap((arrow) => enclosingEnd(arrow, tree) ?? []));
-  const borderOf = (id: string): string => `${names.clusterOf(id)}~border`;
-  const frames = new Map<string, DrawnGroup>();
-  const visit = (parentId: string | undefined): Leaf[] => {
-    const inner = tree.groupsIn(parentId).flatMap((group) => {
-      frames.set(group.elementId, group);
-      return visit(group.elementId);
-    });
-    const own = [...tree.boxesIn(parentId).map((box): Leaf => ({ id: box.elementId, parentId, box })), ...inner];
-    if (parentId === undefined) return own;
-    if (own.length === 0) own.push({ id: names.clusterOf(parentId), parentId });
-    return bordered.has(parentId) ? [...own, { id: borderOf(parentId), parentId, isBorder: true }] : own;
-  };
-  const leaves = visit(undefined);
-  const parents = new Map(leaves.map(({ id, parentId }) => [id, parentId]));
-  const pathOf = (id: string): string[] => {
-    const parentId = parents.get(id);
-    return parentId === undefined ? tree.pathOf(id) : [id, ...tree.pathOf(parentId)];
-  };
-  const under = groupBy(
-    leaves.flatMap((leaf) => pathOf(leaf.id).map((id) => ({ id, leaf }))),
-    ({ id }) => id,
+export function outlineOf(picture: Picture, names: DotNames): Outline {
+  const tree = diagramTree(picture);
+  const { boxesIn, groupsIn, groupOf, pathOf } = tree;
+  const spanOf = rankOutline(picture);
+  const bordered = new Set(
+    picture.lines.flatMap(({ from, to }) =>
+      [from, to].filter((id, at) => groupOf(id) && pathOf(at ? from : to).includes(id)),
+    ),
   );
-  const leavesOf = (id: string): Leaf[] => (under.get(id) ?? []).map(({ leaf }) => leaf);
-  const machineOf = (id: string): string | undefined =>
-    pathOf(id).findLast((one) => MACHINES.has(frames.get(one)?.shape));
-  const sets = createDisjointSets();
-  for (const { from, to, sideBySide } of diagram.arrows) if (sideBySide === true) sets.join(from, to);
-  // A client in the pool uses the whole volume too, so its line can end at the brick on its own server.
-  const targetOf = ({ from, to, toBorderOf }: DrawnArrow): string => {
-    if (toBorderOf === undefined || !pathOf(from).includes(toBorderOf)) return toBorderOf ?? to;
-    return leavesOf(machineOf(from) ?? from).find(({ id }) => sets.find(id) === sets.find(to))?.id ?? to;
+  const rowBoxes = new Map(
+    picture.boxes.map((box) => [`${picture.peers.get(box.parentId)?.[0] ?? box.elementId} ${box.row}`, box]),
+  );
+  const borders = new Map<string, PlannedNode>();
+  const visit = (parentId: string | undefined): PlannedNode[] => {
+    const own = boxesIn(parentId).map((box) => ({ id: box.elementId, parentId, box, rank: spanOf(box.elementId)[0] }));
+    const inner = groupsIn(parentId).flatMap(({ elementId }) => visit(elementId));
+    if (parentId === undefined) return [...own.filter(isLeft), ...inner, ...own.filter((node) => !isLeft(node))];
+    const [name, [top, bottom]] = [names.clusterOf(parentId), spanOf(parentId)];
+    const ends = picture.peers.has(parentId) || own.length + inner.length === 0 ? [...new Set([top, bottom])] : [];
+    const fillers = ends
+      .filter((rank) => own.every((node) => node.rank !== rank))
+      .map((rank) => ({
+        id: `${name}~${rank === top ? 'top' : 'bottom'}`,
+        parentId,
+        rank,
+        like: rowBoxes.get(`${picture.peers.get(parentId)?.[0]} ${rank - top}`),
+      }));
+    if (bordered.has(parentId)) borders.set(parentId, { id: `${name}~border`, parentId, rank: bottom, isBorder: true });
+    return [...own, ...fillers, ...inner, ...(bordered.has(parentId) ? [borders.get(parentId) ?? []].flat() : [])];
   };
-  const lines = diagram.arrows.map((arrow): Line => {
-    const enclosing = enclosingEnd(arrow, tree);
-    const endAt = (id: string): string => (id === enclosing ? borderOf(id) : id);
-    const [from, to] = [endAt(arrow.from), endAt(targetOf(arrow))];
-    const own = (id: string, other: string): string[] => pathOf(id).filter((one) => !pathOf(other).includes(one));
-    const isLevel =
-      arrow.meaning === 'replication' && !frames.has(from) && !frames.has(to) && machineOf(from) !== machineOf(to);
-    return { arrow, from, to, paths: [own(from, to), own(to, from)], isLevel };
-  });
+  const nodes = visit(undefined);
+  const places = nodes.flatMap((node) =>
+    [node.id, ...(node.parentId === undefined ? [] : pathOf(node.parentId)), undefined].map((id) => ({ id, node })),
+  );
+  const rows = new Map(
+    [...groupBy(places, ({ id }) => id)].map(([id, own]) => {
+      const byRank = groupBy(
+        own.map(({ node }) => node),
+        ({ rank }) => rank,
+      );
+      return [id, [...byRank.values()].sort(([a], [b]) => a.rank - b.rank)];
+    }),
+  );
   const parts = createDisjointSets();
-  for (const { from, to } of lines) parts.join(pathOf(from).at(-1) ?? from, pathOf(to).at(-1) ?? to);
-  return { leaves, frames, lines, parts, pathOf, machineOf, leavesOf };
+  const join = (one: string, other: string): void =>
+    parts.join(pathOf(one).at(-1) ?? one, pathOf(other).at(-1) ?? other);
+  for (const { from, to } of picture.lines) join(from, to);
+  for (const [id = '', [first]] of picture.peers) join(first, id);
+  return {
+    ...picture,
+    ...tree,
+    nodes,
+    parts,
+    spanOf,
+    rowsOf: (id) => rows.get(id) ?? [],
+    borderOf: (id) => borders.get(id),
+  };
 }
 
-/** Moves a service into the cluster of its virtual IP address. Outside, the lines to it and from it would leave that frame and return. */
-function withServicesInside({ boxes, arrows }: Diagram): DrawnBox[] {
-  const homes = new Map(
-    boxes.flatMap(({ elementId, shape, parentId }) => (shape === 'address' ? [[elementId, parentId]] : [])),
-  );
-  const incoming = groupBy(
-    arrows.filter(({ from }) => homes.has(from)),
-    ({ to }) => to,
-  );
-  return boxes.map((box) => {
-    const parentId = box.parentId ?? homes.get(incoming.get(box.elementId)?.[0].from ?? '');
-    return box.shape === 'service' && parentId !== undefined ? { ...box, parentId } : box;
-  });
+function isLeft({ box }: PlannedNode): boolean {
+  return box?.beside?.side === 'left';
+}
+
+/** An edge that keeps two nodes at their distance in ranks. Within a rank, it also keeps them in this order. */
+export function tie(one: PlannedNode, other: PlannedNode, ...more: DotAttributes): PlannedEdge {
+  const [tail, head] = one.rank <= other.rank ? [one, other] : [other, one];
+  const length = head.rank - tail.rank;
+  return { tail, head, attributes: length === 1 ? more : [['minlen', String(length)], ...more] };
+}
+
+export function neighbors<Item>(items: readonly Item[]): (readonly [Item, Item])[] {
+  return items.slice(1).map((item, at) => [items[at] ?? item, item]);
 }

@@ -2,170 +2,202 @@ import { createDisjointSets } from '#core/model/disjointSets.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { DotAttributes } from '#formats/dot/dotAst.ts';
 import type { Diagram } from '../model/diagram.ts';
+import { LOOKS } from '../model/docsLook.ts';
+import type { PictureLine } from '../picture/picture.ts';
 import type { DotNames } from './dotNames.ts';
-import type { DotPlan, PlannedEdge } from './dotPlan.ts';
-import type { Line, Outline } from './outline.ts';
-import { labelWidth, planHubs, type Hubs } from './planHubs.ts';
-import { tie, withRanks, type RankedNode, type RankedOutline } from './rankedOutline.ts';
-import { rankOutline } from './rankOutline.ts';
+import { neighbors, tie, type Outline, type PlannedEdge, type PlannedNode } from './outline.ts';
+import { planHubs, type Hubs } from './planHubs.ts';
 
-const MOST_IN_ONE_ROW = 3;
+/** What steers Graphviz's layout of a picture. */
+export interface DotPlan {
+  readonly direction: Diagram['direction'];
+  readonly hubs: Hubs;
+  readonly lines: readonly PlannedEdge[];
+  readonly helpers: readonly PlannedEdge[];
+  /** The nodes that share a rank. */
+  readonly ranks: readonly (readonly PlannedNode[])[];
+  /** The frames whose titles are at the bottom. */
+  readonly lowTitles: ReadonlySet<string>;
+}
+
+/** The width of a page, in boxes. */
+const MOST_IN_ONE_ROW = 6;
+/** It outweighs the edges of a hub, which count a hundred times. */
+const STRAIGHT = ['weight', '1000'] as const;
 const UNRANKED = ['constraint', 'false'] as const;
 
 /**
- * Plans a graph that Graphviz draws with the ranks of `rankOutline`. Every edge gets its exact length as `minlen`, and invisible edges
- * connect what no arrow does, which leaves Graphviz only one ranking.
+ * Plans a graph that Graphviz draws with the ranks of the outline. Every edge gets its exact length as `minlen`, and invisible edges connect what no
+ * line does, which leaves Graphviz only one ranking. `lengthOf` gives the `minlen` of a level line.
  */
-export function planDot(unranked: Outline, diagram: Diagram, names: DotNames): DotPlan {
-  // DRBD partners are left and right of each other in either direction, and each is read from top to bottom. So are servers before they are linked.
-  const hasPartners = unranked.lines.some(({ isLevel, arrow }) => isLevel && arrow.sideBySide !== true);
-  const isUnlinked = unranked.lines.length === 0 && diagram.groups.some(({ shape }) => shape === 'server');
-  const direction = hasPartners || isUnlinked ? 'TB' : diagram.direction;
-  const outline = withRanks(unranked, rankOutline(unranked, { stacks: diagram.stacks, direction }), names);
-  const hubs = planHubs(outline, names);
-  const visible = planLines(outline, hubs);
-  const edges = [...planColumns(outline, visible), ...hubs.edges, ...visible];
+export function planDot(
+  outline: Outline,
+  { direction: stated, look }: Diagram,
+  names: DotNames,
+  lengthOf: (line: PictureLine) => number,
+): DotPlan {
+  // DRBD partners are left and right of each other in either direction, and each is read from top to bottom.
+  const direction = outline.lines.some(({ set }) => set?.hasBox) ? 'TB' : stated;
+  const rows = direction === 'TB' ? wrapParts(outline) : [];
+  const hubs = planHubs(outline, names, rows.length > 1);
+  const lines = planLines(outline, hubs, lengthOf);
+  const level = createDisjointSets();
+  for (const { tail, head, line } of lines) if (line?.isLevel) level.join(tail.id, head.id);
+  const ranks = [...groupBy(outline.nodes, ({ id }) => level.find(id)).values()].filter(({ length }) => length > 1);
+  const helpers = [...planColumns(outline, lines), ...hubs.edges];
   return {
     direction,
-    isRanked: outline.frames.size > 0,
-    nodes: hubs.nodes,
-    edges: [...edges, ...planPins(outline, hubs, edges), ...(direction === 'TB' ? wrapParts(outline, hubs) : [])],
-    ...(direction === 'TB' && { titles: placeTitles(outline, visible) }),
+    hubs,
+    lines,
+    ranks,
+    helpers: [...helpers, ...planPins(outline, [...helpers, ...lines]), ...planRows(rows, hubs)],
+    lowTitles: direction === 'TB' ? findLowTitles(outline, LOOKS[look].isRefined) : new Set(),
   };
 }
 
-interface End {
-  /** The nodes that the edge can end at. */
-  readonly row: readonly RankedNode[] | undefined;
-  /** The place of the other end in drawing order. */
-  readonly place: number;
-}
-
-function planLines(outline: RankedOutline, { twins, spaced }: Hubs): PlannedEdge[] {
-  const { leaves, lines, leavesOf, spanOf, rowsOf } = outline;
-  const places = new Map(leaves.map((leaf, at) => [leaf, at]));
-  const occupied = new Set(outline.nodes.map(({ rank }) => rank));
-  const endAt = ([id, ...around]: readonly string[], other: string, isLower: boolean): End => {
-    // A line to a frame's first boxes would have to go around whatever else is at the rank of its hub.
-    const own = isLower ? twins.get(id) : undefined;
-    const twin = own && (around.length > 0 || occupied.has(own.rank)) ? own : undefined;
-    const [leaf] = leavesOf(other);
-    return { row: twin ? [twin] : rowsOf(id).at(isLower ? 0 : -1), place: (leaf && places.get(leaf)) ?? 0 };
-  };
-  const ends = lines.map(({ from, to, paths }) => {
-    const isUpward = spanOf(from)[0] > spanOf(to)[0];
-    return [endAt([from, ...paths[0].slice(1)], to, isUpward), endAt([to, ...paths[1].slice(1)], from, !isUpward)];
-  });
+function planLines(outline: Outline, { tops }: Hubs, lengthOf: (line: PictureLine) => number): PlannedEdge[] {
+  const { nodes, lines, spanOf, rowsOf, pathOf, borderOf, machineOf } = outline;
+  const places = new Map(nodes.map((node, at) => [node, at]));
+  const placeOf = (node: PlannedNode | undefined): number => (node && places.get(node)) ?? 0;
+  const ends = lines.map(({ from, to }) =>
+    [from, to].map((id, at) => {
+      const other = at === 0 ? to : from;
+      const border = pathOf(other).includes(id) ? borderOf(id) : undefined;
+      const isLower = spanOf(id)[0] > spanOf(other)[0];
+      // A line to a frame's first boxes would have to go around its hub.
+      const top = tops.get(id);
+      const hub = top && top.rank > spanOf(other)[1] && top.rank < spanOf(id)[0] ? top : undefined;
+      const own = border ?? hub;
+      const row = own ? [own] : rowsOf(id).at(isLower ? 0 : -1);
+      return { row, place: placeOf(rowsOf(other)[0]?.[0]) };
+    }),
+  );
   // The hidden ends of the lines to a frame are spread over its nearest rank, in the order of their other ends.
-  const anchors = new Map<End, RankedNode | undefined>();
+  const anchors = new Map<object, PlannedNode | undefined>();
   for (const [row = [], own] of groupBy(ends.flat(), (end) => end.row)) {
     for (const [at, end] of own.toSorted((a, b) => a.place - b.place).entries()) {
       anchors.set(end, row[Math.ceil(((at + 0.5) * row.length) / own.length) - 1]);
     }
   }
-  const columns = new Map(rowsOf(undefined).flatMap((row) => row.map((node, at) => [node, at] as const)));
-  // Lines matter more than the invisible edges between frames.
-  const pull: DotAttributes = outline.frames.size > 0 ? [['weight', '4']] : [];
   return lines.flatMap((line, at): PlannedEdge[] => {
-    const [tail, head] = (ends[at] ?? []).map((end) => anchors.get(end));
-    if (!tail || !head) return [];
-    const edge = { tail: tail.id, head: head.id, line };
-    if (head.rank > tail.rank) return [{ ...tie(tail, head, ...pull), line }];
-    const isStraight = line.isLevel && Math.abs((columns.get(tail) ?? 0) - (columns.get(head) ?? 0)) === 1;
-    if (head.rank < tail.rank || !isStraight)
-      return [{ ...edge, attributes: [UNRANKED], isArc: head.rank === tail.rank }];
-    // The weight pulls both ends to the gap between their frames, so that the label is in that gap.
-    if (spaced.has(line)) return [{ ...tie(tail, head, ['weight', '40']), line }];
-    return [{ ...edge, attributes: [UNRANKED, ['minlen', String(levelLength(line))]] }];
+    const [start, end] = (ends[at] ?? []).map((one) => anchors.get(one));
+    if (!start || !end) return [];
+    if (line.isLevel) {
+      const isTurned = placeOf(start) > placeOf(end);
+      const [tail, head] = isTurned ? [end, start] : [start, end];
+      return [{ tail, head, line, isTurned, attributes: [['minlen', String(lengthOf(line))]] }];
+    }
+    if (start.rank === end.rank) return [{ tail: start, head: end, line, attributes: [UNRANKED], isArc: true }];
+    // A line within a machine keeps its column straight.
+    const isInner = machineOf(line.from) !== undefined && machineOf(line.from) === machineOf(line.to);
+    const pull: DotAttributes = isInner ? [STRAIGHT] : [];
+    return [{ ...tie(start, end, ...pull), line, isTurned: start.rank > end.rank }];
   });
 }
 
-/** The `minlen` of a level line with room for its label and the margins of frames. A unit is 18 points, or 36 if the graph has a label. */
-function levelLength(line: Line): number {
-  const margins = 12 * (line.paths[0].length + line.paths[1].length);
-  return line.arrow.label === undefined ? 2 : Math.ceil((labelWidth(line) + margins) / 36);
-}
-
-/** Invisible edges that keep the rows of a machine in columns, and mounts, controllers, tier members and boxes that count up ("Switch A", "Switch B") in order. */
-function planColumns(outline: RankedOutline, visible: readonly PlannedEdge[]): PlannedEdge[] {
-  const { frames, nodes, parts, machineOf, rowsOf } = outline;
-  const pairs = new Set(visible.flatMap(({ tail, head }) => [`${tail}\n${head}`, `${head}\n${tail}`]));
-  const isLinked = (one: RankedNode, other: RankedNode): boolean => pairs.has(`${one.id}\n${other.id}`);
-  const columns = [...frames.keys()]
-    .flatMap((id) => (machineOf(id) === id ? neighbors(rowsOf(id)) : []))
+/** Invisible edges that keep the rows of a machine in columns, and its boxes, tier members and boxes that count up ("Switch A", "Switch B") in order. */
+function planColumns(outline: Outline, visible: readonly PlannedEdge[]): PlannedEdge[] {
+  const { nodes, parts, peers, groupOf, rowsOf } = outline;
+  const pairs = new Set(visible.flatMap(({ tail, head }) => [`${tail.id}\n${head.id}`, `${head.id}\n${tail.id}`]));
+  const isLinked = (one: PlannedNode, other: PlannedNode): boolean => pairs.has(`${one.id}\n${other.id}`);
+  const columns = [...peers.keys()]
+    .flatMap((id) => neighbors(rowsOf(id)))
     .filter(([uppers, lowers]) => !uppers.some((upper) => lowers.some((lower) => isLinked(upper, lower))))
     .flatMap(([uppers, lowers]) => {
       const [few, many] = uppers.length < lowers.length ? [uppers, lowers] : [lowers, uppers];
-      return many.map((node, at) => tie(few[Math.floor((at * few.length) / many.length)] ?? node, node));
+      return many.map((node, at) => tie(few[Math.floor((at * few.length) / many.length)] ?? node, node, STRAIGHT));
     });
   const series = groupBy(nodes, ({ id, parentId, rank, box }) => {
-    const isOrdered =
-      box?.shape === 'mount' || box?.shape === 'controller' || frames.get(parentId ?? '')?.shape === 'tier';
+    const isOrdered = peers.has(parentId) || box?.shape === 'volume' || groupOf(parentId)?.shape === 'tier';
     const stem = isOrdered ? '' : box?.label.replace(/(\d+|\b[A-Z])$/, '');
-    return box ? [parentId ?? parts.find(id), rank, box.shape, stem].join('\n') : id;
+    return box && !box.beside ? [parentId ?? parts.find(id), rank, box.shape, stem].join('\n') : id;
   });
   const rows = [...series.values()].flatMap((own) => neighbors(own)).filter((pair) => !isLinked(...pair));
   return [...columns, ...rows.map((pair) => tie(...pair))];
 }
 
-/** Invisible edges that connect what is still loose: first within each frame, then along the lines that Graphviz does not rank. */
-function planPins({ frames, rowsOf }: RankedOutline, { nodes }: Hubs, edges: readonly PlannedEdge[]): PlannedEdge[] {
+/** Invisible edges that connect what is still loose: within each frame, between peers, and along the lines that Graphviz does not rank. */
+function planPins({ groups, peers, rowsOf }: Outline, edges: readonly PlannedEdge[]): PlannedEdge[] {
   const tied = createDisjointSets();
-  const byId = new Map(nodes.map((node) => [node.id, node]));
-  for (const { tail, head, attributes } of edges) if (!attributes.includes(UNRANKED)) tied.join(tail, head);
+  for (const { tail, head, attributes } of edges) if (!attributes.includes(UNRANKED)) tied.join(tail.id, head.id);
   const candidates = [
-    ...[...frames.keys()].reverse().flatMap((id) => neighbors(rowsOf(id).flat())),
-    ...edges.map(({ tail, head }) => [byId.get(tail), byId.get(head)] as const),
+    ...groups.toReversed().flatMap(({ elementId }) => neighbors(rowsOf(elementId).flat())),
+    ...[...new Set(peers.values())].flatMap((own) => neighbors(own.flatMap((id) => rowsOf(id)[0]?.[0] ?? []))),
+    ...edges.map(({ tail, head }) => [tail, head] as const),
   ];
   return candidates.flatMap(([one, other]) => {
-    if (!one || !other || tied.find(one.id) === tied.find(other.id)) return [];
+    if (tied.find(one.id) === tied.find(other.id)) return [];
     tied.join(one.id, other.id);
     return tie(one, other);
   });
 }
 
-/** Graphviz puts all unconnected parts in one row. These invisible edges put each part below the one that is a row earlier. */
-function wrapParts({ parts, pathOf }: RankedOutline, { nodes }: Hubs): PlannedEdge[] {
-  const framed = nodes.filter(({ parentId }) => parentId !== undefined);
-  const partOf = ({ id, parentId = id }: RankedNode): string => parts.find(pathOf(parentId).at(-1) ?? id);
-  const byPart = groupBy(nodes, partOf);
-  const ordered = [...new Set(framed.filter(({ box }) => box).map(partOf))].map(
-    (part) => byPart.get(part)?.toSorted((a, b) => a.rank - b.rank) ?? [],
-  );
-  const columns = Math.max(MOST_IN_ONE_ROW, Math.ceil(Math.sqrt(ordered.length)));
-  return ordered.slice(columns).flatMap(([head], at) => {
-    const tail = ordered[at]?.at(-1);
-    return tail && head ? { tail: tail.id, head: head.id, attributes: [['minlen', '2']] } : [];
-  });
+/** The nodes of each unconnected part that has a frame, from top to bottom, in rows of parts. */
+function wrapParts({ nodes, lines, parts, pathOf }: Outline): (readonly PlannedNode[])[][] {
+  const partOf = (id: string): string => parts.find(pathOf(id).at(-1) ?? id);
+  const labeled = new Set(lines.flatMap(({ isLevel, label, from }) => (isLevel && label ? partOf(from) : [])));
+  const all = [...groupBy(nodes, ({ id, parentId = id }) => partOf(parentId))]
+    .filter(([, own]) => own.some(({ parentId }) => parentId !== undefined))
+    .map(([part, own]) => {
+      const ranks = [...groupBy(own, ({ rank }) => rank).values()].sort(([a], [b]) => a.rank - b.rank);
+      return {
+        own: ranks.flat(),
+        width: Math.max(...ranks.map(({ length }) => length)) + (labeled.has(part) ? 1.5 : 0),
+      };
+    });
+  const room = Math.max(MOST_IN_ONE_ROW, 2 * Math.sqrt(all.reduce((sum, { width }) => sum + width, 0)));
+  const rows: (readonly PlannedNode[])[][] = [];
+  let used = Infinity;
+  for (const { own, width } of all) {
+    if (used + width > room) [used] = [0, rows.push([])];
+    rows.at(-1)?.push(own);
+    used += width;
+  }
+  return rows;
 }
 
-/** Graphviz routes lines through titles. So a title is at the side of its frame that fewer lines cross, and at the left if both are crossed. */
-function placeTitles(outline: RankedOutline, visible: readonly PlannedEdge[]): Map<string, DotAttributes> {
-  const { frames, lines, pathOf, spanOf } = outline;
-  const crossed = (side: 'upper' | 'lower'): ReadonlyMap<string, readonly string[]> => {
-    const framesAt = ({ from, to, paths, isLevel }: Line): readonly string[] =>
-      isLevel ? [] : paths[spanOf(from)[0] > spanOf(to)[0] === (side === 'upper') ? 1 : 0].slice(1);
-    return groupBy(lines.flatMap(framesAt), (id) => id);
+/** Graphviz puts all unconnected parts in one row. These invisible edges put each part below the row before it. */
+function planRows(rows: ReturnType<typeof wrapParts>, { edges }: Hubs): PlannedEdge[] {
+  const above = groupBy(edges, ({ head }) => head);
+  const highest = (node: PlannedNode): PlannedNode => {
+    const hub = above.get(node)?.[0].tail;
+    return hub ? highest(hub) : node;
   };
-  const [left, entered] = [crossed('upper'), crossed('lower')];
-  const arcs = visible.flatMap(({ tail, isArc }) => (isArc ? tail : []));
-  const arched = new Set(arcs.flatMap((tail) => pathOf(tail).filter((id) => spanOf(id)[0] === spanOf(tail)[0])));
-  const rows = groupBy(frames.keys(), (id) => `${frames.get(id)?.shape} ${spanOf(id)[0]}`);
-  return new Map(
-    [...rows.values()].flatMap((ids) => {
-      const [above = 0, below = 0] = [entered, left].map((some) =>
-        Math.max(...ids.map((id) => some.get(id)?.length ?? 0)),
-      );
-      const isBelow = above > below || ids.some((id) => arched.has(id));
-      const place = Object.entries({
-        ...(isBelow && { labelloc: 'b' }),
-        ...((isBelow ? below : above) > 0 && { labeljust: 'l' }),
-      });
-      return ids.map((id) => [id, place] as const);
+  const heightOf = (own: readonly PlannedNode[] = []): number =>
+    own[0] ? (own.at(-1)?.rank ?? 0) - highest(own[0]).rank : 0;
+  return neighbors(rows).flatMap(([uppers, lowers]) =>
+    lowers.flatMap(([first], at) => {
+      const upper = uppers[Math.min(at, uppers.length - 1)];
+      const [tail, length] = [upper?.at(-1), 2 + Math.max(...uppers.map(heightOf)) - heightOf(upper)];
+      return tail && first ? { tail, head: highest(first), attributes: [['minlen', String(length)]] } : [];
     }),
   );
 }
 
-function neighbors<Item>(items: readonly Item[]): (readonly [Item, Item])[] {
-  return items.slice(1).map((item, at) => [items[at] ?? item, item]);
+/** Graphviz routes lines through titles. So a title is at the bottom if more lines enter its frame, and those beside it, than leave them. */
+function findLowTitles({ groups, lines, boxOf, groupsIn, pathOf, spanOf }: Outline, areAtLeft: boolean): Set<string> {
+  const crossed = (side: 'upper' | 'lower'): ReadonlyMap<string, readonly string[]> => {
+    const framesAt = ({ from, to, isLevel }: PictureLine): readonly string[] => {
+      const [own, other] = spanOf(from)[0] > spanOf(to)[0] === (side === 'upper') ? [to, from] : [from, to];
+      // The volume of a wide pool is far from its title.
+      const isClear = areAtLeft && boxOf(own)?.shape === 'volume' && groupsIn(boxOf(own)?.parentId).length > 2;
+      return isLevel || isClear
+        ? []
+        : pathOf(own)
+            .slice(1)
+            .filter((id) => !pathOf(other).includes(id));
+    };
+    return groupBy(lines.flatMap(framesAt), (id) => id);
+  };
+  const [left, entered] = [crossed('upper'), crossed('lower')];
+  const rows = groupBy(groups, ({ elementId, shape }) => `${shape} ${spanOf(elementId)[0]}`);
+  return new Set(
+    [...rows.values()].flatMap((own) => {
+      const ids = own.map(({ elementId }) => elementId);
+      const [above = 0, below = 0] = [entered, left].map((some) =>
+        Math.max(...ids.map((id) => some.get(id)?.length ?? 0)),
+      );
+      return above > below ? ids : [];
+    }),
+  );
 }

@@ -12,11 +12,11 @@ export function printDiagramDot(diagram: Diagram, theme?: DrawingTheme): string 
 }
 
 /** The diagram as a DOT graph. The notes are its label. */
-export function diagramDot(diagram: Diagram, _theme: DrawingTheme = 'light'): DotAst {
-  const graph = docsDot(diagram);
+export function diagramDot(diagram: Diagram, theme?: DrawingTheme): DotAst {
+  const graph = docsDot(diagram, theme);
   const lines = notesOf(diagram, 'docs').flatMap((note) => note.split('\n').flatMap(breakLine));
   // Set the graph label last, so that the Graphviz clusters (subgraphs) do not inherit it.
-  // An empty line gets a blank, for the reason that `labelText` gives.
+  // An empty line gets a blank, for the reason that `lineLabel` gives.
   const label: DotStatement = {
     statement: 'assignment',
     name: 'label',

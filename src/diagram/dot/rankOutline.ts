@@ -1,161 +1,95 @@
-import { createDisjointSets } from '#core/model/disjointSets.ts';
 import { groupBy } from '#core/model/groupBy.ts';
-import type { Diagram, DrawnArrow } from '../model/diagram.ts';
-import type { Line, Outline } from './outline.ts';
-import { createRankSolver, type RankSolver } from './rankSolver.ts';
+import { diagramTree } from '../model/diagramTree.ts';
+import type { Picture, PictureLine } from '../picture/picture.ts';
+import { createRankSolver } from './rankSolver.ts';
 
-/** The first and the last rank of a leaf or frame. */
+/** The first and the last rank of a box or frame. */
 export type Span = readonly [top: number, bottom: number];
 
-interface Ranker extends RankSolver {
-  readonly outline: Outline;
-  /** The solver's ids for the first and the last rank of a leaf or frame. */
-  top(id: string): string;
-  bottom(id: string): string;
-}
-
 const LONGEST_GAP = 7;
-const PEER_FRAMES: ReadonlySet<string | undefined> = new Set(['cluster', 'pool', 'tier']);
 
 /**
- * Ranks all leaves. Graphviz ranks nodes, not frames, so it would put a server beside the one that depends on it, and a DRBD secondary
- * below its primary. Here, peers are level, and an arrow leads from one whole frame to the next where that is possible.
+ * Ranks all boxes and frames. Graphviz ranks nodes, not frames, so it would put a server beside the one that depends on it, and a DRBD secondary
+ * below its primary. Here, peers are one **unit** with the same rows, and a line leads from one whole frame to the next where that is possible.
  */
-export function rankOutline(outline: Outline, diagram: Pick<Diagram, 'stacks' | 'direction'>): (id: string) => Span {
-  const { leaves, frames, lines, machineOf, leavesOf } = outline;
-  const top = (id: string): string => (frames.has(id) ? `${id}~top` : id);
-  const bottom = (id: string): string => (frames.has(id) ? `${id}~bottom` : id);
-  const siblings = groupBy(frames.values(), ({ parentId }) => parentId);
-  // A frame that holds several frames keeps a rank above them for the hub that orders them.
-  const hubbed = new Set([...siblings].flatMap(([parentId, { length }]) => (length > 1 ? [parentId] : [])));
-  const ranker: Ranker = { ...createRankSolver(), outline, top, bottom };
-  const { separate, fix, tighten, rankOf } = ranker;
-  const align = (one: string, other: string): void => [top, bottom].forEach((end) => fix(end(one), end(other), 0));
-  for (const id of [...frames.keys(), ...leaves.map((leaf) => leaf.id)]) {
-    const [, parentId] = outline.pathOf(id);
-    if (parentId === undefined) continue;
-    separate(top(parentId), top(id), frames.has(id) && hubbed.has(parentId) ? 1 : 0);
-    separate(bottom(id), bottom(parentId), 0);
+export function rankOutline(picture: Picture): (id: string) => Span {
+  const { groups, boxes, lines, peers } = picture;
+  const { boxOf, boxesIn, groupOf, groupsIn, machineOf, pathOf } = diagramTree(picture);
+  const { separate, fix, tighten, rankOf } = createRankSolver();
+  const homeOf = (id: string): string | undefined => boxOf(id)?.beside?.serverId ?? machineOf(id);
+  const unitOf = (id: string): string => peers.get(homeOf(id))?.[0] ?? id;
+  const top = (id: string): string => (groupOf(unitOf(id)) ? `${unitOf(id)}~top` : id);
+  const bottom = (id: string): string => (groupOf(unitOf(id)) ? `${unitOf(id)}~bottom` : id);
+  for (const own of new Set(peers.values())) {
+    const height = own.flatMap(boxesIn).reduce((most, { row }) => Math.max(most, row), 0);
+    fix(top(own[0]), bottom(own[0]), height);
+  }
+  for (const { elementId, parentId } of [...groups, ...boxes]) {
+    if (parentId === undefined || peers.has(parentId)) continue;
+    // A frame that holds several frames keeps a rank above them for the hub that orders them.
+    separate(top(parentId), top(elementId), groupOf(elementId) && groupsIn(parentId).length > 1 ? 1 : 0);
+    separate(bottom(elementId), bottom(parentId), 0);
   }
 
-  const partners = createDisjointSets();
-  const unitOf = (id: string): string => partners.find(machineOf(id) ?? id);
-  for (const { from, to } of lines.filter(({ isLevel }) => isLevel)) {
-    fix(from, to, 0);
-    align(machineOf(from) ?? from, machineOf(to) ?? to);
-    partners.join(unitOf(from), unitOf(to));
+  const fan = lines.filter(({ meaning, label }) => meaning === 'path' && label !== undefined).length;
+  const stack = ({ label, meaning, from, to }: PictureLine, upper = '', lower = ''): boolean => {
+    // The lines from networks to their addresses fan out, which takes more room the more there are.
+    const fanned = meaning === 'path' && label !== undefined && Math.min(LONGEST_GAP, 2 + Math.floor(fan / 4));
+    // Graphviz leaves hardly any room for a line at a frame.
+    return separate(
+      bottom(upper),
+      top(lower),
+      fanned || 1 + Number(!!(groupOf(upper) ?? groupOf(lower))) + Number(!!groupOf(from) && !!groupOf(to)),
+    );
+  };
+  const priorityOf = ({ meaning, set, isSplitMember }: PictureLine): number =>
+    meaning === 'use' || set ? 0 : isSplitMember ? 2 : 1;
+  const distinct = groupBy(
+    lines.filter(({ from, to }) => unitOf(from) !== unitOf(to)),
+    ({ from, to }) => `${homeOf(from) ?? from} ${homeOf(to) ?? to}`,
+  );
+  const ordered = [...distinct.values()]
+    .map(([line]) => line)
+    .sort((a, b) => priorityOf(a) - priorityOf(b))
+    .flatMap((line) => {
+      const [start, end] = [line.from, line.to].map((id) => pathOf(homeOf(id) ?? id));
+      const [from = [], to = []] = [
+        start?.filter((id) => !end?.includes(id)),
+        end?.filter((id) => !start?.includes(id)),
+      ];
+      if (from.length === 0 || to.length === 0) return [];
+      // A resource and the frame of a split cluster go below their servers, and a volume above those of its pool.
+      const isTurned =
+        line.isSplitMember ??
+        (boxOf(line.from)?.shape === 'resource' ||
+          (boxOf(line.to)?.shape === 'volume' && to.length === 1 && end?.length !== 1));
+      const [first, second] = isTurned ? [to, from] : [from, to];
+      // A line that closes a cycle runs backward.
+      const isKept = stack(line, first[0], second[0]) || !stack(line, second[0], first[0]);
+      return isKept ? { line, uppers: first, lowers: second } : { line, uppers: second, lowers: first };
+    });
+  for (const { elementId, parentId, shape } of boxes) {
+    if (shape !== 'volume' || parentId === undefined) continue;
+    for (const inner of groupsIn(parentId)) separate(elementId, top(inner.elementId), 2);
   }
-  const ranked = lines.filter(({ isLevel, from, to }) => !isLevel && from !== to);
-  const isInner = ({ from, to }: Line): boolean => unitOf(from) === unitOf(to);
-  const [inner, outer] = [ranked.filter(isInner), ranked.filter((line) => !isInner(line))];
-  followLines(inner, ranker);
-  stackMachines({ inner, outer }, unitOf, diagram, ranker);
-  for (const { from, to } of inner) tighten(from, to);
-  // From here on, a machine moves as a whole.
-  for (const { id } of leaves) {
-    const first = top(machineOf(id) ?? id);
-    fix(first, id, rankOf(id) - rankOf(first));
+  for (const { line, uppers, lowers } of ordered) {
+    for (let depth = 1; depth < Math.max(uppers.length, lowers.length); depth += 1) {
+      if (stack(line, uppers.at(-depth) ?? uppers[0], lowers.at(-depth) ?? lowers[0])) break;
+    }
   }
-
-  followLines(outer, ranker);
-  for (const [parentId, [first, ...others]] of siblings) {
-    if (!PEER_FRAMES.has(frames.get(parentId ?? '')?.shape)) continue;
-    for (const { elementId } of others) align(first.elementId, elementId);
-  }
-  for (const { from, to } of outer) tighten(leavesOf(from).at(-1)?.id ?? from, leavesOf(to)[0]?.id ?? to);
+  for (const { uppers, lowers } of ordered) tighten(bottom(uppers[0] ?? ''), top(lowers[0] ?? ''));
 
   const spans = new Map<string, Span>();
-  for (const { id } of leaves) {
-    const unit = machineOf(id) ?? id;
-    const path = outline.pathOf(id);
-    for (const [at, one] of path.entries()) {
-      const source = at < path.indexOf(unit) ? id : unit;
-      const [first, last] = spans.get(one) ?? [Infinity, -Infinity];
-      spans.set(one, [Math.min(first, rankOf(top(source))), Math.max(last, rankOf(bottom(source)))]);
+  const cover = (id: string, [first, last]: Span): void => {
+    for (const one of pathOf(id)) {
+      const [before, after] = spans.get(one) ?? [first, last];
+      spans.set(one, [Math.min(before, first), Math.max(after, last)]);
     }
+  };
+  for (const { elementId: id, row } of boxes) cover(id, [rankOf(top(id)) + row, rankOf(top(id)) + row]);
+  for (const { elementId: id } of groups.toReversed()) {
+    if (peers.has(id)) cover(id, [rankOf(top(id)), rankOf(bottom(id))]);
+    else if (!spans.has(id)) cover(id, [rankOf(top(id)), rankOf(top(id))]);
   }
   return (id) => spans.get(id) ?? [0, 0];
-}
-
-/** Puts the start of each line before its end, then their machines, then the outermost frames that allow it. A line that closes a cycle runs backward. */
-function followLines(lines: readonly Line[], { outline, separate, top, bottom }: Ranker): void {
-  const { frames, machineOf } = outline;
-  const fan = lines.filter(({ arrow }) => arrow.meaning === 'path' && arrow.label !== undefined).length;
-  const gapFor = ({ label, meaning }: DrawnArrow, upper: string, lower: string): number => {
-    // The lines from networks to their addresses fan out, which takes more room the more there are.
-    if (meaning === 'path' && label !== undefined) return Math.min(LONGEST_GAP, 2 + Math.floor(fan / 4));
-    // Graphviz leaves hardly any room for a line between two frames.
-    return frames.has(lower) && (frames.has(upper) || label !== undefined) ? 2 : 1;
-  };
-  const stack = (arrow: DrawnArrow, upper = '', lower = ''): boolean =>
-    separate(bottom(upper), top(lower), gapFor(arrow, upper, lower));
-  const priorityOf = ({ arrow }: Line): number => (arrow.meaning === 'use' ? 0 : arrow.isSplitMember === true ? 2 : 1);
-  const ordered = lines
-    .toSorted((a, b) => priorityOf(a) - priorityOf(b))
-    .map(({ arrow, paths: [from, to] }) => {
-      // The frame that stands for a split cluster goes below its members, where the clients are not in the way.
-      const [first, second] = arrow.isSplitMember === true ? [to, from] : [from, to];
-      const isKept = stack(arrow, first[0], second[0]) || !stack(arrow, second[0], first[0]);
-      return isKept ? { arrow, uppers: first, lowers: second } : { arrow, uppers: second, lowers: first };
-    });
-  for (const { arrow, uppers, lowers } of ordered) {
-    stack(arrow, uppers.findLast(machineOf) ?? uppers[0], lowers.findLast(machineOf) ?? lowers[0]);
-  }
-  for (const { arrow, uppers, lowers } of ordered) {
-    for (let depth = 1; depth < Math.max(uppers.length, lowers.length); depth += 1) {
-      if (stack(arrow, uppers.at(-depth) ?? uppers[0], lowers.at(-depth) ?? lowers[0])) break;
-    }
-  }
-}
-
-/**
- * Gives each replicated disk a rank of its own below its users, so that its line to the partner is straight. Boxes without lines,
- * such as the OS disk, go where no line enters or leaves.
- */
-function stackMachines(
-  { inner, outer }: Readonly<Record<'inner' | 'outer', readonly Line[]>>,
-  unitOf: (id: string) => string,
-  { stacks, direction }: Pick<Diagram, 'stacks' | 'direction'>,
-  { outline, separate }: Ranker,
-): void {
-  const { leaves, frames, lines, machineOf } = outline;
-  const endsOf = (some: readonly Line[]): Set<string> => new Set(some.flatMap(({ from, to }) => [from, to]));
-  const [linked, replicated] = [endsOf(lines), endsOf(lines.filter(({ isLevel }) => isLevel))];
-  const boxesAt = (end: 'from' | 'to'): string[] => outer.map((line) => line[end]).filter((id) => !frames.has(id));
-  const entries = new Set(boxesAt('to'));
-  const [entered, left] = [new Set(boxesAt('to').map(unitOf)), new Set(boxesAt('from').map(unitOf))];
-  const users = groupBy(inner, ({ to }) => to);
-  const stackOn = (disk: string): Set<string> => {
-    const stack = new Set([disk]);
-    // The loop also visits the ids that it adds.
-    for (const id of stack) for (const { from } of users.get(id) ?? []) stack.add(from);
-    return stack;
-  };
-  const stack = (uppers: readonly string[], lowers: readonly string[]): void => {
-    for (const upper of uppers) for (const lower of lowers) separate(upper, lower, 1);
-  };
-  for (const [machine, own] of groupBy(leaves, ({ id }) => machineOf(id))) {
-    if (machine === undefined) continue;
-    const ids = own.map(({ id }) => id);
-    const [used, lone] = [ids.filter((id) => linked.has(id)), ids.filter((id) => !linked.has(id))];
-    const disks = used.filter((id) => replicated.has(id));
-    for (const [at, disk] of disks.entries()) {
-      stack(disks.slice(0, at), [...stackOn(disk)]);
-      stack([disk], disks.slice(0, at));
-    }
-    const others = used.filter((id) => !replicated.has(id));
-    stack(
-      others.filter((id) => entries.has(id) && !disks.some((disk) => stackOn(disk).has(id))),
-      disks,
-    );
-    stack(disks, others);
-    if (direction === 'LR' && disks.length === 0) continue;
-    if (!entered.has(unitOf(machine))) stack(lone, used);
-    else if (!left.has(unitOf(machine))) stack(used, lone);
-    else stack(lone, disks);
-  }
-  for (const {
-    elementIds: [upper, lower],
-  } of direction === 'TB' ? stacks : [])
-    if (!linked.has(lower)) separate(upper, lower, 1);
 }

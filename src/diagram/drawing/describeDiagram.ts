@@ -12,9 +12,9 @@ export function describeDiagram(diagram: Diagram): readonly string[] {
   const names = new Map([...groups, ...boxes].map((part) => [part.elementId, part.label]));
   const { boxesIn, groupsIn } = diagramTree(diagram);
   const sentences = groups.map((group) => {
-    const held = boxesIn(group.elementId).map((box) =>
-      withWord(box.name ?? box.label, accessLabel(box, status.get(box.elementId) ?? {})),
-    );
+    const held = boxesIn(group.elementId)
+      .filter(({ isStandby }) => !isStandby)
+      .map((box) => withWord(box.name ?? box.label, accessLabel(box, status.get(box.elementId) ?? {})));
     const inner = groupsIn(group.elementId).map((other) => titleOf(other, diagram));
     const title = titleOf(group, diagram);
     // Replication is described with server names, even if the diagram titles servers by role.
@@ -24,7 +24,7 @@ export function describeDiagram(diagram: Diagram): readonly string[] {
     return content.length === 0 ? `${who} is empty.` : `${who} contains ${content.join(', ')}.`;
   });
   const apart = boxes
-    .filter((box) => box.parentId === undefined && box.home === undefined)
+    .filter((box) => box.parentId === undefined)
     .map((box) => withWord(box.name ?? box.label, accessLabel(box, status.get(box.elementId) ?? {})));
   if (apart.length > 0) sentences.push(`${joinNames(apart)} ${apart.length === 1 ? 'is' : 'are'} not in any group.`);
   const homes = new Map(boxes.map((box) => [box.elementId, names.get(box.parentId ?? '')]));

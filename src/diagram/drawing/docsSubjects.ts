@@ -1,58 +1,64 @@
 import type { ElementId } from '#core/model/element.ts';
-import type { Diagram, DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
-import { dottedArrowsOf, findInterrupted } from '../model/findInterrupted.ts';
+import type { CardDiagram } from '../model/cardDiagram.ts';
+import type { Diagram, DiagramStatus, DrawnBox } from '../model/diagram.ts';
+import { diagramTree } from '../model/diagramTree.ts';
 import { isSketchArrow } from '../model/isSketchArrow.ts';
 import { accessLabel, roleLabel } from '../model/statusLabels.ts';
-import { titleOf } from '../model/titleOf.ts';
+import { textsOf, type PictureBox, type PictureFrame, type PictureLine } from '../picture/picture.ts';
+import { pictureOf } from '../picture/pictureOf.ts';
 import { describeFinding } from './drawBadge.ts';
-import { VERBS, type LineSubject, type Subject, type Subjects } from './drawing.ts';
+import { VERBS, type BoxSubject, type LineSubject, type Subject, type Subjects } from './drawing.ts';
 
-/** The keys and accessible labels of the Graphviz style. */
-export function docsSubjects(diagram: Diagram): Subjects {
-  const wordsOf = createLabeler(diagram);
-  const groupIds = new Set(diagram.groups.map((group) => group.elementId));
-  const keyOf = (id: ElementId): string => `${groupIds.has(id) ? 'group' : 'box'} ${id}`;
-  const subjectOf = (part: DrawnGroup | DrawnBox): [ElementId, Subject] => {
-    const { elementId } = part;
-    return [elementId, { key: keyOf(elementId), elementId, kind: part.part, ...wordsOf(part) }];
+/** The keys and accessible labels of the Graphviz style: the name, state, location and findings of each part. `findings` replace those of the diagram. */
+export function docsSubjects(diagram: Diagram, findings?: CardDiagram['findings']): Subjects {
+  const picture = pictureOf(diagram);
+  const { groupOf, boxOf } = diagramTree(picture);
+  const statusOf = (id: ElementId): DiagramStatus => diagram.status.get(id) ?? {};
+  const findingOf = (id: ElementId): string => describeFinding(findings ? findings.get(id) : statusOf(id).worst);
+  const keyOf = (id: ElementId): string => `${groupOf(id) ? 'group' : 'box'} ${id}`;
+  const nameOf = (id: ElementId): string => groupOf(id)?.title ?? boxOf(id)?.label ?? '';
+  const subjectOf = (
+    part: PictureFrame | DrawnBox,
+    name: string,
+    word: string,
+    elementId = part.elementId,
+  ): Subject => {
+    const { parentId } = part;
+    const isStandby = part.part === 'box' && part.isStandby === true;
+    const finding = isStandby ? '' : findingOf(elementId);
+    const label = phrase(name, word, parentId === undefined ? '' : `in ${nameOf(parentId)}`, finding);
+    return { key: keyOf(part.elementId), elementId, kind: part.part, label, state: phrase(word, finding), isStandby };
   };
-  const lineOf = (arrow: DrawnArrow): [string, LineSubject] => {
-    const { id, elementId, alsoIds = [], mergedIds, from, to, toBorderOf, heads } = arrow;
-    const ends = { fromKey: keyOf(from), toKey: keyOf(toBorderOf ?? to), heads };
-    return [id, { key: `arrow ${id}`, elementId, alsoIds, mergedIds, kind: 'arrow', ...wordsOf(arrow), ends }];
+  const boxSubject = (box: PictureBox): BoxSubject => {
+    const partSubject = (part: DrawnBox): Subject => {
+      const word = box.word || accessLabel(part, statusOf(part.of ?? part.elementId));
+      return subjectOf(part, phrase(part.label, part.detail ?? ''), word, part.of);
+    };
+    const members = new Map(box.members.map((part) => [part, partSubject(part)]));
+    return { ...partSubject(box), texts: textsOf(box).map(({ part }) => members.get(part)) };
+  };
+  const lineSubject = (line: PictureLine): LineSubject => {
+    const { id, elementId, alsoIds = [], mergedIds, from, to, heads, meaning, role } = line;
+    const broken = isSketchArrow(line) && line.isCut === true ? 'broken' : '';
+    const finding = boxOf(elementId) || groupOf(elementId) ? '' : findingOf(elementId);
+    return {
+      key: `arrow ${id}`,
+      elementId,
+      alsoIds,
+      mergedIds,
+      kind: 'arrow',
+      label: phrase(line.label ?? '', `${nameOf(from)} ${VERBS[meaning] ?? 'to'} ${nameOf(to)}`, broken, finding),
+      state: phrase(broken || (role === 'interrupted' ? role : ''), finding),
+      verb: VERBS[meaning],
+      ends: { fromKey: keyOf(from), toKey: keyOf(to), heads },
+    };
   };
   return {
-    frames: new Map(diagram.groups.map(subjectOf)),
-    boxes: new Map(diagram.boxes.map(subjectOf)),
-    lines: new Map(dottedArrowsOf(diagram).map(lineOf)),
-  };
-}
-
-/** Creates the accessible label of a part: its name, state, location and findings. */
-function createLabeler(
-  diagram: Diagram,
-): (part: DrawnGroup | DrawnBox | DrawnArrow) => Pick<Subject, 'label' | 'state' | 'verb'> {
-  const names = new Map([
-    ...diagram.groups.map((group) => [group.elementId, titleOf(group, diagram)] as const),
-    ...diagram.boxes.map((box) => [box.elementId, box.label] as const),
-  ]);
-  const inside = (id: ElementId | undefined): string => (id === undefined ? '' : `in ${names.get(id) ?? ''}`);
-  const interrupted = new Set([...findInterrupted(diagram)].map(({ id }) => id));
-  return (part) => {
-    const status = diagram.status.get(part.elementId) ?? {};
-    if (part.part === 'arrow') {
-      const ends = `${names.get(part.from) ?? ''} ${VERBS[part.meaning] ?? 'to'} ${names.get(part.to) ?? ''}`;
-      const broken = isSketchArrow(part) && part.isCut === true ? 'broken' : '';
-      const finding = names.has(part.elementId) ? '' : describeFinding(status.worst);
-      const state = phrase(broken || (interrupted.has(part.id) ? 'interrupted' : ''), finding);
-      return { label: phrase(part.label ?? '', ends, broken, finding), state, verb: VERBS[part.meaning] };
-    }
-    const [name, word] =
-      part.part === 'group'
-        ? [titleOf(part, diagram), roleLabel(status)]
-        : [phrase(part.label, part.detail ?? ''), accessLabel(part, status)];
-    const finding = describeFinding(status.worst);
-    return { label: phrase(name, word, inside(part.parentId), finding), state: phrase(word, finding) };
+    frames: new Map(
+      picture.groups.map((one) => [one.elementId, subjectOf(one, one.title, roleLabel(statusOf(one.elementId)))]),
+    ),
+    boxes: new Map(picture.boxes.map((box) => [box.elementId, boxSubject(box)])),
+    lines: new Map(picture.lines.map((line) => [line.id, lineSubject(line)])),
   };
 }
 

@@ -1,15 +1,11 @@
+import { groupBy } from '#core/model/groupBy.ts';
 import type { DotAst, DotStatement } from '#formats/dot/dotAst.ts';
 import { distance, pointOnCurve } from '../layout/geometry.ts';
 import type { Point, Rect } from '../layout/layout.ts';
 import { centerOf } from '../layout/rects.ts';
-import type { CardDiagram } from '../model/cardDiagram.ts';
-import type { Diagram } from '../model/diagram.ts';
-import { patchDiagram } from '../model/patchDiagram.ts';
-import { withWorstFindings } from '../model/placeFindings.ts';
-import { docsSubjects } from './docsSubjects.ts';
-import type { Drawing, DrawingItem, Subjects } from './drawing.ts';
+import type { BoxSubject, Drawing, DrawingItem, Subjects } from './drawing.ts';
 import { pointsOf } from './pointsOf.ts';
-import type { GraphvizPicture } from './readGraphviz.ts';
+import type { GraphvizObject, GraphvizPicture } from './readGraphviz.ts';
 
 /** The DOT of a diagram, and what Graphviz made of it. */
 export interface GraphvizLayout {
@@ -20,15 +16,11 @@ export interface GraphvizLayout {
 /** The number of straight pieces that stand for one piece of a curve in hit tests. */
 const STEPS = 4;
 
+/** The distance of a member from the sides of its group's box. */
+const INSET = 4;
+
 export function viewOfPicture({ width, height }: GraphvizPicture): Drawing['view'] {
   return { x: 0, y: 0, width, height };
-}
-
-/** What the statements of a diagram's DOT stand for. `findings` replace those of the diagram. */
-export function subjectsOf(diagram: Diagram, findings?: CardDiagram['findings']): Subjects {
-  return docsSubjects(
-    findings ? patchDiagram(diagram, { status: withWorstFindings(diagram.status, findings) }) : diagram,
-  );
 }
 
 /** Gives Graphviz's shapes to the elements that they stand for. It adds, moves and changes none. */
@@ -40,7 +32,7 @@ export function drawGraphviz({ graph, picture }: GraphvizLayout, subjects: Subje
       edgeIds.push(statement.partId);
     } else if (statement.statement === 'node') {
       const [subject, drawn] = [subjects.boxes.get(statement.partId ?? ''), picture.nodes.get(statement.name)];
-      if (subject && drawn) boxes.push({ ...subject, ...drawn, ...parent });
+      if (subject && drawn) boxes.push(...withMembers(subject, { ...drawn, ...parent }));
     } else if (statement.statement === 'subgraph') {
       const [subject, drawn] = [
         subjects.frames.get(statement.partId ?? ''),
@@ -68,6 +60,27 @@ export function drawGraphviz({ graph, picture }: GraphvizLayout, subjects: Subje
     isCaption: true,
   } as const;
   return [...frames, ...boxes, ...arrows, ...(picture.label.length > 0 ? [notes] : [])];
+}
+
+/** The lines of a group's members are items of their own, so that each can be selected. */
+function withMembers(
+  { texts, ...subject }: BoxSubject,
+  drawn: GraphvizObject & Pick<DrawingItem, 'parentKey'>,
+): DrawingItem[] {
+  const lines = drawn.shapes.filter((shape) => shape.tag === 'text');
+  const owners = groupBy(drawn.shapes, (shape) => (shape.tag === 'text' ? texts[lines.indexOf(shape)] : undefined));
+  return [...owners].map(([member, shapes]) => {
+    if (!member) return { ...subject, ...drawn, shapes };
+    const own = shapes.filter((shape) => shape.tag === 'text');
+    const [top, bottom] = [Math.min(...own.map(({ y, fontSize }) => y - fontSize)), Math.max(...own.map(({ y }) => y))];
+    const frame = {
+      x: drawn.frame.x + INSET,
+      y: top + 1,
+      width: drawn.frame.width - 2 * INSET,
+      height: bottom - top + 2,
+    };
+    return { ...member, ...drawn, shapes, frame };
+  });
 }
 
 function flatten(curve: readonly Point[]): Point[] {

@@ -92,8 +92,15 @@ export interface LineSubject extends Subject {
   readonly ends: Omit<NonNullable<DrawingItem['connector']>, 'points'>;
 }
 
-/** The subjects of a diagram in the Graphviz style, by the ids of its parts. */
-export interface Subjects extends Readonly<Record<'frames' | 'boxes', ReadonlyMap<string, Subject>>> {
+export interface BoxSubject extends Subject {
+  /** For each line of its text, the member of the group that it is about, if any. */
+  readonly texts: readonly (Subject | undefined)[];
+}
+
+/** The subjects of the Graphviz style, by the ids of its parts. */
+export interface Subjects {
+  readonly frames: ReadonlyMap<string, Subject>;
+  readonly boxes: ReadonlyMap<string, BoxSubject>;
   readonly lines: ReadonlyMap<string, LineSubject>;
 }
 

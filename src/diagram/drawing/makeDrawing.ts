@@ -3,8 +3,9 @@ import type { Diagram } from '../model/diagram.ts';
 import { notesOf } from '../model/notesOf.ts';
 import { MARGIN } from '../model/page.ts';
 import { paletteFor, type DiagramAppearance } from '../model/theme.ts';
+import { docsSubjects } from './docsSubjects.ts';
 import type { Drawing } from './drawing.ts';
-import { drawGraphviz, subjectsOf, viewOfPicture, type GraphvizLayout } from './drawGraphviz.ts';
+import { drawGraphviz, viewOfPicture, type GraphvizLayout } from './drawGraphviz.ts';
 import { addNotes } from './drawNotes.ts';
 import type { DiagramLayout } from './parts.ts';
 
@@ -21,7 +22,7 @@ export function makeDrawing(
   const palette = paletteFor(appearance);
   const colors = { paper: palette.paper, ink: palette.ink };
   if ('picture' in layout) {
-    const items = drawGraphviz(layout, subjectsOf(diagram, findings));
+    const items = drawGraphviz(layout, docsSubjects(diagram, findings));
     return { ...colors, view: viewOfPicture(layout.picture), items };
   }
   const view = { x: -MARGIN, y: -MARGIN, width: layout.width + 2 * MARGIN, height: layout.height + 2 * MARGIN };

@@ -95,7 +95,7 @@ function paintOf(attributes: XmlElement['attributes']): Paint {
 }
 
 /** The SVG has the names of colors. Graphviz's own `green`, as in its PNG files, is brighter than that of browsers. */
-function colorOf(color = 'none'): string {
+export function colorOf(color = 'none'): string {
   if (color === 'green') return '#00ff00';
   return /^(?:#[\da-f]{6}|[a-z]+)$/.test(color) ? color : 'none';
 }

@@ -49,7 +49,7 @@ export function addTitleAndLegend(
           ...drawSample(
             entry,
             { x: roundCoordinate(left + offset), y: roundCoordinate(y) },
-            { style: look.style, palette },
+            { theme: look.theme, palette },
           ),
           {
             tag: 'text',

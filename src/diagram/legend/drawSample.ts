@@ -1,16 +1,18 @@
 import { drawBadge } from '../drawing/drawBadge.ts';
 import type { Shape } from '../drawing/drawing.ts';
 import { polygonPoints } from '../layout/geometry.ts';
-import { docsLineOf, FAILURE_TONE } from '../model/docsLook.ts';
+import { colorOf } from '../drawing/readGraphviz.ts';
 import { DASHES, lineLook } from '../model/looks.ts';
-import type { DrawingStyle, Palette, Tone } from '../model/theme.ts';
+import type { DrawingTheme, Palette, Tone } from '../model/theme.ts';
 import type { LegendEntry } from './legendOf.ts';
 
 /** Width and height of a sample in points. */
 export const SAMPLE = { width: 22, height: 12 } as const;
 
+const HEAD_LENGTH = 6;
+
 interface Look {
-  readonly style: DrawingStyle;
+  readonly theme: DrawingTheme;
   readonly palette: Palette;
 }
 
@@ -21,16 +23,16 @@ interface Place {
 }
 
 /** The sample of a legend entry, with the same colors and lines as the diagram. */
-export function drawSample({ sample }: LegendEntry, { x, y }: Place, { style, palette }: Look): Shape[] {
+export function drawSample({ sample, pens }: LegendEntry, { x, y }: Place, { theme, palette }: Look): Shape[] {
   const top = y - SAMPLE.height / 2;
-  const patch = (tone: Tone, dashes?: string): Shape[] => [
+  const patch = (tone: Omit<Tone, 'ink'>, dashes?: string): Shape[] => [
     {
       tag: 'rect',
       x,
       y: top,
       width: SAMPLE.width,
       height: SAMPLE.height,
-      ...(style === 'docs' ? {} : { rx: 3 }),
+      rx: 3,
       fill: tone.fill,
       stroke: tone.line,
       strokeWidth: 1.2,
@@ -47,21 +49,29 @@ export function drawSample({ sample }: LegendEntry, { x, y }: Place, { style, pa
       ...(dashes === undefined ? {} : { strokeDasharray: dashes }),
     },
   ];
+  if (pens) {
+    const { line: color, fill, pattern = sample === 'member' ? 'dotted' : 'solid', width = 1 } = pens[theme];
+    const stroke = colorOf(color);
+    if (fill !== undefined) return patch({ line: stroke, fill: colorOf(fill) }, DASHES[pattern]);
+    const hasHead = sample === 'dependency' || sample === 'plain';
+    const head = hasHead ? [drawHead({ x, y }, stroke, sample === 'plain' ? stroke : palette.paper)] : [];
+    return [...line(stroke, width, DASHES[pattern]), ...head];
+  }
   switch (sample) {
     case 'active':
       return patch(palette.active);
     case 'read-write':
       return patch(palette.good);
     case 'read-only':
+    case 'outdated':
       return patch(palette.caution);
     case 'standby':
       return patch({ ...palette.card, fill: palette.standby });
     case 'none':
+    case 'unavailable':
       return patch(palette.bad);
     case 'failed':
-      return style === 'docs'
-        ? patch({ ...FAILURE_TONE, line: palette.failure ?? palette.ink }, '2 3')
-        : patch(palette.bad, '5 3');
+      return patch(palette.bad, '5 3');
     case 'replication':
       return line(palette.replication, 2.2);
     case 'use':
@@ -69,9 +79,9 @@ export function drawSample({ sample }: LegendEntry, { x, y }: Place, { style, pa
     case 'dependency':
     case 'member':
     case 'plain':
-      return drawRelation({ meaning: sample, isInterrupted: false }, { x, y }, { style, palette });
+      return drawRelation({ meaning: sample, isInterrupted: false }, { x, y }, palette);
     case 'broken':
-      return drawRelation({ meaning: 'dependency', isInterrupted: true }, { x, y }, { style, palette });
+      return drawRelation({ meaning: 'dependency', isInterrupted: true }, { x, y }, palette);
     case 'path':
       return line(palette.path, 1.4);
     case 'network':
@@ -90,25 +100,31 @@ export function drawSample({ sample }: LegendEntry, { x, y }: Place, { style, pa
 function drawRelation(
   link: { readonly meaning: 'dependency' | 'member' | 'plain'; readonly isInterrupted: boolean },
   { x, y }: Place,
-  { style, palette }: Look,
+  palette: Palette,
 ): Shape[] {
-  const { meaning, isInterrupted } = link;
-  const { stroke: color, width, pattern } = lineLook(link, palette);
-  const dashes = DASHES[pattern];
-  const { headFill, ...paint } =
-    style === 'docs'
-      ? docsLineOf({ meaning, isCut: isInterrupted }, palette)
-      : { stroke: color, strokeWidth: width, headFill: color, ...(dashes && { strokeDasharray: dashes }) };
-  const [base, tip] = [x + SAMPLE.width - (meaning === 'member' ? 0 : 6), x + SAMPLE.width];
+  const { stroke, width: strokeWidth, pattern } = lineLook(link, palette);
+  const [dashes, base] = [DASHES[pattern], x + SAMPLE.width - (link.meaning === 'member' ? 0 : HEAD_LENGTH)];
+  const dot: Shape = { tag: 'ellipse', cx: x + 3, cy: y, rx: 3, ry: 3, fill: stroke };
+  return [
+    {
+      tag: 'path',
+      d: `M${x},${y}H${base}`,
+      fill: 'none',
+      stroke,
+      strokeWidth,
+      ...(dashes && { strokeDasharray: dashes }),
+    },
+    ...(link.meaning === 'member' ? [] : [drawHead({ x, y }, stroke, stroke)]),
+    ...(link.meaning === 'dependency' ? [dot] : []),
+  ];
+}
+
+function drawHead({ x, y }: Place, stroke: string, fill: string): Shape {
+  const [base, tip] = [x + SAMPLE.width - HEAD_LENGTH, x + SAMPLE.width];
   const points = polygonPoints([
     [base, y - 3],
     [tip, y],
     [base, y + 3],
   ]);
-  const dot: Shape = { tag: 'ellipse', cx: x + 3, cy: y, rx: 3, ry: 3, fill: color };
-  return [
-    { tag: 'path', d: `M${x},${y}H${base}`, fill: 'none', ...paint },
-    ...(meaning === 'member' ? [] : [{ tag: 'polygon', points, fill: headFill, stroke: paint.stroke } as const]),
-    ...(meaning === 'dependency' && style === 'workbench' ? [dot] : []),
-  ];
+  return { tag: 'polygon', points, fill, stroke };
 }

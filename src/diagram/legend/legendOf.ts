@@ -1,11 +1,12 @@
 import { isCallout } from '#core/model/appearance.ts';
 import type { CardDiagram, Link } from '../model/cardDiagram.ts';
 import type { RowState } from '../model/cardParts.ts';
-import type { Diagram, DiagramStatus } from '../model/diagram.ts';
-import type { DrawingStyle } from '../model/theme.ts';
+import type { Diagram } from '../model/diagram.ts';
+import type { DrawingStyle, DrawingTheme } from '../model/theme.ts';
 import { arrangeCards } from '../cards/arrangeCards.ts';
 import { elementsIn, isRelation } from '../model/cardDiagram.ts';
-import { showsFailure } from '../model/docsLook.ts';
+import { LOOKS, type Pen, type Role } from '../model/docsLook.ts';
+import { pictureOf } from '../picture/pictureOf.ts';
 
 /** What a color or a line of a diagram means. */
 export interface LegendEntry {
@@ -15,6 +16,8 @@ export interface LegendEntry {
     | 'read-only'
     | 'standby'
     | 'none'
+    | 'outdated'
+    | 'unavailable'
     | 'failed'
     | 'error'
     | 'warning'
@@ -22,6 +25,8 @@ export interface LegendEntry {
     | 'broken'
     | Link['meaning'];
   readonly words: string;
+  /** How the Graphviz style draws it. */
+  readonly pens?: Readonly<Record<DrawingTheme, Pen>>;
 }
 
 /** The symbols that occur in a diagram, in the order in which they are explained. */
@@ -36,7 +41,6 @@ export function joinLegends(
 ): LegendEntry[] {
   const entries = new Map(legends.flat().map((entry) => [entry.sample, entry]));
   const samples: readonly LegendEntry['sample'][] = [
-    'active',
     ...TONES.map(([, { sample }]) => sample),
     'failed',
     ...LINES.map(({ sample }) => sample),
@@ -49,35 +53,38 @@ export function joinLegends(
   ];
 }
 
-const STATES: readonly (readonly [LegendEntry['sample'], string, (status: DiagramStatus) => boolean])[] = [
-  ['active', 'active server', ({ role, failed }) => role === 'active' && failed !== true],
-  ['read-write', 'read-write or running', ({ access, failed }) => access === 'read-write' && failed !== true],
-  ['read-only', 'read-only', ({ access, failed }) => access === 'read-only' && failed !== true],
-  ['none', 'no access (healthy secondary)', (status) => status.access === 'none' && !showsFailure(status)],
-  ['failed', 'failed or unavailable', showsFailure],
+const ROLES: readonly (readonly [Role, LegendEntry['sample'], string])[] = [
+  ['active', 'active', 'active server'],
+  ['writable', 'read-write', 'read-write'],
+  ['read-only', 'read-only', 'read-only'],
+  ['passive', 'none', 'no access (healthy secondary)'],
+  ['standby', 'standby', 'standby'],
+  ['outdated', 'outdated', 'outdated'],
+  ['unavailable', 'unavailable', 'stopped or unavailable'],
+  ['failed', 'failed', 'failed'],
 ];
 
 /** The legend of the docs style, which has no badges. */
 function docsLegend(diagram: Diagram): LegendEntry[] {
-  const groups = new Set(diagram.groups.map(({ elementId }) => elementId));
-  const boxes = new Set(diagram.boxes.map(({ elementId }) => elementId));
-  const shown = [...diagram.status].filter(([id]) => groups.has(id) || boxes.has(id));
-  const isSeen = (sample: LegendEntry['sample'], [id, status]: (typeof shown)[number]): boolean => {
-    if (sample === 'failed') return true;
-    return sample === 'active' ? groups.has(id) : boxes.has(id) && status.fillInDocs === true;
-  };
-  const states = STATES.flatMap(([sample, words, holds]) =>
-    shown.some((entry) => holds(entry[1]) && isSeen(sample, entry)) ? [{ sample, words }] : [],
-  );
-  const isBroken = diagram.arrows.some(
-    ({ meaning, isCut }) => isCut === true && (meaning === 'dependency' || meaning === 'member'),
-  );
-  const meanings = new Set<string>(diagram.arrows.flatMap(({ id, meaning }) => (isCallout(id) ? [] : meaning)));
+  const { groups, boxes, lines } = pictureOf(diagram);
+  const roles = new Set<Role>([...groups, ...boxes, ...lines].map(({ role }) => role));
+  const { light, dark } = LOOKS[diagram.look];
+  const withPens = (entry: LegendEntry, role: Role): LegendEntry => ({
+    ...entry,
+    pens: { light: light.pens[role], dark: dark.pens[role] },
+  });
+  const meanings = new Set<string>(lines.flatMap(({ id, meaning }) => (isCallout(id) ? [] : meaning)));
   // This style draws the use of storage like a plain arrow.
   const relations = RELATIONS.filter(({ sample }) => meanings.has(sample)).map((entry) =>
-    entry.sample === 'plain' && meanings.has('use') ? { ...entry, words: 'use of storage, or a plain arrow' } : entry,
+    entry.sample === 'plain'
+      ? withPens(meanings.has('use') ? { ...entry, words: 'use of storage, or a plain arrow' } : entry, 'line')
+      : withPens(entry, 'dependency'),
   );
-  return [...states, ...relations, ...(isBroken ? [BROKEN] : [])];
+  return [
+    ...ROLES.flatMap(([role, sample, words]) => (roles.has(role) ? withPens({ sample, words }, role) : [])),
+    ...relations,
+    ...(roles.has('interrupted') ? [withPens(INTERRUPTED, 'interrupted')] : []),
+  ];
 }
 
 const TONES: readonly (readonly [RowState['tone'], LegendEntry])[] = [
@@ -93,6 +100,7 @@ const RELATIONS: readonly LegendEntry[] = [
   { sample: 'plain', words: 'other connection' },
 ];
 
+const INTERRUPTED: LegendEntry = { sample: 'interrupted', words: 'interrupted' };
 const BROKEN: LegendEntry = { sample: 'broken', words: 'broken dependency' };
 
 const LINES: readonly LegendEntry[] = [
@@ -123,9 +131,7 @@ function cardsLegend(diagram: CardDiagram): LegendEntry[] {
     ...TONES.flatMap(([tone, entry]) => (tones.has(tone) ? [entry] : [])),
     ...(hasFailed ? [{ sample: 'failed', words: 'failed' } as const] : []),
     ...LINES.filter(({ sample }) => links.some(({ id, meaning }) => meaning === sample && !isCallout(id))),
-    ...(links.some((link) => link.isInterrupted && !isRelation(link))
-      ? [{ sample: 'interrupted', words: 'interrupted' } as const]
-      : []),
+    ...(links.some((link) => link.isInterrupted && !isRelation(link)) ? [INTERRUPTED] : []),
     ...(links.some((link) => link.isInterrupted && isRelation(link)) ? [BROKEN] : []),
     ...FINDINGS.filter(({ sample }) => severities.has(sample)),
   ];

@@ -1,14 +1,9 @@
 import type { ElementId } from '#core/model/element.ts';
 import type { DiagramArrow, DiagramBox, DiagramGroup, LineStyle } from './docsParts.ts';
 import type { Icon } from './icon.ts';
+import type { RowState } from './rowState.ts';
 
-export type { Icon };
-
-/** The state of a row. A `plain` state is read by screen readers but not drawn. */
-export interface RowState {
-  readonly word: string;
-  readonly tone: 'plain' | 'active' | 'standby' | 'caution' | 'bad';
-}
+export type { Icon, RowState };
 
 /** The sections of a card, from top to bottom. Facts are the small lines under the title. */
 export const SECTIONS = ['fact', 'service', 'mount', 'disk'] as const;
@@ -38,9 +33,11 @@ interface BoxBase extends PartBase {
 }
 
 /** Where a box of the docs style differs from the card or row that it is derived from. */
-export interface BoxInDocs extends Partial<Pick<DiagramBox, 'shape' | 'label' | 'name' | 'inside' | 'home'>> {
-  /** The box is at the top of its server, above the other disks and the mounts. */
-  readonly isOnTop?: boolean;
+export interface BoxInDocs extends Partial<
+  Pick<DiagramBox, 'shape' | 'label' | 'name' | 'description' | 'inside' | 'isOnTop'>
+> {
+  /** A brief look omits it. */
+  readonly isOptional?: boolean;
 }
 
 /** Makes a part a frame in the docs style, labeled with its name. */
@@ -53,7 +50,7 @@ export interface GroupInDocs extends Partial<Pick<DiagramGroup, 'inside'>> {
 
 /** Where an arrow of the docs style differs from its link. The arrow has a label only if one is given here. */
 export interface ArrowInDocs extends Partial<
-  Pick<DiagramArrow, 'from' | 'to' | 'label' | 'originalLabel' | 'subject' | 'isCut'>
+  Pick<DiagramArrow, 'from' | 'to' | 'label' | 'originalLabel' | 'subject' | 'isCut' | 'set' | 'line'>
 > {
   /** The label is left out while this layer is hidden. */
   readonly labelLayer?: string;
@@ -110,14 +107,14 @@ export interface RowPart extends BoxBase {
   readonly state?: RowState;
   /** The element could run on this card, but does not now. */
   readonly isStandby?: boolean;
-  /** If true, the row's SVG id starts with `group` instead of `box`, to match the docs style. */
+  /** If true, the row's SVG id starts with `group` instead of `box`. */
   readonly isGroup?: boolean;
   /** The name shown in the rows that use this element. Default: the label. */
   readonly usedAs?: string;
   /** Further elements that the row represents. */
   readonly alsoIds?: readonly ElementId[];
-  /** In the docs style, an element's first row is a box in the frame of its card, unless stated here. False omits it. */
-  readonly docs?: BoxInDocs | GroupInDocs | false;
+  /** In the docs style, a row is a box in the frame of its card, unless stated here. Of the facts, only an element's first one is. False omits it. */
+  readonly docs?: BoxInDocs | false;
 }
 
 /** Extra details for a row that another element kind draws. */
@@ -128,6 +125,8 @@ export interface AnnotationPart extends PartBase {
   readonly usedAs?: string;
   /** An element that the annotated row also represents. */
   readonly alsoId?: ElementId;
+  /** Its lines on a box of the docs style. Default: the detail. */
+  readonly docs?: Pick<BoxInDocs, 'description' | 'isOptional'>;
 }
 
 /**

@@ -1,11 +1,10 @@
-import type { ViewSettings } from '#core/model/design.ts';
+import type { LookName, ViewSettings } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { CardDiagram } from './cardDiagram.ts';
 import type { CardDiagramPart } from './cardParts.ts';
-import type { DiagramArrow, DiagramBox, DiagramFiller, DiagramGroup, DiagramStack } from './docsParts.ts';
+import type { DiagramArrow, DiagramBox, DiagramGroup } from './docsParts.ts';
 import type { LayerPreset } from './layerPresets.ts';
-import type { Positioned } from './readingOrder.ts';
 
 /**
  * The stand-in at which arrows end if their target is not drawn. A DRBD volume, for example, is represented by its backing disk
@@ -17,8 +16,6 @@ export interface DiagramProxy {
   /** Limits the stand-in to arrows from this server. Default: all arrows. */
   readonly serverId?: ElementId;
   readonly drawnAs: ElementId;
-  /** The arrow ends at the border of this group. */
-  readonly borderOf?: ElementId;
 }
 
 /** Status that one element kind adds to an element drawn by another kind. */
@@ -27,7 +24,9 @@ export interface DiagramMark {
   readonly elementId: ElementId;
   /** The replication role of a server. The docs style fills an "active" server gray. */
   readonly role?: 'active' | 'passive';
-  /** Role as a title ("Master"), for views that title servers by role. */
+  /** The role that stands beside the name of a server: "Master", "Master for r0". */
+  readonly roleName?: string;
+  /** The role as the Kolab documentation has it in place of the name. Of two servers that are both primary for a resource, one is "Slave". */
   readonly roleTitle?: string;
   /** The access that the element's own server currently has to the element, shown as a color and a word. */
   readonly access?: 'read-write' | 'read-only' | 'none';
@@ -37,9 +36,11 @@ export interface DiagramMark {
   readonly isIdle?: boolean;
   /** True if the element has no access only because it is a healthy secondary. */
   readonly isSecondary?: boolean;
+  /** True for a copy that has missed writes. */
+  readonly isOutdated?: boolean;
   /** Describes a partial copy ("arbiter, names only"). Shown instead of the access unless the access is abnormal. */
   readonly partial?: string;
-  /** True if the docs style fills the box with color, as the Kolab documentation does for disks with a DRBD role. */
+  /** True if a brief look too fills the box with color, as the Kolab documentation does for disks with a DRBD role. */
   readonly fillInDocs?: boolean;
 }
 
@@ -56,36 +57,25 @@ export interface DiagramLayer {
   /** The preset views that show the layer, besides the view that shows everything. */
   readonly views: readonly LayerPreset[];
   /** Whether the docs style shows the layer until the author decides. A function is asked for each independent group. Default: true. */
-  readonly inDocs?: boolean | ((index: DesignIndex) => boolean);
+  readonly inDocs?: boolean | ((index: DesignIndex, isBrief: boolean) => boolean);
 }
 
 /** The merged `DiagramMark`s of one element, with its findings and failures. */
-export interface DiagramStatus {
-  readonly role?: 'active' | 'passive';
-  readonly roleTitle?: string;
-  readonly access?: 'read-write' | 'read-only' | 'none';
-  readonly isUnavailable?: boolean;
-  /** It belongs to a standby that has not taken over. */
-  readonly isIdle?: boolean;
-  readonly isSecondary?: boolean;
-  readonly partial?: string;
-  readonly fillInDocs?: boolean;
+export interface DiagramStatus extends Omit<DiagramMark, 'part' | 'elementId'> {
   readonly failed?: boolean;
   readonly fenced?: boolean;
   /** For a server or location behind a network partition: "cut off", or "cut off from South". */
   readonly cutOff?: string;
-  /** The server that now runs an element whose box stays where it was before the failure. */
-  readonly movedTo?: string;
   readonly worst?: 'error' | 'warning';
 }
 
 /** A group that is drawn, with the group that surrounds it. */
-export interface DrawnGroup extends DiagramGroup, Positioned {
+export interface DrawnGroup extends DiagramGroup {
   readonly parentId?: ElementId;
 }
 
 /** A box that is drawn, with the group that surrounds it. */
-export interface DrawnBox extends DiagramBox, Positioned {
+export interface DrawnBox extends DiagramBox {
   readonly parentId?: ElementId;
 }
 
@@ -97,10 +87,6 @@ export interface DrawnArrow extends DiagramArrow {
   readonly alsoIds?: readonly ElementId[];
   /** The ids that their arrows would have. */
   readonly mergedIds?: readonly string[];
-  /** The target is used as a whole and tolerates the failure of one part, even if its border is not drawn. */
-  readonly toWhole?: boolean;
-  /** True if the arrow's end comes before its start in drawing order. */
-  readonly backward: boolean;
 }
 
 /** A note of the author, listed below the diagram. */
@@ -126,6 +112,7 @@ export interface Diagram {
   /** Graph name in DOT: a word of letters and digits. */
   readonly name: string;
   readonly title: string;
+  readonly look: LookName;
   readonly direction: 'LR' | 'TB';
   readonly titles: 'names' | 'roles';
   readonly lines?: ViewSettings['lines'];
@@ -135,10 +122,8 @@ export interface Diagram {
   readonly groups: readonly DrawnGroup[];
   readonly boxes: readonly DrawnBox[];
   readonly arrows: readonly DrawnArrow[];
-  readonly stacks: readonly DiagramStack[];
-  readonly fillers: readonly DiagramFiller[];
   readonly status: ReadonlyMap<ElementId, DiagramStatus>;
-  /** The same design in the workbench style. Groups, boxes, arrows, stacks and fillers belong to the docs style. */
+  /** The same design in the workbench style. Groups, boxes and arrows belong to the docs style. */
   readonly cards: CardDiagram;
   readonly notes: readonly DiagramNote[];
   /** The type of each element of the design, for `publicIds`, which replaces only these ids. */

@@ -1,5 +1,6 @@
 import type { ElementId } from '#core/model/element.ts';
 import type { Icon } from './icon.ts';
+import type { RowState } from './rowState.ts';
 
 export type LineStyle = 'solid' | 'dashed' | 'dotted' | 'bold';
 
@@ -25,8 +26,17 @@ export interface DiagramGroup {
 /** A leaf node of the diagram: a disk, mount, service, LUN or switch, or a box of the author. */
 export interface DiagramBox {
   readonly part: 'box';
+  /** Unique in the diagram. It is the element's id, unless `of` is set. */
   readonly elementId: ElementId;
+  /** The element, if it has several boxes: one for each volume, or for each server that it can run on. */
+  readonly of?: ElementId;
+  /** The element could run on this server, but does not now. */
+  readonly isStandby?: boolean;
   readonly label: string;
+  /** The lines below the label: what a disk holds, the type of a volume, or the author's description. */
+  readonly description?: readonly string[];
+  /** The states of what it holds. */
+  readonly states?: readonly RowState[];
   /** The name in sentences, if the label is not suited to them. */
   readonly name?: string;
   /** Read by screen readers, but not drawn: size, path, address. */
@@ -38,6 +48,7 @@ export interface DiagramBox {
     | 'lun'
     | 'export'
     | 'volume'
+    | 'resource'
     | 'controller'
     | 'switch'
     | 'network'
@@ -45,14 +56,13 @@ export interface DiagramBox {
     | 'quorum'
     | 'address'
     | 'box';
-  /** For the shape `box`: the symbol beside the label, and the lines below it. */
+  /** For the shape `box`: the author's symbol. */
   readonly icon?: Icon;
-  readonly description?: readonly string[];
   /** The color that the author chose, as #rrggbb. */
   readonly tint?: string;
   readonly inside: readonly ElementId[];
-  /** The server that the element runs on. It is drawn inside that server in an overview, and otherwise beside it, as in the Kolab documentation. */
-  readonly home?: ElementId;
+  /** The box is at the top of its server. */
+  readonly isOnTop?: boolean;
   readonly order: number;
   readonly layer?: string;
 }
@@ -71,8 +81,12 @@ export interface DiagramArrow {
   readonly label?: string;
   /** The usual label, if the author has replaced it. */
   readonly originalLabel?: readonly string[];
-  /** What is replicated, for sentences: "DRBD r0". */
+  /** What is replicated: "DRBD r0". */
   readonly subject?: string;
+  /** The replicas or bricks that it joins. A set whose lines would have to jump over a server gets a box if `hasBox`, and otherwise no lines. */
+  readonly set?: { readonly id: string; readonly hasBox: boolean };
+  /** The color of a network or fabric. */
+  readonly color?: number | string | undefined;
   readonly heads: 'forward' | 'both' | 'none';
   readonly meaning: 'replication' | 'use' | 'path' | 'access' | 'dependency' | 'plain' | 'member';
   /** The line style that the author chose for a plain arrow. */
@@ -84,27 +98,7 @@ export interface DiagramArrow {
   readonly fallbacks?: readonly [from: readonly ElementId[], to: readonly ElementId[]];
   /** The line leads from a frame to a member that the frame cannot surround. */
   readonly isSplitMember?: boolean;
-  /** End the arrow at the border of this group instead of the box itself. */
-  readonly toBorderOf?: ElementId;
   /** The link is interrupted although both ends may work, as when a replication network is down. */
   readonly isCut?: boolean;
-  /** The ends are peers, so the arrow does not put them in different ranks. */
-  readonly sideBySide?: boolean;
-  /** Reversed for the layout only, which puts `from` on the far side. The arrowhead stays at `to`. */
-  readonly turned?: boolean;
-  readonly layer?: string;
-}
-
-/** An invisible constraint that keeps two boxes of a group in a column, the first above the second. */
-export interface DiagramStack {
-  readonly part: 'stack';
-  readonly elementIds: readonly [ElementId, ElementId];
-}
-
-/** Invisible space below a box, so that neighboring groups have equal height. */
-export interface DiagramFiller {
-  readonly part: 'filler';
-  readonly groupId: ElementId;
-  readonly below: ElementId;
   readonly layer?: string;
 }

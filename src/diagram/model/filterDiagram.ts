@@ -2,13 +2,13 @@ import type { ElementId } from '#core/model/element.ts';
 import type { Diagram, DrawnArrow } from './diagram.ts';
 
 /**
- * Reduces a diagram to some elements, with their contents, services, arrow ends and enclosing groups, and the arrows among them. Undefined if none
+ * Reduces a diagram to some elements, with their contents, arrow ends and enclosing groups, and the arrows among them. Undefined if none
  * is drawn.
  */
 export function filterDiagram(diagram: Diagram, wanted: ReadonlySet<ElementId>): Diagram | undefined {
   const parents = new Map<ElementId, ElementId | undefined>([
     ...diagram.groups.map((group) => [group.elementId, group.parentId] as const),
-    ...diagram.boxes.map((box) => [box.elementId, box.parentId ?? box.home] as const),
+    ...diagram.boxes.map((box) => [box.elementId, box.parentId] as const),
   ]);
   const around = (id: ElementId): ElementId[] => {
     const parent = parents.get(id);
@@ -28,7 +28,5 @@ export function filterDiagram(diagram: Diagram, wanted: ReadonlySet<ElementId>):
     groups: diagram.groups.filter(isKept),
     boxes: diagram.boxes.filter(isKept),
     arrows: diagram.arrows.filter(hasEnds),
-    stacks: diagram.stacks.filter(({ elementIds }) => elementIds.every((id) => kept.has(id))),
-    fillers: diagram.fillers.filter(({ groupId, below }) => kept.has(groupId) && kept.has(below)),
   };
 }

@@ -1,7 +1,6 @@
 import type { ElementId } from '#core/model/element.ts';
 import type { DrawnBox, DrawnGroup } from './diagram.ts';
 import type { DiagramBox, DiagramGroup } from './docsParts.ts';
-import { leftToRight } from './readingOrder.ts';
 import { compareSortKeys, type SortKey } from './sortKey.ts';
 
 /** The groups and boxes with their parents resolved, in drawing order. */
@@ -12,12 +11,13 @@ export interface Nesting {
 
 /**
  * Nests every group and box in its first drawn candidate group, avoiding cycles. `wishes` override a part's own candidates. Empty groups are
- * omitted unless they have `keepEmpty`.
+ * omitted unless they have `keepEmpty`, and always if hidden parts have `vacated` them.
  */
 export function nestParts(
   groups: readonly DiagramGroup[],
   boxes: readonly DiagramBox[],
   overrides: ReadonlyMap<ElementId, ElementId>,
+  vacated: ReadonlySet<ElementId> = new Set(),
 ): Nesting {
   const known = new Map(groups.map((group) => [group.elementId, group]));
   const parents = new Map<ElementId, ElementId>();
@@ -27,7 +27,11 @@ export function nestParts(
     const parentId = wanted.find((id) => known.has(id) && !isWithin(parents, id, part.elementId));
     if (parentId !== undefined) parents.set(part.elementId, parentId);
   }
-  const kept = keepFilled(groups, boxes, parents);
+  const kept = keepFilled(
+    groups.filter(({ elementId }) => !vacated.has(elementId)),
+    boxes,
+    parents,
+  );
   const drawnGroups = groups.filter((group) => kept.has(group.elementId)).map((group) => placed(group, parents));
   return sortNested(
     drawnGroups,
@@ -92,6 +96,6 @@ function byParent<T extends DrawnGroup | DrawnBox>(parts: readonly T[]): Readonl
 }
 
 /** Orders the groups or the boxes that have the same parent. */
-export function siblingKey({ elementId, order, position }: DrawnGroup | DrawnBox): SortKey {
-  return { numbers: [...leftToRight(position), order], id: elementId };
+function siblingKey({ elementId, order }: DrawnGroup | DrawnBox): SortKey {
+  return { numbers: [order], id: elementId };
 }

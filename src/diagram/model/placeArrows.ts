@@ -4,11 +4,6 @@ import type { DiagramProxy, DrawnArrow } from './diagram.ts';
 import type { DiagramArrow } from './docsParts.ts';
 import type { Nesting } from './nestParts.ts';
 
-interface End {
-  readonly id: ElementId;
-  readonly borderOf?: ElementId;
-}
-
 /**
  * Resolves arrow ends to drawn parts, using stand-ins for hidden parts. Merges duplicates, and drops arrows that lack an end, loop, or point to an
  * enclosing group. A plain arrow is never merged, and may loop or join a frame to its content.
@@ -20,21 +15,20 @@ export function placeArrows(
 ): DrawnArrow[] {
   const follow = createFollower(standIns, nesting);
   const parents = new Map([...nesting.groups, ...nesting.boxes].map((part) => [part.elementId, part.parentId]));
-  const positions = new Map(nesting.boxes.map((box, at) => [box.elementId, at]));
   const drawn = new Map<string, DrawnArrow>();
-  for (const arrow of replicationFirst(arrows)) {
-    const [from, to] = [arrow.from, arrow.to].map((end, at): End | undefined => {
-      if (!arrow.fallbacks) return follow(end, arrow.serverId);
-      const id = [end, ...(arrow.fallbacks[at] ?? [])].find((one) => parents.has(one));
-      return id === undefined ? undefined : { id };
-    });
-    if (!from || !to) continue;
+  for (const arrow of arrows) {
+    const [from, to] = [arrow.from, arrow.to].map((end, at) =>
+      arrow.fallbacks
+        ? [end, ...(arrow.fallbacks[at] ?? [])].find((one) => parents.has(one))
+        : follow(end, arrow.serverId, at === 0 && arrow.meaning === 'use'),
+    );
+    if (from === undefined || to === undefined) continue;
     const isPlain = arrow.meaning === 'plain';
-    const isNested = surrounds(parents, from.id, to.id) || surrounds(parents, to.id, from.id);
+    const isNested = surrounds(parents, from, to) || surrounds(parents, to, from);
     if (isNested && !isPlain) continue;
     const sight = isPlain
       ? `${arrow.elementId} ${arrow.key}`
-      : [from.id, to.id, arrow.heads, arrow.meaning, arrow.label ?? ''].join('\n');
+      : [from, to, arrow.heads, arrow.meaning, arrow.label, arrow.set?.id].join('\n');
     const alike = drawn.get(sight);
     if (alike) {
       drawn.set(sight, {
@@ -46,38 +40,28 @@ export function placeArrows(
       });
       continue;
     }
-    const border = to.borderOf ?? arrow.toBorderOf;
-    const drawnBorder = border !== undefined && parents.has(border) ? border : undefined;
-    const { toBorderOf: _wanted, fallbacks: _fallbacks, ...rest } = arrow;
-    const id = linkIdOf(arrow);
-    const backward = (positions.get(from.id) ?? -1) > (positions.get(to.id) ?? -1);
-    const placed = { ...rest, id, backward, from: from.id, to: to.id, ...(border !== undefined && { toWhole: true }) };
-    drawn.set(sight, drawnBorder === undefined ? placed : { ...placed, toBorderOf: drawnBorder });
+    const { fallbacks: _fallbacks, ...rest } = arrow;
+    drawn.set(sight, { ...rest, id: linkIdOf(arrow), from, to });
   }
   return [...drawn.values()];
 }
 
-/** Replication determines the left-to-right order of servers, so it is laid out first. */
-function replicationFirst(arrows: readonly DiagramArrow[]): DiagramArrow[] {
-  const isReplication = (arrow: DiagramArrow): boolean => arrow.meaning === 'replication';
-  return [...arrows.filter(isReplication), ...arrows.filter((arrow) => !isReplication(arrow))];
-}
-
+/** On a server, an end is the element's box there. A user of storage has no stand-in, and no line from a server on which it has no box. */
 function createFollower(
   standIns: readonly DiagramProxy[],
   nesting: Nesting,
-): (id: ElementId, serverId: ElementId | undefined) => End | undefined {
-  const drawn = new Set([...nesting.groups, ...nesting.boxes].map((part) => part.elementId));
+): (id: ElementId, serverId: ElementId | undefined, isUser: boolean) => ElementId | undefined {
+  const drawn = new Map([...nesting.groups, ...nesting.boxes].map((part) => [part.elementId, part.parentId]));
   const known = new Map(standIns.map((standIn) => [`${standIn.elementId} ${standIn.serverId ?? ''}`, standIn]));
-  return (start, serverId) => {
+  return (start, serverId, isUser) => {
     const met = new Set<ElementId>();
-    let borderOf: ElementId | undefined;
     for (let id = start; !met.has(id);) {
-      if (drawn.has(id)) return borderOf === undefined ? { id } : { id, borderOf };
+      if (drawn.has(`${id}~${serverId}`)) return `${id}~${serverId}`;
+      if (isUser) return drawn.has(id) && [drawn.get(id), id, undefined].includes(serverId) ? id : undefined;
+      if (drawn.has(id)) return id;
       met.add(id);
       const standIn = known.get(`${id} ${serverId ?? ''}`) ?? known.get(`${id} `);
       if (!standIn) return undefined;
-      borderOf ??= standIn.borderOf;
       id = standIn.drawnAs;
     }
     return undefined;

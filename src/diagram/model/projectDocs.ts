@@ -7,9 +7,18 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { singleLine } from '#formats/dot/dotText.ts';
 import { withLineLook } from './applyAppearance.ts';
 import { linkIdOf } from './cardDiagram.ts';
-import type { BoxInDocs, CardPart, FramePart, GroupInDocs, Icon, LinkPart, RowPart } from './cardParts.ts';
+import type {
+  AnnotationPart,
+  BoxInDocs,
+  CardPart,
+  FramePart,
+  GroupInDocs,
+  Icon,
+  LinkPart,
+  RowPart,
+} from './cardParts.ts';
 import type { DiagramPart } from './diagram.ts';
-import type { DiagramArrow, DiagramBox, DiagramFiller, DiagramGroup, DiagramStack } from './docsParts.ts';
+import type { DiagramArrow, DiagramBox, DiagramGroup } from './docsParts.ts';
 import { findContainers } from './findContainers.ts';
 import { findNearest } from './findNearest.ts';
 import { isSketchArrow } from './isSketchArrow.ts';
@@ -19,16 +28,14 @@ export interface DocsParts {
   readonly groups: readonly DiagramGroup[];
   readonly boxes: readonly DiagramBox[];
   readonly arrows: readonly DiagramArrow[];
-  readonly stacks: readonly DiagramStack[];
-  readonly fillers: readonly DiagramFiller[];
-  /** The shown cluster or pool that surrounds a server or location. */
+  /** The shown cluster or pool that surrounds a server, a location, or another cluster or pool. */
   readonly holders: ReadonlyMap<ElementId, ElementId>;
 }
 
 /** The settings in which the docs style can differ from the stored ones. */
 export interface DocsView extends Pick<ViewSettings, 'hiddenLayers' | 'direction' | 'appearance'> {
-  /** True if the diagram shows dependencies, tiers or boxes. Services are then drawn inside their servers. */
-  readonly isOverview?: boolean;
+  /** True for a look that omits standbys and whatever is optional. */
+  readonly isBrief?: boolean;
 }
 
 type Placed = CardPart | FramePart | RowPart;
@@ -37,48 +44,82 @@ type Place = Pick<DiagramBox, 'inside' | 'order'>;
 /** Derives the docs style from the description of a design: frames and machines become groups, rows become boxes, and links become arrows. */
 export function projectDocs(
   parts: readonly DiagramPart[],
-  { hiddenLayers, direction, isOverview, appearance }: DocsView,
+  { hiddenLayers, isBrief = false, appearance }: DocsView,
   orderOf: (id: ElementId) => number,
   index?: DesignIndex,
 ): DocsParts {
   const isShown = (layer: string | undefined): boolean => layer === undefined || !hiddenLayers.includes(layer);
+  const isKept = ({ docs }: Placed | AnnotationPart): boolean =>
+    docs !== false && !(isBrief && docs && 'isOptional' in docs && docs.isOptional);
   const placed = parts.filter((part) => part.part === 'card' || part.part === 'frame' || part.part === 'row');
   const annotations = groupBy(
     parts.filter((part) => part.part === 'annotation'),
     ({ elementId }) => elementId,
   );
-  const [groups, boxes, onTop] = [[] as DiagramGroup[], [] as DiagramBox[], new Set<ElementId>()];
-  const drawn = placed.filter(({ docs }) => docs !== false);
+  const frames = parts.filter((part) => part.part === 'frame').filter(({ layer }) => isShown(layer));
+  const { holders, outsiders } = findHolders(frames);
+  const firstMembers = new Map(frames.map(({ elementId, memberIds }) => [elementId, memberIds[0]]));
+
+  const [groups, boxes] = [[] as DiagramGroup[], [] as DiagramBox[]];
   const containersOf = findContainers(placed);
-  for (const [id, [part]] of groupBy(drawn, ({ elementId }) => elementId)) {
-    const docs = part.docs || (part.part === 'card' && part.role === 'server' ? { group: 'server' as const } : {});
-    const home = isOverview === true && 'home' in docs ? docs.home : undefined;
-    const place = { inside: containersOf(part, home === undefined ? docs.inside : [home]), order: orderOf(id) };
-    if ('group' in docs) groups.push(toGroup(part, docs, place));
-    else if (part.part !== 'frame') {
-      const uses = (annotations.get(id) ?? []).map(({ detail }) => detail);
-      boxes.push(toBox(part, docs, place, uses));
-      if (docs.isOnTop === true) onTop.add(id);
+  for (const [id, own] of groupBy(placed.filter(isKept), idOf)) {
+    for (const [at, part] of own.entries()) {
+      const { elementId } = part;
+      if (at > 0 && (part.part !== 'row' || part.section === 'fact' || (isBrief && part.isStandby))) continue;
+      const docs = part.docs || (part.part === 'card' && part.role === 'server' ? { group: 'server' as const } : {});
+      // Among servers, a frame has the place of its first member.
+      const order = orderOf((holders.has(id) ? firstMembers.get(id) : undefined) ?? elementId);
+      const place = { inside: containersOf(part, docs.inside), order };
+      if ('group' in docs) groups.push(toGroup(part, docs, place));
+      else if (part.part !== 'frame') {
+        const held = annotations.get(id) ?? [];
+        const box = toBox(part, docs, place, held);
+        const lines = held.filter(isKept).flatMap(({ detail, docs: stated }) => stated?.description ?? detail);
+        const boxId = part.part === 'row' && at > 0 ? `${id}~${part.cardId}` : id;
+        boxes.push({
+          ...box,
+          description: [...(box.description ?? []), ...lines],
+          ...(boxId !== elementId && { elementId: boxId, of: elementId }),
+        });
+      }
     }
   }
 
-  const frames = parts.filter((part) => part.part === 'frame').filter(({ layer }) => isShown(layer));
-  const hasSites = frames.some(({ role }) => role === 'site');
-  const heldBy = ({ docs, memberIds }: FramePart): readonly ElementId[] => (hasSites && docs.holds) || memberIds;
   const nearest = once(() => findNearest(parts, index));
   const withFallbacks = (arrow: DiagramArrow): DiagramArrow =>
     isSketchArrow(arrow) ? { ...arrow, fallbacks: [nearest()(arrow.from), nearest()(arrow.to)] } : arrow;
   const arrows = parts.flatMap((part): DiagramArrow[] => {
     if (part.part === 'link') return toArrow(part, isShown).map(withFallbacks);
-    if (part.part === 'frame' && heldBy(part).length === 0)
-      return memberLines(part).map((line) => withLineLook(line, appearanceAt(appearance, linkIdOf(line))));
-    return part.part === 'arrow' ? [part] : [];
+    if (part.part !== 'frame') return part.part === 'arrow' ? [part] : [];
+    const lines = memberLines(part, outsiders.get(part.elementId) ?? []);
+    return lines.map((line) => withLineLook(line, appearanceAt(appearance, linkIdOf(line))));
   });
-  // Reversed, so that the first frame that claims a member gets it.
-  const holders = new Map(
-    frames.flatMap((frame) => heldBy(frame).map((id) => [id, frame.elementId] as const)).reverse(),
-  );
-  return { groups, boxes, arrows, holders, ...stackBoxes(boxes, onTop, placed, direction) };
+  return { groups, boxes, arrows, holders };
+}
+
+function idOf(part: Placed): string {
+  return part.part === 'row' && part.key !== undefined ? `${part.elementId}~${part.key}` : part.elementId;
+}
+
+/**
+ * Frames can nest but not overlap. A frame goes into a larger one that has all its members. Otherwise the larger one keeps those that they share, and
+ * these are the `outsiders` of the smaller one.
+ */
+function findHolders(
+  frames: readonly FramePart[],
+): Pick<DocsParts, 'holders'> & { readonly outsiders: ReadonlyMap<ElementId, readonly ElementId[]> } {
+  const hasSites = frames.some(({ role }) => role === 'site');
+  const sizeOf = ({ memberIds, docs }: FramePart): number => memberIds.length + Number(docs.group === 'pool') / 2;
+  const [holders, outsiders] = [new Map<ElementId, ElementId>(), new Map<ElementId, readonly ElementId[]>()];
+  for (const { elementId, docs, memberIds } of frames.toSorted((a, b) => sizeOf(b) - sizeOf(a))) {
+    const wanted = (hasSites && docs.holds) || memberIds;
+    const [outer, ...others] = new Set(wanted.map((id) => holders.get(id)));
+    const taken = others.length === 0 ? [] : wanted.filter((id) => holders.has(id));
+    if (others.length === 0 && outer !== undefined) holders.set(elementId, outer);
+    for (const id of wanted) if (!taken.includes(id)) holders.set(id, elementId);
+    outsiders.set(elementId, wanted.length === 0 ? memberIds : taken);
+  }
+  return { holders, outsiders };
 }
 
 function toGroup(part: Placed, { group: shape, stem }: GroupInDocs, { inside, order }: Place): DiagramGroup {
@@ -100,9 +141,9 @@ function toGroup(part: Placed, { group: shape, stem }: GroupInDocs, { inside, or
 
 function toBox(
   part: CardPart | RowPart,
-  { isOnTop: _isOnTop, ...docs }: BoxInDocs,
+  { isOptional: _isOptional, ...docs }: BoxInDocs,
   place: Place,
-  uses: readonly string[],
+  held: readonly AnnotationPart[],
 ): DiagramBox {
   const { elementId, icon, layer, tint } = part;
   const [label, details] = part.part === 'row' ? [part.label, part.details] : [part.name, part.subtitles];
@@ -112,7 +153,9 @@ function toBox(
     elementId,
     label,
     shape: shapeOf(icon),
-    ...(uses.length > 0 && { name: `${label} for ${uses.join(' and ')}` }),
+    states: [...held, ...(part.part === 'row' ? [part] : [])].flatMap(({ state }) => state ?? []),
+    ...(part.part === 'row' && part.isStandby && { isStandby: true }),
+    ...(held.length > 0 && { name: `${label} for ${held.map((one) => one.detail).join(' and ')}` }),
     ...(detail !== '' && { detail }),
     ...(layer !== undefined && { layer }),
     ...(tint !== undefined && { tint }),
@@ -159,7 +202,7 @@ const MEANINGS = {
 
 function toArrow(link: LinkPart, isShown: (layer: string | undefined) => boolean): DiagramArrow[] {
   if (link.docs === false) return [];
-  const { elementId, key, serverId, heads, meaning, layer, line, tint, labelAt } = link;
+  const { elementId, key, serverId, heads, meaning, layer, line, tint, labelAt, color } = link;
   const { label, labelLayer, isCut = link.isCut, ...docs } = link.docs ?? {};
   // A network comes before the machines that it connects.
   const [from, to] = meaning === 'network' ? [link.to, link.from] : [link.from, link.to];
@@ -178,14 +221,15 @@ function toArrow(link: LinkPart, isShown: (layer: string | undefined) => boolean
       ...(line !== undefined && { line }),
       ...(tint !== undefined && { tint }),
       ...(labelAt !== undefined && { labelAt }),
+      ...(color !== undefined && { color }),
       ...(isCut === true && { isCut }),
       ...docs,
     },
   ];
 }
 
-/** The lines from a frame to its members, for a frame that cannot surround any of them. */
-function memberLines({ elementId, memberIds, layer }: FramePart): DiagramArrow[] {
+/** The lines from a frame to the members that it cannot surround. */
+function memberLines({ elementId, layer }: FramePart, memberIds: readonly ElementId[]): DiagramArrow[] {
   const line = {
     part: 'arrow',
     elementId,
@@ -196,36 +240,4 @@ function memberLines({ elementId, memberIds, layer }: FramePart): DiagramArrow[]
     isSplitMember: true,
   } as const;
   return memberIds.map((to) => ({ ...line, key: to, to, ...(layer !== undefined && { layer }) }));
-}
-
-/**
- * Stacks the OS disk above the server's data disks and, in a top-to-bottom diagram, above its mounts, as in the Kolab diagrams. A server with neither
- * reserves the space if a mount may appear there after a failover.
- */
-function stackBoxes(
-  boxes: readonly DiagramBox[],
-  onTop: ReadonlySet<ElementId>,
-  parts: readonly Placed[],
-  direction: ViewSettings['direction'],
-): Pick<DocsParts, 'stacks' | 'fillers'> {
-  const boxesIn = groupBy(boxes, ({ inside }) => inside[0]);
-  const mountOn = new Map(
-    parts.flatMap((part) => (part.part === 'row' && part.icon === 'mount' ? [[part.cardId, part]] : [])),
-  );
-  const [stacks, fillers] = [[] as DiagramStack[], [] as DiagramFiller[]];
-  for (const { part, elementId: groupId } of parts) {
-    const own = part === 'card' ? (boxesIn.get(groupId) ?? []) : [];
-    const idsOf = (wanted: DiagramBox['shape']): ElementId[] =>
-      own.flatMap(({ shape, elementId }) => (shape === wanted ? [elementId] : []));
-    const [disks, mounts] = [idsOf('disk'), direction === 'TB' ? idsOf('mount') : []];
-    const lower = [...disks.filter((id) => !onTop.has(id)), ...mounts];
-    for (const upper of disks.filter((id) => onTop.has(id))) {
-      stacks.push(...lower.map((id): DiagramStack => ({ part: 'stack', elementIds: [upper, id] })));
-    }
-    const [[below], mount] = [disks, mountOn.get(groupId)];
-    if (direction === 'TB' && lower.length === 0 && below !== undefined && mount) {
-      fillers.push({ part: 'filler', groupId, below, ...(mount.layer !== undefined && { layer: mount.layer }) });
-    }
-  }
-  return { stacks, fillers };
 }

@@ -39,47 +39,7 @@ export interface Palette {
   readonly use: string;
   readonly path: string;
   readonly dependency: string;
-  /** The outline of what has failed, if it is not `ink`. */
-  readonly failure?: string;
 }
-
-const BLACK = '#000000';
-
-const docsLight: Palette = {
-  paper: '#ffffff',
-  ink: BLACK,
-  softInk: BLACK,
-  group: { line: BLACK, fill: 'none', ink: BLACK },
-  active: { line: '#d3d3d3', fill: '#d3d3d3', ink: BLACK },
-  card: { line: BLACK, fill: 'none', ink: BLACK },
-  good: { line: '#3ddc55', fill: '#3ddc55', ink: BLACK },
-  caution: { line: '#ffd700', fill: '#ffd700', ink: BLACK },
-  bad: { line: '#ff5c5c', fill: '#ff5c5c', ink: BLACK },
-  note: { line: BLACK, fill: '#d3d3d3', ink: BLACK },
-  standby: 'none',
-  series: [BLACK],
-  replication: BLACK,
-  use: BLACK,
-  path: BLACK,
-  dependency: BLACK,
-};
-
-const CHALK = '#f1f3f5';
-
-const docsDark: Palette = {
-  ...docsLight,
-  paper: '#14181d',
-  ink: CHALK,
-  softInk: CHALK,
-  group: { line: CHALK, fill: 'none', ink: CHALK },
-  active: { line: '#4a525c', fill: '#4a525c', ink: CHALK },
-  card: { line: CHALK, fill: 'none', ink: CHALK },
-  series: [CHALK],
-  replication: CHALK,
-  use: CHALK,
-  path: CHALK,
-  dependency: CHALK,
-};
 
 const workbenchLight: Palette = {
   paper: '#ffffff',
@@ -148,24 +108,15 @@ function strengthen(palette: Palette, theme: DrawingTheme): Palette {
   };
 }
 
-/** The palette of a style in a theme. The docs style always has high contrast. */
+/** The palette of a style in a theme. The Graphviz style takes only its paper and ink from it, and has no high-contrast form. */
 export function paletteOf(style: DrawingStyle, theme: DrawingTheme, contrast?: 'normal' | 'more'): Palette {
-  if (style === 'docs') return theme === 'dark' ? docsDark : docsLight;
   const palette = theme === 'dark' ? workbenchDark : workbenchLight;
-  return contrast === 'more' ? strengthen(palette, theme) : palette;
+  return contrast === 'more' && style === 'workbench' ? strengthen(palette, theme) : palette;
 }
 
-/** The docs style as DOT has no dark form, and has Graphviz's own green and red. */
-const docsInGraphviz: Palette = {
-  ...docsLight,
-  good: { line: '#00ff00', fill: '#00ff00', ink: BLACK },
-  bad: { line: '#ff0000', fill: '#ff0000', ink: BLACK },
-  failure: '#ff0000',
-};
-
-/** The palette of a picture, which its title and legend share. DOT has no high-contrast form. */
+/** The palette of a picture, which its title and legend share. */
 export function paletteFor({ style, theme, contrast }: DiagramAppearance): Palette {
-  return style === 'docs' ? docsInGraphviz : paletteOf(style, theme, contrast);
+  return paletteOf(style, theme, contrast);
 }
 
 export function rowTone(tone: RowState['tone'], palette: Palette): Tone {

@@ -7,7 +7,7 @@ const CONTRAST = { text: 5.5, strongText: 7, line: 3, strongLine: 4.5 } as const
  * The colors of a shape that the author has tinted. The fill has at most `share` of the tint, and less if text would be hard to read. The line
  * moves toward the ink until it is visible.
  */
-export function tintTone(tint: string, palette: Palette, share: number): Tone {
+export function tintTone(tint: string, palette: Pick<Palette, 'paper' | 'ink' | 'softInk'>, share: number): Tone {
   const { paper, ink, softInk } = palette;
   const isStrong = softInk === ink;
   const steps = Array.from({ length: 21 }, (_, at) => at / 20);

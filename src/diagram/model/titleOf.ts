@@ -1,11 +1,16 @@
 import type { ElementId } from '#core/model/element.ts';
 import type { Diagram, DrawnGroup } from './diagram.ts';
+import { LOOKS } from './docsLook.ts';
 import type { DrawingStyle } from './theme.ts';
 
-/** The title of a group: its name, or the server's role if the diagram titles servers by role. */
-export function titleOf(group: DrawnGroup, { titles, status }: Pick<Diagram, 'titles' | 'status'>): string {
-  const role = status.get(group.elementId)?.roleTitle;
-  return titles === 'roles' && role !== undefined ? role : group.label;
+/** The title of a group: its name. A brief look can title a server by its role alone, except in a scenario that concerns it. */
+export function titleOf(
+  group: DrawnGroup,
+  { titles, status, look }: Pick<Diagram, 'titles' | 'status' | 'look'>,
+): string {
+  const { roleTitle, failed, cutOff } = status.get(group.elementId) ?? {};
+  const isByRole = titles === 'roles' && LOOKS[look].isBrief && failed !== true && cutOff === undefined;
+  return (isByRole ? roleTitle : undefined) ?? group.label;
 }
 
 /** The title with which a style draws an element. Undefined if it has no frame, box or row. */

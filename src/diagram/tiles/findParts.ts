@@ -1,5 +1,5 @@
 import type { ElementId } from '#core/model/element.ts';
-import { subjectsOf } from '../drawing/drawGraphviz.ts';
+import { docsSubjects } from '../drawing/docsSubjects.ts';
 import type { Subject } from '../drawing/drawing.ts';
 import type { DrawnDot } from './graphvizTiles.ts';
 import { shownAs } from './itemsById.ts';
@@ -9,8 +9,9 @@ export function findParts(
   { diagram, index }: Omit<DrawnDot, 'layout'>,
   wanted: readonly ElementId[] | ((subject: Subject) => boolean),
 ): ReadonlySet<string> {
-  const { frames, boxes, lines } = subjectsOf(diagram);
-  const all = [...frames, ...boxes, ...lines];
+  const { frames, boxes, lines } = docsSubjects(diagram);
+  const members = [...boxes].flatMap(([id, { texts }]) => texts.flatMap((one) => (one ? [[id, one] as const] : [])));
+  const all = [...frames, ...boxes, ...members, ...lines];
   if (typeof wanted === 'function') return new Set(all.flatMap(([id, subject]) => (wanted(subject) ? id : [])));
   const idsOf = ({ elementId, alsoIds = [] }: Subject): ElementId[] => [elementId, ...alsoIds];
   const [drawn, asLines] = [all, [...lines]].map((some) => new Set(some.flatMap(([, subject]) => idsOf(subject))));

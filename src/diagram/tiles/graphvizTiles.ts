@@ -1,7 +1,8 @@
 import { once } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { Finding } from '#core/rules/rule.ts';
-import { drawGraphviz, subjectsOf, viewOfPicture, type GraphvizLayout } from '../drawing/drawGraphviz.ts';
+import { drawGraphviz, viewOfPicture, type GraphvizLayout } from '../drawing/drawGraphviz.ts';
+import { docsSubjects } from '../drawing/docsSubjects.ts';
 import type { DrawingItem } from '../drawing/drawing.ts';
 import { legendOf } from '../legend/legendOf.ts';
 import type { Diagram } from '../model/diagram.ts';
@@ -20,9 +21,9 @@ export interface DrawnDot {
 export function graphvizTiles({ diagram, index, layout }: DrawnDot, findings: readonly Finding[]): TiledDrawing {
   const { picture } = layout;
   const view = viewOfPicture(picture);
-  const plain = drawGraphviz(layout, subjectsOf(diagram));
+  const plain = drawGraphviz(layout, docsSubjects(diagram));
   const worst = placeFindings(findings, index, itemsById(plain));
-  const drawn = worst.size === 0 ? plain : drawGraphviz(layout, subjectsOf(diagram, worst));
+  const drawn = worst.size === 0 ? plain : drawGraphviz(layout, docsSubjects(diagram, worst));
   const shapes = [{ tag: 'rect', ...view, fill: picture.paper } as const];
   const paper: DrawingItem = {
     key: 'paper',

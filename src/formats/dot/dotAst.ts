@@ -1,11 +1,16 @@
 /** Attributes in the order in which they are printed. Values are DOT strings: text goes through `dotText` first. */
 export type DotAttributes = readonly (readonly [name: string, value: string])[];
 
+interface Attributed {
+  readonly attributes: DotAttributes;
+  /** An HTML-like label. Text in it goes through `dotHtml` first. */
+  readonly html?: string;
+}
+
 /** Default attributes, such as `node [style=filled]`, for the following nodes or edges in the same braces. */
-export interface DotDefaults {
+export interface DotDefaults extends Attributed {
   readonly statement: 'defaults';
   readonly of: 'graph' | 'node' | 'edge';
-  readonly attributes: DotAttributes;
 }
 
 /** An attribute of the enclosing graph or subgraph, such as `rankdir=LR`. */
@@ -21,19 +26,15 @@ interface Drawn {
   readonly partId?: string;
 }
 
-export interface DotNodeStatement extends Drawn {
+export interface DotNodeStatement extends Drawn, Attributed {
   readonly statement: 'node';
   readonly name: string;
-  readonly attributes: DotAttributes;
-  /** An HTML-like label. Text in it goes through `dotHtml` first. */
-  readonly html?: string;
 }
 
-export interface DotEdgeStatement extends Drawn {
+export interface DotEdgeStatement extends Drawn, Attributed {
   readonly statement: 'edge';
   readonly tail: string;
   readonly head: string;
-  readonly attributes: DotAttributes;
 }
 
 export interface DotSubgraphStatement extends Drawn {
@@ -43,7 +44,19 @@ export interface DotSubgraphStatement extends Drawn {
   readonly statements: readonly DotStatement[];
 }
 
-export type DotStatement = DotDefaults | DotAssignment | DotNodeStatement | DotEdgeStatement | DotSubgraphStatement;
+/** Fixed words for the reader of the file. */
+interface DotComment {
+  readonly statement: 'comment';
+  readonly text: string;
+}
+
+export type DotStatement =
+  | DotComment
+  | DotDefaults
+  | DotAssignment
+  | DotNodeStatement
+  | DotEdgeStatement
+  | DotSubgraphStatement;
 
 /** The syntax tree of a directed graph, for the subset of DOT that Quorate reads and writes. */
 export interface DotAst {

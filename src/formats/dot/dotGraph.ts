@@ -47,7 +47,7 @@ export function dotGraph(ast: DotAst): DotGraph {
         meet(item.tail, open, scope);
         meet(item.head, open, scope);
         edges.push({ tail: item.tail, head: item.head, attributes: assign(scope.edge, item.attributes) });
-      } else {
+      } else if (item.statement === 'subgraph') {
         const inner: Open = { name: item.name ?? '', attributes: {}, nodes: new Set(), subgraphs: [] };
         here.subgraphs.push(inner);
         walk(item.statements, [...open, inner], scope);

@@ -1,4 +1,4 @@
-import type { DotAst, DotAttributes, DotStatement } from './dotAst.ts';
+import type { DotAst, DotDefaults, DotStatement } from './dotAst.ts';
 import { quoteDot } from './dotText.ts';
 
 /** A line of DOT text, with the part of a diagram that it is about. */
@@ -26,35 +26,27 @@ function linesOf(statement: DotStatement, indent: string, ownerId?: string): Dot
   switch (statement.statement) {
     case 'assignment':
       return [line(`${quoteDot(statement.name)}=${quoteDot(statement.value)};`, ownerId)];
+    case 'comment':
+      return [line(`// ${statement.text}`, ownerId)];
     case 'defaults':
-      return [line(`${statement.of} ${printAttributes(statement.attributes) || '[]'};`, ownerId)];
-    case 'node': {
-      const { name, attributes, html, partId } = statement;
-      const [start, ...rest] = (html === undefined ? '' : ` [label=<${html}>]`).concat(';').split('\n');
-      const cells = rest.map((text) => line(text, partId));
-      return [line(`${quoteDot(name)}${spaced(attributes)}${start}`, partId), ...cells];
-    }
+      return [line(`${statement.of}${printAttributes(statement) || ' []'};`, ownerId)];
+    case 'node':
+      return [line(`${quoteDot(statement.name)}${printAttributes(statement)};`, statement.partId)];
     case 'edge': {
-      const { tail, head, attributes, partId } = statement;
-      return [line(`${quoteDot(tail)} -> ${quoteDot(head)}${spaced(attributes)};`, partId)];
+      const { tail, head, partId } = statement;
+      return [line(`${quoteDot(tail)} -> ${quoteDot(head)}${printAttributes(statement)};`, partId)];
     }
     case 'subgraph': {
       const { name, statements, partId } = statement;
-      return [
-        line(name === undefined ? '{' : `subgraph ${quoteDot(name)} {`, partId),
-        ...statements.flatMap((inner) => linesOf(inner, `${indent}${INDENT}`, partId)),
-        line('}', partId),
-      ];
+      const inner = statements.flatMap((one) => linesOf(one, `${indent}${INDENT}`, partId));
+      if (name === undefined) return [line(`{ ${inner.map(({ text }) => text.trim()).join(' ')} }`, partId)];
+      return [line(`subgraph ${quoteDot(name)} {`, partId), ...inner, line('}', partId)];
     }
   }
 }
 
-function spaced(attributes: DotAttributes): string {
-  const printed = printAttributes(attributes);
-  return printed && ` ${printed}`;
-}
-
-function printAttributes(attributes: DotAttributes): string {
-  if (attributes.length === 0) return '';
-  return `[${attributes.map(([name, value]) => `${quoteDot(name)}=${quoteDot(value)}`).join(', ')}]`;
+function printAttributes({ attributes, html }: Pick<DotDefaults, 'attributes' | 'html'>): string {
+  const printed = attributes.map(([name, value]) => `${quoteDot(name)}=${quoteDot(value)}`);
+  const all = html === undefined ? printed : [`label=<${html}>`, ...printed];
+  return all.length === 0 ? '' : ` [${all.join(', ')}]`;
 }

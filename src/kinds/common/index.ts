@@ -1,5 +1,4 @@
 import { defineKind } from '#kinds/contract/kind.ts';
-import { isOverview } from './diagram/isOverview.ts';
 import { layers } from './diagram/layers.ts';
 import { diagram } from './diagram/parts.ts';
 import { edits } from './edits/index.ts';
@@ -61,7 +60,6 @@ export const common = defineKind({
   simulation,
   edits,
   layers,
-  isOverview,
   diagram,
   coloredTypes: [Network],
   describeState,
@@ -112,7 +110,15 @@ export {
 export { activeHosts, currentHost } from './simulation/currentHost.ts';
 export { isExternal, isExternalAtBoot, sourceOffer } from './simulation/externalStorage.ts';
 export { frameMembers } from './diagram/frameMembers.ts';
-export { standbyRowOn, cardAddress, floatingRows, isLayerShown, mayName, sizeDetail } from './diagram/parts.ts';
+export {
+  arrowOn,
+  standbyRowOn,
+  cardAddress,
+  floatingRows,
+  isLayerShown,
+  mayName,
+  sizeDetail,
+} from './diagram/parts.ts';
 export { mountingServers } from './model/storage/mountingServers.ts';
 export { removeOptions } from './edits/removeOptions.ts';
 export { mountsOf, mountsOn } from './model/storage/mountsOf.ts';

@@ -116,10 +116,6 @@ export interface Kind {
   readonly simulation?: SimulationBehavior;
   readonly edits: KindEdits;
   readonly layers: readonly DiagramLayer[];
-  /** True if the design has storage of this kind that clients reach over a network. The docs style then runs top to bottom by default. */
-  isTiered?(index: DesignIndex): boolean;
-  /** True if the diagram shows the deployment around the storage. The docs style then draws services inside their servers, and runs top to bottom by default. */
-  isOverview?(index: DesignIndex, hiddenLayers: readonly string[]): boolean;
   /** The name of the DOT graph if the design uses this kind. The last such kind in the list, the most specific one, wins. */
   readonly graphName?: string;
   /** Describes the kind's elements as cards, rows, frames and links, with their status. Both styles are derived from it. */

@@ -27,7 +27,6 @@ export const drbd = defineKind({
   simulation,
   edits,
   layers,
-  isOverview: (index) => index.all(RemoteCopy).length > 0,
   graphName: 'drbd',
   diagram,
   describeState,

@@ -1,5 +1,5 @@
 import { defineKind } from '#kinds/contract/kind.ts';
-import { isTiered, layers } from './diagram/layers.ts';
+import { layers } from './diagram/layers.ts';
 import { diagram } from './diagram/parts.ts';
 import { edits } from './edits/index.ts';
 import { connections } from './generate/connections.ts';
@@ -24,7 +24,6 @@ export const gluster = defineKind({
   simulation,
   edits,
   layers,
-  isTiered,
   graphName: 'glusterfs',
   diagram,
   describeState,

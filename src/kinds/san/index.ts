@@ -1,5 +1,5 @@
 import { defineKind } from '#kinds/contract/kind.ts';
-import { isTiered, layers } from './diagram/layers.ts';
+import { layers } from './diagram/layers.ts';
 import { diagram } from './diagram/parts.ts';
 import { edits } from './edits/index.ts';
 import { claims } from './model/claims.ts';
@@ -23,7 +23,6 @@ export const san = defineKind({
   simulation,
   edits,
   layers,
-  isTiered,
   graphName: 'san',
   diagram,
   coloredTypes: [SanSwitch],

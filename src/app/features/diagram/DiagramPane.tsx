@@ -101,7 +101,7 @@ function DiagramLegend({
               className="shrink-0 forced-color-adjust-none"
               style={look.style === 'docs' ? { background: palette.paper } : undefined}
             >
-              <Shapes shapes={drawSample(entry, { x: EDGE, y: height / 2 }, { style: look.style, palette })} />
+              <Shapes shapes={drawSample(entry, { x: EDGE, y: height / 2 }, { theme: look.theme, palette })} />
             </svg>
             {entry.words}
           </li>

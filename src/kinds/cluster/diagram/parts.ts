@@ -1,6 +1,7 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
 import {
+  arrowOn,
   FloatingAddress,
   floatingRows,
   isLayerShown,
@@ -143,7 +144,7 @@ function addressParts(address: FloatingAddress, context: ViewContext): DiagramPa
       details: ['VIP', ...(remark ? [remark] : [])],
       state: current === undefined ? { word: 'stopped', tone: 'bad' } : { word: 'active', tone: 'active' },
       layer,
-      docs: { inside: [address.clusterId ?? []].flat(), ...(remark && { label: `${label}\n${remark}`, name: label }) },
+      docs: { description: remark ? [remark] : [] },
     },
     current ?? candidates[0],
     candidates,
@@ -157,10 +158,13 @@ function addressParts(address: FloatingAddress, context: ViewContext): DiagramPa
     meaning: 'path',
     layer: 'networks',
   } as const;
-  const toService = { ...line, from: elementId, heads: 'forward', meaning: 'access', layer } as const;
   return [
     ...rows,
     ...(networkId === undefined ? [] : [{ ...toNetwork, from: networkId }]),
-    ...(followsId === undefined ? [] : [{ ...toService, to: followsId }]),
+    ...rows.flatMap(({ cardId }) =>
+      followsId === undefined || cardId === undefined
+        ? []
+        : arrowOn(cardId, { elementId, from: elementId, to: followsId, layer }),
+    ),
   ];
 }

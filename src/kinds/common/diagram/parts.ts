@@ -1,7 +1,7 @@
 import { isHiddenIn } from '#core/model/appearance.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import { printSize } from '#core/model/size.ts';
-import type { Icon, RowPart } from '#diagram/model/cardParts.ts';
+import type { Icon, LinkPart, RowPart } from '#diagram/model/cardParts.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
 import type { DrawContext } from '#kinds/contract/kind.ts';
 import { candidateServersOf, dataMountOf } from '../model/storage/dataMount.ts';
@@ -98,14 +98,27 @@ export function floatingRows(
   ];
 }
 
+/** The line of the docs style from an element's box on a further server. */
+export function arrowOn(
+  serverId: ElementId,
+  { elementId, key = 'line', from, to, layer }: Pick<LinkPart, 'elementId' | 'key' | 'from' | 'to' | 'layer'>,
+): DiagramPart {
+  const line = { part: 'arrow', meaning: 'use', heads: 'forward' } as const;
+  return { ...line, elementId, key: `${key}~${serverId}`, from, to, serverId, ...(layer !== undefined && { layer }) };
+}
+
 /** The row of a mount or service on a server that is not among its standbys, but on which an operator can start it. */
-export function standbyRowOn(cardId: ElementId, element: ElementBase | undefined, context: DrawContext): RowPart[] {
-  const [row] = isA(Service, element)
+export function standbyRowOn(cardId: ElementId, element: ElementBase | undefined, context: DrawContext): DiagramPart[] {
+  const [row, ...others] = isA(Service, element)
     ? serviceParts(element, context)
     : isA(Mount, element)
       ? mountParts(element, context)
       : [];
-  return row?.part === 'row' && row.cardId !== cardId ? [{ ...row, cardId, isStandby: true }] : [];
+  if (row?.part !== 'row' || row.cardId === cardId) return [];
+  return [
+    { ...row, cardId, isStandby: true },
+    ...others.flatMap((one) => (one.part === 'link' ? arrowOn(cardId, one) : [])),
+  ];
 }
 
 /** Marks rows as active on the given servers: a clone, or a resource in a split brain, runs on several servers at once. */
@@ -296,11 +309,8 @@ function serviceParts(service: Service, context: DrawContext): DiagramPart[] {
     ...placementLabels(service, context.index, (id) => mayName(id, context)),
     ...failoverLabels(service, context.index),
   ];
-  // The Kolab documentation draws services beside the servers.
-  const shown = [service.isTentative === true ? `${label}?` : label, ...failoverLabels(service, context.index)].join(
-    '\n',
-  );
-  const docs = { inside: [], home: serverId, ...(shown !== label && { label: shown, name: label }) };
+  const description = failoverLabels(service, context.index);
+  const docs = { description, ...(service.isTentative === true && { label: `${label}?`, name: label }) };
   const rows = floatingRows(
     { elementId, section: 'service', icon: 'service', label, details, layer, docs },
     serverId,
@@ -318,18 +328,18 @@ function serviceParts(service: Service, context: DrawContext): DiagramPart[] {
     label: [],
     layer,
   } as const;
+  const usesOn = (hostId: ElementId): LinkPart[] => {
+    const mount = dataMountOf(
+      service,
+      candidateServersOf(service).includes(hostId) ? hostId : service.serverId,
+      context.index,
+    );
+    return [...rawStorageOf(service).map((to) => ({ ...use, key: to, to })), { ...use, to: mount?.id ?? hostId }];
+  };
   return [
     ...rows,
-    ...rawStorageOf(service).map((to) => ({ ...use, key: to, to })),
-    {
-      ...use,
-      to:
-        dataMountOf(
-          service,
-          candidateServersOf(service).includes(serverId) ? serverId : service.serverId,
-          context.index,
-        )?.id ?? serverId,
-    },
+    ...usesOn(serverId),
+    ...rows.slice(1).flatMap(({ cardId = '' }) => usesOn(cardId).map((link) => arrowOn(cardId, link))),
     {
       part: 'mark',
       elementId,
@@ -357,18 +367,22 @@ function mountParts(mount: Mount, context: DrawContext): DiagramPart[] {
   const rows = floatingRows({ ...row, layer: 'mounts' }, serverId, candidateServersOf(mount))
     .map(activeOn(activeHosts(mount, context)))
     .map(markCorrupted(mount, context));
-  const mark: DiagramPart = {
+  const marks = rows.map(({ cardId = '', isStandby }, at): DiagramPart => ({
     part: 'mark',
-    elementId,
-    access: runs && !isCorrupted(mount, context) ? sourceOffer(mount, serverId, context).access : 'none',
-  };
-  if (sourceId === undefined) return [...rows, mark];
-  const ends = { from: elementId, to: sourceId, serverId };
+    elementId: at === 0 ? elementId : `${elementId}~${cardId}`,
+    access: runs && !isStandby && !isCorrupted(mount, context) ? sourceOffer(mount, cardId, context).access : 'none',
+  }));
+  if (sourceId === undefined) return [...rows, ...marks];
+  const ends = { elementId, from: elementId, to: sourceId, layer: 'mounts' };
+  // Without its mounts, a server still has a line to their storage.
+  const servers = isLayerShown('mounts', context) ? [] : rows.filter(({ isStandby }) => !isStandby);
   return [
     ...rows,
-    mark,
-    { part: 'stand-in', elementId, serverId, drawnAs: sourceId },
-    { part: 'link', elementId, ...ends, meaning: 'use', heads: 'forward', label: [path], layer: 'mounts' },
+    ...marks,
+    { part: 'stand-in', elementId, drawnAs: sourceId },
+    { part: 'link', ...ends, serverId, meaning: 'use', heads: 'forward', label: [path] },
+    ...rows.slice(1).map(({ cardId = '' }) => arrowOn(cardId, ends)),
+    ...servers.map(({ cardId = '' }) => arrowOn(cardId, { elementId, key: 'server', from: cardId, to: sourceId })),
   ];
 }
 

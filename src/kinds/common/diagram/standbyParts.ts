@@ -29,7 +29,7 @@ export function standbyParts({ index, simulation }: DrawContext): DiagramPart[] 
         heads: 'forward',
         line: 'dashed',
         label,
-        docs: { label: label.join(', ') },
+        docs: { label: label.join('\n') },
       },
       ...idle.map((id): DiagramPart => ({ part: 'mark', elementId: id, isIdle: true })),
     ];

@@ -1,32 +1,38 @@
 import type { ElementId } from '#core/model/element.ts';
-import type { DiagramPart } from '#diagram/model/diagram.ts';
-import { Disk, Server } from '#kinds/common/index.ts';
-import type { ViewContext } from '#kinds/contract/kind.ts';
+import { groupBy } from '#core/model/groupBy.ts';
+import type { DiagramMark, DiagramPart } from '#diagram/model/diagram.ts';
+import { Disk, mayName, Server } from '#kinds/common/index.ts';
+import type { DrawContext, ViewContext } from '#kinds/contract/kind.ts';
 import { Replica, Resource } from '../model/elements.ts';
 import { resourceFacts } from '../simulation/facts.ts';
+import { isAhead } from '../simulation/isAhead.ts';
 import { primariesOf } from '../simulation/primaries.ts';
 import { findMasters } from './findMasters.ts';
 
 /** Marks each replica's server with its role, and its replicated disks with their access, in the simulated state. */
-export function markRoles(context: ViewContext): DiagramPart[] {
+export function markRoles(context: DrawContext): DiagramPart[] {
   const { index, simulation } = context;
   const resources = index.all(Resource).map((resource) => ({
+    resource,
     serverIds: replicasWithDisk(context, resource.id).map((replica) => replica.serverId),
     primaries: primariesOf(resource, simulation),
   }));
   const inOrder = index.all(Server).map((server) => server.id);
   const masters = findMasters(resources, inOrder);
-  const holders = new Set(resources.flatMap(({ serverIds }) => serverIds));
-  const active = new Set(resources.flatMap(({ primaries }) => primaries));
-  const involved = inOrder.filter((id) => holders.has(id));
+  const replicas = resources.flatMap(({ resource, serverIds, primaries }) =>
+    serverIds.map((serverId) => ({ resource, serverId, isPrimary: primaries.includes(serverId) })),
+  );
+  const roleOf = (own: Readonly<typeof replicas>): Pick<DiagramMark, 'role' | 'roleName'> => {
+    const led = own.filter(({ isPrimary }) => isPrimary).map(({ resource }) => resource);
+    if (led.length === 0) return { role: 'passive', roleName: 'Slave' };
+    const isNamed = led.length <= 2 && led.every(({ id }) => mayName(id, context));
+    const some = isNamed ? led.map(({ resourceName }) => resourceName).join(', ') : `${led.length} of ${own.length}`;
+    const share = led.length === own.length ? '' : ` for ${some}`;
+    return { role: 'active', roleName: `Master${share}` };
+  };
   return [
-    ...involved.flatMap((serverId): DiagramPart[] => [
-      {
-        part: 'mark',
-        elementId: serverId,
-        role: active.has(serverId) ? 'active' : 'passive',
-        roleTitle: masters.has(serverId) ? 'Master' : 'Slave',
-      },
+    ...[...groupBy(replicas, ({ serverId }) => serverId)].flatMap(([serverId, own]): DiagramPart[] => [
+      { part: 'mark', elementId: serverId, ...roleOf(own), roleTitle: masters.has(serverId) ? 'Master' : 'Slave' },
       ...index
         .by(Disk, 'serverId', serverId)
         .map((disk): DiagramPart => ({ part: 'mark', elementId: disk.id, fillInDocs: true })),
@@ -44,16 +50,21 @@ function markBackings(context: ViewContext, resourceId: ElementId): DiagramPart[
   const { index, simulation } = context;
   const resource = index.find(Resource, resourceId);
   const primaries = resource ? primariesOf(resource, simulation) : [];
-  const isSecondary = ({ serverId }: Replica): boolean =>
-    !primaries.includes(serverId) &&
-    !simulation.failed.has(serverId) &&
-    resourceFacts(simulation, resourceId)?.replicas[serverId]?.disk === 'UpToDate';
-  return replicasWithDisk(context, resourceId).flatMap((replica) =>
-    replica.disks.map(({ volumeId, backingId }): DiagramPart => ({
-      part: 'mark',
-      elementId: backingId,
-      access: context.offerOf(volumeId, replica.serverId).access,
-      ...(isSecondary(replica) && { isSecondary: true }),
-    })),
-  );
+  const facts = resourceFacts(simulation, resourceId)?.replicas ?? {};
+  return replicasWithDisk(context, resourceId).flatMap(({ id, serverId, disks }) => {
+    const { disk, generations = [] } = facts[serverId] ?? {};
+    const isPrimary = primaries.includes(serverId);
+    const isSecondary = !isPrimary && !simulation.failed.has(serverId) && disk === 'UpToDate';
+    const isOutdated = !isPrimary && Object.values(facts).some((other) => isAhead(other.generations, generations));
+    return disks.flatMap(({ volumeId, backingId }) =>
+      [backingId, `${id}~${volumeId}`].map((elementId): DiagramPart => ({
+        part: 'mark',
+        elementId,
+        access: context.offerOf(volumeId, serverId).access,
+        fillInDocs: true,
+        ...(isSecondary && { isSecondary }),
+        ...(isOutdated && { isOutdated }),
+      })),
+    );
+  });
 }

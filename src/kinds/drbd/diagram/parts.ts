@@ -34,10 +34,15 @@ function volumeParts(volume: Volume, resource: Resource, context: DrawContext): 
   const ownDiskOf = (replica: Replica): ElementId | undefined => index.find(Disk, backingOf(replica))?.id;
   const rowOf = (replica: Replica): string => ownDiskOf(replica) ?? `${replica.id}~${volume.id}`;
 
+  const holders = index.by(Replica, 'resourceId', resource.id).filter((replica) => backingOf(replica) !== undefined);
   const rows = index.by(Replica, 'resourceId', resource.id).flatMap((replica): DiagramPart[] => {
     const state = stateOf(replica, { volume, resource }, context);
     const [diskId, backingId] = [ownDiskOf(replica), backingOf(replica)];
-    if (diskId !== undefined) return [{ part: 'annotation', elementId: diskId, detail: name, usedAs: name, state }];
+    if (diskId !== undefined) {
+      // The line between two disks shows what they hold.
+      const docs = { isOptional: holders.length === 2 };
+      return [{ part: 'annotation', elementId: diskId, detail: name, usedAs: name, state, docs }];
+    }
     // A replica gets its own row if it has no disk on this card: it is a tiebreaker, or its LUN is on another card.
     const own = { elementId: replica.id, key: volume.id };
     const details = backingId === undefined ? ['diskless'] : [];
@@ -48,7 +53,7 @@ function volumeParts(volume: Volume, resource: Resource, context: DrawContext): 
       icon: 'disk',
       label: name,
       details,
-      docs: false,
+      docs: { description: backingId === undefined ? ['tiebreaker, no data'] : [] },
     } as const;
     if (backingId === undefined) return [{ part: 'row', ...row, state }];
     const ends = { from: rowOf(replica), to: backingId, serverId: replica.serverId };
@@ -62,18 +67,16 @@ function volumeParts(volume: Volume, resource: Resource, context: DrawContext): 
         meaning: 'use',
         heads: 'forward',
         label: [],
-        docs: false,
       },
     ];
   });
-  const holders = index.by(Replica, 'resourceId', resource.id).filter((replica) => backingOf(replica) !== undefined);
+  const set = { id: volume.id, hasBox: true };
   const orderOf = (replica: Replica): number => index.get(replica.serverId)?.order ?? 0;
   const links = replicationOf(volume, resource, context).map(({ source, target, ...line }): DiagramPart => {
     const common = { ...line, part: 'link', to: rowOf(target) } as const;
-    const from = backingOf(source) ?? source.serverId;
     if (target.role !== 'tie-breaker') {
       const label = line.heads === 'both' ? 'Two-Way Replication' : 'One-Way Replication';
-      const docs = { from, to: backingOf(target) ?? target.serverId, label, subject: name };
+      const docs = { label, subject: name, set };
       return {
         ...common,
         from: rowOf(source),
@@ -93,15 +96,15 @@ function volumeParts(volume: Volume, resource: Resource, context: DrawContext): 
       label: [],
       detourLabel: `${name}, tiebreaker`,
       isCut: !reached,
-      docs: { from, to: target.serverId, label: 'Tiebreaker', isCut: line.isCut },
+      docs: { subject: name, set, line: 'dashed' },
     };
   });
-  // On each server, the backing disk represents the DRBD volume.
+  // On each server, the replica represents the DRBD volume.
   const standIns = holders.map((replica): DiagramPart => ({
     part: 'stand-in',
     elementId: volume.id,
     serverId: replica.serverId,
-    drawnAs: backingOf(replica) ?? replica.serverId,
+    drawnAs: rowOf(replica),
   }));
   return [...rows, ...links, ...standIns];
 }

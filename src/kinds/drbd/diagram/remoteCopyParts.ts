@@ -30,6 +30,7 @@ export function remoteCopyParts(copy: RemoteCopy, context: DrawContext): Diagram
       part: 'mark',
       elementId: copy.serverId,
       role: serves ? 'active' : 'passive',
+      roleName: serves ? 'Master' : 'Standby',
       roleTitle: serves ? 'Master' : 'Standby',
     },
     ...copy.disks.flatMap(({ volumeId, backingId: elementId }): DiagramPart[] => [
@@ -48,7 +49,7 @@ export function remoteCopyParts(copy: RemoteCopy, context: DrawContext): Diagram
       heads: 'forward',
       label,
       isCut: !isReceiving(copy, context),
-      docs: { label: label.join(', ') },
+      docs: { label: label.join('\n') },
     },
   ];
 }

@@ -3,6 +3,7 @@ import type { SimulationState } from '#core/model/simulationState.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { Replica, type Resource, type Volume } from '../model/elements.ts';
 import { pairOf, resourceFacts } from '../simulation/facts.ts';
+import { isAhead } from '../simulation/isAhead.ts';
 import { primariesOf } from '../simulation/primaries.ts';
 
 /** A replication link from the source replica to a peer. */
@@ -22,16 +23,18 @@ export function isDisconnected(one: Replica, other: Replica, simulation: Simulat
   return resourceFacts(simulation, one.resourceId)?.connected.includes(pairOf(one.serverId, other.serverId)) === false;
 }
 
-/** The connections of one volume. Without a primary, they have the direction that the design intends. */
+/** The connections of one volume. Without a primary, they lead from the newest data, and else as the design intends. */
 export function replicationOf(volume: Volume, resource: Resource, { index, simulation }: ViewContext): Replication[] {
   const facts = resourceFacts(simulation, resource.id);
   const replicas = index.by(Replica, 'resourceId', resource.id);
   const holders = replicas.filter((replica) => replica.disks.some((disk) => disk.volumeId === volume.id));
   const primaries = primariesOf(resource, simulation);
+  const dataOf = ({ serverId }: Replica): readonly number[] => facts?.replicas[serverId]?.generations ?? [];
+  const newest = holders.filter((one) => !holders.some((other) => isAhead(dataOf(other), dataOf(one))));
   const source =
     holders.find((replica) => primaries.includes(replica.serverId)) ??
-    holders.find((replica) => replica.role === 'primary') ??
-    holders[0];
+    newest.find((replica) => replica.role === 'primary') ??
+    newest[0];
   if (!source) return [];
   const isApart = (target: Replica): boolean => isDisconnected(source, target, simulation);
   const isDetached = ({ serverId }: Replica): boolean => facts?.replicas[serverId]?.disk === 'Diskless';

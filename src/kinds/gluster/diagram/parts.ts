@@ -3,10 +3,12 @@ import { groupBy } from '#core/model/groupBy.ts';
 import type { RowState } from '#diagram/model/cardParts.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
 import {
+  candidateServersOf,
   externalClientDetails,
   Disk,
   frameMembers,
   isConnected,
+  isLayerShown,
   mayName,
   Mount,
   Server,
@@ -18,9 +20,9 @@ import { brickSetsOf, bricksOf, type BrickSet } from '../model/brickSets.ts';
 import { GlusterVolume, Peer, Pool, type Brick } from '../model/elements.ts';
 import { thinArbiterOf } from '../model/thinArbiter.ts';
 import { usableSize } from '../model/usableSize.ts';
+import { blameIn } from '../simulation/blame.ts';
 import { stopsBricks } from '../simulation/serverQuorum.ts';
 import { markBricks } from './markBricks.ts';
-import { standInsOf } from './standIns.ts';
 
 /** Draws a pool as a frame, and a volume as a card between its clients and the pool. Bricks appear as labels on their disks. */
 export function diagram(context: DrawContext): readonly DiagramPart[] {
@@ -64,25 +66,42 @@ function volumeParts(
   const hasSetNumbers = volume.form === 'disperse' || (volume.form !== 'distribute' && sets.length > 1);
   const volumeName = mayName(volume.id, context) ? volume.volumeName : 'GlusterFS';
   const nameOf = (number: number): string => (hasSetNumbers ? `${volumeName}, set ${number}` : volumeName);
+  const clientIds = index.by(Mount, 'sourceId', volume.id).flatMap(candidateServersOf);
+  // As in the Kolab documentation, the lines show all of a pool's only volume if that is one plain replica set with outside clients.
+  const isOptional =
+    volume.form === 'replicate' &&
+    sets.length === 1 &&
+    new Set(sets[0]?.bricks.map(({ serverId }) => serverId)).size === volume.setSize &&
+    index.by(GlusterVolume, 'poolId', volume.poolId).length === 1 &&
+    clientIds.length > 0 &&
+    !index.by(Peer, 'poolId', volume.poolId).some(({ serverId }) => clientIds.includes(serverId)) &&
+    isLayerShown('gluster-pools', context) &&
+    mayName(volume.poolId, context);
+  const blamed = new Set(Object.values(blameIn(simulation)).flat());
   const brickParts = (brick: Brick, set: BrickSet, number: number): DiagramPart[] => {
     const name = nameOf(number);
     const healthy: RowState =
       brick === set.arbiter ? { word: 'arbiter', tone: 'standby' } : { word: 'brick', tone: 'active' };
-    const state: RowState = isDown(brick) ? { word: 'offline', tone: 'bad' } : healthy;
+    const running: RowState = blamed.has(brick.id) ? { word: 'outdated', tone: 'caution' } : healthy;
+    const state: RowState = isDown(brick) ? { word: 'offline', tone: 'bad' } : running;
+    const description = [sets.length > 1 ? name : volumeName, describeShare(brick, set, volume)];
     const { id, serverId, backingId } = brick;
-    if (rowOf(brick) !== id) return [{ part: 'annotation', elementId: rowOf(brick), detail: name, state, alsoId: id }];
+    if (rowOf(brick) !== id) {
+      const docs = { description, isOptional };
+      return [{ part: 'annotation', elementId: rowOf(brick), detail: name, state, alsoId: id, docs }];
+    }
     const row = { elementId: id, cardId: serverId, section: 'disk', icon: 'disk', label: brick.name } as const;
     const use = { elementId: id, key: 'backing', from: id, serverId, meaning: 'use', heads: 'forward' } as const;
     return [
-      { part: 'row', ...row, details: [name], state, docs: false },
-      ...(backingId === undefined ? [] : [{ part: 'link', ...use, to: backingId, label: [], docs: false } as const]),
+      { part: 'row', ...row, details: [name], state, docs: { description } },
+      ...(backingId === undefined ? [] : [{ part: 'link', ...use, to: backingId, label: [] } as const]),
     ];
   };
   const isApart = (one: Brick, other: Brick): boolean =>
     isDown(one) || isDown(other) || !isConnected(wiring, one.serverId, other.serverId, networkId);
+  const rankOf = (brick: Brick): number => serverRanks.get(brick.serverId) ?? 0;
   // Links the servers of a brick set in a chain, skipping failed servers so that it shows which servers still replicate.
   const setLinks = (set: BrickSet, number: number): DiagramPart[] => {
-    const rankOf = (brick: Brick): number => serverRanks.get(brick.serverId) ?? 0;
     const bricks = [...groupBy(set.bricks, (brick) => brick.serverId).values()]
       .map((own) => own.find((brick) => !isDown(brick)) ?? own[0])
       .sort((a, b) => rankOf(a) - rankOf(b));
@@ -102,22 +121,26 @@ function volumeParts(
       };
     });
   };
-  // The docs style links each brick to the previous one of its set, so that its DOT export shows the order of the bricks.
-  const setArrows = ({ bricks }: BrickSet, number: number): DiagramPart[] =>
-    bricks.slice(1).map((brick, at) => {
-      const before = bricks[at] ?? brick;
-      const ends = { elementId: brick.id, from: brick.id, to: before.id, subject: nameOf(number) };
+  // The docs style joins only neighbors, whatever has failed.
+  const setArrows = ({ bricks, arbiter }: BrickSet, number: number): DiagramPart[] => {
+    const chain = bricks.toSorted((a, b) => rankOf(a) - rankOf(b));
+    return chain.slice(1).map((brick, at) => {
+      const before = chain[at] ?? brick;
+      const isArbiter = brick === arbiter || before === arbiter;
       return {
         part: 'arrow',
-        ...ends,
-        heads: 'both',
+        elementId: brick.id,
+        from: before.id,
+        to: brick.id,
+        subject: nameOf(number),
+        set: { id: `${volume.id}~${number}`, hasBox: false },
+        heads: isArbiter || volume.form === 'disperse' ? 'none' : 'both',
         meaning: 'replication',
-        sideBySide: true,
+        ...(isArbiter && { line: 'dashed' }),
         isCut: isApart(before, brick),
       };
     });
-  // In the docs style, a client's arrow to the pool represents a volume that is in use.
-  const isUsed = bricksOf(index, volume).length > 0 && index.by(Mount, 'sourceId', volume.id).length > 0;
+  };
   const usable = sizeDetail(usableSize(volume, paths), context).map((size) => `${size} usable`);
   return [
     {
@@ -134,7 +157,7 @@ function volumeParts(
         ...externalClientDetails(volume),
       ],
       order: volume.order,
-      docs: !isUsed && { shape: 'volume', inside: [volume.poolId] },
+      docs: { shape: 'volume', inside: [volume.poolId], description: [describeType(volume, sets.length)], isOptional },
     },
     ...sets.flatMap((set, at) => set.bricks.flatMap((brick) => brickParts(brick, set, at + 1))),
     ...sets.flatMap((set, at) => setLinks(set, at + 1)),
@@ -153,7 +176,10 @@ function volumeParts(
     })),
     ...poolLink(volume, context),
     ...thinArbiterLink(volume, context),
-    ...standInsOf(volume, context),
+    { part: 'stand-in', elementId: volume.id, drawnAs: volume.poolId },
+    ...bricksOf(index, volume).flatMap(({ id, backingId }): DiagramPart[] =>
+      backingId === undefined ? [] : [{ part: 'stand-in', elementId: id, drawnAs: backingId }],
+    ),
     ...markBricks(volume, context),
   ];
 }
@@ -171,6 +197,25 @@ function thinArbiterLink(volume: GlusterVolume, { simulation }: DrawContext): Di
   const link = { part: 'link', elementId: volume.id, key: 'thin-arbiter', from: volume.id, to } as const;
   const docs = { from: to, to: volume.poolId, label: 'thin arbiter' };
   return [{ ...link, meaning: 'vote', heads: 'none', label: [docs.label], isCut: simulation.failed.has(to), docs }];
+}
+
+/** What a brick holds of the files of its set. */
+function describeShare(brick: Brick, { bricks, arbiter }: BrickSet, { form }: GlusterVolume): string {
+  if (brick === arbiter) return 'metadata only';
+  if (form === 'distribute') return 'only copy';
+  const count = bricks.length - Number(arbiter !== undefined);
+  return `${form === 'disperse' ? 'fragment' : 'copy'} ${bricks.indexOf(brick) + 1} of ${count}`;
+}
+
+function describeType({ form, setSize, redundancy }: GlusterVolume, sets: number): string {
+  if (form === 'distribute') return `distributed over ${sets} ${sets === 1 ? 'brick' : 'bricks'}`;
+  const type = {
+    replicate: `replica ${setSize}`,
+    arbiter: 'replica 2 + arbiter',
+    'thin-arbiter': 'replica 2 + thin arbiter',
+    disperse: `dispersed ${setSize - redundancy} + ${redundancy}`,
+  }[form];
+  return sets > 1 ? `${sets} sets of ${type}` : type;
 }
 
 /** The layout in the words of `gluster volume create`. */

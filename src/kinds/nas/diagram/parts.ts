@@ -1,6 +1,8 @@
+import type { ElementId } from '#core/model/element.ts';
 import type { RowPart } from '#diagram/model/cardParts.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
 import {
+  arrowOn,
   externalClientDetails,
   cardAddress,
   candidateServersOf,
@@ -61,23 +63,19 @@ function serverParts(server: NfsServer, context: DrawContext): DiagramPart[] {
     details: [server.hostName, ...(sharedDaemonOf(server, index) ? ['cloned nfsd'] : [])],
     isGroup: true,
     state: access === 'none' ? { word: 'stopped', tone: 'bad' } : { word: 'running', tone: 'active' },
-    docs: { group: 'filer' },
   };
+  const uses = (elementId: ElementId): DiagramPart[] =>
+    candidates.map((id) => arrowOn(id, { elementId, from: elementId, to: server.mountId }));
   return [
     ...floatingRows(row, serverId, candidates),
-    ...index.by(Export, 'filerId', server.id).flatMap((item): DiagramPart[] => [
-      ...floatingRows(exportRow(item, server, context), serverId, candidates),
-      { part: 'mark', elementId: item.id, access },
-      {
-        part: 'arrow',
-        elementId: item.id,
-        from: item.id,
-        to: server.mountId,
-        heads: 'forward',
-        meaning: 'use',
-        layer: 'mounts',
-      },
-    ]),
+    ...uses(server.id),
+    ...index
+      .by(Export, 'filerId', server.id)
+      .flatMap((item): DiagramPart[] => [
+        ...floatingRows(exportRow(item, server, context), serverId, candidates),
+        { part: 'mark', elementId: item.id, access },
+        ...uses(item.id),
+      ]),
   ];
 }
 
@@ -89,12 +87,6 @@ function exportRow(item: Export, host: Filer | NfsServer, context: DrawContext):
     label: item.name,
     details: [`NFS ${item.version}`, ...sizeDetail(item.size, context), ...externalClientDetails(item)],
     usedAs: mayName(host.id, context) ? `${host.hostName}:${item.path}` : item.path,
-    docs: {
-      inside: [host.id],
-      ...(item.externalClients?.length && {
-        label: [item.name, ...externalClientDetails(item)].join(', '),
-        name: item.name,
-      }),
-    },
+    docs: { description: externalClientDetails(item) },
   };
 }

@@ -118,7 +118,7 @@ function controllerRow(
 
 /** Every controller serves every LUN of its array. */
 function lunLinks({ id, arrayId }: SanController, { index }: DrawContext): DiagramPart[] {
-  const link = { part: 'link', key: id, from: id, meaning: 'path', heads: 'none', label: [] } as const;
+  const link = { part: 'link', key: id, from: id, meaning: 'path', heads: 'none', label: [], docs: false } as const;
   return index.by(Lun, 'arrayId', arrayId).map((lun) => ({ ...link, elementId: lun.id, to: lun.id }));
 }
 

@@ -1,0 +1,83 @@
+import type { Diagram, DiagramStatus, DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
+import { LOOKS, type BoxRole, type LineRole } from '../model/docsLook.ts';
+import { findInterrupted } from '../model/findInterrupted.ts';
+import { titleOf } from '../model/titleOf.ts';
+import type { Picture, PictureBox, PictureFrame } from './picture.ts';
+
+type BoxState = readonly [role: BoxRole, word?: string];
+
+/** Gives every part of a diagram the role and the words that show its state. */
+export function assignRoles(diagram: Diagram): Omit<Picture, 'peers'> {
+  const { groups, boxes, arrows, status } = diagram;
+  const { isBrief } = LOOKS[diagram.look];
+  const parents = new Map(boxes.map(({ elementId, parentId }) => [elementId, parentId]));
+  const uses = arrows.filter(({ meaning }) => meaning === 'use');
+  const isLocal = ({ from, to }: DrawnArrow): boolean => parents.get(from) === parents.get(to);
+  const used = new Set(uses.map(({ to }) => to));
+  const remoteUsers = new Set(uses.filter((use) => !isLocal(use)).map(({ from }) => from));
+
+  const toBox = (box: DrawnBox): PictureBox => {
+    const { elementId, of = elementId, parentId = '', shape, states = [] } = box;
+    const own = { ...status.get(of), ...status.get(elementId) };
+    // The color of access is on the lowest box of a server that has to do with the data.
+    const showsAccess = shape === 'disk' ? states.length > 0 || used.has(elementId) : remoteUsers.has(elementId);
+    const healthy = (): BoxState => {
+      if (isBrief) return [own.fillInDocs ? 'writable' : 'plain'];
+      if (shape === 'volume') return ['shared'];
+      if (own.partial !== undefined || states.some(({ word }) => word === 'Tiebreaker')) return ['plain'];
+      if (shape === 'lun' || shape === 'export') return ['writable'];
+      return showsAccess ? ['writable', states.some(({ word }) => word === 'brick') ? '' : 'read-write'] : ['plain'];
+    };
+    const [role, word = ''] = troubleOf(box, own, status.get(parentId) ?? {}) ?? healthy();
+    return { ...box, role, word: isBrief && role === 'passive' ? '' : word, members: [], targets: [], row: 0 };
+  };
+  const interrupted = findInterrupted(diagram);
+  return {
+    groups: groups.map((group) => toFrame(group, diagram)),
+    boxes: boxes.map(toBox),
+    lines: arrows.map((arrow) => ({ ...arrow, role: interrupted.has(arrow) ? 'interrupted' : roleOfLine(arrow) })),
+  };
+}
+
+/** The state of a box that is not simply in use. */
+function troubleOf(
+  { shape, states = [], isStandby }: DrawnBox,
+  own: DiagramStatus,
+  home: DiagramStatus,
+): BoxState | undefined {
+  if (own.failed) return ['failed', 'failed'];
+  if (home.failed) return ['failed', 'offline'];
+  if (isStandby) return ['standby', 'standby'];
+  const [bad, caution] = ['bad', 'caution'].map((wanted) =>
+    states.find(({ tone }) => tone === wanted)?.word.toLowerCase(),
+  );
+  if (caution === 'diskless') return ['unavailable', 'detached'];
+  if (bad !== undefined) return ['unavailable', bad];
+  if (caution !== undefined || own.isOutdated) return ['outdated', caution ?? 'outdated'];
+  if (own.isSecondary) return ['passive', 'no access'];
+  if (own.access === 'none')
+    return ['unavailable', shape === 'service' || shape === 'export' ? 'stopped' : 'no access'];
+  if (own.isUnavailable) return ['unavailable', 'unavailable'];
+  if (own.access === 'read-only') return ['read-only', 'read-only'];
+  return own.isIdle && (shape === 'service' || shape === 'mount') ? ['standby', 'standby'] : undefined;
+}
+
+function toFrame(group: DrawnGroup, diagram: Diagram): PictureFrame {
+  const { role, roleName, failed, fenced, cutOff, isUnavailable } = diagram.status.get(group.elementId) ?? {};
+  const title = titleOf(group, diagram);
+  const loss = fenced ? 'fenced' : failed ? 'failed' : isUnavailable ? 'unavailable' : undefined;
+  if (loss) return { ...group, title, role: 'down', remarks: [loss] };
+  return {
+    ...group,
+    title,
+    role: role === 'active' ? 'active' : group.shape === 'server' ? 'server' : 'frame',
+    remarks: [title === group.label && title !== roleName ? roleName : undefined, cutOff].filter(
+      (one) => one !== undefined,
+    ),
+  };
+}
+
+function roleOfLine({ meaning }: DrawnArrow): LineRole {
+  if (meaning === 'replication') return 'replication';
+  return meaning === 'dependency' || meaning === 'member' ? 'dependency' : 'line';
+}

@@ -198,7 +198,6 @@ test('frames and boxes land beside their siblings against their arrows, in both 
   await expect(page.getByText(/Smallest text: (5\.[5-9]|6\.\d) pt/)).toBeVisible();
   await page.keyboard.press('Escape');
 
-  await page.getByRole('radiogroup', { name: 'Diagram style' }).getByText('Docs').click();
   await workbench.diagramDrawn();
   await drop(galera, 'right', pool);
   expect(await placeBeside(users, balancer)).toBe('left');

@@ -44,7 +44,7 @@ test('printing shows its progress, and reaches what is out of view', async ({ wo
   expect(new Set(printed).size).toBe(20);
 });
 
-test('a template and the last open design are drawn without Graphviz @fresh', async ({ context }) => {
+test('in Workbench, a template and the last open design are drawn without Graphviz @fresh', async ({ context }) => {
   // A tab of its own, because the blocked worker causes errors in the console.
   const tab = new Workbench(await context.newPage());
   const { page } = tab;

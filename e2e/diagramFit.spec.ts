@@ -35,7 +35,7 @@ test('the diagram keeps fitting after drops, panels, styles and a smaller window
   await expectFitted(workbench);
   await workbench.showLayers();
   await expectFitted(workbench);
-  await page.getByText('Docs', { exact: true }).click();
+  await workbench.chooseStyle('Graphviz');
   await expectFitted(workbench);
   await page.setViewportSize({ width: 1100, height: 700 });
   await expectFitted(workbench);

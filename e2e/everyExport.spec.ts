@@ -35,7 +35,7 @@ const HANDS: Readonly<Record<string, (button: Locator) => Promise<void>>> = {
 
 test('every export works by click, by key and by tap', async ({ workbench, page }) => {
   test.slow();
-  await workbench.startFrom('NAS');
+  await workbench.startAsNewUser('NAS');
   await exportButton(page).click();
   const dialog = page.getByRole('dialog', { name: 'Export' });
   const button = (name: string): Locator => dialog.getByRole('button', { name, exact: true });

@@ -7,7 +7,7 @@ test('an architect exports the diagram as DOT, SVG and PNG', async ({ workbench,
   await workbench.startFrom('DRBD, cross-link');
   const dot = await workbench.exportAs('DOT');
   expect(dot.name).toBe('drbd-cross-link.dot');
-  expect(dot.bytes.toString('utf8')).toMatch(/"server-alice" -> "server-bob" \[.*DRBD imap.*dir=back/);
+  expect(dot.bytes.toString('utf8')).toMatch(/layout=nop2[^]*DRBD imap/);
 
   const svg = await workbench.exportAs('SVG');
   expect(svg.name).toBe('drbd-cross-link.svg');

@@ -8,15 +8,15 @@ test('an author exports one server, with or without the failure, with a title an
 }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.clickCard(/^alice,/);
-  // Exports take the style of the screen; the docs style names only the failure in the figure, and the other states in its legend.
-  await page.getByRole('radiogroup', { name: 'Diagram style' }).getByText('Docs').click();
+  // Exports take the style of the screen.
+  await workbench.chooseStyle('Graphviz');
   await workbench.openTab('Simulation');
   await page.getByLabel('Element to fail').selectOption({ label: 'alice' });
   await workbench.part(testIds.failure).getByRole('button', { name: 'Simulate failure', exact: true }).click();
   const text = async (name: string): Promise<string> => (await workbench.exportAs(name)).bytes.toString('utf8');
 
   const failing = await text('SVG');
-  expect(failing).toMatch(/>failed<\/text>[^]*>Scenario: alice fails\.</);
+  expect(failing).toMatch(/>Scenario: alice fails\.</);
   expect(failing).not.toContain('>active server</text>');
   const dialog = page.getByRole('dialog', { name: 'Export' });
   await dialog.getByLabel('Title', { exact: true }).check();

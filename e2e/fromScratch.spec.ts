@@ -6,16 +6,16 @@ import { titleOf } from './support/gestures.ts';
 import { sketcher } from './support/sketcher.ts';
 import { expect, test, type Workbench } from './support/workbench.ts';
 
-/** Starts an empty design in the docs style, and counts the actions from the choice of the style on. */
-async function startInDocs(workbench: Workbench): Promise<() => Promise<number>> {
+/** Starts an empty design as a new user, and counts the actions from then on. */
+async function startInGraphviz(workbench: Workbench): Promise<() => Promise<number>> {
+  await workbench.forgetStyle();
   await workbench.startEmpty();
-  const actions = await countActions(workbench.page);
-  await workbench.page.getByRole('radiogroup', { name: 'Diagram style' }).getByText('Docs').click();
-  return actions;
+  return countActions(workbench.page);
 }
 
 /** Expects exactly these frames, boxes and arrows, by their spoken labels without sizes and findings. */
 async function expectFigure(workbench: Workbench, figure: Record<'group' | 'box' | 'arrow', string[]>): Promise<void> {
+  await workbench.diagramDrawn();
   for (const [kind, labels] of Object.entries(figure)) {
     const items = workbench.figure().locator(`[data-kind="${kind}"]`);
     const found = await items.evaluateAll((all) => all.map((item) => item.getAttribute('aria-label') ?? ''));
@@ -26,9 +26,9 @@ async function expectFigure(workbench: Workbench, figure: Record<'group' | 'box'
 const osDisks = (...hosts: string[]): string[] => hosts.map((host) => `OS Disk, read-write, in ${host}`);
 const REPLICATION = 'One-Way Replication, Data Disk to Data Disk';
 
-test.describe('Kolab’s figures are drawn in the docs style', () => {
+test.describe('Kolab’s figures are drawn in the Graphviz style', () => {
   test('master and slave in at most 8 actions @full', async ({ workbench }) => {
-    const actions = await startInDocs(workbench);
+    const actions = await startInGraphviz(workbench);
     const { drop, link } = sketcher(workbench);
     for (const host of ['alice', 'bob']) {
       await drop('server');
@@ -44,7 +44,7 @@ test.describe('Kolab’s figures are drawn in the docs style', () => {
   });
 
   test('the cross-link in at most 14 actions @full', async ({ workbench }) => {
-    const actions = await startInDocs(workbench);
+    const actions = await startInGraphviz(workbench);
     const { drop, link } = sketcher(workbench);
     const disk = (host: string, at: number): Locator =>
       workbench.box(new RegExp(`^Data Disk, Disk in ${host}`)).nth(at);
@@ -71,7 +71,7 @@ test.describe('Kolab’s figures are drawn in the docs style', () => {
   });
 
   test('GlusterFS in at most 20 actions @full', async ({ workbench }) => {
-    const actions = await startInDocs(workbench);
+    const actions = await startInGraphviz(workbench);
     const { drop, link, move } = sketcher(workbench);
     const [nodes, clients] = [
       ['alice', 'bob'],

@@ -75,8 +75,8 @@ test('in Graphviz, from an empty page to a master/slave pair, its dual-primary e
   page,
 }) => {
   const { drop, move, box } = sketcher(workbench);
+  await workbench.forgetStyle();
   await workbench.startEmpty();
-  await workbench.chooseStyle('Graphviz');
   await drop('cluster');
   await drop('server', 'Cluster 1, Cluster');
   await drop('server');
@@ -106,8 +106,8 @@ test('in Graphviz, from an empty page to a GlusterFS pool with a client and the 
   workbench,
 }) => {
   const { drop, link } = sketcher(workbench);
+  await workbench.forgetStyle();
   await workbench.startEmpty();
-  await workbench.chooseStyle('Graphviz');
   await drop('gluster-volume');
   await workbench.page.getByRole('menuitem', { name: /^Add an empty/ }).click();
   for (let count = 0; count < 3; count += 1) await drop('server', 'GlusterFS, GlusterFS pool');
@@ -129,7 +129,7 @@ for (const id of isFull ? templateIds() : []) {
   });
 }
 
-test('a template opens in Graphviz, which is loaded ahead, lasts through a reload and a link, and yields to a choice @fresh', async ({
+test('a template opens in Graphviz, which is loaded ahead, keeps its look through a reload and a link, and yields to a choice @fresh', async ({
   workbench,
   page,
   context,
@@ -139,6 +139,9 @@ test('a template opens in Graphviz, which is loaded ahead, lasts through a reloa
     .toContainEqual(expect.stringMatching(/layoutWorker/));
   await workbench.startAsNewUser('DRBD, single-primary');
   await expect(workbench.style('Graphviz')).toBeChecked();
+  await expect(page.getByLabel('Look', { exact: true })).toHaveValue('modern');
+  await page.getByLabel('Look', { exact: true }).selectOption('Kolab');
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Set the look to Kolab');
   await workbench.waitUntilSaved();
   await page.reload();
   await expect(workbench.figure().getByText('One-Way Replication')).toHaveAttribute('font-family', 'Times,serif');
@@ -157,11 +160,12 @@ test('a template opens in Graphviz, which is loaded ahead, lasts through a reloa
   await workbench.chooseStyle('Workbench');
   await page.getByRole('button', { name: 'File', exact: true }).click();
   await page.getByRole('menuitem', { name: /^New/ }).first().click();
-  await workbench.startAsNewUser('NAS');
+  await workbench.startFromCard('NAS');
   await expect(workbench.style('Workbench')).toBeChecked();
+  await expect(page.getByLabel('Look', { exact: true })).toHaveCount(0);
 });
 
-test('the Graphviz picture is edited and follows a failure, and a drag that places a box offers the Docs style', async ({
+test('the Graphviz picture is edited and follows a failure, and a drag that places a box offers Workbench', async ({
   workbench,
   page,
 }) => {
@@ -183,15 +187,15 @@ test('the Graphviz picture is edited and follows a failure, and a drag that plac
   await dragTo(page, await pointOn('Kolab, Cluster'), await emptyCorner(page));
   await expect(workbench.part(testIds.status)).toContainText('Graphviz decides where the boxes go.');
   await expect(workbench.part(testIds.undo)).toHaveAttribute('aria-label', before);
-  await page.getByRole('button', { name: 'Switch to Docs' }).click();
-  await expect(workbench.style('Docs')).toBeChecked();
+  await page.getByRole('button', { name: 'Switch to Workbench' }).click();
+  await expect(workbench.style('Workbench')).toBeChecked();
 });
 
-test('the DOT tab and the export dialog show Graphviz’s picture, and the tab marks the lines of the selection', async ({
+test('the DOT tab shows Graphviz’s picture and marks the lines of the selection, and has placed DOT for Workbench', async ({
   workbench,
   page,
 }) => {
-  await workbench.startFrom('NAS');
+  await workbench.startAsNewUser('NAS');
   await workbench.openTab('DOT');
   const picture = page.getByRole('img', { name: 'The DOT source, drawn by Graphviz' });
   const width = () => picture.evaluate((image) => image.naturalWidth);
@@ -205,8 +209,8 @@ test('the DOT tab and the export dialog show Graphviz’s picture, and the tab m
     .click();
   await expect(workbench.part(testIds.dotText).locator('mark').first()).toContainText('NFS Mount');
   await expect(workbench.part(testIds.dotText).locator('mark').first()).toBeInViewport();
-  await exportButton(page).click();
-  await expect(page.getByRole('dialog').locator(picture)).toBeVisible();
+  await workbench.chooseStyle('Workbench');
+  await expect(workbench.part(testIds.dotText)).toContainText('layout=nop2');
 });
 
 test('if Graphviz fails, the last picture is marked as outdated and the edit is kept @fresh', async ({

@@ -87,13 +87,13 @@ test('an author configures and exports the diagram by keyboard alone @full', asy
     await page.keyboard.type(words);
   };
   const settings = workbench.part(testIds.inspector);
-  // The direction and the labels apply to the docs style.
-  await page.getByRole('radiogroup', { name: 'Diagram style' }).getByRole('radio', { name: 'Docs' }).press('Space');
+  // The direction and the labels apply to the Graphviz style.
+  await page.getByRole('radiogroup', { name: 'Diagram style' }).getByRole('radio', { name: 'Graphviz' }).press('Space');
   const server = workbench.drawn(/^alice/).first();
   await pick(settings.getByLabel('Server labels'), 'Names');
-  const filled = await server.locator('rect').last().getAttribute('fill');
+  const filled = await server.locator('polygon, path').first().getAttribute('fill');
   await pick(settings.getByLabel('Frame style'), 'Outlined');
-  await expect(server.locator('rect').last()).not.toHaveAttribute('fill', filled ?? '');
+  await expect(server.locator('polygon, path').first()).not.toHaveAttribute('fill', filled ?? '');
   const arrow = workbench
     .drawn(/^One-Way/)
     .locator('path')
@@ -125,7 +125,7 @@ test('an author configures and exports the diagram by keyboard alone @full', asy
   ];
   const plain = (await save('SVG')).toString();
   expect(dressed.filter((mark) => mark.test(plain))).toEqual([]);
-  await pick(dialog.getByLabel('Diagram style'), 'Docs');
+  await pick(dialog.getByLabel('Diagram style'), 'Graphviz');
   await pick(dialog.getByLabel('Diagram background'), 'Dark background');
   await dialog.getByLabel('Title', { exact: true }).press('Space');
   await dialog.getByLabel('Legend').press('Space');

@@ -53,7 +53,7 @@ async function expectPairInBundle(workbench, download) {
   for (const host of ['alice', 'bob']) expect(paths.join('\n')).toContain(`hosts/${host}/etc/drbd.d/r0.res`);
 }
 
-for (const style of sample(['Workbench', 'Docs'], everyNth(2))) {
+for (const style of sample(['Workbench', 'Graphviz'], everyNth(2))) {
   test(`a DRBD pair is dragged together and downloaded in at most 14 actions, in the ${style} style`, async ({
     workbench,
     page,

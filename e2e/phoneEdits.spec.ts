@@ -153,7 +153,7 @@ test('the diagram is rearranged and a preset view is chosen by taps @full', asyn
   await settings.getByLabel('Line style').selectOption('Straight');
   await show(workbench, 'Diagram');
   // A pair has only straight lines in the workbench style.
-  await page.getByRole('radiogroup', { name: 'Diagram style' }).getByText('Docs').tap();
+  await page.getByRole('radiogroup', { name: 'Diagram style' }).getByText('Graphviz').tap();
   await expect(workbench.box(/^192\.0\.2\.10/)).toBeVisible();
   await expect.poll(() => workbench.bow()).toBeLessThan(0.1);
   await page.getByRole('button', { name: /^Undo: Set line style to straight/ }).tap();

@@ -114,7 +114,7 @@ test('the outline uses the role names of the diagram style', async ({ workbench,
   await expect(outline.getByRole('treeitem', { name: /^bob, Server, passive/ })).toBeVisible();
   await expect(outline).toContainText('Secondary');
   await expect(page.getByRole('main')).not.toContainText(/Master|Slave/);
-  await page.getByRole('radiogroup', { name: 'Diagram style' }).getByText('Docs').click();
+  await workbench.chooseStyle('Graphviz');
   await expect(workbench.figure()).toContainText('Slave');
   await expect(outline.getByRole('treeitem', { name: /^bob, Server, Slave/ })).toBeVisible();
   await expect(outline).not.toContainText(/active|passive|Primary|Secondary/);

@@ -95,7 +95,7 @@ test.describe('on a phone @full', () => {
     expect(await saved()).toEqual(['alice', 'failed']);
     await dialog.getByLabel('Simulation state').selectOption('Normal operation');
     expect(await saved()).toEqual(['alice', 'active']);
-    await dialog.getByLabel('Diagram style').selectOption('Docs');
+    await dialog.getByLabel('Diagram style').selectOption('Graphviz');
     await dialog.getByLabel('Title', { exact: true }).tap();
     await dialog.getByLabel('Legend').tap();
     expect(await saved()).toEqual(['alice', 'DRBD, single-primary', 'active server']);

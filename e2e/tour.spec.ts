@@ -4,6 +4,7 @@ import { at, expect, test } from './support/workbench.ts';
 const TITLES = ['Build', 'Draw', 'Connect', 'Edit', 'Check', 'Simulate', 'Generate'];
 
 test('a newcomer takes the tour by keyboard; it is offered once', async ({ workbench, page }) => {
+  await workbench.forgetStyle();
   await page.getByRole('region', { name: 'Tour' }).getByRole('button', { name: 'Take the tour' }).focus();
   await page.keyboard.press('Enter');
   const card = workbench.part(testIds.tour);

@@ -64,7 +64,7 @@ export class Workbench {
   /** Starts from one of the cards of the empty page, as a user who has chosen the Workbench style before. */
   async startFrom(title: string): Promise<void> {
     await this.preferWorkbench();
-    await this.startAsNewUser(title);
+    await this.startFromCard(title);
   }
 
   /** Replaces the open design from the Templates menu. The template opens a moment after the click. */
@@ -79,8 +79,17 @@ export class Workbench {
     await this.page.evaluate(() => localStorage.setItem('quorate-style', 'workbench'));
   }
 
-  /** A basic template then opens in Graphviz. */
+  /** New designs then open in Graphviz. */
+  async forgetStyle(): Promise<void> {
+    await this.page.evaluate(() => localStorage.removeItem('quorate-style'));
+  }
+
   async startAsNewUser(title: string): Promise<void> {
+    await this.forgetStyle();
+    await this.startFromCard(title);
+  }
+
+  async startFromCard(title: string): Promise<void> {
     await this.part(testIds.start)
       .getByRole('button', { name: new RegExp(`^${title}`) })
       .click();
@@ -114,11 +123,11 @@ export class Workbench {
   }
 
   /** The radio button of a style in the toolbar. */
-  style(name: 'Workbench' | 'Docs' | 'Graphviz'): Locator {
+  style(name: 'Workbench' | 'Graphviz'): Locator {
     return this.part(testIds.diagram).getByRole('radio', { name });
   }
 
-  async chooseStyle(name: 'Workbench' | 'Docs' | 'Graphviz'): Promise<void> {
+  async chooseStyle(name: 'Workbench' | 'Graphviz'): Promise<void> {
     await this.style(name).locator('..').click();
     await this.diagramDrawn();
   }
@@ -416,7 +425,7 @@ async function watch(context: BrowserContext): Promise<void> {
 }
 
 /**
- * `workbench` is the app on its start page. An error or warning in any tab fails a test that uses it.
+ * `workbench` is the app on its start page, for a user who has chosen the Workbench style before. An error or warning in any tab fails a test that uses it.
  * A test gets a browser context of its own if it is tagged `@fresh` or sets `isFresh`, and in the full run.
  */
 export const test = base.extend<{
@@ -459,6 +468,7 @@ export const test = base.extend<{
       await watch(context);
       await workbench.open();
     }
+    await workbench.preferWorkbench();
     await use(workbench);
     expect(troubles.get(context)!.splice(0)).toEqual([]);
   },

@@ -39,8 +39,18 @@ test('--graphviz draws the DOT as SVG or PNG, which can be opened again', async 
   expect((await quorate('render design.json --graphviz')).out).toContain('font-family="Times,serif"');
   expect(await quorate('render design.json --graphviz --embed -o nas.png')).toMatchObject({ status: 0, err: '' });
   expect((await quorate('render nas.png')).out).toBe((await quorate('render design.json')).out);
-  expect(await quorate('render design.json --graphviz --placed')).toMatchObject({
-    status: 2,
-    err: expect.stringContaining('--graphviz'),
-  });
+  expect((await quorate('render design.json --graphviz --placed')).out).toContain('layout=nop2');
+  expect((await quorate('render design.json --graphviz --format drawio')).out).toContain('<mxfile');
+});
+
+test('--look replaces the look of the design', async ({ folder, quorate }) => {
+  folder.write('design.json', template('nas'));
+  expect((await quorate('render design.json --look kolab --embed --format svg')).out).toMatch(
+    /look&quot;: &quot;kolab/,
+  );
+  for (const command of ['render design.json', 'document design.json -o design.md'])
+    expect(await quorate(`${command} --look retro`)).toMatchObject({
+      status: 2,
+      err: expect.stringContaining('kolab'),
+    });
 });

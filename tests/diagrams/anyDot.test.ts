@@ -216,9 +216,9 @@ test('long titles and labels keep all their lines, and a PNG has their symbols',
   expect(warnings).toEqual([]);
 });
 
-test('placed DOT is refused, because its nodes are not elements', async () => {
+test('placed DOT opens as boxes, not as a node for each shape and text', async () => {
   const { design } = await imported('digraph { a -> b }');
-  await expect(importDot(await render(design, { placed: true }))).rejects.toThrow('holds only a picture');
+  expect((await imported(await render(design, { placed: true }))).ends).toEqual(['a forward b']);
   await expect(render(design, { placed: true, format: 'svg' })).rejects.toThrow('only to DOT');
 });
 

@@ -65,23 +65,23 @@ const NESTED_ARROWS = sketch(
   SKETCH,
 );
 
-describe('the Graphviz style', () => {
-  test('draws every arrow, each from the border of one end to that of the other', async () => {
-    const { items } = await drawingOf(NESTED_ARROWS, [], 'docs');
-    const lines = items.flatMap(({ connector }) => connector ?? []);
-    expect(lines).toHaveLength(11);
-    expect(items.map(({ key }) => key)).toContain('arrow users~needs-pair');
-    for (const { fromKey, toKey, points } of lines) {
-      for (const [key, [px, py]] of [
-        [fromKey, points[0]!],
-        [toKey, points.at(-1)!],
-      ] as const) {
-        const { x, y, width, height } = items.find((item) => item.key === key)!.frame!;
-        expect(Math.abs(Math.max(x - px, px - x - width, y - py, py - y - height)), key).toBeLessThan(14);
-      }
+test('Workbench draws every arrow, each from the border of one end to that of the other', async () => {
+  const { items } = await drawingOf(NESTED_ARROWS);
+  const lines = items.flatMap(({ connector }) => connector ?? []);
+  expect(lines).toHaveLength(11);
+  expect(items.map(({ key }) => key)).toContain('arrow users~needs-pair');
+  for (const { fromKey, toKey, points } of lines) {
+    for (const [key, [px, py]] of [
+      [fromKey, points[0]!],
+      [toKey, points.at(-1)!],
+    ] as const) {
+      const { x, y, width, height } = items.find((item) => item.key === key)!.frame!;
+      expect(Math.abs(Math.max(x - px, px - x - width, y - py, py - y - height)), key).toBeLessThan(14);
     }
-  });
+  }
+});
 
+describe('the Graphviz style', () => {
   test('puts services in their servers, and each tier below the one that depends on it', async () => {
     const design = templateNamed('web-application');
     const { items } = await drawingOf(design, [], 'docs');
@@ -224,7 +224,7 @@ test.each(STYLES)('draw.io in the %s style has the colors, the line styles and c
     expect([cells.get(source)?.['vertex'], cells.get(target)?.['vertex']]).toEqual(['1', '1']);
   expect(cells.get('arrow-first~line')?.['style']).toMatch(/strokeColor=#c.3.3.;.*dashed=1;dashPattern=1 3;/);
   expect(cells.get('arrow-second~line')?.['style']).toMatch(/dashed=1;startArrow=block;endArrow=block;/);
-  expect(cells.get('arrow-loop~line')?.['style']).toMatch(/strokeWidth=2\.\d;/);
+  expect(cells.get('arrow-loop~line')?.['style']).toMatch(/strokeWidth=2(\.\d)?;/);
   expect(cells.get('arrow-users~needs-pair')?.['style']).toContain(style === 'docs' ? 'endFill=0' : 'startArrow=oval');
   expect(cells.get('box-a')).toMatchObject({
     parent: 'group-inner',

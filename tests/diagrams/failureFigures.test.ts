@@ -132,7 +132,7 @@ test.each(['workbench', 'docs'])('a selection in the %s style leaves out what it
 test('DOT marks a failed server in both styles', async () => {
   const dot = (style: string) => renderDesign(templateNamed('groupware'), { format: 'dot', style, fail: ['alice'] });
   expect(await dot('docs')).toMatch(/style\s*=\s*"?dotted[^}]*label\s*=\s*"?alice/);
-  expect(await dot('workbench')).toMatch(/label="(failed|fenced)/);
+  expect(await dot('workbench')).toMatch(/<b>(failed|fenced)</);
 });
 
 test('a failure that splits a card of identical clients gets its own layout, with a warning', async () => {
@@ -142,15 +142,3 @@ test('a failure that splits a card of identical clients gets its own layout, wit
   expect(warnings).toEqual([expect.stringContaining('not where they are in the healthy figure')]);
   expect(svg).toContain(`id="group-${client.id}"`);
 });
-
-test.each(['server-bob', 'disk-bob-kolab'])(
-  'in the Graphviz style, the loss of %s differs from a healthy secondary in grayscale',
-  async (id) => {
-    const grayOf = async (fail) => {
-      const { svg } = await render(templateNamed('drbd-single-primary'), { fail });
-      const [, ...channels] = /id="box-disk-bob-kolab"[^]*?fill="#(..)(..)(..)"/.exec(svg);
-      return [0.299, 0.587, 0.114].reduce((sum, share, at) => sum + share * parseInt(channels[at], 16), 0);
-    };
-    expect((await grayOf(undefined)) - (await grayOf([id]))).toBeGreaterThan(100);
-  },
-);

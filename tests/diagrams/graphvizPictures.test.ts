@@ -19,7 +19,7 @@ import { DRAWN } from './drawnDesigns.ts';
 import { generatedDesigns } from './generatedDesigns.ts';
 import { withRandomSketch } from './generatedSketches.ts';
 import { aspectOf, collisionsOf, countLines, disorderOf, PICTURES, type Graph } from './graphvizGeometry.ts';
-import { hiding, importedDot } from './importedDot.ts';
+import { exportDot, hiding, importedDot } from './importedDot.ts';
 
 const draw = (design: Design): Diagram => engine.draw(engine.analyze(design), []);
 

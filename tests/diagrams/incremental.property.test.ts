@@ -134,10 +134,11 @@ test('after any edits and failures, the incremental diagram equals that of the w
       fc.tuple(template, template, template),
       fc.boolean(),
       fc.array(step, { minLength: 4, maxLength: 8 }),
+      fc.constantFrom('TB', 'TB', 'LR'),
       fc.oneof(fc.constant(SHARED_LAYERS), fc.subarray(SHARED_LAYERS)),
-      async ([first, ...others], share, steps, hiddenLayers) => {
+      async ([first, ...others], share, steps, workbenchDirection, hiddenLayers) => {
         const start = sideBySide([templateNamed(first), ...others.map(templateNamed).map(smallerDesign)], share);
-        const history: State[] = [{ design: withView(start, { hiddenLayers }), events: [] }];
+        const history: State[] = [{ design: withView(start, { hiddenLayers, workbenchDirection }), events: [] }];
         for (const next of [undefined, ...steps]) {
           if (next) history.push(applyStep(history, next));
           const { design, events } = history.at(-1)!;

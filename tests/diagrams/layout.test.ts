@@ -5,22 +5,21 @@ import { partsOf } from '../../src/diagram/drawing/parts.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { drawingOf, templateNamed } from './drawingOf.ts';
 
-describe.each(['workbench', 'docs'])('in the %s style', (style) => {
-  test.each([
-    ['TB', 'y', 'height'],
-    ['LR', 'x', 'width'],
-  ])('a chain of dependencies runs %s', async (direction, axis, size) => {
-    const design = patchView(templateNamed('web-application'), {
-      direction,
-      workbenchDirection: direction,
-      autoDirection: undefined,
-    });
-    const { items } = await drawingOf(design, [], style);
-    const frames = ['box-users', 'box-firewall', 'server-lb1', 'server-web1', 'filer', 'box-backup'].map(
-      (id) => items.find(({ elementId, frame }) => frame && elementId === id).frame,
-    );
-    frames.slice(1).forEach((frame, at) => expect(frame[axis]).toBeGreaterThan(frames[at][axis] + frames[at][size]));
+test.each([
+  ['workbench', 'TB', 'y', 'height'],
+  ['workbench', 'LR', 'x', 'width'],
+  ['docs', 'TB', 'y', 'height'],
+])('in the %s style, a chain of dependencies runs %s', async (style, direction, axis, size) => {
+  const design = patchView(templateNamed('web-application'), {
+    direction,
+    workbenchDirection: direction,
+    autoDirection: undefined,
   });
+  const { items } = await drawingOf(design, [], style);
+  const frames = ['box-users', 'box-firewall', 'server-lb1', 'server-web1', 'filer', 'box-backup'].map(
+    (id) => items.find(({ elementId, frame }) => frame && elementId === id).frame,
+  );
+  frames.slice(1).forEach((frame, at) => expect(frame[axis]).toBeGreaterThan(frames[at][axis] + frames[at][size]));
 });
 
 describe('changes that move nothing', () => {

@@ -84,7 +84,7 @@ test.each([
   ['folder', 'shape=folder'],
   ['box3d', 'shape=cube'],
   ['hexagon', 'shape=hexagon'],
-  ['hexagon, style="rounded,filled"', 'shape=hexagon'],
+  ['octagon, style="rounded,filled"', 'shape=mxgraph.basic.octagon2'],
   ['octagon', 'shape=mxgraph.basic.octagon2'],
 ])('the Graphviz shape %s is the same in placed DOT, and has %s in draw.io', async (shape, style) => {
   const picture = (await drawDot(`digraph { a [style=filled, fillcolor=yellow, shape=${shape}] }`)).value;

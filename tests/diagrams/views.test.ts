@@ -109,10 +109,10 @@ describe('export', () => {
     expect(load((await filesOf(design, { embed: true }))['failover.svg']!)).toEqual(loaded(design));
   });
 
-  test('further views change neither the default diagram nor a preset', async () => {
+  test('further views change neither the first view nor a preset', async () => {
     for (const view of [undefined, 'network']) {
-      expect(await render(loaded(design), { view, embed: false })).toBe(
-        await render(loaded(base), { view, embed: false }),
+      expect(await render(loaded(design), { view, style: 'docs' })).toBe(
+        await render(loaded(base), { view, style: 'docs' }),
       );
     }
     await expect(render(loaded(design), { view: 'nope' })).rejects.toThrow(/"Failover", everything/);

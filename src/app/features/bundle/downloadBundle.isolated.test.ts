@@ -4,7 +4,7 @@ import { engine } from '#engine/engine.ts';
 import { downloadBundle } from './downloadBundle.ts';
 
 const { zip, downloadFile } = vi.hoisted(() => ({ zip: vi.fn(), downloadFile: vi.fn() }));
-vi.mock('../diagram/svgOf.ts', () => ({ svgOf: async () => fail('There is no diagram.') }));
+vi.mock('#figures/layOutFigure.ts', () => ({ layOutInAnyStyle: async () => fail('There is no diagram.') }));
 vi.mock('./service/bundleService.ts', () => ({ bundleService: { zip } }));
 vi.mock('#platform/files.ts', () => ({ downloadFile }));
 

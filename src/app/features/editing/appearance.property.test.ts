@@ -22,7 +22,7 @@ import { planSlide } from './planSlide.ts';
 
 const SEED = Number(process.env['QUORATE_DIAGRAM_SEED'] ?? 105);
 
-const itemsOf = (drawing) => drawing.tiles.flatMap((tile) => tile.items());
+const itemsOf = (drawing) => drawing.tiles.flatMap((tile) => tile.items()).filter(({ key }) => key !== 'paper');
 const textOf = (items) => items.flatMap(({ shapes }) => shapes.flatMap((shape) => shape.text ?? [])).join(' ');
 
 /** What a design does to the hosts, and what the checks say about it. */

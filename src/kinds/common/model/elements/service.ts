@@ -197,7 +197,7 @@ export const Service = defineElement(
     }),
     isTentative: field(z.boolean().optional(), {
       label: 'Mark as tentative',
-      help: 'The docs style adds a question mark to its name, as in the Kolab documentation. The configuration is not affected.',
+      help: 'The Graphviz style adds a question mark to its name, as in the Kolab documentation. The configuration is not affected.',
       advanced: true,
     }),
     callsBy: field(z.enum(['floating-address', 'server-name', 'localhost']).optional(), {

@@ -147,7 +147,11 @@ export function createEngine(kinds: readonly Kind[], templates: readonly Templat
     openDraft: (draft) => {
       const { look: _, ...empty } = emptyDesign(draft.title, versions);
       return putElements(
-        { ...empty, view: draft.view ? { ...FIXED_VIEW, ...draft.view } : empty.view },
+        {
+          ...empty,
+          ...(draft.look && { look: draft.look }),
+          view: draft.view ? { ...FIXED_VIEW, ...draft.view } : empty.view,
+        },
         draft.elements,
       );
     },

@@ -11,6 +11,7 @@ import { cleanText } from '#formats/dot/dotText.ts';
 import type { Draft } from '#import/draft.ts';
 import { createDraftBuilder, type DraftBuilder } from '#import/draftBuilder.ts';
 import type { DrawnTopology } from '#import/exported/drawnTopology.ts';
+import { expandPicture, isPicture } from '#import/exported/expandPicture.ts';
 import { readQuorateDot } from '#import/exported/readQuorateDot.ts';
 import { createImportState, finishImport } from '#import/exported/topologyImport.ts';
 import { fromPlacedDot } from '#import/fromPlacedDot.ts';
@@ -28,7 +29,8 @@ import { engine } from './editorEngine.ts';
  * draft reuses their networks and avoids their names and addresses.
  */
 export function importDot(source: DotGraph, newId: NewId, earlier: readonly ElementBase[] = []): Result<Draft, string> {
-  const graph = source.attributes['class'] === PLACED_CLASS ? fromPlacedDot(source) : source;
+  const look = source.attributes['class'];
+  const graph = look === PLACED_CLASS ? fromPlacedDot(source) : isPicture(source) ? expandPicture(source) : source;
   const sketch = readSketch(graph);
   const builder = createDraftBuilder(newId, earlier);
   const next = ({ elements }: Draft): DraftBuilder => ({
@@ -37,7 +39,11 @@ export function importDot(source: DotGraph, newId: NewId, earlier: readonly Elem
   });
   const storage = importStorage(withoutMarkedSketch(graph), builder, next) ?? emptyDraft(sketch);
   const read = importers.reduce((sofar, kind) => kind.importRest?.(sketch, sofar, next(sofar)) ?? sofar, storage);
-  const draft = { ...read, elements: withInventedMarked(read.elements, graph) };
+  const draft: Draft = {
+    ...read,
+    ...(look === 'modern' && { look }),
+    elements: withInventedMarked(read.elements, graph),
+  };
   // A default label is repeated in every node and edge, so a short graph can give a long design.
   return JSON.stringify([...earlier, ...draft.elements], undefined, 4).length > MAX_DESIGN_LENGTH
     ? fail(

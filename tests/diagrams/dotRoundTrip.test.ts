@@ -1,11 +1,17 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { setAppearance } from '../../src/core/edits/setAppearance.ts';
 import { isRelation } from '../../src/diagram/model/cardDiagram.ts';
-import type { Design } from '../../src/core/model/design.ts';
+import { LOOK_NAMES, lookNameOf, type Design } from '../../src/core/model/design.ts';
+import { LOOKS } from '../../src/diagram/model/docsLook.ts';
 import { layersHiddenIn, PRESET_NAMES } from '../../src/diagram/model/layerPresets.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { FenceDevice } from '../../src/kinds/cluster/index.ts';
 import { readDot } from '../../src/platform/layout/readDot.ts';
+import { GlusterVolume } from '../../src/kinds/gluster/index.ts';
+import { loadValid } from '../support/annotatedDesign.ts';
+import { describeShared } from '../support/describeShared.ts';
+import { sharedPath } from '../support/shared.ts';
 import { crosswiseNfs, kernelNfsOnLun } from '../support/nfsDesigns.ts';
 import { reactorCrossLinkDesign, reactorThreeReplicaDesign } from '../support/reactorDesigns.ts';
 import { SHARED_VOLUME_DESIGNS } from '../support/sharedVolumeDesigns.ts';
@@ -15,14 +21,15 @@ import { generatedDesigns } from './generatedDesigns.ts';
 import { exportDot, hiding, importedDot, topologyOf } from './importedDot.ts';
 import { everyNth, sample } from '../support/full.ts';
 
+const SERIES = LOOKS.modern.light.series;
 const NOT_IMPORTED = ['fence-devices', 'failure-domains'];
 
 /** Everything that an export shows, without ids and layout. It does not use the code of the import. */
 async function shownBy(design: Design): Promise<unknown> {
-  // Invisible nodes are named after the id of their server.
-  const graph = await readDot(
-    exportDot(design).replace(/"filler-([^"]+)"/g, (_, id: string) => `"below ${design.elements[id]?.name}"`),
-  );
+  // The color of a fabric depends on the number of hidden networks before it, so only its place among the drawn ones counts.
+  const dot = exportDot(design);
+  const series = [...new Set(dot.match(/#[\da-f]{6}/g))].filter((color) => SERIES.includes(color));
+  const graph = await readDot(dot.replace(/#[\da-f]{6}/g, (color) => SERIES[series.indexOf(color)] ?? color));
   if (!graph.ok) throw new Error(graph.error);
   return canonicalGraph(graph.value);
 }
@@ -31,8 +38,14 @@ function errorsOf(design: Design): string[] {
   return engine.analyze(design).findings.flatMap(({ severity, ruleId }) => (severity === 'error' ? [ruleId] : []));
 }
 
-describe.each(TEMPLATES.map(([id]) => id))('%s', (id) => {
-  const template = templateNamed(id);
+/** The sample has every third template in the Kolab look. */
+const CASES = [
+  ...TEMPLATES.map(([id]) => [id, 'modern'] as const),
+  ...sample(TEMPLATES, everyNth(3)).map(([id]) => [id, 'kolab'] as const),
+];
+
+describe.each(CASES)('%s in the %s look', (id, look) => {
+  const template: Design = { ...templateNamed(id), look };
 
   test('is imported the same with colors on everything and labels on its lines', async () => {
     const { arrows, cards } = engine.draw(engine.analyze(template));
@@ -46,6 +59,7 @@ describe.each(TEMPLATES.map(([id]) => id))('%s', (id) => {
 
   test('is drawn the same after export and import', async () => {
     const { design } = await importedDot(exportDot(template));
+    expect(lookNameOf(design)).toBe(look);
     expect(await shownBy(design)).toEqual(await shownBy(template));
   });
 
@@ -94,8 +108,36 @@ const OTHER_DESIGNS: readonly (readonly [string, Design])[] = [
   ...generatedDesigns(30, 1).map((design, at) => [`generated design ${at}`, design] as const),
 ];
 
-test.each(sample(OTHER_DESIGNS, everyNth(3)))('%s keeps its topology', async (_name, original) => {
+const OTHER_CASES = OTHER_DESIGNS.flatMap(([name, design]) => LOOK_NAMES.map((look) => [name, look, design] as const));
+
+test.each(sample(OTHER_CASES, everyNth(5)))('%s keeps its topology in the %s look', async (_name, look, original) => {
   const { view } = hiding(original, []);
-  const { design } = await importedDot(exportDot({ ...original, view: { ...view, clients: 'separate' } }));
+  const { design } = await importedDot(exportDot({ ...original, look, view: { ...view, clients: 'separate' } }));
   expect(topologyOf(design)).toEqual(topologyOf(original));
+});
+
+const GIVEN = 'cases/figures/designs';
+
+describeShared('the given designs', [GIVEN], () => {
+  test.each(LOOK_NAMES)('keep their topology and the types of their volumes in the %s look', async (look) => {
+    const typesOf = (design: Design) =>
+      engine
+        .analyze(design)
+        .index.all(GlusterVolume)
+        .map(({ form, setSize }) => `${form} ${setSize}`);
+    for (const name of readdirSync(sharedPath(GIVEN))) {
+      const original = hiding({ ...loadValid(readFileSync(sharedPath(GIVEN, name), 'utf8')), look }, NOT_IMPORTED);
+      const { design, problems } = await importedDot(exportDot(original));
+      // The import adds a cluster for DRBD where there is none.
+      const { clusters, ...storage } = topologyOf(original);
+      expect.soft(topologyOf(design), name).toMatchObject({ ...storage, ...(clusters.length > 0 && { clusters }) });
+      expect.soft(typesOf(design), name).toEqual(typesOf(original));
+      expect
+        .soft(
+          problems.filter((problem) => /^(?:node|edge|subgraph)/.test(problem)),
+          name,
+        )
+        .toEqual([]);
+    }
+  });
 });

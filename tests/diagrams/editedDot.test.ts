@@ -8,12 +8,16 @@ import { everyNth, sample } from '../support/full.ts';
 const CASES = TEMPLATES.map(([id]) => id);
 
 /** A visible edge, or a node. */
-const STATEMENTS = [/^.* -> (?!.*invis).*\n/gm, /^.*\bclass=\w+\];\n/gm];
+const STATEMENTS = [/^.* -> (?!.*invis).*\n/gm, /^(?!.* -> | *graph ).*\bclass=(?!border).*\n/gm];
 
 test.each(sample(CASES, everyNth(5)))('no removal from %s goes unnoticed', async (id) => {
   const dot = exportDot(templateNamed(id));
   const before = await importedDot(dot);
-  const removals = STATEMENTS.flatMap((pattern) => [...dot.matchAll(pattern)]);
+  const visible = dot.replace(
+    /subgraph layout \{[^]*?\n *\}\n/,
+    (invisible) => ' '.repeat(invisible.length - 1) + '\n',
+  );
+  const removals = STATEMENTS.flatMap((pattern) => [...visible.matchAll(pattern)]);
   expect(removals.length).toBeGreaterThan(3);
   const unnoticed: string[] = [];
   for (const { 0: text, index } of removals) {
@@ -32,26 +36,24 @@ async function edited(id: string, from: string | RegExp, to: string) {
 }
 
 test('follows a renamed server', async () => {
-  const { servers, drbd } = await edited('postgresql-drbd', 'label=bob', 'label=carol');
+  const { servers, drbd } = await edited('postgresql-drbd', '<b>bob</b>', '<b>carol</b>');
   expect(servers).toEqual(['alice', 'carol']);
   expect(drbd).toEqual(['primary alice/Data Disk 1, secondary carol/Data Disk 1']);
 });
 
 test('follows a removed path', async () => {
-  const { paths } = await edited('san', /.*"SAN Mount" -> "Switch B".*/, '');
-  expect(paths.filter((path) => path.startsWith('Kolab Server 1'))).toEqual([
-    'Kolab Server 1 > Switch A > Controller A',
-  ]);
+  const { paths } = await edited('san', /.* -> "Switch B" .*ltail.*/, '');
+  expect(paths).toEqual([1, 2].map((number) => `Kolab Server ${number} > Switch A > Controller A`));
 });
 
-test('reports a removed node that its edges bring back outside the server', async () => {
+test('reports a removed node that its edges bring back', async () => {
   const { drbd, problems } = await edited('postgresql-drbd', /^ *"Data Disk 1" \[.*/m, '');
   expect(drbd).toEqual([]);
-  expect(problems).toContain('node "Data Disk 1": Not recognized');
+  expect(problems).toContain('-> "Data Disk 1": The edge ends at an invisible node');
 });
 
 test('reports the type that it assumes for an added node', async () => {
-  const { disks, problems } = await edited('postgresql-drbd', 'label=bob;', 'label=bob; Scratch;');
+  const { disks, problems } = await edited('postgresql-drbd', /.*<b>bob<.*/, '$& Scratch;');
   expect(disks).toContain('bob/Scratch 1 data');
   expect(problems).toContain('node "Scratch": The graph does not specify its type. It was read as class=disk.');
 });

@@ -1,12 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import type { Design } from '../../src/core/model/design.ts';
-import { isA } from '../../src/core/model/element.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { Box } from '../../src/kinds/common/index.ts';
 import { caseText } from '../support/caseDesigns.ts';
-import { loadValid } from '../support/annotatedDesign.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
-import { exportDot, importedDot, topologyOf } from './importedDot.ts';
+import { importedDot, topologyOf } from './importedDot.ts';
 
 async function imported(file: string) {
   const { design, problems } = await importedDot(caseText(`files/${file}`));
@@ -51,22 +47,18 @@ describe('exports of version 0.1.0', () => {
   });
 });
 
-/** What version 0.1.0 could draw of a design. */
-function storageOf(design: Design): Design {
-  const all = Object.values(design.elements);
-  const boxSites = all.flatMap((element) => (isA(Box, element) ? [element.siteId] : []));
-  const elements = all
-    .filter(({ id }) => !boxSites.includes(id))
-    .filter(({ type }) => !['box', 'frame', 'arrow', 'tier', 'drbd-remote-copy'].includes(type))
-    .map((element) => [element.id, { ...element, callsIds: undefined, frameId: undefined }]);
-  return loadValid(JSON.stringify({ ...design, elements: Object.fromEntries(elements) }));
-}
-
-test.each(TEMPLATES.map(([id]) => id))('%s imports the same without the class attributes', async (id) => {
-  const dot = exportDot(storageOf(templateNamed(id)));
+// These exports of release 0.5.0 have only what 0.1.0 could draw.
+test.each(TEMPLATES.map(([id]) => id))('%s of release 0.5.0 imports, and the same without classes', async (id) => {
+  const dot = caseText(`files/0.5.0/${id}.dot`);
   const older = dot.replace(/^ *class=\w+;\n| \[class=\w+\]|, class=\w+/gm, '');
   expect(older).not.toContain('class=');
-  expect(topologyOf((await importedDot(older)).design)).toEqual(topologyOf((await importedDot(dot)).design));
+  const topology = topologyOf((await importedDot(dot)).design);
+  expect(topologyOf((await importedDot(older)).design)).toEqual(topology);
+  const { servers, drbd, gluster, luns, exports } = topologyOf(templateNamed(id));
+  expect([topology.servers, topology.drbd, topology.gluster].map(({ length }) => length)).toEqual(
+    [servers, drbd, gluster].map(({ length }) => length),
+  );
+  expect(topology).toMatchObject({ luns, exports });
 });
 
 test('an arrow of the old workbench style to the border of a pool mounts the volume, whichever node it names', async () => {

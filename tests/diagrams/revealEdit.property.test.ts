@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { changeStorage } from '../../src/convert/changeStorage.ts';
 import { patchView } from '../../src/core/edits/patchView.ts';
 import { allow, type Allowed } from '../../src/core/edits/verdict.ts';
+import { ownerOf } from '../../src/core/model/appearance.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { remediesOf } from '../../src/improve/remediesOf.ts';
@@ -63,7 +64,7 @@ function missingAfter(before: Design, edit: Allowed): string[] {
   const drawn = new Set([...shown.groups, ...shown.boxes].map(({ elementId }) => elementId));
   const lines = new Set(shown.arrows.flatMap(({ elementId, alsoIds = [] }) => [elementId, ...alsoIds]));
   const boxes = [...full.groups, ...full.boxes].filter(
-    (box) => counts(box) && isNew(box.elementId) && !drawn.has(box.elementId),
+    (box) => counts(box) && isNew(box.of ?? box.elementId) && !drawn.has(box.elementId),
   );
   const arrows = full.arrows.filter(
     (arrow) =>
@@ -73,10 +74,12 @@ function missingAfter(before: Design, edit: Allowed): string[] {
       isEdited(arrow.elementId) &&
       !lines.has(arrow.elementId) &&
       // A mount or service that only moves to another server has the same line there.
-      (isNew(arrow.elementId) || isNew(arrow.to) || !old.arrows.some(({ elementId }) => elementId === arrow.elementId)),
+      (isNew(arrow.elementId) ||
+        isNew(ownerOf(arrow.to)) ||
+        !old.arrows.some(({ elementId }) => elementId === arrow.elementId)),
   );
   return [...boxes, ...arrows]
-    .filter(({ elementId }) => !isRepresented(elementId))
+    .filter((part) => !isRepresented(part.of ?? part.elementId))
     .map(({ part, elementId }) => `${edit.label}: ${part} ${elementId}`);
 }
 

@@ -68,11 +68,11 @@ test('the docs style shows a dropped network, but not the networks and fence dev
   expect(hidden()).not.toContain('networks');
 });
 
-test('in the docs style, a service that is dropped on a replicated disk is selected and points to that disk', () => {
+test('in the Kolab look, a service that is dropped on a replicated disk is selected and points to that disk', () => {
   setDiagramStyle('docs');
   onTestFinished(() => setDiagramStyle('workbench'));
   const diskId = engine.draw(engine.analyze(DRAWN.pair), []).arrows[0]!.from;
-  openDesign(DRAWN.pair, 'design-1');
+  openDesign({ ...DRAWN.pair, look: 'kolab' }, 'design-1');
   applyAddition(engine.dropVerdict(DRAWN.pair, { new: 'service-imap' }, diskId));
   const [from] = useEditor.getState().selection;
   expect(currentDesign().elements[from!]?.name).toBe('IMAP');

@@ -21,6 +21,9 @@ interface Writer {
   readonly names: DotNames;
   readonly outline: Outline;
   readonly plan: DotPlan;
+  readonly types: Diagram['types'];
+  /** Where each line ends before boxes are merged. */
+  readonly targets: ReadonlyMap<string, string>;
   readonly nodesIn: ReadonlyMap<string | undefined, readonly PlannedNode[]>;
 }
 
@@ -34,18 +37,33 @@ export function docsDot(diagram: Diagram, theme: DrawingTheme = 'light'): DotAst
   const outline = outlineOf(picture, names);
   const plan = planDot(outline, diagram, names, createGapFinder(outline, pen));
   const nodes = [...plan.hubs.nodes, ...outline.nodes];
-  const writer: Writer = { pen, names, outline, plan, nodesIn: groupBy(nodes, ({ parentId }) => parentId) };
+  const writer: Writer = {
+    pen,
+    names,
+    outline,
+    plan,
+    types: diagram.types,
+    targets: new Map(diagram.arrows.map(({ id, to }) => [id, to])),
+    nodesIn: groupBy(nodes, ({ parentId }) => parentId),
+  };
   const layout = {
     class: diagram.look,
     rankdir: plan.direction,
     // For the DOT import, which otherwise takes the direction from `rankdir`.
     direction: plan.direction === diagram.direction ? undefined : diagram.direction,
+    // It also has to know whether a service has raw volumes, or mounts that are hidden.
+    mounts:
+      picture.boxes.some(({ shape }) => shape === 'service') && !Object.values(diagram.types).includes('mount')
+        ? 'none'
+        : undefined,
     splines: SPLINES[diagram.lines ?? 'curved'],
     // Lines can end at frames, ranks apply across frames, and no second pass undoes the order within a rank.
     ...(picture.groups.length > 0 && { compound: 'true', newrank: 'true', remincross: 'false' }),
   };
   const defaults = (['graph', 'node', 'edge'] as const).flatMap((of): DotStatement[] => {
-    const attributes = differing(pen.defaults[of], {});
+    // The invisible nodes have an empty default label, which some readers would also apply to the earlier nodes.
+    const label = of === 'node' && nodes.some(({ box }) => !box) ? '\\N' : undefined;
+    const attributes = differing({ ...pen.defaults[of], label }, {});
     return attributes.length === 0 ? [] : [{ statement: 'defaults', of, attributes }];
   });
   return {
@@ -77,6 +95,24 @@ function linesOf(box: PictureBox): string[] {
   return textsOf(box).map(({ text }) => text);
 }
 
+/** For the DOT import: the node that a box is a copy of, and the types of the elements in a group. */
+function importHints(box: PictureBox, { names, outline, types }: Writer): Attributes {
+  if (box.of !== undefined && outline.boxOf(box.of)) return { of: names.nodeOf(box.of) };
+  const held = [box, ...box.members].map(({ elementId, shape }) =>
+    types[elementId] === 'nfs-server' ? 'nfs-server' : shape,
+  );
+  const isPlain = box.shape === 'resource' || (held.length === 1 && held[0] === box.shape);
+  return { holds: isPlain ? undefined : held.join(' ') };
+}
+
+/** For the DOT import: which members of a group a dependency means, counted from 1. */
+function neededMembers({ id, mergedIds = [], to }: PictureLine, { outline, targets }: Writer): string | undefined {
+  const box = outline.boxOf(to);
+  if (!box || box.members.length === 0) return undefined;
+  const needed = new Set([id, ...mergedIds].map((one) => targets.get(one)));
+  return [box, ...box.members].flatMap(({ elementId }, at) => (needed.has(elementId) ? at + 1 : [])).join(' ');
+}
+
 function writeInside(parentId: string | undefined, inherited: Attributes, writer: Writer): DotStatement[] {
   const { pen, names, outline, plan } = writer;
   const writeNode = (node: PlannedNode): DotStatement[] => {
@@ -86,6 +122,7 @@ function writeInside(parentId: string | undefined, inherited: Attributes, writer
       ...boxLabel(linesOf(node.box), look['shape'], pen.look),
       ...look,
       group: plan.hubs.grouped.has(node) ? 'order' : undefined,
+      ...importHints(node.box, writer),
     };
     return [
       {
@@ -145,6 +182,7 @@ function writeLine(
     dir: line.heads === 'forward' ? (isTurned ? 'back' : undefined) : line.heads,
     ltail: border(start, tail),
     lhead: border(end, head),
+    members: line.meaning === 'dependency' ? neededMembers(line, writer) : undefined,
   };
   return {
     ...ends,

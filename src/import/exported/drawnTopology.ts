@@ -10,7 +10,7 @@ export type PartRole =
   | 'filer'
   | 'nfs-server'
   | 'disk'
-  /** A DRBD replica or a brick that has a row of its own, because it is not on a local disk. */
+  /** A DRBD replica or a brick that has a box of its own, because it is not on a local disk. */
   | 'layer'
   | 'lun'
   | 'controller'
@@ -27,24 +27,21 @@ export type PartRole =
   | 'network'
   | 'unknown';
 
-/** A frame, node, card or row in a DOT file that Quorate wrote. */
+/** A frame or node in a DOT file that Quorate wrote. */
 export interface DrawnPart {
   readonly role: PartRole;
   readonly name: string;
   /** Identifies the part in messages. */
   readonly place: string;
-  readonly hostName?: string;
-  /** The places of the subgraphs of a frame that is drawn in pieces. */
-  readonly aliases?: readonly string[];
   /** The secondary texts, such as a size or a path. */
   readonly details: readonly string[];
   /** The parts that contain this part, innermost first. */
   readonly within: readonly DrawnPart[];
-  /** The servers that show this part as a standby row. Absent if the diagram style does not draw standbys. */
+  /** The servers that show a standby copy of this part. Absent if the look does not draw standbys. */
   readonly standbys?: readonly DrawnPart[];
 }
 
-/** A connection between two drawn parts: an edge, or a table row that names another part. `from` is the end without an arrowhead. */
+/** A connection between two drawn parts. `from` is the end without an arrowhead. */
 export interface DrawnLink {
   /** `mirror` joins the bricks of a set, and `line` has no arrowhead. */
   readonly meaning: 'replication' | 'mirror' | 'use' | 'line';

@@ -12,14 +12,10 @@ export function drawnSize(part: DrawnPart): number | undefined {
   return size.ok && size.value > 0 ? size.value : undefined;
 }
 
-/** The host name shown on a part, or else a host name derived from its name. Reports if a shown host name has to be changed. */
-export function drawnHostName({ hostName, name, place }: DrawnPart, { builder }: TopologyImport): string {
-  const shown = hostName ?? name.toLowerCase();
-  const free = builder.freeHostName(isHostName(shown) ? shown : slugOf(shown || 'server'));
-  if (hostName !== undefined && free !== hostName) {
-    builder.report(place, `"${hostName}" is not a valid host name, or is already in use. It was changed to ${free}.`);
-  }
-  return free;
+/** A free host name that is derived from the name of a part. */
+export function drawnHostName({ name }: DrawnPart, { builder }: TopologyImport): string {
+  const shown = name.toLowerCase();
+  return builder.freeHostName(isHostName(shown) ? shown : slugOf(shown || 'server'));
 }
 
 /** The `siteId` field of a part that is drawn in a location. */
@@ -28,7 +24,7 @@ export function siteOf(part: DrawnPart, { idOf }: TopologyImport): { readonly si
   return siteId === undefined ? {} : { siteId };
 }
 
-/** Reports a part whose standby rows differ from the standby rows of the mount or service that it fails over with. */
+/** Reports a part whose standby copies differ from the standby copies of the mount or service that it fails over with. */
 export function checkStandbys(
   { standbys, place }: DrawnPart,
   { name, standbyIds }: { readonly name: string; readonly standbyIds: readonly ElementId[] },
@@ -38,7 +34,7 @@ export function checkStandbys(
   if (standbys && (shown.size !== standbyIds.length || !standbyIds.every((id) => shown.has(id)))) {
     builder.report(
       place,
-      `Its standby rows differ from those of ${name}, which it moves with. Those of ${name} were used.`,
+      `Its standby copies differ from those of ${name}, which it moves with. Those of ${name} were used.`,
     );
   }
 }

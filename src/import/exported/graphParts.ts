@@ -25,8 +25,6 @@ export function nestingOf(graph: DotGraph, counts = (cluster: DotSubgraph): bool
 
 export interface EdgeEnd {
   readonly node: string;
-  /** The port name, without the compass point and without the prefix used for lines below the cards. */
-  readonly port: string;
   /** The subgraph at whose border the edge ends; empty if there is none. */
   readonly border: string;
 }
@@ -55,7 +53,6 @@ function readEdge(source: DotEdge): VisibleEdge {
   const { tail, head, attributes } = source;
   const endOf = (node: string, side: 'tail' | 'head'): EdgeEnd => ({
     node,
-    port: attributes[`${side}port`]?.split(':')[0]?.replace(/^below_/, '') ?? '',
     border: attributes[`l${side}`] ?? '',
   });
   const [start, end] = [endOf(tail, 'tail'), endOf(head, 'head')];

@@ -32,6 +32,8 @@ interface Roles {
 const FRAME_CLASSES: readonly PartRole[] = ['site', 'cluster', 'pool', 'server', 'array', 'filer'];
 const BOX_CLASSES: readonly PartRole[] = [
   'disk',
+  'layer',
+  'nfs-server',
   'lun',
   'controller',
   'switch',

@@ -7,8 +7,8 @@ import { enclosing, type DrawnLink, type DrawnPart, type DrawnTopology } from '.
 import { nestingOf, visibleEdges, type EdgeEnd, type VisibleEdge } from './graphParts.ts';
 import { inferRoles, type Box } from './inferRoles.ts';
 
-/** The old styles are those of Quorate 0.1.0, which wrote no `class` attributes. */
-type BoxStyle = 'docs' | 'old-docs' | 'old-workbench';
+/** `picture` is the result of `expandPicture`, and `docs` the form of releases up to 0.5.0. The old styles are those of 0.1.0, which wrote no `class`. */
+type BoxStyle = 'picture' | 'docs' | 'old-docs' | 'old-workbench';
 
 /** Reads a Quorate DOT file in which each machine is a subgraph and each of its components is a node. */
 export function readBoxes(source: DotGraph, style: BoxStyle): DrawnTopology {
@@ -22,7 +22,7 @@ export function readBoxes(source: DotGraph, style: BoxStyle): DrawnTopology {
   const boxes = graph.nodes
     .filter((node) => !isInvisible(node.attributes))
     .map((node) => ({ node, around: nesting.nodes.get(node.name) ?? [], ...readLabel(node, graph, style) }));
-  const roles = inferRoles({ boxes, edges, nesting, expectsClasses: style === 'docs' });
+  const roles = inferRoles({ boxes, edges, nesting, expectsClasses: !style.startsWith('old') });
   const problems: ImportProblem[] = [...roles.problems];
 
   const frames = new Map<string, DrawnPart>();
@@ -37,13 +37,17 @@ export function readBoxes(source: DotGraph, style: BoxStyle): DrawnTopology {
     boxes.map((box): [string, DrawnPart] => {
       const { node, name, details, around } = box;
       const place = `node "${node.name}"`;
-      return [node.name, { role: roles.ofBox(box), name, place, details, within: partsOf(around) }];
+      const { problem, standbys } = style === 'picture' ? node.attributes : {};
+      if (problem) problems.push({ place, message: problem });
+      const part = { role: roles.ofBox(box), name, place, details, within: partsOf(around) };
+      const servers = standbys?.split('\n').flatMap((one) => frames.get(one) ?? []);
+      return [node.name, servers ? { ...part, standbys: servers } : part];
     }),
   );
   const partAt = ({ node, border }: EdgeEnd, edge: VisibleEdge): DrawnPart | undefined => {
     const frame = frames.get(border);
     // An arrow to a volume stops at the border of the pool. In the docs style, it names one of the volume's bricks or ends at it.
-    const isBrick = frame?.role === 'pool' && edge.heads === 'forward' && style !== 'old-workbench';
+    const isBrick = frame?.role === 'pool' && edge.heads === 'forward' && style.endsWith('docs');
     return isBrick ? nodes.get(edge.source.attributes['brick'] || node) : (frame ?? nodes.get(node));
   };
   const links = edges.flatMap((edge): DrawnLink[] => {
@@ -53,7 +57,7 @@ export function readBoxes(source: DotGraph, style: BoxStyle): DrawnTopology {
       problems.push({ place, message: 'The edge ends at an invisible node and was not imported.' });
       return [];
     }
-    const isDrbdOnly = style !== 'docs' && graph.name === 'drbd' && !enclosing(from, 'pool');
+    const isDrbdOnly = style.startsWith('old') && graph.name === 'drbd' && !enclosing(from, 'pool');
     const meaning = meaningOf(edge, from.role === 'disk' && to.role === 'disk', isDrbdOnly);
     return [{ meaning, from, to, isTwoWay: heads === 'both', label, place, source: drawn }];
   });
@@ -77,14 +81,14 @@ function inDrawnOrder(graph: DotGraph, style: BoxStyle): DotGraph {
 
 function readLabel(node: DotNode, graph: DotGraph, style: BoxStyle): Pick<Box, 'name' | 'details'> {
   const label = node.attributes['label'] ?? '\\N';
-  if (style !== 'old-workbench') {
+  if (style.endsWith('docs')) {
     const [name = '', ...details] = textOf(label, node.name, graph.name).split(/ (?=failover by .{1,40} \(assumed\)$)/);
     return { name, details };
   }
   const [name = '', ...rest] = readDotText(label, { name: node.name, graph: graph.name })
-    .slice(0, MAX_NAME_LENGTH)
-    .split('\n');
-  return { name, details: rest.flatMap((line) => line.split(', ')) };
+    .split('\n')
+    .map((line) => line.slice(0, MAX_NAME_LENGTH));
+  return { name, details: style === 'picture' ? rest : rest.flatMap((line) => line.split(', ')) };
 }
 
 function meaningOf({ heads, label }: VisibleEdge, joinsDisks: boolean, isDrbdOnly: boolean): DrawnLink['meaning'] {

@@ -1,5 +1,6 @@
 import type { DotGraph } from '#formats/dot/dotGraph.ts';
 import type { DrawnTopology } from './drawnTopology.ts';
+import { isPicture } from './expandPicture.ts';
 import { nestingOf } from './graphParts.ts';
 import { readBoxes } from './readBoxes.ts';
 
@@ -16,6 +17,7 @@ export function readQuorateDot(graph: DotGraph): DrawnTopology | undefined {
 }
 
 function readStyle(graph: DotGraph): DrawnTopology | undefined {
+  if (isPicture(graph)) return readBoxes(graph, 'picture');
   // `rankdir` has no effect on a subgraph, so other graphs rarely have it there.
   const clusters = [...nestingOf(graph).clusters.keys()].filter(({ attributes }) => 'rankdir' in attributes);
   if (clusters.some(({ attributes }) => MACHINES.includes(attributes['class'] ?? ''))) return readBoxes(graph, 'docs');

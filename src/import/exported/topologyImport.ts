@@ -3,9 +3,8 @@ import { groupBy } from '#core/model/groupBy.ts';
 import type { DotGraph } from '#formats/dot/dotGraph.ts';
 import type { Draft } from '../draft.ts';
 import type { DraftBuilder } from '../draftBuilder.ts';
-import { framePlace, nodePlace } from '../sketch/sketch.ts';
+import { nodePlace } from '../sketch/sketch.ts';
 import { enclosing, type DrawnLink, type DrawnPart, type DrawnTopology, type PartRole } from './drawnTopology.ts';
-import { nestingOf } from './graphParts.ts';
 import type { NetworkPlanner } from './networkPlanner.ts';
 
 /** The storage that a drawn part provides to a mount, replica or brick. For example, a replicated disk provides its DRBD volume. */
@@ -116,20 +115,16 @@ export function finishImport(
 ): Draft {
   const isNode = new Set(graph.nodes.map(({ name }) => nodePlace(name)));
   const isLeft = (part: DrawnPart): boolean =>
-    !isTaken(part) &&
-    (part.role === 'unknown' || part.role === 'service') &&
-    (isNode.has(part.place) || (part.aliases ?? []).length > 0);
+    !isTaken(part) && (part.role === 'unknown' || part.role === 'service') && isNode.has(part.place);
   const isEnd = (part: DrawnPart): boolean => isLeft(part) || idOf(part) !== undefined;
   const isArrow = (link: DrawnLink): boolean =>
     !isTaken(link) && link.source !== undefined && isEnd(link.from) && isEnd(link.to);
   const arrows = new Set(topology.links.filter(isArrow).map(({ source }) => source));
   for (const edge of graph.edges) if (!arrows.has(edge)) builder.recognized.set(edge, undefined);
-  const outlines = [...nestingOf(graph).clusters.keys()].filter(({ name }) => name.endsWith('~peers'));
-  for (const { name } of outlines) builder.recognized.set(framePlace(name), undefined);
   for (const place of isNode) builder.recognized.set(place, undefined);
   for (const part of topology.parts) {
     if (isLeft(part)) builder.recognized.delete(part.place);
-    else for (const place of [part.place, ...(part.aliases ?? [])]) builder.recognized.set(place, idOf(part));
+    else builder.recognized.set(part.place, idOf(part));
   }
   const parts = topology.parts.filter((part) => !isTaken(part) && !isLeft(part));
   const links = topology.links.filter(
@@ -142,9 +137,9 @@ export function finishImport(
       place,
       message: NOT_IMPORTED[role] ?? `Not imported: the graph does not show what this ${role} belongs to.`,
     })),
-    ...topology.parts.filter(isLeft).map(({ place, role, aliases }) => ({
+    ...topology.parts.filter(isLeft).map(({ place, role }) => ({
       place,
-      message: `${role === 'service' ? 'The graph does not show which server runs this service' : 'Not recognized as storage'}. It was imported as a ${aliases ? 'frame' : 'box'}.`,
+      message: `${role === 'service' ? 'The graph does not show which server runs this service' : 'Not recognized as storage'}. It was imported as a box.`,
     })),
     ...topology.links
       .filter((link) => isArrow(link) && !isLeft(link.from) && !isLeft(link.to))

@@ -1,3 +1,4 @@
+import { LOOKS } from '#diagram/model/docsLook.ts';
 import { colorsIn } from '#formats/dot/dotColors.ts';
 import type { DotGraph } from '#formats/dot/dotGraph.ts';
 import { classesOf, isMarkedAsSketch } from '../ownClasses.ts';
@@ -20,6 +21,13 @@ const KEPT_STYLES: Readonly<Record<Owner, readonly string[]>> = {
 const COLORS = ['fillcolor', 'color', 'bgcolor', 'pencolor'];
 /** What Graphviz fills a shape with if no color is specified. */
 const DEFAULT_FILL = '#d3d3d3';
+
+/** The outlines and lines of an export for which the author has chosen no color. */
+const LOOK_COLORS: ReadonlySet<string | undefined> = new Set(
+  Object.values(LOOKS).flatMap(({ light, dark }) =>
+    [light, dark].flatMap(({ pens }) => [pens.plain, pens.frame, pens.line].map(({ line }) => line)),
+  ),
+);
 
 /** The class and the one color of a node, frame or edge, and the attributes that are lost. `own` omits what a frame inherits. */
 export function readLook(
@@ -45,7 +53,8 @@ export function readLook(
     colorsIn(attributes, name).map((text) => ({ name, value: resolve(text, colors) })),
   );
   const chosen = given.find(({ value }) => value !== undefined && (isExported ? value !== '' : !isNeutral(value)));
-  if (isExported) return { classes, color: attributes['color'] === 'black' ? undefined : chosen?.value, unkept: [] };
+  if (isExported)
+    return { classes, color: LOOK_COLORS.has(attributes['color']) ? undefined : chosen?.value, unkept: [] };
   const color = chosen?.value ?? (isFilled && given.length === 0 ? DEFAULT_FILL : undefined);
   const lostColors = given.filter(({ value }) => value === undefined || (value !== color && !isNeutral(value)));
   const read = new Set([...READ[owner], ...COLORS, 'style', 'colorscheme']);

@@ -30,9 +30,6 @@ export function importMachines(context: TopologyImport): void {
     const role = SHOWN_BY[layer];
     if (role === undefined || context.parts(role).length === 0) context.hiddenLayers.add(layer);
   }
-  // Only the rows of the workbench style, which have standbys, can show sizes.
-  const rows = (['disk', 'lun', 'export'] as const).flatMap(context.parts).filter(({ standbys }) => standbys);
-  if (rows.length > 0 && rows.every((row) => drawnSize(row) === undefined)) context.hiddenLayers.add('sizes');
   for (const part of context.parts('site')) {
     const scale = /rack/i.test(part.name) ? 'rack' : /room/i.test(part.name) ? 'room' : 'site';
     context.add(Site, part, { scale, ...siteOf(part, context) });

@@ -38,6 +38,14 @@ export function importMountsAndServices(context: TopologyImport): void {
   const services = context.parts('service').flatMap((part) => planService(part, planner, context) ?? []);
   if (context.parts('mount').length === 0) {
     context.hiddenLayers.add('mounts');
+    for (const server of context.parts('server')) {
+      for (const { link, to } of context.linksFrom(server, 'use')) {
+        const [storage, serverId] = [context.storage.get(to), context.idOf(server)];
+        if (storage?.form !== 'files' || serverId === undefined) continue;
+        planner.assumeMount(storage, serverId, undefined);
+        context.take(link);
+      }
+    }
     const used = new Set([
       ...services.flatMap(({ raw }) => raw.map(({ id }) => id)),
       ...context.builder.elements.map((element) => ('backingId' in element ? element.backingId : undefined)),
@@ -193,7 +201,7 @@ function planService(part: DrawnPart, planner: Planner, context: TopologyImport)
   const isRaw =
     onServer !== undefined ||
     context.parts('mount').length > 0 ||
-    detailOf(part, /^(?:LV|LUN) |^live migration$/) !== undefined;
+    detailOf(part, /^(?:LV|LUN) |^(?:live migration|raw)$/) !== undefined;
   const raw = onStorage.filter(({ storage }) => isRaw && storage.form === 'block');
   const hidden = onMount || raw.length > 0 ? undefined : first;
   const [primaryId] = hidden?.storage.primaryIds ?? [];
@@ -263,7 +271,7 @@ function addFilesystem(
 function addService(service: ServicePlan, isShared: boolean, context: TopologyImport): void {
   const { part, serverId, standbyIds, mount, raw } = service;
   const luns = drawnLuns(service);
-  const assumesMigration = !luns && isShared && !part.standbys;
+  const assumesMigration = !luns && isShared;
   if (assumesMigration)
     context.assume(
       'Services on different servers use one block device. Virtual machines with live migration were assumed.',
@@ -285,9 +293,9 @@ function addService(service: ServicePlan, isShared: boolean, context: TopologyIm
   if (detailOf(part, /^(with|apart from|after) /) !== undefined) {
     context.builder.report(part.place, 'Placement constraints are not imported.');
   }
-  // Only the docs style, which shows neither standbys nor details, adds a question mark.
-  const { name, ...tentative } =
-    part.standbys || part.details.length > 0 ? { name: part.name } : readServiceLabel(part.name);
+  // The workbench style of release 0.1.0, which has details but no standbys, adds no question mark.
+  const isLiteral = part.details.some((text) => text !== 'raw') && !part.standbys;
+  const { name, ...tentative } = isLiteral ? { name: part.name } : readServiceLabel(part.name);
   context.add(
     Service,
     part,

@@ -1,6 +1,5 @@
 import type { KindImporter } from '#kinds/contract/kindImporter.ts';
 import { importMachines } from './importMachines.ts';
-import { importNeeds } from './importNeeds.ts';
 import { importSketch } from './sketch/importSketch.ts';
 import { importMountsAndServices } from './importUsers.ts';
 
@@ -9,7 +8,6 @@ export const importer: KindImporter = {
   importProviders: importMachines,
   importUsers: (context) => {
     importMountsAndServices(context);
-    importNeeds(context);
   },
   importRest: importSketch,
 };

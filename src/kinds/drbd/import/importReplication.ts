@@ -26,7 +26,7 @@ interface DrawnVolume {
 
 const LABEL = /^DRBD ([^\s,]+)/;
 
-/** Imports the DRBD resources of an exported diagram from its edges. A card row that contradicts the edges is reported. */
+/** Imports the DRBD resources of an exported diagram from its edges. A label that contradicts the edges is reported. */
 export function importReplication(context: TopologyImport): void {
   const volumes = findSets(context).flatMap((links) => readVolume(links, context) ?? []);
   const keyOf = (volume: DrawnVolume): unknown =>
@@ -49,7 +49,7 @@ export function importReplication(context: TopologyImport): void {
     if (name !== undefined && !part.details.includes(REMOTE_COPY)) {
       context.builder.report(
         part.place,
-        `The row names DRBD ${name}, but has no replication edge. It was imported as a plain disk.`,
+        `The disk names DRBD ${name}, but has no replication edge. It was imported as a plain disk.`,
       );
     }
   }
@@ -118,15 +118,18 @@ function readVolume(links: readonly DrawnLink[], context: TopologyImport): Drawn
     return [{ part, serverId, role: isPrimary ? 'primary' : 'secondary', backingId: backing.storage.id }];
   });
   context.take(...links);
+  const tiebreakers = readTiebreakers(replicas, context);
   const texts = [
-    ...disks.flatMap(({ name, details, role }) => (role === 'layer' ? [name] : details)),
+    ...[...disks, ...tiebreakers.map(({ part }) => part)].flatMap(({ name, details, role }) =>
+      role === 'layer' ? [name] : details,
+    ),
     ...links.map(({ label }) => label),
   ];
   const [label, ...others] = new Set(texts.flatMap((text) => LABEL.exec(text)?.[1] ?? []));
   if (others.length > 0) {
     builder.report(
       links[0]?.place ?? '',
-      `The edge and its rows name different DRBD resources. ${label ?? ''} was used.`,
+      `The edge and its disks name different DRBD resources. ${label ?? ''} was used.`,
     );
   }
   const [, resourceName, number] = /^(.{1,200}?)(?:\/(\d{1,4}))?$/.exec(label ?? '') ?? [];
@@ -134,7 +137,7 @@ function readVolume(links: readonly DrawnLink[], context: TopologyImport): Drawn
     resourceName,
     number: number === undefined ? undefined : Number(number),
     protocol: (['A', 'B', 'C'] as const).find((letter) => texts.some((text) => text.endsWith(`protocol ${letter}`))),
-    replicas: [...replicas, ...readTiebreakers(replicas, context)],
+    replicas: [...replicas, ...tiebreakers],
   };
 }
 

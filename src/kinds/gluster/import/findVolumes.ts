@@ -6,22 +6,24 @@ import type { GlusterVolume } from '../model/elements.ts';
 
 type Layout = Pick<GlusterVolume, 'form' | 'setSize' | 'redundancy'>;
 
-/** A volume in an exported diagram. Each brick is represented by its disk, or by a separate card row. */
+/** A volume in an exported diagram. Each brick is represented by its disk, or by a box of its own. */
 export interface DrawnVolume extends Layout {
-  /** Absent in a style that draws only the bricks. */
+  /** Absent if only the bricks are drawn. */
   readonly card?: DrawnPart;
+  /** The name on its bricks. */
+  readonly volumeName?: string | undefined;
   readonly bricks: readonly DrawnPart[];
   readonly thinArbiter?: DrawnPart | undefined;
 }
 
 const MOST_PER_SET = 64;
 
-/** Finds the volumes in a diagram: drawn as cards, or implied by the edges between disks. */
+/** Finds the volumes in a diagram: drawn as boxes, or implied by the edges between disks. */
 export function findVolumes(context: TopologyImport): DrawnVolume[] {
   const disks = [...context.parts('disk'), ...context.parts('layer')].filter((part) => context.serverIdOf(part));
-  // The docs style draws a volume without clients inside its pool, as a box that has only a name.
-  const boxes = context.parts('volume').filter((part) => enclosing(part, 'pool'));
-  const cards = context.parts('volume').filter((part) => !boxes.includes(part));
+  // Releases up to 0.5.0 drew only a volume without clients, as a box that has only a name.
+  const boxes = context.parts('volume').filter(({ details }) => details.length === 0);
+  const cards = context.parts('volume').filter(({ details }) => details.length > 0);
   const carded = cards.map((card) => readCard(card, disks, context));
   const claimed = new Set(carded.flatMap(({ bricks }) => bricks));
   const replicated = inferReplicated(
@@ -30,8 +32,11 @@ export function findVolumes(context: TopologyImport): DrawnVolume[] {
   );
   for (const brick of replicated.flatMap(({ bricks }) => bricks)) claimed.add(brick);
   const rest = disks.filter((disk) => !claimed.has(disk));
-  for (const disk of rest.filter(({ details }) => details.includes('brick') || details.includes('arbiter'))) {
-    context.builder.report(disk.place, 'The row is a brick of a volume that is not drawn. The brick was not imported.');
+  for (const disk of rest.filter((one) => bricksOn(one).length > 0)) {
+    context.builder.report(
+      disk.place,
+      'The disk holds a brick of a volume that is not drawn. The brick was not imported.',
+    );
   }
   return [...carded, ...replicated.map((one) => withNameBox(one, boxes, context)), ...inferDistributed(rest, context)];
 }
@@ -46,82 +51,82 @@ function withNameBox(volume: DrawnVolume, boxes: readonly DrawnPart[], { topolog
   return card && !another && !isUsed ? { ...volume, card } : volume;
 }
 
-function readCard(card: DrawnPart, disks: readonly DrawnPart[], context: TopologyImport): DrawnVolume {
-  const { builder } = context;
-  const lines = context.linksFrom(card, 'line').filter(({ to }) => to.role === 'server');
-  const arbiterLine = lines.find(({ link }) => link.label === 'thin arbiter');
-  const linked = new Set(lines.filter((line) => line !== arbiterLine).map(({ to }) => to));
-  const hasNamesake = context.parts('volume').some((other) => other !== card && other.name === card.name);
-  const rows = disks.flatMap((disk) => {
-    const server = enclosing(disk, 'server');
-    if (!server || (hasNamesake && !linked.has(server))) return [];
-    const labels = disk.details.filter((text) => text.replace(/, set \d+$/, '') === card.name);
-    return labels.map((label) => ({ disk, server, set: Number(/, set (\d+)$/.exec(label)?.[1] ?? 1) }));
+interface DrawnBrick {
+  readonly disk: DrawnPart;
+  readonly volumeName: string;
+  readonly set: number;
+  /** Its place in its set. */
+  readonly number: number;
+}
+
+/** A disk has two lines for each of its bricks: "gv0, set 1" and "copy 2 of 3". */
+function bricksOn(disk: DrawnPart): DrawnBrick[] {
+  return disk.details.flatMap((text, at) => {
+    const share = /^(?:(?:copy|fragment) (\d+) of \d+|only copy|metadata only)$/.exec(text);
+    const [, volumeName = '', set = 1] = /^(.*?)(?:, set (\d+))?$/.exec(disk.details[at - 1] ?? '') ?? [];
+    return share ? { disk, volumeName, set: Number(set), number: Number(share[1] ?? MOST_PER_SET) } : [];
   });
-  const holders = new Set(rows.map(({ server }) => server));
-  for (const { link, to } of lines) if (holders.has(to) || link === arbiterLine?.link) context.take(link);
-  for (const server of [...holders].filter((holder) => !linked.has(holder))) {
-    builder.report(card.place, `No edge leads to ${server.name}, whose rows name this volume. The rows were used.`);
-  }
+}
+
+function readCard(card: DrawnPart, disks: readonly DrawnPart[], context: TopologyImport): DrawnVolume {
+  const pool = enclosing(card, 'pool');
+  const cards = context.parts('volume').filter((other) => enclosing(other, 'pool') === pool);
+  const byName = groupBy(
+    disks.filter((disk) => enclosing(disk, 'pool') === pool).flatMap(bricksOn),
+    ({ volumeName }) => volumeName,
+  );
+  // The box has the display name of its volume, which can differ from the name on the bricks.
+  const otherNames = [...byName.keys()].filter((name) => !cards.some((other) => other.name === name));
+  const volumeName = byName.has(card.name)
+    ? card.name
+    : otherNames[cards.filter(({ name }) => !byName.has(name)).indexOf(card)];
+  const own = (byName.get(volumeName ?? '') ?? []).toSorted((a, b) => a.set - b.set || a.number - b.number);
+  const sets = [...groupBy(own, ({ set }) => set).values()].map((set) => set.map(({ disk }) => disk));
   const layout = readLayout(card, context);
-  const sets = [
-    ...groupBy(
-      rows.toSorted((a, b) => a.set - b.set),
-      ({ set }) => set,
-    ).values(),
-  ].map((set) => arbiterLast(set.map(({ disk }) => disk)));
-  if (layout.form === 'distribute') return { ...layout, card, bricks: sets.flat() };
-  for (const set of sets) checkSet(set, card, layout, context);
+  if (layout.form !== 'distribute') for (const set of sets) checkSet(set, card, layout, context);
+  const line = layout.form === 'thin-arbiter' ? thinArbiterLine(pool, context) : undefined;
+  if (line) context.take(line.link);
   // A set consists of consecutive bricks, so an incomplete set must not shift the bricks of other sets.
   const bricks = sets
     .toSorted((a, b) => Number(a.length !== layout.setSize) - Number(b.length !== layout.setSize))
     .flat();
-  return { ...layout, card, bricks, thinArbiter: arbiterLine?.to };
+  return { ...layout, card, volumeName, bricks, thinArbiter: line?.to };
+}
+
+function thinArbiterLine(
+  pool: DrawnPart | undefined,
+  { linksFrom }: TopologyImport,
+): ReturnType<TopologyImport['linksFrom']>[number] | undefined {
+  return pool && linksFrom(pool, 'line').find(({ link, to }) => link.label === 'thin arbiter' && to.role === 'server');
 }
 
 function readLayout(card: DrawnPart, { builder }: TopologyImport): Layout {
-  const text = detailOf(card, /^(?:distributed|replica \d+.*|disperse \d+ redundancy \d+)$/);
+  const text = detailOf(card, /^(?:\d+ sets of )?(distributed .*|replica \d+.*|dispersed \d+ \+ \d+)$/);
   if (text === undefined)
     builder.report(card.place, 'The layout of the volume is not recognized. It was imported as distributed.');
-  if (text === undefined || text === 'distributed') return { form: 'distribute', setSize: 1, redundancy: 0 };
-  if (text.includes('thin-arbiter')) return { form: 'thin-arbiter', setSize: 2, redundancy: 0 };
+  if (text === undefined || text.startsWith('distributed')) return { form: 'distribute', setSize: 1, redundancy: 0 };
+  if (text.includes('thin arbiter')) return { form: 'thin-arbiter', setSize: 2, redundancy: 0 };
   if (text.includes('arbiter')) return { form: 'arbiter', setSize: 3, redundancy: 0 };
   const [size = 1, redundancy = 0] = text.match(/\d+/g)?.map(Number) ?? [];
-  const setSize = Math.min(Math.max(size, 1), MOST_PER_SET);
+  const setSize = Math.min(Math.max(size + redundancy, 1), MOST_PER_SET);
   return text.startsWith('replica')
     ? { form: 'replicate', setSize, redundancy: 0 }
     : { form: 'disperse', setSize, redundancy: Math.min(redundancy, 15) };
 }
 
-/** Reports a set whose rows disagree with the layout or with the edges between them. */
-function checkSet(
-  set: readonly DrawnPart[],
-  card: DrawnPart,
-  { form, setSize }: Layout,
-  context: TopologyImport,
-): void {
-  const [first] = set;
-  if (!first) return;
-  if (set.length !== setSize) {
-    context.builder.report(
+/** Reports a set whose disks disagree with the layout or with the edges between them. Only a set on neighboring servers has edges. */
+function checkSet(set: readonly DrawnPart[], card: DrawnPart, { setSize }: Layout, context: TopologyImport): void {
+  const { builder, parts } = context;
+  if (set.length !== setSize)
+    builder.report(
       card.place,
-      `The layout needs ${setSize} bricks in a set, but the rows show a set of ${set.length}.`,
+      `The layout needs ${setSize} bricks in a set, but the disks show a set of ${set.length}.`,
     );
-  }
-  if (set.filter(isArbiter).length !== Number(form === 'arbiter')) {
-    context.builder.report(
-      card.place,
-      'The layout and the rows disagree about the arbiter of a set. The layout was used.',
-    );
-  }
-  const members = new Set(set);
-  const reached = new Set(mirrorsOf(first, (disk) => members.has(disk), context).map(context.serverIdOf));
-  for (const disk of set.filter((one) => !reached.has(context.serverIdOf(one)))) {
-    context.builder.report(
-      disk.place,
-      `No edge connects the brick to the rest of its set in ${card.name}. The rows were used.`,
-    );
-  }
+  const reached = mirrorsOf(set[0] ?? card, (disk) => set.includes(disk), context);
+  const places = set.map(({ within }) => parts('server').findIndex((server) => server === within[0]));
+  if (new Set(places).size < set.length || Math.max(...places) - Math.min(...places) >= set.length) return;
+  for (const { place } of set.filter((disk) => !reached.includes(disk)))
+    builder.report(place, `No edge connects the brick to the rest of its set in ${card.name}. The labels were used.`);
 }
 
 /** `start` and the disks that edges connect to it. The edges are marked as imported. */
@@ -167,9 +172,7 @@ function inferReplicated(disks: readonly DrawnPart[], context: TopologyImport): 
   }
   const poolOf = ([first]: readonly DrawnPart[]): DrawnPart | undefined => first && enclosing(first, 'pool');
   return [...groupBy(sets, poolOf)].flatMap(([pool, own]) => {
-    const line =
-      pool &&
-      context.linksFrom(pool, 'line').find(({ link, to }) => link.label === 'thin arbiter' && to.role === 'server');
+    const line = thinArbiterLine(pool, context);
     const keyOf = (set: readonly DrawnPart[]): string => `${set.length} ${set.some(isArbiter)}`;
     return [...groupBy(own, keyOf).values()].map((alike): DrawnVolume => {
       const [{ length }] = alike;

@@ -48,7 +48,7 @@ interface PoolFacts {
 }
 
 function addVolume(
-  { card, bricks, thinArbiter, ...layout }: DrawnVolume,
+  { card, volumeName, bricks, thinArbiter, ...layout }: DrawnVolume,
   { poolId, networkId, backings }: PoolFacts,
   context: TopologyImport,
 ): Storage {
@@ -58,7 +58,7 @@ function addVolume(
   const id = builder.add(GlusterVolume, name, {
     ...layout,
     poolId,
-    volumeName: name,
+    volumeName: volumeName || name,
     quorumType: 'default',
     serverQuorum: 'off',
     pingTimeout: 20,

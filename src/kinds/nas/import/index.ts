@@ -29,22 +29,17 @@ function importExports(context: TopologyImport): void {
   }
   const servers = context.parts('nfs-server').filter((part) => context.serverIdOf(part) !== undefined);
   for (const part of servers) {
-    const hostName = drawnHostName({ ...part, ...(part.standbys && { hostName: part.details[0] ?? '' }) }, context);
+    const hostName = drawnHostName(part, context);
     context.add(NfsServer, part, { mountId: '', hostName, implementation: 'kernel' });
   }
   const serversOn = groupBy(servers, (part) => enclosing(part, 'server'));
-  // In the workbench style, the row of a client names the host and the path.
-  const uses = groupBy(
-    context.topology.links.filter(({ meaning }) => meaning === 'use'),
-    ({ to }) => to,
-  );
+  const sourceOf = (part: DrawnPart): DrawnPart | undefined => context.linksFrom(part, 'use')[0]?.to;
   context.parts('export').forEach((part, at) => {
-    const [, hostName, path] = /^([^:]*):(\/.*)$/.exec(uses.get(part)?.[0].label ?? '') ?? [];
     const beside = serversOn.get(enclosing(part, 'server')) ?? [];
     const known =
       enclosing(part, 'filer') ??
       enclosing(part, 'nfs-server') ??
-      beside.find(({ details }) => details[0] === hostName);
+      beside.find((server) => sourceOf(server) === sourceOf(part));
     const filerId = context.idOf(known ?? beside[0]);
     if (filerId === undefined) return;
     if (!known && beside.length > 1)
@@ -52,12 +47,9 @@ function importExports(context: TopologyImport): void {
         part.place,
         'The graph does not show which NFS server has this export. The first was assumed.',
       );
-    if (path !== undefined && part.name.startsWith('/') && path !== part.name) {
-      context.builder.report(part.place, `A client refers to this export as ${path}. That path was used.`);
-    }
     addExport(
       part,
-      { filerId, fsid: at + 1, path: path ?? (part.name.startsWith('/') ? part.name : `/export/${slugOf(part.name)}`) },
+      { filerId, fsid: at + 1, path: part.name.startsWith('/') ? part.name : `/export/${slugOf(part.name)}` },
       context,
     );
   });
@@ -127,14 +119,15 @@ function findMount(
     .all(Mount)
     .filter((mount) => mount.serverId === serverId)
     .sort((a, b) => b.path.length - a.path.length);
-  const arrows = served.flatMap(({ part }) => (part ? context.linksFrom(part, 'use') : []));
+  const arrows = [server, ...served.flatMap(({ part }) => part ?? [])].flatMap((part) =>
+    context.linksFrom(part, 'use'),
+  );
   const drawn = mounts.find(({ id }) => arrows.some(({ to }) => context.idOf(to) === id));
   if (drawn) {
     context.take(...arrows.filter(({ to }) => context.idOf(to) === drawn.id).map(({ link }) => link));
     return drawn;
   }
   const around = mounts.find((mount) => served.some(({ path }) => isBelow(path, mount.path)));
-  if (around && server.standbys) return around;
   const assumed = around ?? mounts[0];
   const path = assumed?.path ?? '/srv/nfs';
   builder.report(server.place, `The graph does not show which mount the NFS server exports. ${path} was assumed.`);

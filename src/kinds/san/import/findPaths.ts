@@ -82,7 +82,7 @@ function chooseControllers(
   return chosen;
 }
 
-/** Consumes the controller-to-LUN lines. Every controller serves all LUNs, so the lines add nothing and a missing line cannot be modeled. */
+/** Consumes the controller-to-LUN lines. Releases up to 0.5.0 drew them, although every controller serves all LUNs. */
 function takeLunLines(
   controllersOf: ReadonlyMap<DrawnPart | undefined, readonly DrawnPart[]>,
   context: TopologyImport,
@@ -91,12 +91,5 @@ function takeLunLines(
     const controllers = controllersOf.get(enclosing(lun, 'array')) ?? [];
     const lines = context.linksFrom(lun, 'line').filter(({ to }) => controllers.includes(to));
     context.take(...lines.map(({ link }) => link));
-    // LUNs that are drawn as card rows (they have `standbys`) have no controller lines.
-    if (!lun.standbys && lines.length < controllers.length) {
-      context.builder.report(
-        lun.place,
-        'A controller has no line to this LUN. It was imported as served by all controllers of the array.',
-      );
-    }
   }
 }

@@ -30,7 +30,9 @@ import { engine } from './editorEngine.ts';
  */
 export function importDot(source: DotGraph, newId: NewId, earlier: readonly ElementBase[] = []): Result<Draft, string> {
   const look = source.attributes['class'];
-  const graph = look === PLACED_CLASS ? fromPlacedDot(source) : isPicture(source) ? expandPicture(source) : source;
+  const expanded = isPicture(source) ? expandPicture(source) : succeed(source);
+  if (!expanded.ok) return expanded;
+  const graph = look === PLACED_CLASS ? fromPlacedDot(source) : expanded.value;
   const sketch = readSketch(graph);
   const builder = createDraftBuilder(newId, earlier);
   const next = ({ elements }: Draft): DraftBuilder => ({

@@ -150,6 +150,16 @@ test('a graph whose design would be too large is refused', async () => {
   await expect(importedDot(dot)).rejects.toThrow('more than 16,000,000 characters');
 }, 60_000);
 
+test('a picture whose lines stand for too many connections is refused', async () => {
+  const servers = Array.from(
+    { length: 300 },
+    (_, at) => `subgraph cluster_s${at} { class=server; d${at} [class=disk] }`,
+  );
+  const lines = Array.from({ length: 300 }, (_, at) => `d0 -> w${at} [dir=none, ltail=cluster_all];`);
+  const dot = `digraph { class=modern; subgraph cluster_all { class=cluster; ${servers.join(' ')} } ${lines.join(' ')} }`;
+  await expect(importedDot(dot)).rejects.toThrow('too many elements or connections');
+});
+
 test('the API imports a graph, and refuses other text', async () => {
   const { design, remarks } = await importDot('digraph { a -> b [weight=2] }');
   expect(

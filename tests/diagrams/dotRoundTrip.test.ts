@@ -10,6 +10,7 @@ import { FenceDevice } from '../../src/kinds/cluster/index.ts';
 import { readDot } from '../../src/platform/layout/readDot.ts';
 import { GlusterVolume } from '../../src/kinds/gluster/index.ts';
 import { loadValid } from '../support/annotatedDesign.ts';
+import { trialDesign } from '../support/caseDesigns.ts';
 import { describeShared } from '../support/describeShared.ts';
 import { sharedPath } from '../support/shared.ts';
 import { crosswiseNfs, kernelNfsOnLun } from '../support/nfsDesigns.ts';
@@ -100,6 +101,7 @@ describe.each(CASES)('%s in the %s look', (id, look) => {
 const OTHER_DESIGNS: readonly (readonly [string, Design])[] = [
   ...Object.entries({
     ...SHARED_VOLUME_DESIGNS,
+    aClusterInTwoFrames: () => trialDesign('moodle'),
     crosswiseNfs,
     kernelNfsOnLun,
     reactorCrossLinkDesign,

@@ -2,7 +2,7 @@ import { groupBy } from '#core/model/groupBy.ts';
 import type { DotAst, DotAttributes, DotStatement } from '#formats/dot/dotAst.ts';
 import type { Diagram } from '../model/diagram.ts';
 import type { DrawingTheme } from '../model/theme.ts';
-import { textsOf, type PictureBox, type PictureFrame, type PictureLine } from '../picture/picture.ts';
+import { textsOf, type NamedBox, type PictureBox, type PictureFrame, type PictureLine } from '../picture/picture.ts';
 import { pictureOf } from '../picture/pictureOf.ts';
 import { BUILT_IN, dotLook, NODE_GAP, type Attributes, type DotLook } from './dotLook.ts';
 import { readableNames, type DotNames } from './dotNames.ts';
@@ -97,12 +97,16 @@ function linesOf(box: PictureBox): string[] {
 
 /** For the DOT import: the node that a box is a copy of, and the types of the elements in a group. */
 function importHints(box: PictureBox, { names, outline, types }: Writer): Attributes {
-  if (box.of !== undefined && outline.boxOf(box.of)) return { of: names.nodeOf(box.of) };
-  const held = [box, ...box.members].map(({ elementId, shape }) =>
-    types[elementId] === 'nfs-server' ? 'nfs-server' : shape,
+  const isOriginal = ({ elementId }: NamedBox): boolean => elementId === box.of;
+  const original =
+    box.isStandby && !outline.boxOf(box.of)
+      ? outline.nodes.find((one) => one.box?.members.some(isOriginal))?.box
+      : outline.boxOf(box.of);
+  const held = [box, ...box.members].map(({ elementId, of = elementId, shape }) =>
+    types[of] === 'nfs-server' ? 'nfs-server' : shape,
   );
   const isPlain = box.shape === 'resource' || (held.length === 1 && held[0] === box.shape);
-  return { holds: isPlain ? undefined : held.join(' ') };
+  return { of: original && names.nodeOf(original.elementId), holds: isPlain ? undefined : held.join(' ') };
 }
 
 /** For the DOT import: which members of a group a dependency means, counted from 1. */

@@ -3,6 +3,8 @@ import { isIpAddress } from '#core/network/isIpAddress.ts';
 import type { DotEdge, DotGraph, DotNode, DotSubgraph } from '#formats/dot/dotGraph.ts';
 import { dotText } from '#formats/dot/dotText.ts';
 import { labelLines } from '#formats/dot/labelLines.ts';
+import { fail, succeed, type Result } from '#core/result.ts';
+import { MAX_DOT_EDGES, MAX_DOT_NODES } from '../limits.ts';
 import { isInvisible } from '../dotFacts.ts';
 import { classesOf, isMarked } from '../ownClasses.ts';
 import { nestingOf, visibleEdges, type EdgeEnd, type VisibleEdge } from './graphParts.ts';
@@ -29,8 +31,13 @@ interface Picture {
   at(end: EdgeEnd): readonly Item[];
   /** The servers at the end of an edge. */
   serversAt(end: EdgeEnd): readonly string[];
+  /** Counts a list as work. All lists are empty once there is too much. */
+  counted<T>(list: readonly T[] | undefined): readonly T[];
   readonly problems: Map<Item, string>;
 }
+
+/** A line at a frame stands for many, so a short graph could take any time. */
+const MAX_STEPS = 5_000_000;
 
 const STATE =
   /^(?:read-write|read-only|no access|standby|stopped|failed|offline|detached|outdated|inconsistent|unavailable|corrupted)$/;
@@ -45,7 +52,10 @@ export function isPicture({ attributes }: DotGraph): boolean {
  * Undoes what the Graphviz style does to keep a picture small. In the result, each element has its own node, and each relation an edge between
  * its real ends. A node lists the servers of its standby copies in `standbys`, and what contradicts it in `problem`.
  */
-export function expandPicture(graph: DotGraph): DotGraph {
+export function expandPicture(graph: DotGraph): Result<DotGraph, string> {
+  let steps = 0;
+  const counted = <T>(list: readonly T[] = []): readonly T[] =>
+    steps > MAX_STEPS ? [] : ((steps += list.length + 1), list);
   const nesting = nestingOf(graph, () => true);
   const aroundOf = (name: string): string[] => nesting.nodes.get(name)?.map((frame) => frame.name) ?? [];
   const visible = graph.nodes.filter(({ attributes }) => !isInvisible(attributes));
@@ -57,7 +67,9 @@ export function expandPicture(graph: DotGraph): DotGraph {
     items.flatMap((item) => item.around.map((frame) => ({ frame, item }))),
     ({ frame }) => frame,
   );
-  const servers = [...nesting.clusters].filter(([frame]) => classesOf(frame.attributes)[0] === 'server');
+  const framesOf = (role: string): [DotSubgraph, readonly DotSubgraph[]][] =>
+    [...nesting.clusters].filter(([frame]) => classesOf(frame.attributes)[0] === role);
+  const servers = framesOf('server');
   const serversIn = groupBy(
     servers.flatMap(([server, around]) => [server, ...around].map(({ name }) => ({ name, server }))),
     ({ name }) => name,
@@ -66,9 +78,11 @@ export function expandPicture(graph: DotGraph): DotGraph {
   const picture: Picture = {
     items,
     edges: visibleEdges(graph).filter(({ from, to }) => !isCopy(from) && !isCopy(to)),
-    at: ({ node, border }) => (border === '' ? inNode.get(node) : inFrame.get(border)?.map(({ item }) => item)) ?? [],
+    at: ({ node, border }) =>
+      border === '' ? counted(inNode.get(node)) : counted(inFrame.get(border)).map(({ item }) => item),
     serversAt: ({ node, border }) =>
-      serversIn.get(border || (aroundOf(node)[0] ?? ''))?.map(({ server }) => server.name) ?? [],
+      counted(serversIn.get(border || (aroundOf(node)[0] ?? ''))).map(({ server }) => server.name),
+    counted,
     problems: new Map(),
   };
   for (const [server] of servers) nameResources(server, picture);
@@ -76,11 +90,20 @@ export function expandPicture(graph: DotGraph): DotGraph {
   const edges = [
     ...(sorts.get('other') ?? []).flatMap((edge) => expandLine(edge, picture)),
     ...expandResources(sorts.get('spoke') ?? [], picture),
-    ...expandUses(sorts.get('use') ?? [], picture),
+    ...expandUses(sorts.get('use') ?? [], picture, new Set(framesOf('pool').map(([{ name }]) => name))),
     ...expandNeeds(sorts.get('dependency') ?? [], picture, nesting.clusters.keys()),
   ];
 
+  if (steps > MAX_STEPS || items.length > MAX_DOT_NODES || edges.length > 2 * MAX_DOT_EDGES)
+    return fail('The groups and frames of the graph stand for too many elements or connections. Split the graph.');
+
   const hasStandbys = graph.attributes['class'] === 'modern';
+  const standbysOf = groupBy(
+    [...copies].flatMap(([of, own]) =>
+      of === undefined ? [] : own.flatMap((copy) => itemsOf(copy, aroundOf(copy.name), graph)),
+    ),
+    ({ node, name }) => `${node.attributes['of']}\n${name}`,
+  );
   const users = new Set(edges.flatMap(({ tail, attributes }) => (attributes['class'] === 'use' ? tail : [])));
   const toNode = (item: Item): DotNode => {
     const { id, node, role, name, details } = item;
@@ -88,7 +111,7 @@ export function expandPicture(graph: DotGraph): DotGraph {
     const { 'label:html': _html, ...attributes } = node.attributes;
     // Without any mount, a service uses its storage as a raw volume.
     const raw = role === 'service' && graph.attributes['mounts'] === 'none' ? ['raw'] : [];
-    const standbys = copies.get(node.name)?.flatMap((copy) => aroundOf(copy.name).slice(0, 1)) ?? [];
+    const standbys = standbysOf.get(`${node.name}\n${name}`)?.map(({ around }) => around[0]) ?? [];
     return {
       name: id,
       attributes: {
@@ -108,7 +131,7 @@ export function expandPicture(graph: DotGraph): DotGraph {
     nodes: subgraph.nodes.flatMap(idsOf),
     subgraphs: subgraph.subgraphs.map(toSubgraph),
   });
-  return {
+  return succeed({
     ...graph,
     nodes: [
       ...items.filter(({ role }) => role !== 'resource').map(toNode),
@@ -116,7 +139,7 @@ export function expandPicture(graph: DotGraph): DotGraph {
     ],
     edges,
     subgraphs: graph.subgraphs.map(toSubgraph),
-  };
+  });
 }
 
 function frameAttributes({ name, attributes }: DotSubgraph, graph: DotGraph): DotSubgraph['attributes'] {
@@ -195,7 +218,7 @@ function expandLine({ from, to, heads, label, source }: VisibleEdge, { at, serve
 }
 
 /** The disks of a DRBD resource that has a box name it, and those of its primaries are writable. */
-function expandResources(spokes: readonly VisibleEdge[], { at, problems }: Picture): DotEdge[] {
+function expandResources(spokes: readonly VisibleEdge[], { at, counted, problems }: Picture): DotEdge[] {
   const isBox = (end: EdgeEnd): boolean => end.border === '' && at(end)[0]?.role === 'resource';
   const used = new Set<Item>();
   return [...groupBy(spokes, ({ from, to }) => (isBox(from) ? from : to).node).values()].flatMap((own) => {
@@ -205,8 +228,8 @@ function expandResources(spokes: readonly VisibleEdge[], { at, problems }: Pictu
     );
     return at(isBox(own[0].from) ? own[0].from : own[0].to).flatMap((resource) => {
       const [subject] = resource.name.split(' · ');
-      const disks = disksAt.flatMap((all) => {
-        const free = all.filter((one) => !used.has(one));
+      const disks = counted(disksAt).flatMap((all) => {
+        const free = counted(all).filter((one) => !used.has(one));
         const disk =
           free.find(({ name, details }) => name === subject || details[0] === subject) ??
           free.findLast(({ details }) => details.length === 0);
@@ -228,7 +251,11 @@ function expandResources(spokes: readonly VisibleEdge[], { at, problems }: Pictu
 const STORAGE: ReadonlySet<string> = new Set(['disk', 'lun', 'volume', 'export', 'mount', 'service']);
 
 /** All items of a node use what it names or points at. An address moves with the service that it is listed under. */
-function expandUses(uses: readonly VisibleEdge[], { items, at, serversAt, problems }: Picture): DotEdge[] {
+function expandUses(
+  uses: readonly VisibleEdge[],
+  { items, serversAt, counted, problems }: Picture,
+  pools: ReadonlySet<string>,
+): DotEdge[] {
   const byName = groupBy(
     items.filter(({ role }) => STORAGE.has(role)),
     ({ role, name, details }) => (role === 'disk' ? details[0] : undefined) ?? name,
@@ -238,14 +265,17 @@ function expandUses(uses: readonly VisibleEdge[], { items, at, serversAt, proble
   const edges = [...groupBy(items, ({ node }) => node).values()].flatMap((own) => {
     const [first] = own;
     const direct = starting.get(first.node.name) ?? [];
-    const outer = first.around.flatMap((frame) => starting.get(frame) ?? []);
+    const outer = first.around.flatMap((frame) => counted(starting.get(frame)));
+    const lines = [...direct, ...outer];
     const named = first.targets.flatMap((name) => {
-      const namesakes = (byName.get(name) ?? []).filter(({ node }) => node !== first.node);
+      const namesakes = counted(byName.get(name)).filter(({ node }) => node !== first.node);
       // The bricks of a volume have its name too.
       const isVolume = namesakes.some(({ role }) => role === 'volume');
       const all = namesakes.filter(({ role }) => !isVolume || role !== 'disk');
       const lineTo = (item: Item): VisibleEdge | undefined =>
-        [...direct, ...outer].find(({ to }) => at(to).includes(item));
+        counted(lines).find(({ to }) =>
+          to.border === '' ? to.node === item.node.name : item.around.includes(to.border),
+        );
       const isNear = ({ around }: Item): boolean => first.around.includes(around[0] ?? '');
       const target =
         all.find(({ around }) => around[0] === first.around[0]) ?? all.find(lineTo) ?? all.find(isNear) ?? all[0];
@@ -258,12 +288,13 @@ function expandUses(uses: readonly VisibleEdge[], { items, at, serversAt, proble
     });
     // Without a box for the volume, the line of a server to a pool is that of its mounts.
     const isOpen = first.role === 'mount' && named.length + direct.length === 0;
-    const drawn = [...direct, ...(isOpen ? outer.filter(({ to }) => to.border !== '') : [])]
+    const drawn = [...direct, ...(isOpen ? outer.filter(({ to }) => pools.has(to.border)) : [])]
       .filter((edge) => first.targets.length === 0 || !explained.has(edge))
       .map((edge) => (explained.add(edge), { tail: '', head: edge.to.node, attributes: { lhead: edge.to.border } }));
+    const used = [...named, ...drawn];
     const leader = own.some(({ role }) => role === 'nfs-server') || first.role !== 'service' ? undefined : first;
     return own.flatMap((item) =>
-      (item.role === 'address' && leader ? [{ head: leader.id, attributes: {} }] : [...named, ...drawn]).map(
+      (item.role === 'address' && leader ? [{ head: leader.id, attributes: {} }] : counted(used)).map(
         ({ head, attributes }): DotEdge => ({ tail: item.id, head, attributes: { ...attributes, class: 'use' } }),
       ),
     );
@@ -281,7 +312,11 @@ function expandUses(uses: readonly VisibleEdge[], { items, at, serversAt, proble
 }
 
 /** A service that lists what it needs has its dependencies there. Their lines start at its group or its server. Other lines to a group number its `members`. */
-function expandNeeds(lines: readonly VisibleEdge[], { items, at }: Picture, frames: Iterable<DotSubgraph>): DotEdge[] {
+function expandNeeds(
+  lines: readonly VisibleEdge[],
+  { items, at, counted }: Picture,
+  frames: Iterable<DotSubgraph>,
+): DotEdge[] {
   const titles = new Map(
     [...frames].map(({ name, attributes }) => [name, labelLines(attributes, 'label', { name, graph: '' }).join(' ')]),
   );
@@ -289,7 +324,7 @@ function expandNeeds(lines: readonly VisibleEdge[], { items, at }: Picture, fram
   const explained = new Set<VisibleEdge>();
   const edges = items.flatMap((item) => {
     const { node, around, needs } = item;
-    const own = needs === undefined ? [] : [node.name, around[0] ?? ''].flatMap((name) => starting.get(name) ?? []);
+    const own = needs === undefined ? [] : [node.name, around[0] ?? ''].flatMap((name) => counted(starting.get(name)));
     const isNeeded = (name: string): boolean => needs !== undefined && `, ${needs}, `.includes(`, ${name}, `);
     const dependOn = (other: Item): DotEdge[] =>
       other !== item && isNeeded(other.name) ? [edgeOf(item, other, { class: 'dependency' })] : [];

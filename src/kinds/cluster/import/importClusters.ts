@@ -75,9 +75,22 @@ function findMembers(
         context.linksFrom(device, 'use').map(({ to }) => [to, enclosing(device, 'cluster')] as const),
       ),
   );
+  // It can also have a line from that frame, which may end at its location.
+  const lines = context.parts('cluster').flatMap((frame) =>
+    context
+      .linksFrom(frame, 'line')
+      .filter(({ link }) => link.label === 'member')
+      .map((line) => ({ ...line, frame })),
+  );
+  context.take(...lines.map(({ link }) => link));
+  const linked = new Map(lines.map(({ to, frame }) => [to, frame]));
+  const frameOf = (part: DrawnPart): DrawnPart | undefined =>
+    enclosing(part, 'cluster') ??
+    [part, ...part.within].flatMap((one) => linked.get(one) ?? [])[0] ??
+    fencedBy.get(part);
   const servers = context.parts('server').flatMap((part) => {
     const id = context.idOf(part);
-    return id === undefined ? [] : [{ id, part, frame: enclosing(part, 'cluster') ?? fencedBy.get(part) }];
+    return id === undefined ? [] : [{ id, part, frame: frameOf(part) }];
   });
   const frames = new Map(servers.flatMap(({ id, frame }) => (frame ? [[find(id), frame] as const] : [])));
   const members = servers.filter(({ id, frame }) => frame !== undefined || needsCluster.has(id));

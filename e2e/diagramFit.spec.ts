@@ -14,8 +14,10 @@ function marginOf(workbench: Workbench): Promise<number> {
 async function expectFitted(workbench: Workbench): Promise<void> {
   await workbench.diagramDrawn();
   await restOf(workbench.figure().locator('> g'));
-  expect(await marginOf(workbench)).toBeGreaterThan(16);
-  if ((await workbench.view()).zoom < 1.5) expect(await marginOf(workbench)).toBeLessThan(90);
+  const [margin, { zoom }] = [await marginOf(workbench), await workbench.view()];
+  // The margin is scaled with the drawing.
+  expect(margin / zoom).toBeGreaterThan(32);
+  if (zoom < 1.5) expect(margin).toBeLessThan(90);
 }
 
 async function dropAtBottom(workbench: Workbench, item: string): Promise<void> {

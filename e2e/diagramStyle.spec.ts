@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { example, template } from './support/examples.ts';
+import { example, inWorkbench } from './support/examples.ts';
 import { restOf } from './support/gestures.ts';
-import { expect, test } from './support/workbench.ts';
+import { expect, exportButton, test } from './support/workbench.ts';
 
 /** The ground of the figure in light colours. */
 const PAPER = '#ffffff';
@@ -22,7 +22,7 @@ async function watchMovements(page: Page): Promise<() => Promise<number[]>> {
 }
 
 test('the line and frame styles are saved with the design and apply to exports', async ({ workbench, page }) => {
-  await workbench.openDesign(JSON.parse(template('drbd-two-sites')));
+  await workbench.openDesign(inWorkbench('drbd-two-sites'));
   const frame = workbench
     .drawn(/^Groupware/)
     .locator('rect')
@@ -35,6 +35,8 @@ test('the line and frame styles are saved with the design and apply to exports',
   await expect.poll(() => workbench.bow()).toBeLessThan(0.1);
   await workbench.part(testIds.inspector).getByLabel('Frame style').selectOption('Outlined');
   await expect(frame).toHaveAttribute('fill', PAPER);
+  await exportButton(page).click();
+  await page.getByRole('dialog').getByLabel('Diagram style').selectOption('Graphviz');
   const { bytes } = await workbench.exportAs('DOT');
   expect(bytes.toString()).toContain('splines=line');
   await page.keyboard.press('Escape');

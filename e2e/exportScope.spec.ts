@@ -22,7 +22,7 @@ test('an author exports one server, with or without the failure, with a title an
   await dialog.getByLabel('Title', { exact: true }).check();
   await dialog.getByLabel('Legend').check();
   await expect(dialog.getByRole('button', { name: 'Download SVG' })).toBeEnabled();
-  expect(await text('SVG')).toMatch(/>DRBD, single-primary<\/text>[^]*>failed or unavailable<\/text>/);
+  expect(await text('SVG')).toMatch(/>DRBD, single-primary<\/text>[^]*>failed<\/text>/);
 
   await dialog.getByLabel('Simulation state').selectOption('Normal operation');
   await expect(dialog.getByText('The diagram shows the current failure scenario')).toHaveCount(0);
@@ -35,10 +35,10 @@ test('an author exports one server, with or without the failure, with a title an
   await dialog.getByLabel('Export scope').selectOption('Selected element');
   const part = await workbench.exportAs('SVG');
   expect(part.name).toBe('drbd-single-primary-part.svg');
-  expect(part.bytes.toString('utf8')).toContain('>Master<');
+  expect(part.bytes.toString('utf8')).toContain('>alice<');
   // Whoever gives away a part gives away no more than is seen.
-  expect(part.bytes.toString('utf8')).not.toMatch(/<metadata>|>Slave</);
-  expect(await text('DOT')).not.toContain('Slave');
+  expect(part.bytes.toString('utf8')).not.toMatch(/<metadata>|>bob</);
+  expect(await text('DOT')).not.toContain('bob');
   const png = await workbench.exportAs('PNG');
   expect(png.name).toBe('drbd-single-primary-part.png');
   expect(png.bytes.includes('server-alice')).toBe(false);

@@ -88,6 +88,8 @@ test('hostile names are shown as text everywhere', async ({ workbench, page }) =
   await box.press('Enter');
   await expect(workbench.figure()).toContainText('</script>');
   await workbench.openTab('DOT');
+  await expect(workbench.part(testIds.dotText)).toContainText('onerror=&quot;document.');
+  await workbench.chooseStyle('Graphviz');
   await expect(workbench.part(testIds.dotText)).toContainText('&quot;document.title=1&quot;');
   expect(await page.title()).not.toBe('1');
 });

@@ -65,7 +65,6 @@ test.describe('on a phone @full', () => {
       await fingers.drag({ x: middle.x, y: middle.y + 100 }, { x: middle.x, y: middle.y - 120 });
     await expect(last, 'a finger scrolls the outline').toBeInViewport();
     await show(workbench, 'Details');
-    await workbench.part(testIds.inspector).getByLabel('Server labels').selectOption({ label: 'Names' });
     await page.getByRole('tab', { name: 'Simulation' }).tap();
     await workbench.part(testIds.failure).getByRole('button', { name: 'Simulate failure', exact: true }).tap();
     await show(workbench, 'Diagram');

@@ -13,8 +13,8 @@ test('the steps of docs/guide/first-design.md @fresh @core', async ({ workbench,
     await expect(workbench.style('Graphviz')).toBeChecked();
     await expect(findingsCount).toContainText('0 errors');
     await workbench.openTab('DOT');
-    await workbench.clickCard(/^Master, active/);
-    await expect(workbench.part(testIds.dotText).locator('mark')).toContainText(['label=Master']);
+    await workbench.clickCard(/^alice\b/);
+    await expect(workbench.part(testIds.dotText).locator('mark')).toContainText(['alice']);
     await screenshot(workbench, 'graphviz');
   });
 

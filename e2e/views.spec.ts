@@ -69,7 +69,6 @@ test('three views follow a rename, and --check fails until they are exported aga
   await expect(tabsOf(workbench)).toHaveCount(0);
   await addView(workbench, 'Network', { Style: 'docs' });
   await workbench.part(testIds.inspector).getByLabel('Preset', { exact: true }).selectOption('network');
-  await workbench.part(testIds.inspector).getByLabel('Server labels').selectOption('names');
   await expect(workbench.figure()).toContainText('192.0.2.31');
   await tab(workbench, 'Main').click();
   await expect(page.getByRole('radio', { name: 'Workbench' })).toBeChecked();
@@ -86,7 +85,7 @@ test('three views follow a rename, and --check fails until they are exported aga
   const check = () => folder.sh('quorate render design.json --all-views --page md,rst -o . --check');
   const first = await exportAll(workbench, folder);
   expect(Object.keys(first).join(' ')).toBe(
-    'failover.dot failover.placed.dot failover.svg figures.md figures.rst main.dot main.placed.dot main.svg network.dot network.placed.dot network.svg',
+    'failover.dot failover.placed.dot failover.svg figures.md figures.rst main.dot main.placed.dot main.svg network.dot network.svg',
   );
   store(first);
   expect(check()).toEqual({ status: 0, out: '', err: '' });

@@ -67,3 +67,10 @@ export function template(id: string): string {
   if (!templates.has(id)) templates.set(id, execFileSync(process.execPath, [CLI, 'new', id], { encoding: 'utf8' }));
   return templates.get(id)!;
 }
+
+/** A production example with all its views in the Workbench style. */
+export function inWorkbench(id: string): object {
+  const { view, views, ...design } = JSON.parse(template(id));
+  const [first, ...others] = [view, ...views].map(({ graphviz: _, ...own }) => ({ ...own, style: 'workbench' }));
+  return { ...design, view: first, views: others };
+}

@@ -132,6 +132,13 @@ export class Workbench {
     await this.diagramDrawn();
   }
 
+  /** Shows the view in Graphviz with the Kolab look, which can label servers with their roles. */
+  async chooseKolabLook(): Promise<void> {
+    await this.chooseStyle('Graphviz');
+    await this.part(testIds.diagram).getByLabel('Look', { exact: true }).selectOption('Kolab');
+    await this.diagramDrawn();
+  }
+
   figure(): Locator {
     return this.part(testIds.diagram).locator('svg[role="group"]');
   }

@@ -35,15 +35,25 @@ export function createWorkerPool<Question, Answer, Progress = never>(
   let spare: WorkerPort<Question, Answer, Progress> | undefined;
   let warm: WorkerPort<Question, Answer, Progress> | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
+  // A worker that fails before its first request, as when it cannot be downloaded, would never reply to it.
+  const spawnAhead = (): WorkerPort<Question, Answer, Progress> => {
+    const worker = spawn();
+    worker.onerror = () => {
+      worker.terminate();
+      if (current === worker) current = undefined;
+      if (spare === worker) spare = undefined;
+    };
+    return worker;
+  };
   return {
     prepare: () => {
-      current ??= spawn();
+      current ??= spawnAhead();
     },
     ask: (asked, listener) => {
       if (!current) [current, spare] = [spare ?? spawn(), undefined];
       const worker = current;
       clearTimeout(timer);
-      if (spareAfter !== undefined && worker === warm) timer = setTimeout(() => (spare ??= spawn()), spareAfter);
+      if (spareAfter !== undefined && worker === warm) timer = setTimeout(() => (spare ??= spawnAhead()), spareAfter);
       worker.onmessage = ({ data }) => {
         clearTimeout(timer);
         warm = worker;
@@ -61,7 +71,7 @@ export function createWorkerPool<Question, Answer, Progress = never>(
       }
       current = spare;
       // Start another spare now: if the new worker hangs too, a spare started later would not be warmed up in time.
-      spare = spareAfter === undefined ? undefined : spawn();
+      spare = spareAfter === undefined ? undefined : spawnAhead();
     },
   };
 }

@@ -146,3 +146,11 @@ test('the time limit of the first layout starts when Graphviz has loaded', async
   await vi.advanceTimersByTimeAsync(1);
   expect(settled).toHaveBeenCalledWith(fail('Diagram layout timed out.'));
 });
+
+test('a worker that fails before its first request gets none', async () => {
+  client.prepare();
+  worker(0).onerror?.(new Error('It could not be downloaded.'));
+  const ranked = client.rank(['graph']);
+  worker(1).answer(succeed([[1]]));
+  expect([(await ranked).ok, worker(0).isDead, worker(0).questions]).toEqual([true, true, []]);
+});

@@ -71,6 +71,8 @@ function missingAfter(before: Design, edit: Allowed): string[] {
       counts(arrow) &&
       // These lines replace a frame only while locations are shown.
       !arrow.isSplitMember &&
+      // The picture draws no line from a standby copy.
+      !full.boxes.some(({ elementId, isStandby }) => isStandby && elementId === arrow.from) &&
       isEdited(arrow.elementId) &&
       !lines.has(arrow.elementId) &&
       // A mount or service that only moves to another server has the same line there.

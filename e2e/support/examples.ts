@@ -71,6 +71,6 @@ export function template(id: string): string {
 /** A production example with all its views in the Workbench style. */
 export function inWorkbench(id: string): object {
   const { view, views, ...design } = JSON.parse(template(id));
-  const [first, ...others] = [view, ...views].map(({ graphviz: _, ...own }) => ({ ...own, style: 'workbench' }));
+  const [first, ...others] = [view, ...views].map((own) => ({ ...own, style: 'workbench', graphviz: undefined }));
   return { ...design, view: first, views: others };
 }

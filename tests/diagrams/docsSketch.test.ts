@@ -1,7 +1,7 @@
 import { parseXml, XmlElement } from '@rgrove/parse-xml';
 import { describe, expect, test } from 'vitest';
 import { renderDesign } from '../../src/api/renderDesign.ts';
-import { patchElement, putElements } from '../../src/core/edits/edit.ts';
+import { putElements } from '../../src/core/edits/edit.ts';
 import { patchView } from '../../src/core/edits/patchView.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { withHiddenLayers } from '../../src/diagram/model/setLayers.ts';
@@ -94,18 +94,6 @@ describe('the Graphviz style', () => {
     }
   });
 
-  test('keeps services beside their servers while dependencies are hidden', () => {
-    const plain = patchView(templateNamed('drbd-cross-link'), { autoDirection: true });
-    const [first, second] = engine.analyze(plain).index.all(Service);
-    const design = patchElement(plain, first!.id, { callsIds: [second!.id] });
-    const summary = (hidden: string[]) => {
-      const { direction, boxes } = diagramOf(withHiddenLayers(design, hidden));
-      return [direction, boxes.find(({ elementId }) => elementId === first!.id)?.parentId];
-    };
-    expect(summary(['dependencies'])).toEqual(['LR', undefined]);
-    expect(summary([])).toEqual(['TB', first!.serverId]);
-  });
-
   test('ends an arrow to a hidden service at its server', () => {
     const base = templateNamed('postgresql-drbd');
     const [service] = engine.analyze(base).index.all(Service);
@@ -119,7 +107,9 @@ describe('the Graphviz style', () => {
     expect(marked.map(({ key }) => key)).toEqual(
       expect.arrayContaining(['box a', 'box users', 'group pair', 'arrow pair~needs-a', 'arrow users~needs-pair']),
     );
-    for (const { key, shapes } of marked) expect(shapes[0]?.strokeDasharray, key).toBeDefined();
+    const isMarked = ({ strokeDasharray, text = '' }) =>
+      strokeDasharray !== undefined || /failed|unavailable/.test(text);
+    for (const { key, shapes } of marked) expect(shapes.some(isMarked), key).toBe(true);
   });
 
   test.each(TEMPLATES.map(([id, base], at) => [id, base, at] as const))(

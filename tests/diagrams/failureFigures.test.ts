@@ -131,7 +131,7 @@ test.each(['workbench', 'docs'])('a selection in the %s style leaves out what it
 
 test('DOT marks a failed server in both styles', async () => {
   const dot = (style: string) => renderDesign(templateNamed('groupware'), { format: 'dot', style, fail: ['alice'] });
-  expect(await dot('docs')).toMatch(/style\s*=\s*"?dotted[^}]*label\s*=\s*"?alice/);
+  expect(await dot('docs')).toMatch(/alice[^\n]*failed[^\n]*dotted/);
   expect(await dot('workbench')).toMatch(/<b>(failed|fenced)</);
 });
 

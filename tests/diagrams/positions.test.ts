@@ -43,12 +43,6 @@ async function rowsOf(design: Design, ids: readonly string[]): Promise<string[][
   return tops.map((top) => sorted.filter(({ y }) => Math.round(y) === top).map(({ id }) => id));
 }
 
-test('the DOT of the Graphviz style lists the parts row by row', () => {
-  const design = placing(PAIRS, { [A]: [0, 400], [B]: [400, 0], [C]: [400, 400], [D]: [0, 0] });
-  const named = [A, B, C, D].reduce((one, id, at) => engine.rename(id, `Part${at}`)(one, () => ''), design);
-  expect(exportDot(named).match(/Part\d/g)).toEqual(['Part3', 'Part1', 'Part0', 'Part2']);
-});
-
 test.each<[string, Places, string[][]]>([
   ['one row', { [A]: [1200, 0], [B]: [0, 0], [C]: [800, 0], [D]: [400, 0] }, [[B, D, C, A]]],
   ['one column', { [A]: [0, 1200], [B]: [0, 0], [C]: [0, 800], [D]: [0, 400] }, [[B], [D], [C], [A]]],

@@ -4,6 +4,7 @@ import type { Design } from '../../src/core/model/design.ts';
 import { printDiagramDot } from '../../src/diagram/dot/printDiagramDot.ts';
 import { printDrawio, printImage, printPlacedDot } from '../../src/diagram/image/printImage.ts';
 import type { Diagram } from '../../src/diagram/model/diagram.ts';
+import { pictureOf } from '../../src/diagram/picture/pictureOf.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { loadGraphviz } from '../../src/platform/layout/graphviz.ts';
 import { productionExamples } from '../../src/templates/production/index.ts';
@@ -36,8 +37,9 @@ function countSvg(svg: string): { nodes: number; clusters: number; edges: number
   return { nodes: count('node'), clusters: count('cluster'), edges: count('edge') };
 }
 
-function countDiagram({ boxes, groups, arrows }: Diagram): ReturnType<typeof countSvg> {
-  return { nodes: boxes.length, clusters: groups.length, edges: arrows.length };
+function countDiagram(diagram: Diagram): ReturnType<typeof countSvg> {
+  const { boxes, groups, lines } = pictureOf(diagram);
+  return { nodes: boxes.length, clusters: groups.length, edges: lines.length };
 }
 
 function native(dot: string): { svg: string; warnings: string } {

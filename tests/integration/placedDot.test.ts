@@ -73,7 +73,10 @@ async function graphvizPictureOf(design, view) {
   const items = drawing.items.map((item) => ({ ...item, id: item.key.replaceAll(' ', '-') }));
   return {
     view: drawing.view,
-    boxes: new Map(items.filter(({ frame }) => frame).map(({ id, frame }) => [id, frame])),
+    // A member of a group is only a line of text.
+    boxes: new Map(
+      items.filter(({ frame, shapes }) => frame && shapes[0].tag !== 'text').map(({ id, frame }) => [id, frame]),
+    ),
     lines: items.flatMap(({ id, connector }) => (connector ? { id, points: connector.points } : [])),
     texts: items.flatMap(({ shapes }) => shapes.filter(({ tag }) => tag === 'text')),
   };

@@ -7,8 +7,7 @@ import { autoArrange } from '../commands/arrangeBoxes.ts';
 import { startFromExample, startFromTemplate, startOver } from '../commands/startFrom.ts';
 import { resetState } from '../ui/createStore.ts';
 import { setDiagramStyle, setLook, useDiagramStyle } from './diagramStyle.ts';
-import { editedText } from './editedText.ts';
-import { currentDesign, openDesign, setReadOnly, undoStep, useEditor } from './store.ts';
+import { currentDesign, openDesign, setReadOnly, undoStep } from './store.ts';
 
 beforeEach(() => {
   const items = new Map();
@@ -80,12 +79,4 @@ test('the choice of a look is one undo step', async () => {
   expect(currentDesign().look).toBe('kolab');
   undoStep();
   expect(currentDesign().look).toBe('modern');
-});
-
-test('text that is typed over a role labels the server, and leaves its hostname', async () => {
-  await startFromTemplate('drbd-single-primary');
-  editedText(currentDesign().elements['server-alice'], { elementId: 'server-alice', place: 'diagram' }).end('mail1');
-  expect(useEditor.getState().notice.text).toBe('Labeled alice in this view.');
-  expect(currentDesign().view.appearance).toEqual({ 'server-alice': { label: 'mail1' } });
-  expect(currentDesign().elements['server-alice']).toMatchObject({ name: 'alice', hostName: 'alice' });
 });

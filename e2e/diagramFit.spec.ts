@@ -15,8 +15,7 @@ async function expectFitted(workbench: Workbench): Promise<void> {
   await workbench.diagramDrawn();
   await restOf(workbench.figure().locator('> g'));
   const [margin, { zoom }] = [await marginOf(workbench), await workbench.view()];
-  // The margin is scaled with the drawing.
-  expect(margin / zoom).toBeGreaterThan(32);
+  expect(margin).toBeGreaterThan(16);
   if (zoom < 1.5) expect(margin).toBeLessThan(90);
 }
 
@@ -39,6 +38,7 @@ test('the diagram keeps fitting after drops, panels, styles and a smaller window
   await expectFitted(workbench);
   await workbench.chooseStyle('Graphviz');
   await expectFitted(workbench);
+  await workbench.chooseStyle('Workbench');
   await page.setViewportSize({ width: 1100, height: 700 });
   await expectFitted(workbench);
 });

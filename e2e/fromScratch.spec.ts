@@ -6,10 +6,10 @@ import { titleOf } from './support/gestures.ts';
 import { sketcher } from './support/sketcher.ts';
 import { expect, test, type Workbench } from './support/workbench.ts';
 
-/** Starts an empty design as a new user, and counts the actions from then on. */
-async function startInGraphviz(workbench: Workbench): Promise<() => Promise<number>> {
-  await workbench.forgetStyle();
+/** Starts an empty design in the Kolab look, and counts the actions from then on. */
+async function startInKolabLook(workbench: Workbench): Promise<() => Promise<number>> {
   await workbench.startEmpty();
+  await workbench.chooseKolabLook();
   return countActions(workbench.page);
 }
 
@@ -26,9 +26,9 @@ async function expectFigure(workbench: Workbench, figure: Record<'group' | 'box'
 const osDisks = (...hosts: string[]): string[] => hosts.map((host) => `OS Disk, read-write, in ${host}`);
 const REPLICATION = 'One-Way Replication, Data Disk to Data Disk';
 
-test.describe('Kolab’s figures are drawn in the Graphviz style', () => {
+test.describe('Kolab’s figures are drawn in the Kolab look', () => {
   test('master and slave in at most 8 actions @full', async ({ workbench }) => {
-    const actions = await startInGraphviz(workbench);
+    const actions = await startInKolabLook(workbench);
     const { drop, link } = sketcher(workbench);
     for (const host of ['alice', 'bob']) {
       await drop('server');
@@ -44,7 +44,7 @@ test.describe('Kolab’s figures are drawn in the Graphviz style', () => {
   });
 
   test('the cross-link in at most 14 actions @full', async ({ workbench }) => {
-    const actions = await startInGraphviz(workbench);
+    const actions = await startInKolabLook(workbench);
     const { drop, link } = sketcher(workbench);
     const disk = (host: string, at: number): Locator =>
       workbench.box(new RegExp(`^Data Disk, Disk in ${host}`)).nth(at);
@@ -71,7 +71,7 @@ test.describe('Kolab’s figures are drawn in the Graphviz style', () => {
   });
 
   test('GlusterFS in at most 20 actions @full', async ({ workbench }) => {
-    const actions = await startInGraphviz(workbench);
+    const actions = await startInKolabLook(workbench);
     const { drop, link, move } = sketcher(workbench);
     const [nodes, clients] = [
       ['alice', 'bob'],
@@ -103,7 +103,7 @@ test.describe('Kolab’s figures are drawn in the Graphviz style', () => {
         ...nodes.map((host) => `Data Disk, read-write, in ${host}`),
         ...clients.map((host) => `/srv/volume, read-write, in ${host}`),
       ],
-      arrow: ['Data Disk to Data Disk', '/srv/volume to Data Disk', '/srv/volume to Data Disk'],
+      arrow: ['Data Disk to Data Disk', '/srv/volume to GlusterFS', '/srv/volume to GlusterFS'],
     });
     expect(await actions()).toBeLessThanOrEqual(20);
   });

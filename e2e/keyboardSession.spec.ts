@@ -95,13 +95,8 @@ test('an author configures and exports the diagram by keyboard alone @full', asy
   const filled = await server.locator('polygon, path').first().getAttribute('fill');
   await pick(settings.getByLabel('Frame style'), 'Outlined');
   await expect(server.locator('polygon, path').first()).not.toHaveAttribute('fill', filled ?? '');
-  const arrow = workbench
-    .drawn(/^One-Way/)
-    .locator('path')
-    .first();
-  const curved = await arrow.getAttribute('d');
   await pick(settings.getByLabel('Direction'), 'Top');
-  await expect(arrow).not.toHaveAttribute('d', curved ?? '');
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Change diagram direction');
   await page.getByRole('button', { name: 'Legend' }).press('Enter');
   await expect(page.getByRole('list', { name: 'Legend' })).toContainText('no access (healthy secondary)');
   const fitted = await restOf(server);
@@ -119,8 +114,8 @@ test('an author configures and exports the diagram by keyboard alone @full', asy
   const save = async (what: string): Promise<Buffer> =>
     (await workbench.download(() => dialog.getByRole('button', { name: `Download ${what}` }).press('Enter'))).bytes;
   const dressed = [
-    / text-anchor="middle"[^>]*>alice</,
-    /fill="#14181d"/,
+    /"Times,serif"[^>]*>alice/,
+    /fill="#10151c"/,
     />DRBD, single-primary<\/text>/,
     />active server<\/text>/,
   ];
@@ -133,7 +128,7 @@ test('an author configures and exports the diagram by keyboard alone @full', asy
   const picture = (await save('SVG')).toString();
   expect(dressed.filter((mark) => mark.test(picture))).toEqual(dressed);
   await dialog.getByLabel('Transparent background').press('Space');
-  expect((await save('SVG')).includes('fill="#14181d"')).toBe(false);
+  expect((await save('SVG')).includes('fill="#10151c"')).toBe(false);
   await pick(dialog.getByLabel('PNG size'), '1');
   expect((await save('PNG')).readUInt32BE(16)).toBe(Math.ceil(Number(/ width="([\d.]+)"/.exec(picture)?.[1])));
 

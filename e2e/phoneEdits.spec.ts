@@ -147,13 +147,13 @@ test('a finding is waived with its reason, and an earlier version restored, by t
 
 test('the diagram is rearranged and a preset view is chosen by taps @full', async ({ workbench, page }) => {
   await startFrom(workbench, 'DRBD, single-primary');
+  // A pair has only straight lines in the workbench style.
+  await page.getByRole('radiogroup', { name: 'Diagram style' }).getByText('Graphviz').tap();
   await show(workbench, 'Details');
   const settings = workbench.part(testIds.inspector);
   await settings.getByLabel('Preset', { exact: true }).selectOption({ label: 'Network: networks and addresses' });
   await settings.getByLabel('Line style').selectOption('Straight');
   await show(workbench, 'Diagram');
-  // A pair has only straight lines in the workbench style.
-  await page.getByRole('radiogroup', { name: 'Diagram style' }).getByText('Graphviz').tap();
   await expect(workbench.box(/^192\.0\.2\.10/)).toBeVisible();
   await expect.poll(() => workbench.bow()).toBeLessThan(0.1);
   await page.getByRole('button', { name: /^Undo: Set line style to straight/ }).tap();

@@ -24,11 +24,11 @@ import { useImageContent } from './imageContent.ts';
 import { PageFit } from './PageFit.tsx';
 import { SvgPreview } from './SvgPreview.tsx';
 
-const PAPER = { light: 'bg-white', dark: 'bg-[#14181d]' };
+const PAPER = { light: 'bg-white', dark: 'bg-[#10151c]' };
 /** A checkerboard that indicates transparency. */
 const SQUARES = {
   light: 'bg-[repeating-conic-gradient(#e6e9ee_0_25%,#ffffff_0_50%)] bg-size-[16px_16px]',
-  dark: 'bg-[repeating-conic-gradient(#232932_0_25%,#14181d_0_50%)] bg-size-[16px_16px]',
+  dark: 'bg-[repeating-conic-gradient(#232932_0_25%,#10151c_0_50%)] bg-size-[16px_16px]',
 };
 
 const EMBEDDED =

@@ -125,7 +125,7 @@ function writeInside(parentId: string | undefined, inherited: Attributes, writer
     const attributes = {
       ...boxLabel(linesOf(node.box), look['shape'], pen.look),
       ...look,
-      group: plan.hubs.grouped.has(node) ? 'order' : undefined,
+      group: plan.hubs.groupOf(node),
       ...importHints(node.box, writer),
     };
     return [
@@ -214,7 +214,7 @@ function writeHelpers(writer: Writer): DotStatement[] {
       const own = {
         ...(node.isBorder && { class: 'border' }),
         height: height?.toFixed(2),
-        group: plan.hubs.grouped.has(node) ? 'order' : undefined,
+        group: plan.hubs.groupOf(node),
       };
       return node.box ? [] : named(node, [...(node.attributes ?? []), ...differing(own, {})]);
     }),

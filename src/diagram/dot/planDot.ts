@@ -163,24 +163,29 @@ function planRows(rows: ReturnType<typeof wrapParts>, { edges }: Hubs): PlannedE
     const hub = above.get(node)?.[0].tail;
     return hub ? highest(hub) : node;
   };
-  const heightOf = (own: readonly PlannedNode[] = []): number =>
-    own[0] ? (own.at(-1)?.rank ?? 0) - highest(own[0]).rank : 0;
-  return neighbors(rows).flatMap(([uppers, lowers]) =>
-    lowers.flatMap(([first], at) => {
+  const bottomOf = (own: readonly PlannedNode[] = []): PlannedNode | undefined => own.find(({ rank }) => rank === own.at(-1)?.rank);
+  const depthOf = (node: PlannedNode | undefined, [first]: readonly PlannedNode[] = []): number =>
+    node && first ? node.rank - highest(first).rank : 0;
+  return neighbors(rows).flatMap(([uppers, lowers]) => {
+    const height = Math.max(...uppers.map((own) => depthOf(bottomOf(own), own)));
+    return lowers.flatMap((lower, at) => {
       const upper = uppers[Math.min(at, uppers.length - 1)];
-      const [tail, length] = [upper?.at(-1), 2 + Math.max(...uppers.map(heightOf)) - heightOf(upper)];
-      return tail && first ? { tail, head: highest(first), attributes: [['minlen', String(length)]] } : [];
-    }),
-  );
+      const [tail, [head]] = [bottomOf(upper), lower];
+      const length = 1 + height - depthOf(tail, upper) + Math.max(1, depthOf(head, lower));
+      return tail && head ? { tail, head, attributes: [['minlen', String(length)]] } : [];
+    });
+  });
 }
 
 /** Graphviz routes lines through titles. So a title is at the bottom if more lines enter its frame, and those beside it, than leave them. */
 function findLowTitles({ groups, lines, boxOf, groupsIn, pathOf, spanOf }: Outline, areAtLeft: boolean): Set<string> {
+  const clients = groupBy(lines, ({ to }) => to);
   const crossed = (side: 'upper' | 'lower'): ReadonlyMap<string, readonly string[]> => {
     const framesAt = ({ from, to, isLevel }: PictureLine): readonly string[] => {
       const [own, other] = spanOf(from)[0] > spanOf(to)[0] === (side === 'upper') ? [to, from] : [from, to];
-      // The volume of a wide pool is far from its title.
-      const isClear = areAtLeft && boxOf(own)?.shape === 'volume' && groupsIn(boxOf(own)?.parentId).length > 2;
+      // The lines to a volume pass the title if its pool is as wide as its clients.
+      const width = boxOf(own)?.shape === 'volume' ? groupsIn(boxOf(own)?.parentId).length : 0;
+      const isClear = areAtLeft && width > 2 && width >= (clients.get(own)?.length ?? 0);
       return isLevel || isClear
         ? []
         : pathOf(own)

@@ -5,8 +5,8 @@ import { tie, type Outline, type PlannedEdge, type PlannedNode } from './outline
 export interface Hubs {
   readonly nodes: readonly PlannedNode[];
   readonly edges: readonly PlannedEdge[];
-  /** The nodes at the ends of these edges, which are in one `group`. */
-  readonly grouped: ReadonlySet<PlannedNode>;
+  /** The `group` of a hub, of the hubs below it, and of their targets. */
+  groupOf(node: PlannedNode): string | undefined;
   /** The highest hub or target in each frame that holds frames. */
   readonly tops: ReadonlyMap<string | undefined, PlannedNode>;
 }
@@ -40,7 +40,7 @@ export function planHubs(outline: Outline, names: DotNames, isWrapped: boolean):
     return found;
   });
 
-  const [nodes, edges, grouped] = [[] as PlannedNode[], [] as PlannedEdge[], new Set<PlannedNode>()];
+  const [nodes, edges] = [[] as PlannedNode[], [] as PlannedEdge[]];
   const tops = new Map<string | undefined, PlannedNode>();
   for (const row of rows.sort(([a], [b]) => pathOf(b).length - pathOf(a).length)) {
     const [first] = row;
@@ -65,7 +65,6 @@ export function planHubs(outline: Outline, names: DotNames, isWrapped: boolean):
     const hub: PlannedNode = { id: `${names.clusterOf(first)}~order`, parentId, rank, attributes };
     nodes.push(hub);
     if (rank < (tops.get(parentId)?.rank ?? Infinity)) tops.set(parentId, hub);
-    for (const node of [hub, ...targets]) grouped.add(node);
     edges.push(...targets.map((target, at) => tie(hub, target, ['tailport', `p${at + 1}`])));
     // This centers a volume above its servers.
     const volumes = outline.boxesIn(parentId).filter(({ shape }) => shape === 'volume');
@@ -77,5 +76,11 @@ export function planHubs(outline: Outline, names: DotNames, isWrapped: boolean):
       ),
     );
   }
-  return { nodes, edges, grouped, tops };
+  const groups = new Map<PlannedNode, string>();
+  for (const { tail, head } of edges.toReversed()) {
+    if (tail.box) continue;
+    const group = groups.get(tail) ?? `row${groups.size}`;
+    groups.set(tail, group).set(head, group);
+  }
+  return { nodes, edges, tops, groupOf: (node) => groups.get(node) };
 }

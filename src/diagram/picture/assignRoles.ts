@@ -13,6 +13,7 @@ export function assignRoles(diagram: Diagram): Omit<Picture, 'peers'> {
   const parents = new Map(boxes.map(({ elementId, parentId }) => [elementId, parentId]));
   const uses = arrows.filter(({ meaning }) => meaning === 'use');
   const isLocal = ({ from, to }: DrawnArrow): boolean => parents.get(from) === parents.get(to);
+  const floating = new Set(boxes.flatMap(({ of, isStandby }) => (isStandby ? (of ?? []) : [])));
   const used = new Set(uses.map(({ to }) => to));
   const remoteUsers = new Set(uses.filter((use) => !isLocal(use)).map(({ from }) => from));
 
@@ -26,6 +27,7 @@ export function assignRoles(diagram: Diagram): Omit<Picture, 'peers'> {
       if (shape === 'volume') return ['shared'];
       if (own.partial !== undefined || states.some(({ word }) => word === 'Tiebreaker')) return ['plain'];
       if (shape === 'lun' || shape === 'export') return ['writable'];
+      if (!showsAccess && floating.has(of)) return ['plain', shape === 'mount' ? 'mounted' : shape === 'address' ? 'active' : 'running'];
       return showsAccess ? ['writable', states.some(({ word }) => word === 'brick') ? '' : 'read-write'] : ['plain'];
     };
     const [role, word = ''] = troubleOf(box, own, status.get(parentId) ?? {}) ?? healthy();

@@ -38,9 +38,10 @@ export function mergeServices(draft: Draft): Draft {
   const endAt = (id: string): string => groupOf.get(id)?.[0]?.elementId ?? id;
 
   const boxes = groups.flatMap(([first, ...others]) => {
-    // An address is where it is active.
+    // An address is only where it is active, and then says so in place of a word.
     const members = others.filter(({ shape, isStandby }) => shape !== 'address' || !isStandby);
-    return first ? { ...first, members } : [];
+    const hasAddress = first?.role === 'plain' && members.some(({ shape }) => shape === 'address');
+    return first ? { ...first, members, ...(hasAddress && { word: '' }) } : [];
   });
   const lines = draft.lines
     .map((line) => ({ ...line, from: endAt(line.from), to: endAt(line.to), members: [line.from, line.to] as const }))

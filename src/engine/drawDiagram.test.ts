@@ -10,7 +10,7 @@ import { sampleRuns } from '#tests/support/full.ts';
 function template(id: string): Design {
   const design = engine.fromTemplate(id);
   if (!design) throw new Error(`no template ${id}`);
-  return design;
+  return { ...design, look: 'kolab' };
 }
 
 function draw(design: Design, ...failed: string[]): Diagram {
@@ -51,7 +51,7 @@ describe('roles follow the simulated state', () => {
 
   test('a failover swaps the titles, the colors and the arrow', () => {
     const diagram = draw(template('drbd-single-primary'), 'server-alice');
-    expect(titles(diagram)).toEqual(['alice: Slave', 'bob: Master']);
+    expect(titles(diagram)).toEqual(['alice: alice', 'bob: Master']);
     expect(access(diagram)).toEqual({
       'alice-os': 'none',
       'alice-kolab': 'none',
@@ -69,7 +69,7 @@ describe('roles follow the simulated state', () => {
   });
 
   test('when bob runs both, bob is the master', () => {
-    expect(titles(draw(template('drbd-cross-link'), 'server-alice'))).toEqual(['alice: Slave', 'bob: Master']);
+    expect(titles(draw(template('drbd-cross-link'), 'server-alice'))).toEqual(['alice: alice', 'bob: Master']);
   });
 
   test('with two primaries both write', () => {

@@ -43,7 +43,9 @@ export function markPlaceholders(
     if (part.part === 'stand-in') return part;
     const hasAssumedRole = roleIds.has(part.elementId);
     if (part.part === 'mark')
-      return hasAssumedRole && part.roleTitle ? { ...part, roleTitle: marked(part.roleTitle), roleName: marked(part.roleName ?? '') } : part;
+      return hasAssumedRole && part.roleTitle
+        ? { ...part, roleTitle: marked(part.roleTitle), roleName: marked(part.roleName ?? '') }
+        : part;
     const own = twins.get(keyOf(part));
     const isMadeUp = !own || assumedIds.has(part.part === 'annotation' ? part.alsoId : part.elementId);
     if (isMadeUp && (part.part === 'link' || part.part === 'arrow')) {

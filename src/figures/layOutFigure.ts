@@ -1,5 +1,5 @@
 import { succeed, type Result } from '#core/result.ts';
-import { diagramDot } from '#diagram/dot/printDiagramDot.ts';
+import { diagramDot } from '#diagram/dot/diagramDot.ts';
 import { holdLayout } from '#diagram/drawing/holdLayout.ts';
 import type { AnyLayout } from '#diagram/drawing/makeDrawing.ts';
 import type { DiagramLayout } from '#diagram/drawing/parts.ts';

@@ -36,7 +36,7 @@ test('--all-views stays in its folder, touches no other file, and --check writes
 
 test('--graphviz draws the DOT as SVG or PNG, which can be opened again', async ({ folder, quorate }) => {
   folder.write('design.json', template('nas'));
-  expect((await quorate('render design.json --graphviz')).out).toContain('font-family="Times,serif"');
+  expect((await quorate('render design.json --graphviz')).out).toContain('>read-write</text>');
   expect(await quorate('render design.json --graphviz --embed -o nas.png')).toMatchObject({ status: 0, err: '' });
   expect((await quorate('render nas.png')).out).toBe((await quorate('render design.json')).out);
   expect((await quorate('render design.json --graphviz --placed')).out).toContain('layout=nop2');

@@ -11,35 +11,33 @@ export interface CanonicalGraph {
   readonly edges: readonly string[];
 }
 
-const GRAPH_ATTRIBUTES = ['rankdir', 'compound'] as const;
 const NODE_ATTRIBUTES = ['label', 'color', 'style', 'shape', 'fillcolor'] as const;
-const CLUSTER_ATTRIBUTES = ['label', 'style', 'color', 'rankdir'] as const;
-const EDGE_ATTRIBUTES = ['label', 'dir', 'style', 'color'] as const;
+const CLUSTER_ATTRIBUTES = ['label', 'style', 'color'] as const;
+const EDGE_ATTRIBUTES = ['label', 'style', 'color'] as const;
 
-/** Nodes are known by cluster, label, colour and style; edges by their ends; clusters by label and what is in them. */
+/** Nodes are known by cluster, label, color and style; edges by where they appear to start and end; clusters by label and what is in them. */
 export function canonicalGraph(graph: DotGraph): CanonicalGraph {
   const homes = new Map<string, string>();
   const clusterLabels = new Map<string, string>();
   for (const subgraph of graph.subgraphs) settle(subgraph, '', homes, clusterLabels);
+  const isVisible = ({ attributes }: { readonly attributes: Attributes }): boolean => attributes['style'] !== 'invis';
   const nodes = new Map(
-    graph.nodes.map(({ name, attributes }) => {
+    graph.nodes.filter(isVisible).map(({ name, attributes }) => {
       const label = readDotText(attributes['label'] ?? '\\N', { name, graph: graph.name });
       const seen = pick({ ...attributes, label }, NODE_ATTRIBUTES);
       return [name, `${homes.get(name) ?? '/'} ${JSON.stringify(seen)}`] as const;
     }),
   );
-  const edges = graph.edges.map(({ tail, head, attributes }) => {
-    const border = (name: string): string => clusterLabels.get(attributes[name] ?? '') ?? '';
-    return JSON.stringify([
-      nodes.get(tail),
-      nodes.get(head),
-      pick(attributes, EDGE_ATTRIBUTES),
-      `lhead ${border('lhead')}`,
-      `ltail ${border('ltail')}`,
-    ]);
+  const edges = graph.edges.filter(isVisible).map(({ tail, head, attributes }) => {
+    const endAt = (node: string, border: string): string | undefined =>
+      (graph.attributes['compound'] === 'true' ? clusterLabels.get(attributes[border] ?? '') : undefined) ??
+      nodes.get(node);
+    const [dir, ends] = [attributes['dir'] || 'forward', [endAt(tail, 'ltail'), endAt(head, 'lhead')]];
+    const ordered = dir === 'forward' ? ends : dir === 'back' ? ends.reverse() : ends.sort();
+    return JSON.stringify([ordered, dir.replace('back', 'forward'), pick(attributes, EDGE_ATTRIBUTES)]);
   });
   return {
-    graph: { name: graph.name, ...pick(graph.attributes, GRAPH_ATTRIBUTES) },
+    graph: { name: graph.name },
     clusters: describe(graph.subgraphs, nodes, homes, ''),
     nodes: [...nodes.values()].sort(),
     edges: edges.sort(),

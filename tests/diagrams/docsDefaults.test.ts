@@ -15,13 +15,14 @@ const idOf = (design: Design, type: string): string =>
 
 describe('a design without diagram settings', () => {
   test.each([
-    ['pair', 'LR', ['disk']],
-    ['cross-link', 'LR', ['disk', 'service']],
-    ['gluster', 'TB', ['disk', 'mount']],
-    ['iscsi', 'TB', ['controller', 'disk', 'lun', 'mount', 'switch']],
-    ['nas', 'TB', ['disk', 'export', 'mount', 'service']],
-  ] as const)('%s runs %s in the docs style, and shows %j', (id, direction, shapes) => {
-    expect([draw(DRAWN[id]).direction, shapesOf(DRAWN[id])]).toEqual([direction, shapes]);
+    ['pair', ['disk'], ['disk']],
+    ['cross-link', ['disk', 'mount', 'service'], ['disk', 'service']],
+    ['gluster', ['disk', 'mount', 'volume'], ['disk', 'mount']],
+    ['iscsi', ['controller', 'lun', 'mount', 'switch'], ['controller', 'disk', 'lun', 'mount', 'switch']],
+    ['nas', ['export', 'mount', 'service'], ['disk', 'export', 'mount', 'service']],
+  ] as const)('%s runs from top to bottom, and shows %j, or %j in the Kolab look', (id, modern, kolab) => {
+    const [design, brief] = [DRAWN[id], { ...DRAWN[id], look: 'kolab' } as const];
+    expect([draw(design).direction, shapesOf(design), shapesOf(brief)]).toEqual(['TB', modern, kolab]);
   });
 
   test('has the frames of the GlusterFS figure', () => {
@@ -38,10 +39,10 @@ describe('a design without diagram settings', () => {
     expect(engine.load(printDesign(DRAWN.gluster))).toMatchObject({ value: { view: DRAWN.gluster.view } });
   });
 
-  test('shows a GlusterFS volume until it is mounted, and imports it from DOT', async () => {
+  test('shows a GlusterFS volume without clients in the Kolab look too, and imports it from DOT', async () => {
     const mounts = Object.values(DRAWN.gluster.elements).filter(({ type }) => type === 'mount');
     const unmounted = engine.remove(
-      DRAWN.gluster,
+      { ...DRAWN.gluster, look: 'kolab' },
       mounts.map(({ id }) => id),
     );
     expect(shapesOf(unmounted)).toEqual(['disk', 'volume']);
@@ -52,7 +53,7 @@ describe('a design without diagram settings', () => {
 });
 
 describe('stored settings', () => {
-  const design = DRAWN['cross-link'];
+  const design = { ...DRAWN['cross-link'], look: 'kolab' } as const;
 
   test('apply in full to a file without the optional fields', () => {
     const stored = { ...DRAWN.gluster, view: FIXED_VIEW };
@@ -62,8 +63,8 @@ describe('stored settings', () => {
   test('override one default at a time', () => {
     expect(shapesOf(setLayersShown(design, ['fence-devices'], true))).toEqual(['disk', 'fence', 'service']);
     expect(shapesOf(setLayersShown(design, ['service-ldap', 'service-imap'], false))).toEqual(['disk']);
-    const turned = patchView(design, { direction: 'TB', autoDirection: undefined });
-    expect([draw(turned).direction, shapesOf(turned)]).toEqual(['TB', shapesOf(design)]);
+    const turned = patchView(design, { direction: 'LR', autoDirection: undefined });
+    expect([draw(turned).direction, shapesOf(turned)]).toEqual(['LR', shapesOf(design)]);
   });
 
   test('override all default layers with a preset view', () => {

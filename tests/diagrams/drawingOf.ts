@@ -1,6 +1,6 @@
 import { valueOf } from '../../src/api/renderDesign.ts';
 import type { Design } from '../../src/core/model/design.ts';
-import { diagramDot } from '../../src/diagram/dot/printDiagramDot.ts';
+import { diagramDot } from '../../src/diagram/dot/diagramDot.ts';
 import type { Drawing } from '../../src/diagram/drawing/drawing.ts';
 import { makeDrawing, type AnyLayout } from '../../src/diagram/drawing/makeDrawing.ts';
 import type { Diagram } from '../../src/diagram/model/diagram.ts';

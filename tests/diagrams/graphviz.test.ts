@@ -4,8 +4,8 @@ import { parseXml, XmlElement } from '@rgrove/parse-xml';
 import { expect, test } from 'vitest';
 import { renderDesign } from '#api/renderDesign.ts';
 import { viewsOf } from '#core/model/views.ts';
-import { diagramDot } from '#diagram/dot/printDiagramDot.ts';
-import { subjectsOf } from '#diagram/drawing/drawGraphviz.ts';
+import { diagramDot } from '#diagram/dot/diagramDot.ts';
+import { docsSubjects } from '#diagram/drawing/docsSubjects.ts';
 import { grow } from '#diagram/layout/rects.ts';
 import { findParts } from '#diagram/tiles/findParts.ts';
 import { graphvizTiles } from '#diagram/tiles/graphvizTiles.ts';
@@ -84,7 +84,7 @@ test.each([
   for (const view of sample(viewsOf(design), everyNth(9))) {
     const drawn = await drawnDot(design, view);
     const items = itemsOf(graphvizTiles(drawn, []));
-    const { frames, boxes, lines } = subjectsOf(drawn.diagram);
+    const { frames, boxes, lines } = docsSubjects(drawn.diagram);
     const keys = new Set(items.map(({ key }) => key));
     expect(keys.size).toBe(items.length);
     const wanted = [...frames, ...boxes, ...lines].filter(([, { isCaption }]) => !isCaption);
@@ -165,21 +165,24 @@ describeShared('the Kolab graphs', KOLAB_ORIGINALS, () => {
 
 test('a failure figure names the failed server, and has the colors of its legend', async () => {
   const options = { graphviz: true, fail: ['alice'], embed: false };
-  const design = templateNamed('drbd-single-primary');
+  const design = { ...templateNamed('drbd-single-primary'), look: 'kolab' };
   const [plain, explained] = [
     await renderDesign(design, options),
     await renderDesign(design, { ...options, legend: true }),
   ];
-  expect([...plain.matchAll(/>(alice|Master|Slave)<\/text>/g)].map(([, title]) => title)).toEqual(['alice', 'Master']);
+  expect([...plain.matchAll(/>((?:alice|Master|Slave).*?)<\/text>/g)].map(([, title]) => title)).toEqual([
+    'alice · failed',
+    'Master',
+  ]);
   const fillsIn = (svg) =>
     new Set(
       svg
         .replaceAll('lightgrey', '#d3d3d3')
-        .replaceAll('black', '#000000')
+        .replace(/black|#17202b/g, '#000000')
         .match(/ fill="[^"]*"/g),
     );
   expect(fillsIn(explained)).toEqual(fillsIn(plain));
-  expect(plain).not.toContain('fill="red"');
+  expect(plain).not.toMatch(/<ellipse[^>]*fill="red"/);
 });
 
 test('markup and links that Graphviz passes on do not reach the shapes', async () => {

@@ -1,19 +1,29 @@
+import type { Design } from '../../src/core/model/design.ts';
+import { pictureOf } from '../../src/diagram/picture/pictureOf.ts';
 import { groupBy } from '../../src/core/model/groupBy.ts';
-import { docsDot } from '../../src/diagram/dot/docsDot.ts';
+import { diagramDot } from '../../src/diagram/dot/diagramDot.ts';
 import type { Diagram } from '../../src/diagram/model/diagram.ts';
+import { diagramTree } from '../../src/diagram/model/diagramTree.ts';
 import { engine } from '../../src/engine/engine.ts';
 import type { DotStatement } from '../../src/formats/dot/dotAst.ts';
 import { KOLAB_FIGURES } from '../support/kolabGraphs.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
+import { ORDINARY } from './ordinaryDesigns.ts';
 import { DRAWN } from './drawnDesigns.ts';
 
-/** The DOT of the Kolab figures is given, and the line from a mount to its LUN has to go around the controllers of a wide array. */
-const EXEMPT = [...KOLAB_FIGURES.map(({ template }) => template), 'san-fabrics', 'san-guests'];
+const drawn = (design: Design): Diagram => engine.draw(engine.analyze(design), []);
+
+/** The line from its web tier to its directory has to go around the mail store. */
+const EXEMPT = ['kolab-tiers'];
 
 /** The diagrams whose picture has no defect at all. */
 export const PICTURES: readonly (readonly [name: string, diagramOf: () => Diagram])[] = [
   ...[...TEMPLATES.filter(([id]) => !EXEMPT.includes(id)), ...Object.entries(DRAWN)].map(
-    ([id, design]) => [id, () => engine.draw(engine.analyze(design), [])] as const,
+    ([id, design]) => [id, () => drawn(design)] as const,
+  ),
+  ...Object.entries(ORDINARY).map(([id, designOf]) => [id, () => drawn(designOf())] as const),
+  ...KOLAB_FIGURES.map(
+    ({ template: id }) => [`${id} in the Kolab look`, () => drawn({ ...templateNamed(id), look: 'kolab' })] as const,
   ),
   ...['groupware', 'ha-nfs', 'drbd-two-sites'].map((id) => {
     const failure = [{ type: 'fail', elementId: 'server-alice' }] as const;
@@ -158,8 +168,10 @@ export function collisionsOf({ objects = [], edges = [] }: Graph): string[] {
 
 /** The servers that are out of order, and the clients that are not before their storage, in Graphviz's picture of the docs style. */
 export function disorderOf(diagram: Diagram, { objects = [] }: Graph): string[] {
-  const { statements } = docsDot(diagram);
-  const isVertical = statements.some((one) => one.statement === 'assignment' && one.value === 'TB');
+  const { statements } = diagramDot(diagram);
+  const isVertical = statements.some(
+    (one) => one.statement === 'defaults' && new Map(one.attributes).get('rankdir') === 'TB',
+  );
   const names = new Map(namesOf(statements));
   const areaOf = (id: string): Area =>
     shapeOf(
@@ -174,7 +186,13 @@ export function disorderOf(diagram: Diagram, { objects = [] }: Graph): string[] 
     ...groupBy(servers, ({ parentId }) => parentId).values(),
     ...groupBy(loose, ({ label }) => label.replace(/\d+$/, '')).values(),
   ].flatMap((own) => own.slice(1).map((next, at) => [areaOf(own[at]!.elementId), areaOf(next.elementId)] as const));
-  const uses = diagram.arrows.filter(({ meaning }) => meaning === 'use');
+  // The servers of a pool are below the volume that they mount.
+  const picture = pictureOf(diagram);
+  const { pathOf, boxOf } = diagramTree(picture);
+  const uses = picture.lines.filter(
+    ({ meaning, isLevel, from, to }) =>
+      meaning === 'use' && !isLevel && !(boxOf(to)?.shape === 'volume' && pathOf(from).includes(boxOf(to).parentId)),
+  );
   return [
     ...peers
       .filter(([a, b]) =>

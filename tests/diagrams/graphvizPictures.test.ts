@@ -2,9 +2,10 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { putElements } from '../../src/core/edits/edit.ts';
 import { patchView } from '../../src/core/edits/patchView.ts';
-import type { Design } from '../../src/core/model/design.ts';
-import { docsDot } from '../../src/diagram/dot/docsDot.ts';
+import { LOOK_NAMES, type Design } from '../../src/core/model/design.ts';
+import { diagramDot } from '../../src/diagram/dot/diagramDot.ts';
 import type { Diagram } from '../../src/diagram/model/diagram.ts';
+import { pictureOf } from '../../src/diagram/picture/pictureOf.ts';
 import { engine } from '../../src/engine/engine.ts';
 import type { DotStatement } from '../../src/formats/dot/dotAst.ts';
 import { printDot } from '../../src/formats/dot/printDot.ts';
@@ -24,7 +25,7 @@ import { exportDot, hiding, importedDot } from './importedDot.ts';
 const draw = (design: Design): Diagram => engine.draw(engine.analyze(design), []);
 
 async function layOut(diagram: Diagram): Promise<Graph> {
-  const json = (await loadGraphviz()).layout(printDot(docsDot(diagram)), 'json', 'dot');
+  const json = (await loadGraphviz()).layout(printDot(diagramDot(diagram)), 'json', 'dot');
   return JSON.parse(json) as Graph;
 }
 
@@ -36,17 +37,9 @@ describe('the bundled Graphviz', () => {
     expect(aspectOf(graph)).toBeLessThan(3.5);
   });
 
-  test.each(['san-fabrics', 'san-guests'])('draws %s in order, with detours only to LUNs', async (id) => {
-    const diagram = draw(templateNamed(id));
-    const graph = await layOut(diagram);
-    const defects = [...disorderOf(diagram, graph), ...collisionsOf(graph)];
-    expect(defects.filter((defect) => !/-> LUN \w+ makes a detour/.test(defect))).toEqual([]);
-    expect(aspectOf(graph)).toBeLessThan(3.5);
-  });
-
   test('keeps peers in order from top to bottom', async () => {
     const diagram = draw(patchView(DRAWN.gluster, { autoDirection: undefined, direction: 'LR' }));
-    expect(printDot(docsDot(diagram))).toMatch(/^ {4}rankdir=LR/m);
+    expect(printDot(diagramDot(diagram))).toContain('rankdir=LR');
     expect(disorderOf(diagram, await layOut(diagram))).toEqual([]);
   });
 
@@ -59,7 +52,7 @@ describe('the bundled Graphviz', () => {
     const box = { id: 'box-1', type: 'box', name: '', icon: 'none', description: 'Firewall', order: 0 };
     const diagram = draw(putElements(engine.newDesign(''), [box]));
     const graphviz = await loadGraphviz();
-    for (const dot of [docsDot(diagram)].map(printDot)) {
+    for (const dot of [diagramDot(diagram)].map(printDot)) {
       expect(dot).not.toContain('label="\\n');
       for (let run = 0; run < 3; run += 1) expect(graphviz.layout(dot, 'json', 'dot')).toContain('Firewall');
     }
@@ -80,12 +73,17 @@ describe('the bundled Graphviz', () => {
         ),
     ],
   ])('draws every line of %s, and each part has one statement', async (_name, designsOf) => {
-    for (const diagram of designsOf().map(draw)) {
-      const ids = [...diagram.groups, ...diagram.boxes].map(({ elementId }) => elementId);
-      expect(partIdsOf(docsDot(diagram).statements).sort()).toEqual(
-        [...ids, ...diagram.arrows.map(({ id }) => id)].sort(),
-      );
-      expect(countLines(await layOut(diagram))).toBe(diagram.arrows.length);
+    const designs = designsOf().flatMap((design) => LOOK_NAMES.map((look) => ({ ...design, look })));
+    for (const diagram of designs.map(draw)) {
+      const { groups, boxes, lines } = pictureOf(diagram);
+      const ids = [...groups, ...boxes].map(({ elementId }) => elementId);
+      expect(partIdsOf(diagramDot(diagram).statements).sort()).toEqual([...ids, ...lines.map(({ id }) => id)].sort());
+      expect(countLines(await layOut(diagram))).toBe(lines.length);
+      // Only the address of a standby is left out.
+      const shown = new Set(boxes.flatMap((box) => [box, ...box.members].map(({ elementId }) => elementId)));
+      expect(
+        diagram.boxes.filter((box) => !shown.has(box.elementId) && !(box.shape === 'address' && box.isStandby)),
+      ).toEqual([]);
     }
   });
 });

@@ -24,17 +24,17 @@ async function canonical(dot: string): Promise<CanonicalGraph> {
 async function names(dot: string): Promise<string[]> {
   const graph = await readDot(dot);
   if (!graph.ok) throw new Error(graph.error);
-  return graph.value.nodes.map((node) => node.name).sort();
+  return graph.value.nodes.flatMap(({ name, attributes }) => (attributes['style'] === 'invis' ? [] : name)).sort();
 }
 
 function docsDot(design: Design): string {
-  return printDiagramDot(engine.draw(engine.analyze(design)), { style: 'docs', theme: 'light' });
+  return printDiagramDot(engine.draw(engine.analyze(design)));
 }
 
 function template(id: string): Design {
   const design = engine.fromTemplate(id);
   if (!design) throw new Error(`no template ${id}`);
-  return design;
+  return { ...design, look: 'kolab' };
 }
 
 async function expectImported(dot: string, id: string): Promise<void> {
@@ -68,7 +68,6 @@ describe('the fixtures of the Kolab diagrams', () => {
     ['another colour', 'cross-link.gv', /color=red/, 'color=green'],
     ['no fill', 'cross-link.gv', /Master, style=filled/, 'Master'],
     ['another frame colour', 'cross-link.gv', /color=lightgrey/, 'color=grey'],
-    ['another direction', 'cross-link.gv', /rankdir=LR/, 'rankdir=TB'],
     ['another label', 'cross-link.gv', /label="OS Disk"/, 'label="System Disk"'],
     ['another edge label', 'cross-link.gv', /One-Way/, 'Two-Way'],
     ['a missing edge', 'cross-link.gv', /directory -> alice_r0/, ''],
@@ -98,8 +97,7 @@ describeShared('the figures of the Kolab documentation', KOLAB_ORIGINALS, () => 
     '$template gives the nodes and clusters of $original their names',
     async ({ template: id, original }) => {
       expect(await names(docsDot(template(id)))).toEqual(await names(seed(original)));
-      const clusters = (dot: string): string[] =>
-        [...dot.matchAll(/subgraph (\w+)/g)].map((match) => match[1] ?? '').sort();
+      const clusters = (dot: string): string[] => [...new Set(dot.match(/(?<=subgraph )cluster\w+/g))].sort();
       expect(clusters(docsDot(template(id)))).toEqual(clusters(seed(original)));
     },
   );

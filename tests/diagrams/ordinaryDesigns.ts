@@ -64,16 +64,27 @@ export const ORDINARY = {
     }),
   'three resources': () => fromWizard(drbdCluster, { servers: 2, resources: 3 }),
   tiebreaker: () =>
-    build((b) => serve(b, b.newest('mount'), 'database'), fromWizard(drbdCluster, { servers: 2, resources: 2, tieBreaker: true })),
+    build(
+      (b) => serve(b, b.newest('mount'), 'database'),
+      fromWizard(drbdCluster, { servers: 2, resources: 2, tieBreaker: true }),
+    ),
   'two resources on three': () => fromWizard(drbdCluster, { servers: 3, resources: 2 }),
   ring: () =>
     build((b) => {
       const [one, two, three] = servers(b, 'node', 3, drop(b, 'cluster'));
-      for (const pair of [[one, two], [two, three], [three, one]]) replicate(b, pair);
+      for (const pair of [
+        [one, two],
+        [two, three],
+        [three, one],
+      ])
+        replicate(b, pair);
     }),
   'two pairs': () =>
     build((b) => {
-      for (const [stem, item] of [['db', 'database'], ['imap', 'imap']]) {
+      for (const [stem, item] of [
+        ['db', 'database'],
+        ['imap', 'imap'],
+      ]) {
         serve(b, replicate(b, servers(b, stem, 2, drop(b, 'cluster'))), item);
       }
     }),

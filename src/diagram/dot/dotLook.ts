@@ -32,9 +32,6 @@ export const BUILT_IN: Attributes = {
   labeljust: 'c',
 };
 
-/** The gap between the nodes of a rank, in inches. */
-export const NODE_GAP = 0.25;
-
 /** DOT has no icons, so these are drawn as the nearest Graphviz shape. */
 const ICON_SHAPES: Partial<Record<Icon, string>> = {
   database: 'cylinder',

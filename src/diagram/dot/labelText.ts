@@ -1,30 +1,20 @@
 import { dotHtml, dotText } from '#formats/dot/dotText.ts';
-import { measureText } from '#formats/measureText.ts';
+import { measureText, wrapText } from '#formats/measureText.ts';
 import type { Look } from '../model/docsLook.ts';
 import type { PictureFrame, PictureLine } from '../picture/picture.ts';
 import type { Attributes } from './dotLook.ts';
 
 // The WebAssembly build of Graphviz knows only the widths of ASCII, and counts other letters as narrow. So the DOT reserves their room.
-const UNKNOWN_LETTER = /[^\n -~·]/u;
+export const UNKNOWN_LETTER = /[^\n -~·]/u;
 
 /** The attribute whose value is written as an HTML-like label. */
 export const HTML = 'html';
 
+/** In points. */
+const NOTE_WIDTH = 460;
+
 export function textWidth(lines: readonly string[], size: number): number {
   return Math.max(0, ...lines.map((line) => measureText(line, size)));
-}
-
-/** How much wider than its text Graphviz makes a shape. */
-const STRETCH: Readonly<Record<string, number>> = { ellipse: 1.45, hexagon: 1.45, octagon: 1.45 };
-
-/** The estimated width of a node in points. */
-export function nodeWidth(lines: readonly string[], shape: unknown, { textSize }: Look): number {
-  return Math.max(54, (textWidth(lines, textSize) + 16) * (STRETCH[String(shape)] ?? 1));
-}
-
-export function boxLabel(lines: readonly string[], shape: unknown, look: Look): Attributes {
-  const width = lines.some((line) => UNKNOWN_LETTER.test(line)) ? nodeWidth(lines, shape, look) / 72 : undefined;
-  return { label: dotText(lines.join('\n')), width: width?.toFixed(2) };
 }
 
 export function titleText({ title, remarks }: PictureFrame): string {
@@ -38,16 +28,27 @@ export function frameLabel(frame: PictureFrame, { isRefined, titleSize }: Look):
   return { [HTML]: UNKNOWN_LETTER.test(text) ? withRoom(html, measureText(text, titleSize, 'bold')) : html };
 }
 
-/** An empty line is left out, because it corrupts the memory of Graphviz 16. */
 export function lineLabel(line: PictureLine, { textSize }: Look): Attributes {
   // A label beside a line that runs down needs some distance from it.
   const indent = line.isLevel ? '' : '  ';
   const lines = (line.label ?? '').split(/\r?\n/).flatMap((text) => (text.trim() === '' ? [] : indent + text));
-  if (lines.length === 0) return {};
-  const label = UNKNOWN_LETTER.test(lines.join(''))
-    ? { [HTML]: withRoom(lines.map(dotHtml).join('<br/>'), textWidth(lines, textSize)) }
-    : { label: dotText(lines.join('\n')) };
-  return { ...label, original: originalLabelOf(line) };
+  return lines.length === 0 ? {} : { ...labelOf(lines, textSize, '\\n'), original: originalLabelOf(line) };
+}
+
+/** Graphviz does not wrap text. */
+export function notesLabel(notes: readonly string[], { titleSize: size }: Look): Attributes {
+  const lines = notes
+    .flatMap((note) => note.split('\n'))
+    .flatMap((text) => wrapText(text, NOTE_WIDTH, { size }, Infinity));
+  return lines.length === 0 ? {} : labelOf(lines, size, '\\l');
+}
+
+/** No line may be empty, because that corrupts the memory of Graphviz 16. */
+function labelOf(lines: readonly string[], size: number, lineEnd: '\\n' | '\\l'): Attributes {
+  if (UNKNOWN_LETTER.test(lines.join(''))) {
+    return { [HTML]: withRoom(lines.map((text) => dotHtml(text) || ' ').join('<br/>'), textWidth(lines, size)) };
+  }
+  return { label: lines.map((text) => dotText(text) || ' ').join(lineEnd) + (lineEnd === '\\l' ? lineEnd : '') };
 }
 
 function withRoom(html: string, width: number): string {

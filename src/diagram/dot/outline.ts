@@ -14,10 +14,10 @@ export interface PlannedNode {
   readonly box?: PictureBox;
   /** For an invisible node that fills a row of a machine, a box that a peer has in that row. */
   readonly like?: PictureBox | undefined;
-  /** The attributes that steer its layout. */
-  readonly attributes?: DotAttributes;
+  /** For a hub, its label and shape. */
+  readonly attributes?: Readonly<Record<string, string>>;
   /** Graphviz cannot end an edge at a frame from the inside, so such an edge ends at this node. */
-  readonly isBorder?: boolean;
+  readonly isBorder?: true;
 }
 
 /** An edge between two nodes. It is invisible unless it draws a line. */

@@ -163,7 +163,8 @@ function planRows(rows: ReturnType<typeof wrapParts>, { edges }: Hubs): PlannedE
     const hub = above.get(node)?.[0].tail;
     return hub ? highest(hub) : node;
   };
-  const bottomOf = (own: readonly PlannedNode[] = []): PlannedNode | undefined => own.find(({ rank }) => rank === own.at(-1)?.rank);
+  const bottomOf = (own: readonly PlannedNode[] = []): PlannedNode | undefined =>
+    own.find(({ rank }) => rank === own.at(-1)?.rank);
   const depthOf = (node: PlannedNode | undefined, [first]: readonly PlannedNode[] = []): number =>
     node && first ? node.rank - highest(first).rank : 0;
   return neighbors(rows).flatMap(([uppers, lowers]) => {

@@ -61,7 +61,7 @@ export function planHubs(outline: Outline, names: DotNames, isWrapped: boolean):
       continue;
     }
     const label = targets.map((_, at) => `<p${at + 1}>`).join('|');
-    const attributes = Object.entries({ label, shape: 'record', width: String(targets.length / 20) });
+    const attributes = { label, shape: 'record' };
     const hub: PlannedNode = { id: `${names.clusterOf(first)}~order`, parentId, rank, attributes };
     nodes.push(hub);
     if (rank < (tops.get(parentId)?.rank ?? Infinity)) tops.set(parentId, hub);

@@ -15,7 +15,8 @@ export function docsSubjects(diagram: Diagram, findings?: CardDiagram['findings'
   const { groupOf, boxOf } = diagramTree(picture);
   const statusOf = (id: ElementId): DiagramStatus => diagram.status.get(id) ?? {};
   const findingOf = (id: ElementId): string => describeFinding(findings ? findings.get(id) : statusOf(id).worst);
-  const keyOf = (id: ElementId): string => `${groupOf(id) ? 'group' : 'box'} ${id}`;
+  const groupIds = new Set(diagram.boxes.flatMap(({ elementId, isGroup }) => (isGroup ? elementId : [])));
+  const keyOf = (id: ElementId): string => `${groupOf(id) || groupIds.has(id) ? 'group' : 'box'} ${id}`;
   const nameOf = (id: ElementId): string => groupOf(id)?.title ?? boxOf(id)?.label ?? '';
   const subjectOf = (
     part: PictureFrame | DrawnBox,

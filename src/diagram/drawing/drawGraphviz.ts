@@ -70,7 +70,7 @@ function withMembers(
   const lines = drawn.shapes.filter((shape) => shape.tag === 'text');
   const owners = groupBy(drawn.shapes, (shape) => (shape.tag === 'text' ? texts[lines.indexOf(shape)] : undefined));
   return [...owners].map(([member, shapes]) => {
-    if (!member) return { ...subject, ...drawn, shapes };
+    if (!member) return { ...subject, ...drawn, shapes, isUnwrapped: true };
     const own = shapes.filter((shape) => shape.tag === 'text');
     const [top, bottom] = [Math.min(...own.map(({ y, fontSize }) => y - fontSize)), Math.max(...own.map(({ y }) => y))];
     const frame = {
@@ -79,7 +79,7 @@ function withMembers(
       width: drawn.frame.width - 2 * INSET,
       height: bottom - top + 2,
     };
-    return { ...member, ...drawn, shapes, frame };
+    return { ...member, ...drawn, shapes, frame, isUnwrapped: true };
   });
 }
 

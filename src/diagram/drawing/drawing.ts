@@ -64,6 +64,8 @@ export interface DrawingItem {
   readonly shapes: readonly Shape[];
   /** The title of another item, or a decoration: it cannot be selected, and is not read out. */
   readonly isCaption?: boolean;
+  /** No line of its text continues the one before it. */
+  readonly isUnwrapped?: boolean;
   /** True for an element's row on a standby server. */
   readonly isStandby?: boolean;
   /** The key of the item that contains this item. */

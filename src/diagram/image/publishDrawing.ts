@@ -27,7 +27,7 @@ export function publishDrawing(drawing: Drawing, diagram: Pick<Diagram, 'types'>
     const caption = BOX.test(key) ? byKey.get(key.replace(BOX, 'caption ')) : undefined;
     return [...shapes, ...(caption?.shapes ?? [])].filter((shape) => shape.tag === 'text');
   };
-  const phrases = new Map(items.map((item) => [item.key, phrasesOf(textsOf(item))]));
+  const phrases = new Map(items.map((item) => [item.key, phrasesOf(textsOf(item), item.isUnwrapped)]));
   const nameOf = (key = ''): string => phrases.get(key)?.[0] ?? '';
   const detailsOf = ({ key, state = '' }: DrawingItem): string[] => {
     const own = phrases.get(key) ?? [];
@@ -83,16 +83,19 @@ export function publishDrawing(drawing: Drawing, diagram: Pick<Diagram, 'types'>
   };
 }
 
-/** Lines in the same type, one after the other, are one phrase that was wrapped. */
-function phrasesOf(texts: readonly Text[]): string[] {
+/** Lines in the same type, one after the other, are one phrase that was wrapped. A dot sets the remarks of a title apart. */
+function phrasesOf(texts: readonly Text[], isUnwrapped = false): string[] {
   const phrases: string[][] = [];
   texts.forEach(({ text, fontSize, fontWeight, fill }, at) => {
     const before = texts[at - 1];
-    if (before?.fontSize === fontSize && before.fontWeight === fontWeight && before.fill === fill) {
+    if (!isUnwrapped && before?.fontSize === fontSize && before.fontWeight === fontWeight && before.fill === fill) {
       phrases.at(-1)?.push(text.trim());
     } else phrases.push([text.trim()]);
   });
-  return phrases.map((lines) => lines.join(' ').trim()).filter((phrase) => phrase !== '');
+  return phrases
+    .flatMap((lines) => lines.join(' ').split(' · '))
+    .map((phrase) => phrase.replace(/^·\s/, '').trim())
+    .filter((phrase) => phrase !== '');
 }
 
 function list(...words: readonly string[]): string {

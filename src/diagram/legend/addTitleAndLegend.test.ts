@@ -30,7 +30,7 @@ describe('the legend explains what the diagram shows, and nothing else', () => {
   test('of a DRBD pair in the docs style', () => {
     expect(wordsOf('drbd-single-primary', 'docs')).toEqual([
       'active server',
-      'read-write or running',
+      'read-write',
       'no access (healthy secondary)',
     ]);
   });
@@ -42,8 +42,8 @@ describe('the legend explains what the diagram shows, and nothing else', () => {
   });
 
   test('with a failure', () => {
-    expect(wordsOf('drbd-single-primary', 'docs', ['server-alice'])).toContain('failed or unavailable');
-    expect(wordsOf('drbd-single-primary', 'docs')).not.toContain('failed or unavailable');
+    expect(wordsOf('drbd-single-primary', 'docs', ['server-alice'])).toContain('failed');
+    expect(wordsOf('drbd-single-primary', 'docs')).not.toContain('failed');
     expect(wordsOf('drbd-single-primary', 'workbench', ['server-alice'])).toContain('interrupted');
     expect(wordsOf('drbd-single-primary', 'workbench')).not.toContain('interrupted');
   });

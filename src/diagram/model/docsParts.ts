@@ -61,6 +61,8 @@ export interface DiagramBox {
   /** The color that the author chose, as #rrggbb. */
   readonly tint?: string;
   readonly inside: readonly ElementId[];
+  /** Its SVG id starts with `group`, as in the workbench style. */
+  readonly isGroup?: boolean;
   /** The box is at the top of its server. */
   readonly isOnTop?: boolean;
   readonly order: number;

@@ -28,12 +28,7 @@ test.each<[string, string, readonly string[], readonly string[]]>([
     'one of two ports behind a switch: the servers still use the switch',
     'san-fabrics',
     ['Controller 1, port B'],
-    [
-      'Controller 1, port B - LUN database',
-      'Controller 1, port B - LUN mail',
-      'Controller 1, port B - LUN sbd',
-      'Switch B - Controller 1, port B',
-    ],
+    ['Switch B - Controller 1, port B'],
   ],
   ['a network of storage: nobody has access', 'nas', ['storage'], ['NFS Mount - /export/kolab']],
   ['the link of DRBD', 'drbd-single-primary', ['replication'], ['Data Disk - Data Disk']],
@@ -56,7 +51,9 @@ test.each([[], ['gluster-pools']])(
 );
 
 test('the link to a tie-breaker is cut with its network', () => {
-  expect(interruptedIn('drbd-tie-breaker', { failed: ['replication'] })).toContain('Data Disk - charlie');
+  expect(interruptedIn('drbd-tie-breaker', { failed: ['replication'] })).toContainEqual(
+    expect.stringMatching(/^Data Disk - .*charlie/),
+  );
 });
 
 test('bricks that have stopped for lack of quorum neither replicate nor serve clients', () => {

@@ -155,6 +155,7 @@ function toBox(
     shape: shapeOf(icon),
     states: [...held, ...(part.part === 'row' ? [part] : [])].flatMap(({ state }) => state ?? []),
     ...(part.part === 'row' && part.isStandby && { isStandby: true }),
+    ...(part.isGroup && { isGroup: true }),
     ...(held.length > 0 && { name: `${label} for ${held.map((one) => one.detail).join(' and ')}` }),
     ...(detail !== '' && { detail }),
     ...(layer !== undefined && { layer }),

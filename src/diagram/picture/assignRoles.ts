@@ -27,7 +27,8 @@ export function assignRoles(diagram: Diagram): Omit<Picture, 'peers'> {
       if (shape === 'volume') return ['shared'];
       if (own.partial !== undefined || states.some(({ word }) => word === 'Tiebreaker')) return ['plain'];
       if (shape === 'lun' || shape === 'export') return ['writable'];
-      if (!showsAccess && floating.has(of)) return ['plain', shape === 'mount' ? 'mounted' : shape === 'address' ? 'active' : 'running'];
+      if (!showsAccess && floating.has(of))
+        return ['plain', shape === 'mount' ? 'mounted' : shape === 'address' ? 'active' : 'running'];
       return showsAccess ? ['writable', states.some(({ word }) => word === 'brick') ? '' : 'read-write'] : ['plain'];
     };
     const [role, word = ''] = troubleOf(box, own, status.get(parentId) ?? {}) ?? healthy();

@@ -33,8 +33,13 @@ export function assignRows(draft: Picture, setLines: Picture['lines']): Picture 
     const isPeer = draft.peers.get(parentId) === draft.peers.get(boxOf(of)?.parentId);
     if (isPeer && stacks.has(elementId) && stacks.has(of)) join(of, elementId);
   }
-  const mounts = draft.lines.filter(({ from, meaning }) => meaning === 'use' && stacks.has(from) && boxOf(from)?.shape === 'mount');
-  for (const own of groupBy(mounts, ({ from, to }) => `${draft.peers.get(boxOf(from)?.parentId)?.[0]} ${to} ${boxOf(from)?.label}`).values()) {
+  const mounts = draft.lines.filter(
+    ({ from, meaning }) => meaning === 'use' && stacks.has(from) && boxOf(from)?.shape === 'mount',
+  );
+  for (const own of groupBy(
+    mounts,
+    ({ from, to }) => `${draft.peers.get(boxOf(from)?.parentId)?.[0]} ${to} ${boxOf(from)?.label}`,
+  ).values()) {
     for (const { from } of own) join(own[0].from, from);
   }
   const roots = boxes.filter(({ elementId }) => stacks.has(elementId));

@@ -9,8 +9,8 @@ type Draft = Omit<Picture, 'peers'>;
 const GROUPED: readonly DrawnBox['shape'][] = ['service', 'export', 'address'];
 
 /**
- * Makes one box of the services and exports that use the same storage on a server, with their virtual IP addresses. What the author has colored or
- * pointed at keeps its own box.
+ * Makes one box of the services and exports that use the same storage on a server, with their virtual IP addresses. What differs in state or
+ * color, and what the author has pointed at, keeps its own box.
  */
 export function mergeServices(draft: Draft): Draft {
   const tree = diagramTree(draft);
@@ -21,8 +21,8 @@ export function mergeServices(draft: Draft): Draft {
   const singled = new Set(
     draft.lines.flatMap(({ meaning, from, to }) => (meaning === 'plain' || meaning === 'member' ? [from, to] : [])),
   );
-  const isFree = ({ shape, tint, elementId, of = elementId, parentId }: PictureBox): boolean =>
-    GROUPED.includes(shape) && tint === undefined && !singled.has(of) && tree.groupOf(parentId)?.shape === 'server';
+  const isFree = ({ shape, elementId, of = elementId, parentId }: PictureBox): boolean =>
+    GROUPED.includes(shape) && !singled.has(of) && tree.groupOf(parentId)?.shape === 'server';
   const keyOf = (box: PictureBox): string => {
     const targets = (uses.get(box.elementId) ?? []).map(({ to }) => to);
     const followed = box.shape === 'address' ? tree.boxOf(targets[0]) : undefined;
@@ -49,6 +49,6 @@ export function mergeServices(draft: Draft): Draft {
   return { ...draft, boxes, lines };
 }
 
-function stateOf({ role }: PictureBox): string {
-  return role === 'writable' ? 'plain' : role;
+function stateOf({ role, tint }: PictureBox): string {
+  return `${role === 'writable' ? 'plain' : role} ${tint}`;
 }

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useId, useMemo, useState } from 'react';
 import type { View } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { succeed, type Result } from '#core/result.ts';
-import { diagramDot } from '#diagram/dot/printDiagramDot.ts';
+import { diagramDot } from '#diagram/dot/diagramDot.ts';
 import type { GraphvizPicture } from '#diagram/drawing/readGraphviz.ts';
 import type { DrawingTheme } from '#diagram/model/theme.ts';
 import type { DrawnDot } from '#diagram/tiles/graphvizTiles.ts';

@@ -2,7 +2,7 @@ import { isHiddenIn } from '#core/model/appearance.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import { printSize } from '#core/model/size.ts';
 import type { Icon, LinkPart, RowPart } from '#diagram/model/cardParts.ts';
-import type { DiagramPart } from '#diagram/model/diagram.ts';
+import type { DiagramMark, DiagramPart } from '#diagram/model/diagram.ts';
 import type { DrawContext } from '#kinds/contract/kind.ts';
 import { candidateServersOf, dataMountOf } from '../model/storage/dataMount.ts';
 import {
@@ -367,10 +367,14 @@ function mountParts(mount: Mount, context: DrawContext): DiagramPart[] {
   const rows = floatingRows({ ...row, layer: 'mounts' }, serverId, candidateServersOf(mount))
     .map(activeOn(activeHosts(mount, context)))
     .map(markCorrupted(mount, context));
+  const accessOn = (hostId: ElementId): NonNullable<DiagramMark['access']> => {
+    const { access } = sourceOffer(mount, hostId, context);
+    return access === 'read-write' && mount.options.includes('ro') ? 'read-only' : access;
+  };
   const marks = rows.map(({ cardId = '', isStandby }, at): DiagramPart => ({
     part: 'mark',
     elementId: at === 0 ? elementId : `${elementId}~${cardId}`,
-    access: runs && !isStandby && !isCorrupted(mount, context) ? sourceOffer(mount, cardId, context).access : 'none',
+    access: runs && !isStandby && !isCorrupted(mount, context) ? accessOn(cardId) : 'none',
   }));
   if (sourceId === undefined) return [...rows, ...marks];
   const ends = { elementId, from: elementId, to: sourceId, layer: 'mounts' };

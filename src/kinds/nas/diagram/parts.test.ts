@@ -12,9 +12,9 @@ test.each<[string, readonly ScenarioEvent[], string, string]>([
   ['both are lost', [fail('server-alice'), fail('server-bob')], 'server-alice', 'none'],
 ])('when %s the NFS server is drawn where its mount is', (_what, events, place, access) => {
   const design = kernelNfsOnDrbd();
-  const { groups, boxes, arrows, status } = engine.draw(engine.analyze({ ...design, view: FIXED_VIEW }, events), []);
-  expect(groups).toContainEqual(expect.objectContaining({ elementId: 'nfs-server', parentId: place }));
-  expect(boxes).toContainEqual(expect.objectContaining({ elementId: 'export-www', parentId: 'nfs-server' }));
+  const { boxes, arrows, status } = engine.draw(engine.analyze({ ...design, view: FIXED_VIEW }, events), []);
+  expect(boxes).toContainEqual(expect.objectContaining({ elementId: 'nfs-server', parentId: place }));
+  expect(boxes).toContainEqual(expect.objectContaining({ elementId: 'export-www', parentId: place }));
   expect(status.get('export-www')).toEqual({ access });
   const arrow = { elementId: 'export-www', from: 'export-www', to: 'mount-alice-srv-nfs' };
   expect(arrows).toContainEqual(expect.objectContaining(arrow));

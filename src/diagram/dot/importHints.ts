@@ -1,0 +1,34 @@
+import type { Diagram } from '../model/diagram.ts';
+import type { Picture, PictureBox, PictureLine } from '../picture/picture.ts';
+import type { Attributes } from './dotLook.ts';
+import type { DotNames } from './dotNames.ts';
+
+/** The attributes that tell the DOT import what a reader sees at once. They hold no names or values. */
+export interface ImportHints {
+  /** The node that a box is a copy of, and the types of the elements in a group. */
+  box(box: PictureBox): Attributes;
+  /** Which members of a group a dependency means, counted from 1. */
+  line(line: PictureLine): Attributes;
+}
+
+export function importHints({ types, arrows }: Diagram, { boxes }: Picture, names: DotNames): ImportHints {
+  const groups = new Map(boxes.flatMap((box) => [box, ...box.members].map(({ elementId }) => [elementId, box] as const)));
+  const targets = new Map(arrows.map(({ id, to }) => [id, to]));
+  return {
+    box: (box) => {
+      const original = groups.get(box.of ?? '');
+      const held = [box, ...box.members].map(({ elementId, of = elementId, shape }) =>
+        types[of] === 'nfs-server' ? 'nfs-server' : shape,
+      );
+      const isPlain = box.shape === 'resource' || (held.length === 1 && held[0] === box.shape);
+      const isCopy = original && (box.isStandby === true || original.elementId === box.of);
+      return { of: isCopy ? names.nodeOf(original.elementId) : undefined, holds: isPlain ? undefined : held.join(' ') };
+    },
+    line: ({ id, mergedIds = [], to, meaning }) => {
+      const box = groups.get(to);
+      if (meaning !== 'dependency' || !box || box.members.length === 0) return {};
+      const needed = new Set([id, ...mergedIds].map((one) => targets.get(one)));
+      return { members: [box, ...box.members].flatMap(({ elementId }, at) => (needed.has(elementId) ? at + 1 : [])).join(' ') };
+    },
+  };
+}

@@ -41,7 +41,15 @@ export function diagramDot(diagram: Diagram, theme: DrawingTheme = 'light'): Dot
   const sizes = estimateSizes(outline, pen);
   const plan = planDot(outline, diagram, names, sizes.lengthOf);
   const nodes = [...plan.hubs.nodes, ...outline.nodes];
-  const writer: Writer = { pen, names, outline, plan, sizes, hints: importHints(diagram, picture, names), nodesIn: groupBy(nodes, ({ parentId }) => parentId) };
+  const writer: Writer = {
+    pen,
+    names,
+    outline,
+    plan,
+    sizes,
+    hints: importHints(diagram, picture, names),
+    nodesIn: groupBy(nodes, ({ parentId }) => parentId),
+  };
   const layout = {
     class: diagram.look,
     rankdir: plan.direction,

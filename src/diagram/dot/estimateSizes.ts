@@ -80,7 +80,7 @@ export function estimateSizes(outline: Outline, pen: DotLook): Sizes {
       const overhangs = [from, to].map((id, at) => {
         const [box, around] = [boxOf(id), pathOf(id).filter((one) => !pathOf(at === 0 ? to : from).includes(one))];
         const slack = box ? Math.max(0, (frames.get(box.parentId ?? '') ?? 0) - widthOf(box)) : 0;
-        return (around.length - 1) * FRAME_MARGIN + slack * (isRefined ? 1 : 0.5);
+        return (around.length - (box ? 1 : 0)) * FRAME_MARGIN + slack * (isRefined ? 1 : 0.5);
       });
       const text = textWidth(label.split('\n'), textSize) * NATIVE_WIDTH;
       return Math.ceil((text === 0 ? 2 * NODE_GAP : text + 2 * Math.max(...overhangs) + 2 * FRAME_MARGIN) / unit);

@@ -12,7 +12,9 @@ export interface ImportHints {
 }
 
 export function importHints({ types, arrows }: Diagram, { boxes }: Picture, names: DotNames): ImportHints {
-  const groups = new Map(boxes.flatMap((box) => [box, ...box.members].map(({ elementId }) => [elementId, box] as const)));
+  const groups = new Map(
+    boxes.flatMap((box) => [box, ...box.members].map(({ elementId }) => [elementId, box] as const)),
+  );
   const targets = new Map(arrows.map(({ id, to }) => [id, to]));
   return {
     box: (box) => {
@@ -28,7 +30,9 @@ export function importHints({ types, arrows }: Diagram, { boxes }: Picture, name
       const box = groups.get(to);
       if (meaning !== 'dependency' || !box || box.members.length === 0) return {};
       const needed = new Set([id, ...mergedIds].map((one) => targets.get(one)));
-      return { members: [box, ...box.members].flatMap(({ elementId }, at) => (needed.has(elementId) ? at + 1 : [])).join(' ') };
+      return {
+        members: [box, ...box.members].flatMap(({ elementId }, at) => (needed.has(elementId) ? at + 1 : [])).join(' '),
+      };
     },
   };
 }

@@ -41,16 +41,22 @@ export function planDot(
   const rows = direction === 'TB' ? wrapParts(outline) : [];
   const hubs = planHubs(outline, names, rows.length > 1);
   const lines = planLines(outline, hubs, lengthOf);
-  const level = createDisjointSets();
-  for (const { tail, head, line } of lines) if (line?.isLevel) level.join(tail.id, head.id);
-  const ranks = [...groupBy(outline.nodes, ({ id }) => level.find(id)).values()].filter(({ length }) => length > 1);
   const helpers = [...planColumns(outline, lines), ...hubs.edges];
+  const pins = planPins(outline, [...helpers, ...lines]);
+  // Graphviz 2.43 can fail on an edge within a rank that leaves its frame.
+  const isFlat = ({ tail, head }: PlannedEdge): boolean => tail.rank === head.rank;
+  const level = createDisjointSets();
+  for (const { tail, head } of [...lines.filter(({ line }) => line?.isLevel), ...pins.filter(isFlat)])
+    level.join(tail.id, head.id);
+  const ranks = [...groupBy([...hubs.nodes, ...outline.nodes], ({ id }) => level.find(id)).values()].filter(
+    ({ length }) => length > 1,
+  );
   return {
     direction,
     hubs,
     lines,
     ranks,
-    helpers: [...helpers, ...planPins(outline, [...helpers, ...lines]), ...planRows(rows, hubs)],
+    helpers: [...helpers, ...pins.filter((pin) => !isFlat(pin)), ...planRows(rows, hubs)],
     lowTitles: direction === 'TB' ? findLowTitles(outline, LOOKS[look].isRefined) : new Set(),
   };
 }
@@ -59,7 +65,7 @@ function planLines(outline: Outline, { tops }: Hubs, lengthOf: (line: PictureLin
   const { nodes, lines, spanOf, rowsOf, pathOf, borderOf, machineOf } = outline;
   const places = new Map(nodes.map((node, at) => [node, at]));
   const placeOf = (node: PlannedNode | undefined): number => (node && places.get(node)) ?? 0;
-  const ends = lines.map(({ from, to }) =>
+  const ends = lines.map(({ from, to, isLevel }) =>
     [from, to].map((id, at) => {
       const other = at === 0 ? to : from;
       const border = pathOf(other).includes(id) ? borderOf(id) : undefined;
@@ -68,7 +74,7 @@ function planLines(outline: Outline, { tops }: Hubs, lengthOf: (line: PictureLin
       const top = tops.get(id);
       const hub = top && top.rank > spanOf(other)[1] && top.rank < spanOf(id)[0] ? top : undefined;
       const own = border ?? hub;
-      const row = own ? [own] : rowsOf(id).at(isLower ? 0 : -1);
+      const row = own ? [own] : rowsOf(id).at(isLower || isLevel ? 0 : -1);
       return { row, place: placeOf(rowsOf(other)[0]?.[0]) };
     }),
   );

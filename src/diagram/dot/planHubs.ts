@@ -11,10 +11,15 @@ export interface Hubs {
   readonly tops: ReadonlyMap<string | undefined, PlannedNode>;
 }
 
+/** A `group` also multiplies the weight of an edge, so the others get this one. */
+const GROUP_WEIGHT = ['weight', '100'] as const;
+
 /**
  * Keeps frames that are side by side in order. Graphviz has no attribute for that, and ignores an edge between frames within a rank. So
  * a **hub** above them has one port and one edge for each frame. Graphviz starts from the order of those edges, and keeps it,
- * because a crossing of two edges within a `group` counts a million times. Outermost frames that only level lines join keep their order by themselves.
+ * because a crossing counts a thousand times for each of its edges that is within a `group`. Servers have all their edges in it. Other frames have every
+ * second one, or Graphviz would rather let them overlap than swap.
+ * Outermost frames that only level lines join keep their order by themselves.
  */
 export function planHubs(outline: Outline, names: DotNames, isWrapped: boolean): Hubs {
   const { lines, parts, peers, pathOf, spanOf, rowsOf, machineOf } = outline;
@@ -40,7 +45,7 @@ export function planHubs(outline: Outline, names: DotNames, isWrapped: boolean):
     return found;
   });
 
-  const [nodes, edges] = [[] as PlannedNode[], [] as PlannedEdge[]];
+  const [nodes, edges, grouped] = [[] as PlannedNode[], [] as PlannedEdge[], [] as PlannedEdge[]];
   const tops = new Map<string | undefined, PlannedNode>();
   for (const row of rows.sort(([a], [b]) => pathOf(b).length - pathOf(a).length)) {
     const [first] = row;
@@ -65,7 +70,14 @@ export function planHubs(outline: Outline, names: DotNames, isWrapped: boolean):
     const hub: PlannedNode = { id: `${names.clusterOf(first)}~order`, parentId, rank, attributes };
     nodes.push(hub);
     if (rank < (tops.get(parentId)?.rank ?? Infinity)) tops.set(parentId, hub);
-    edges.push(...targets.map((target, at) => tie(hub, target, ['tailport', `p${at + 1}`])));
+    const units = new Set(targets.map(({ id, parentId: home = id }) => peers.get(home) ?? id));
+    const areServers = units.size === 1 || row.every((id) => peers.has(id));
+    for (const [at, target] of targets.entries()) {
+      const isGrouped = areServers || at % 2 === 0;
+      const edge = tie(hub, target, ['tailport', `p${at + 1}`], ...(isGrouped ? [] : [GROUP_WEIGHT]));
+      edges.push(edge);
+      if (isGrouped) grouped.push(edge);
+    }
     // This centers a volume above its servers.
     const volumes = outline.boxesIn(parentId).filter(({ shape }) => shape === 'volume');
     edges.push(
@@ -77,8 +89,7 @@ export function planHubs(outline: Outline, names: DotNames, isWrapped: boolean):
     );
   }
   const groups = new Map<PlannedNode, string>();
-  for (const { tail, head } of edges.toReversed()) {
-    if (tail.box) continue;
+  for (const { tail, head } of grouped.toReversed()) {
     const group = groups.get(tail) ?? `row${groups.size}`;
     groups.set(tail, group).set(head, group);
   }

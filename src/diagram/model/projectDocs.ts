@@ -57,7 +57,7 @@ export function projectDocs(
     ({ elementId }) => elementId,
   );
   const frames = parts.filter((part) => part.part === 'frame').filter(({ layer }) => isShown(layer));
-  const { holders, outsiders } = findHolders(frames);
+  const holders = findHolders(frames);
   const firstMembers = new Map(frames.map(({ elementId, memberIds }) => [elementId, memberIds[0]]));
 
   const [groups, boxes] = [[] as DiagramGroup[], [] as DiagramBox[]];
@@ -91,7 +91,7 @@ export function projectDocs(
   const arrows = parts.flatMap((part): DiagramArrow[] => {
     if (part.part === 'link') return toArrow(part, isShown).map(withFallbacks);
     if (part.part !== 'frame') return part.part === 'arrow' ? [part] : [];
-    const lines = memberLines(part, outsiders.get(part.elementId) ?? []);
+    const lines = memberLines(part);
     return lines.map((line) => withLineLook(line, appearanceAt(appearance, linkIdOf(line))));
   });
   return { groups, boxes, arrows, holders };
@@ -102,24 +102,19 @@ function idOf(part: Placed): string {
 }
 
 /**
- * Frames can nest but not overlap. A frame goes into a larger one that has all its members. Otherwise the larger one keeps those that they share, and
- * these are the `outsiders` of the smaller one.
+ * Frames can nest but not overlap. A frame goes into a larger one that has all its members. Otherwise the larger one keeps those that they share.
  */
-function findHolders(
-  frames: readonly FramePart[],
-): Pick<DocsParts, 'holders'> & { readonly outsiders: ReadonlyMap<ElementId, readonly ElementId[]> } {
+function findHolders(frames: readonly FramePart[]): DocsParts['holders'] {
   const hasSites = frames.some(({ role }) => role === 'site');
   const sizeOf = ({ memberIds, docs }: FramePart): number => memberIds.length + Number(docs.group === 'pool') / 2;
-  const [holders, outsiders] = [new Map<ElementId, ElementId>(), new Map<ElementId, readonly ElementId[]>()];
+  const holders = new Map<ElementId, ElementId>();
   for (const { elementId, docs, memberIds } of frames.toSorted((a, b) => sizeOf(b) - sizeOf(a))) {
     const wanted = (hasSites && docs.holds) || memberIds;
     const [outer, ...others] = new Set(wanted.map((id) => holders.get(id)));
-    const taken = others.length === 0 ? [] : wanted.filter((id) => holders.has(id));
     if (others.length === 0 && outer !== undefined) holders.set(elementId, outer);
-    for (const id of wanted) if (!taken.includes(id)) holders.set(id, elementId);
-    outsiders.set(elementId, wanted.length === 0 ? memberIds : taken);
+    for (const id of wanted) if (others.length === 0 || !holders.has(id)) holders.set(id, elementId);
   }
-  return { holders, outsiders };
+  return holders;
 }
 
 function toGroup(part: Placed, { group: shape, stem }: GroupInDocs, { inside, order }: Place): DiagramGroup {
@@ -229,8 +224,8 @@ function toArrow(link: LinkPart, isShown: (layer: string | undefined) => boolean
   ];
 }
 
-/** The lines from a frame to the members that it cannot surround. */
-function memberLines({ elementId, layer }: FramePart, memberIds: readonly ElementId[]): DiagramArrow[] {
+/** The lines from a frame to its members. They are drawn only to those that it cannot surround. */
+function memberLines({ elementId, layer, memberIds }: FramePart): DiagramArrow[] {
   const line = {
     part: 'arrow',
     elementId,

@@ -12,7 +12,9 @@ export function drawSets(draft: Picture, isBrief: boolean): Picture {
   const placeOf = (id: string): number => places.get(machineOf(id) ?? '') ?? Number.NaN;
   const joinsNeighbors = ({ from, to }: PictureLine): boolean => Math.abs(placeOf(from) - placeOf(to)) === 1;
   const sets = groupBy(draft.lines, ({ set }) => set?.id);
-  const plain = sets.get(undefined) ?? [];
+  const isBetweenPeers = (line: PictureLine): boolean =>
+    draft.peers.has(line.from) && draft.peers.get(line.from) === draft.peers.get(line.to) && joinsNeighbors(line);
+  const plain = (sets.get(undefined) ?? []).map((line) => (isBetweenPeers(line) ? { ...line, isLevel: true } : line));
   const [level, boxed] = [[] as PictureLine[], [] as (readonly [PictureLine, ...PictureLine[]])[]];
   for (const [id, own] of sets) {
     if (id === undefined) continue;
@@ -23,7 +25,12 @@ export function drawSets(draft: Picture, isBrief: boolean): Picture {
   }
 
   const endsOf = (own: readonly PictureLine[]): string[] => [...new Set(own.flatMap(({ from, to }) => [from, to]))];
-  const shared = groupBy(boxed, (own) => endsOf(own).map(machineOf).sort().join());
+  const shared = groupBy(boxed, (own) =>
+    endsOf(own)
+      .map((id) => machineOf(id) ?? id)
+      .sort()
+      .join(),
+  );
   const [boxes, spokes] = [[] as PictureBox[], [] as PictureLine[]];
   for (const all of shared.values()) {
     const [first, ...members] = all.map((own): PictureBox => {

@@ -10,8 +10,8 @@ export interface PictureFrame extends DrawnGroup {
 }
 
 export interface NamedBox extends DrawnBox {
-  /** What it depends on, where no line shows that. */
-  readonly needs?: readonly string[];
+  /** Its dependencies, where no line shows them: "needs LDAP". */
+  readonly remarks?: readonly string[];
 }
 
 export interface PictureBox extends NamedBox {
@@ -30,7 +30,7 @@ export interface PictureBox extends NamedBox {
 
 export interface PictureLine extends DrawnArrow {
   readonly role: LineRole;
-  /** It joins two boxes in the same row of neighbors. */
+  /** It joins neighbors, or two boxes in the same row of them. */
   readonly isLevel?: boolean;
   /** Its ends before they became members of groups. */
   readonly members?: readonly [from: ElementId, to: ElementId];
@@ -57,10 +57,7 @@ export function textsOf(box: PictureBox): BoxText[] {
     texts.flatMap((text) => text.split('\n')).flatMap((text) => (text.trim() === '' ? [] : { text, part }));
   return [
     ...[box, ...members].flatMap((part) =>
-      linesOf(part, [
-        part.needs ? `${part.label} (needs ${part.needs.join(', ')})` : part.label,
-        ...(part.description ?? []),
-      ]),
+      linesOf(part, [part.label, ...(part.remarks ?? []).map((text) => `(${text})`), ...(part.description ?? [])]),
     ),
     ...linesOf(box, [...targets.map((name) => `on ${name}`), word]),
   ];

@@ -72,20 +72,26 @@ export function shortenLines(draft: Picture): Picture {
     unclear,
     ({ meaning, from, members }) => `${meaning} ${meaning === 'use' ? from : members?.[0]}`,
   );
-  /** A disk goes by what it holds, a member of a group by its own name, and a tier without its rule. */
+  /** A tier goes by its name, without its rule. */
+  const titleOf = (id: string): string => groupOf(id)?.title.replace(/ \(needs .*\)$/, '') ?? '';
+  /** A disk goes by what it holds, and a member of a group by its own name. */
   const nameOf = ({ to, members }: PictureLine): string => {
     const box = boxOf(to)?.members.find(({ elementId }) => elementId === members?.[1]) ?? boxOf(to);
-    return (
-      (box?.shape === 'disk' ? box.description?.[0] : undefined) ??
-      box?.label ??
-      groupOf(to)?.title.replace(/ \(needs .*\)$/, '') ??
-      ''
-    );
+    return (box?.shape === 'disk' ? box.description?.[0] : undefined) ?? box?.label ?? titleOf(to);
   };
   const namesFor = (key: string): string[] => [...new Set(named.get(key)?.map(nameOf))];
+  // A frame has no text in which to name the member that it needs.
+  const wanted = groupBy(
+    unclear.filter(({ meaning, from, to }) => meaning === 'dependency' && groupOf(from) && hasServices(to)),
+    ({ members }) => members?.[1],
+  );
   const withNeeds = <Box extends NamedBox>(box: Box): Box => {
-    const names = namesFor(`dependency ${box.elementId}`);
-    return names.length === 0 ? box : { ...box, needs: names };
+    const clients = (wanted.get(box.elementId) ?? []).map(({ from }) => titleOf(from));
+    const remarks = Object.entries({ needs: namesFor(`dependency ${box.elementId}`), 'needed by': clients });
+    return {
+      ...box,
+      remarks: remarks.flatMap(([verb, names]) => (names.length > 0 ? `${verb} ${names.join(', ')}` : [])),
+    };
   };
   const boxes = draft.boxes.map((box) => ({
     ...withNeeds(box),

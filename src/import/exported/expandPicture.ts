@@ -19,7 +19,6 @@ interface Item {
   readonly details: string[];
   /** The storage that its node names, and what it depends on. */
   readonly targets: readonly string[];
-  readonly needs: string | undefined;
   /** The names of the frames around it, innermost first. */
   readonly around: readonly string[];
 }
@@ -160,12 +159,12 @@ function itemsOf(node: DotNode, around: readonly string[], graph: DotGraph): Ite
   const [role = '', ...roles] = attributes['holds']?.split(' ') ?? classesOf(attributes).slice(0, 1);
   const targets: string[] = [];
   const itemOf = (text: string, own: string, at: number): Item => {
-    const [, name = text, needs] = own === 'service' ? (/^(.*?) \(needs (.*)\)$/.exec(text) ?? []) : [];
-    return { id: at === 0 ? id : `${id}~${at + 1}`, node, role: own, name, details: [], targets, needs, around };
+    return { id: at === 0 ? id : `${id}~${at + 1}`, node, role: own, name: text, details: [], targets, around };
   };
   const items = [itemOf(first, role, 0)];
   for (const text of isMarked(node) ? [] : lines) {
-    const isDetail = /^(?:failover by|for) /.test(text);
+    if (text.startsWith('(needed by ')) continue;
+    const isDetail = /^(?:failover by|for|\(needs) /.test(text);
     const next = isDetail ? undefined : roles.shift();
     if (next !== undefined) items.push(itemOf(text, next, items.length));
     else if (text.startsWith('on ') && role !== 'failure-domain') targets.push(text.slice(3));
@@ -323,7 +322,8 @@ function expandNeeds(
   const starting = groupBy(lines, ({ from }) => from.border || from.node);
   const explained = new Set<VisibleEdge>();
   const edges = items.flatMap((item) => {
-    const { node, around, needs } = item;
+    const { node, around, details } = item;
+    const needs = details.map((text) => /^\(needs (.*)\)$/.exec(text)?.[1]).find(Boolean);
     const own = needs === undefined ? [] : [node.name, around[0] ?? ''].flatMap((name) => counted(starting.get(name)));
     const isNeeded = (name: string): boolean => needs !== undefined && `, ${needs}, `.includes(`, ${name}, `);
     const dependOn = (other: Item): DotEdge[] =>

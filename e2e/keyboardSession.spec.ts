@@ -115,7 +115,7 @@ test('an author configures and exports the diagram by keyboard alone @full', asy
     (await workbench.download(() => dialog.getByRole('button', { name: `Download ${what}` }).press('Enter'))).bytes;
   const dressed = [
     /"Times,serif"[^>]*>alice/,
-    /fill="#10151c"/,
+    /<\/desc>\n<rect [^>]*fill="#10151c"/,
     />DRBD, single-primary<\/text>/,
     />active server<\/text>/,
   ];
@@ -128,7 +128,7 @@ test('an author configures and exports the diagram by keyboard alone @full', asy
   const picture = (await save('SVG')).toString();
   expect(dressed.filter((mark) => mark.test(picture))).toEqual(dressed);
   await dialog.getByLabel('Transparent background').press('Space');
-  expect((await save('SVG')).includes('fill="#10151c"')).toBe(false);
+  expect((await save('SVG')).toString()).not.toMatch(/<\/desc>\n<rect /);
   await pick(dialog.getByLabel('PNG size'), '1');
   expect((await save('PNG')).readUInt32BE(16)).toBe(Math.ceil(Number(/ width="([\d.]+)"/.exec(picture)?.[1])));
 

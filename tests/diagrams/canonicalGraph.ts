@@ -25,7 +25,7 @@ export function canonicalGraph(graph: DotGraph): CanonicalGraph {
     graph.nodes.filter(isVisible).map(({ name, attributes }) => {
       const label = readDotText(attributes['label'] ?? '\\N', { name, graph: graph.name });
       const seen = pick({ ...attributes, label }, NODE_ATTRIBUTES);
-      return [name, `${homes.get(name) ?? '/'} ${JSON.stringify(seen)}`] as const;
+      return [name, `${homes.get(name) || '/'} ${JSON.stringify(seen)}`] as const;
     }),
   );
   const edges = graph.edges.filter(isVisible).map(({ tail, head, attributes }) => {

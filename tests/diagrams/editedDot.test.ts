@@ -49,7 +49,7 @@ test('follows a removed path', async () => {
 test('reports a removed node that its edges bring back', async () => {
   const { drbd, problems } = await edited('postgresql-drbd', /^ *"Data Disk 1" \[.*/m, '');
   expect(drbd).toEqual([]);
-  expect(problems).toContain('-> "Data Disk 1": The edge ends at an invisible node');
+  expect(problems).toContain('node "Data Disk 1": Not recognized as storage. It was imported as a box.');
 });
 
 test('reports the type that it assumes for an added node', async () => {

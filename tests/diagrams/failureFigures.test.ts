@@ -109,10 +109,10 @@ test('a dependency ends at the server that has taken the service over', async ()
   expect(svg).toContain('Scenario: mail1 fails.');
 });
 
-test('in the Graphviz style, a frame that fails over moves to its new server, and interrupted replication is dotted', async () => {
+test('in the Graphviz style, a service that fails over moves to its new server, and interrupted replication is dotted', async () => {
   const design = templateNamed('ha-nfs');
   const { svg } = await render(design, { style: 'docs', fail: ['alice'] });
-  expect(svg).toContain('<title>NFS, in bob');
+  expect(svg).toMatch(/<g id="group-nfs-server">\n<title>NFS, [^<]*in bob</);
   const dotted = /One-Way Replication[^<]*<\/title>\n<path[^>]*stroke-dasharray/;
   expect(svg).toMatch(dotted);
   expect((await render(design, { style: 'docs' })).svg).not.toMatch(dotted);

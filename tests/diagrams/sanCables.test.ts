@@ -27,7 +27,9 @@ test.each(
     const paths = index.all(SanPath);
     expect(new Set(paths.map(({ switchId }) => switchId)).size).toBe(2);
     for (const { serverId, switchId, controllerId } of paths) {
-      expect(lines).toContainEqual([serverId, switchId]);
+      // In the Graphviz style, the line that all servers of a cluster have starts at its frame.
+      const { parentKey } = items.find(({ key }) => key === `group ${serverId}`)!;
+      expect(lines).toContainEqual([style === 'docs' ? idOf(parentKey!) : serverId, switchId]);
       // On a card, the controllers are rows in the color of their switch.
       expect(lines).toContainEqual([
         switchId,

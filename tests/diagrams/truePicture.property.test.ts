@@ -355,6 +355,10 @@ describe('a scenario', () => {
       const { pens } = LOOKS[look][theme];
       const states = ['writable', 'read-only', 'passive', 'outdated', 'unavailable', 'failed'];
       expect(new Set(states.map((role) => pens[role].fill)).size).toBe(states.length);
+      // In gray too, a failed disk is far from a healthy secondary.
+      const grayOf = (color) =>
+        (color === 'red' ? 'ff0000' : color.slice(1)).match(/../g).reduce((sum, part, at) => sum + [0.3, 0.59, 0.11][at] * parseInt(part, 16), 0);
+      expect(Math.abs(grayOf(pens.failed.fill) - grayOf(pens.passive.fill))).toBeGreaterThan(40);
     },
   );
 });

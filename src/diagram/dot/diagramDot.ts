@@ -72,8 +72,8 @@ export function diagramDot(diagram: Diagram, theme: DrawingTheme = 'light'): Dot
       ...writeInside(undefined, pen.defaults.graph, writer),
       ...writeHelpers(writer),
       ...plan.lines.map((edge) => writeLine(edge, writer)),
-      // The notes come last, so that the frames do not inherit this label.
-      ...writeDefaults('graph', notesLabel(notesOf(diagram, 'docs'), pen.look)),
+      // The notes and the background come last, so that the frames do not inherit them.
+      ...writeDefaults('graph', { ...notesLabel(notesOf(diagram, 'docs'), pen.look), bgcolor: pen.look[theme].paper }),
     ],
   };
 }

@@ -51,7 +51,7 @@ export function dotLook({ look: name, frames }: Diagram, theme: DrawingTheme): D
   const look = LOOKS[name];
   const { font: fontname, textSize, titleSize, isRefined, shapes } = look;
   const colors = look[theme];
-  const { pens, paper, series } = colors;
+  const { pens, series } = colors;
   const paint = ({ line, fill, ink = colors.ink, pattern, width = 1 }: Pen, isRounded = false): Attributes => ({
     style: [isRounded && 'rounded', fill && 'filled', pattern].filter(Boolean).join(',') || 'solid',
     color: line,
@@ -74,7 +74,6 @@ export function dotLook({ look: name, frames }: Diagram, theme: DrawingTheme): D
         fontsize: titleSize,
         ...paint(pens.frame, isRefined),
         ...spacing({ labeljust: 'l', ranksep: 0.25 }),
-        bgcolor: paper,
       },
       node: {
         fontname,

@@ -6,6 +6,7 @@ import type { DrawingStyle, DrawingTheme } from '../model/theme.ts';
 import { arrangeCards } from '../cards/arrangeCards.ts';
 import { elementsIn, isRelation } from '../model/cardDiagram.ts';
 import { LOOKS, type Pen, type Role } from '../model/docsLook.ts';
+import { isSketchArrow } from '../model/isSketchArrow.ts';
 import { pictureOf } from '../picture/pictureOf.ts';
 
 /** What a color or a line of a diagram means. */
@@ -67,12 +68,13 @@ const ROLES: readonly (readonly [Role, LegendEntry['sample'], string])[] = [
 /** The legend of the docs style, which has no badges. */
 function docsLegend(diagram: Diagram): LegendEntry[] {
   const { groups, boxes, lines } = pictureOf(diagram);
-  const roles = new Set<Role>([...groups, ...boxes, ...lines].map(({ role }) => role));
+  const roles = new Set<Role>([...groups, ...boxes].map(({ role }) => role));
   const { light, dark } = LOOKS[diagram.look];
   const withPens = (entry: LegendEntry, role: Role): LegendEntry => ({
     ...entry,
     pens: { light: light.pens[role], dark: dark.pens[role] },
   });
+  const cuts = new Set(lines.flatMap((line) => (line.role !== 'interrupted' ? [] : isSketchArrow(line) && line.meaning !== 'plain' ? BROKEN : INTERRUPTED)));
   const meanings = new Set<string>(lines.flatMap(({ id, meaning }) => (isCallout(id) ? [] : meaning)));
   // This style draws the use of storage like a plain arrow.
   const relations = RELATIONS.filter(({ sample }) => meanings.has(sample)).map((entry) =>
@@ -83,7 +85,7 @@ function docsLegend(diagram: Diagram): LegendEntry[] {
   return [
     ...ROLES.flatMap(([role, sample, words]) => (roles.has(role) ? withPens({ sample, words }, role) : [])),
     ...relations,
-    ...(roles.has('interrupted') ? [withPens(INTERRUPTED, 'interrupted')] : []),
+    ...[INTERRUPTED, BROKEN].flatMap((entry) => (cuts.has(entry) ? withPens(entry, 'interrupted') : [])),
   ];
 }
 

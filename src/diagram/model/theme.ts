@@ -108,15 +108,10 @@ function strengthen(palette: Palette, theme: DrawingTheme): Palette {
   };
 }
 
-/** The palette of a style in a theme. The Graphviz style takes only its paper and ink from it, and has no high-contrast form. */
-export function paletteOf(style: DrawingStyle, theme: DrawingTheme, contrast?: 'normal' | 'more'): Palette {
+/** The palette of a picture, which its title and legend share. The Graphviz style takes only its paper and ink from it, and has no high-contrast form. */
+export function paletteFor({ style, theme, contrast }: DiagramAppearance): Palette {
   const palette = theme === 'dark' ? workbenchDark : workbenchLight;
   return contrast === 'more' && style === 'workbench' ? strengthen(palette, theme) : palette;
-}
-
-/** The palette of a picture, which its title and legend share. */
-export function paletteFor({ style, theme, contrast }: DiagramAppearance): Palette {
-  return paletteOf(style, theme, contrast);
 }
 
 export function rowTone(tone: RowState['tone'], palette: Palette): Tone {

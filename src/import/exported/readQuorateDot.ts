@@ -1,3 +1,4 @@
+import { HTML_LABEL } from '#formats/dot/dotAst.ts';
 import type { DotGraph } from '#formats/dot/dotGraph.ts';
 import type { DrawnTopology } from './drawnTopology.ts';
 import { isPicture } from './expandPicture.ts';
@@ -11,7 +12,7 @@ const GRAPH_NAMES = ['drbd', 'glusterfs', 'san', 'nas'];
 export function readQuorateDot(graph: DotGraph): DrawnTopology | undefined {
   const topology = readStyle(graph);
   if (!topology?.parts.some(({ role }) => MACHINES.includes(role))) return undefined;
-  if (!graph.attributes['label']) return topology;
+  if (!graph.attributes['label'] && !graph.attributes[HTML_LABEL]) return topology;
   const notes = { place: 'the label of the graph', message: 'Notes are not imported.' };
   return { ...topology, problems: [...topology.problems, notes] };
 }

@@ -60,8 +60,6 @@ test('the animation of the README @full', async ({ workbench, page }) => {
 
   await click(page.getByRole('tab', { name: 'DOT' }));
   await show(2);
-  await click(workbench.style('Workbench').locator('..'));
-  await show(2);
 
   await click(page.getByRole('tab', { name: 'Simulation' }));
   await page.getByLabel('Element to fail').selectOption({ label: 'alice' });

@@ -20,8 +20,15 @@ test('the steps of docs/guide/first-design.md @fresh @core', async ({ workbench,
 
   await test.step('2. Enter your hostname', async () => {
     await page.getByRole('button', { name: 'Close panel' }).click();
-    await workbench.chooseStyle('Workbench');
-    await workbench.showLayers();
+    for (const name of ['Clusters', 'Mounts', 'IMAP']) {
+      await workbench
+        .part(testIds.diagram)
+        .getByRole('button', { name: /^Layers/ })
+        .click();
+      await page.getByRole('menuitemcheckbox', { name, exact: true }).click();
+      await page.keyboard.press('Escape');
+    }
+    await workbench.diagramDrawn();
     await restOf(workbench.box(/^alice, Server/));
     await workbench.clickCard(/^alice, active/);
     await inspector.getByLabel('Hostname', { exact: true }).fill('mail1');

@@ -10,6 +10,7 @@ import { isAssumed, unknownFields, withPlaceholders } from '#core/model/unknownF
 import type { DiagramPart } from '#diagram/model/diagram.ts';
 
 const WORD = 'assumed';
+const PLACE = `(server ${WORD})`;
 
 /** The fields of a part, and of its `docs`, that name it, and those that say more. */
 const NAMES = ['name', 'title', 'label'];
@@ -31,6 +32,9 @@ export function markPlaceholders(
   const twins = groupBy(describe(indexDesign(withElements(index.design, varied), index.catalog)), keyOf);
   const assumedIds = new Set<ElementId | undefined>(
     incomplete.flatMap((one) => (isAssumed(one, design) ? one.id : [])),
+  );
+  const placedIds = new Set(
+    incomplete.flatMap((one) => (unknownFields(one, design).includes('serverId') ? one.id : [])),
   );
   // The role of a replica is shown on its server and its disks.
   const roleIds = new Set(
@@ -64,6 +68,10 @@ export function markPlaceholders(
     const certain = new Set<string>();
     for (const twin of isMadeUp ? [] : own) mapTexts(twin, [...NAMES, ...DETAILS], (text) => (certain.add(text), text));
     const next = mapTexts(part, [...NAMES, ...DETAILS], (text) => (certain.has(text) ? text : marked(text)));
+    if (next.part === 'row' && !next.isStandby && next.docs !== false && placedIds.has(next.elementId)) {
+      const description = [...(next.docs?.description ?? []), PLACE];
+      return { ...next, details: [...next.details, PLACE], docs: { ...next.docs, description } };
+    }
     return hasAssumedRole && next.part === 'annotation' && next.state
       ? { ...next, state: { ...next.state, word: marked(next.state.word) } }
       : next;

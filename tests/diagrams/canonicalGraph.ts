@@ -29,9 +29,9 @@ export function canonicalGraph(graph: DotGraph): CanonicalGraph {
     }),
   );
   const edges = graph.edges.filter(isVisible).map(({ tail, head, attributes }) => {
-    const endAt = (node: string, border: string): string | undefined =>
+    const endAt = (node: string, border: string): string =>
       (graph.attributes['compound'] === 'true' ? clusterLabels.get(attributes[border] ?? '') : undefined) ??
-      nodes.get(node);
+      nodes.get(node)!;
     const [dir, ends] = [attributes['dir'] || 'forward', [endAt(tail, 'ltail'), endAt(head, 'lhead')]];
     const ordered = dir === 'forward' ? ends : dir === 'back' ? ends.reverse() : ends.sort();
     return JSON.stringify([ordered, dir.replace('back', 'forward'), pick(attributes, EDGE_ATTRIBUTES)]);

@@ -30,6 +30,7 @@ describe.each(['workbench', 'docs'])('in the %s style', (style) => {
     const texts = await textsOf(san, style);
     expect(texts).toContain('Fabric 1 (assumed)');
     expect(texts).not.toMatch(/(?:iSCSI|1 path|1 port|Fabric 1|Controller 1)(?! \(assumed\))/);
+    expect(texts).toContain('(server assumed)');
     expect(texts).not.toMatch(/(?:ash|elm|\/srv|XFS) \(assumed\)/);
   });
 

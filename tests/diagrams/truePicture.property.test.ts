@@ -259,7 +259,7 @@ async function expectStableOrder(design) {
       const after = new Set(await orderOf(added));
       expect(
         before.filter((fact) => !after.has(fact)),
-        `${own.look}: a ${what}`,
+        [own.look, what].join(': a '),
       ).toEqual([]);
     }
   }
@@ -357,7 +357,9 @@ describe('a scenario', () => {
       expect(new Set(states.map((role) => pens[role].fill)).size).toBe(states.length);
       // In gray too, a failed disk is far from a healthy secondary.
       const grayOf = (color) =>
-        (color === 'red' ? 'ff0000' : color.slice(1)).match(/../g).reduce((sum, part, at) => sum + [0.3, 0.59, 0.11][at] * parseInt(part, 16), 0);
+        (color === 'red' ? 'ff0000' : color.slice(1))
+          .match(/../g)
+          .reduce((sum, part, at) => sum + [0.3, 0.59, 0.11][at] * parseInt(part, 16), 0);
       expect(Math.abs(grayOf(pens.failed.fill) - grayOf(pens.passive.fill))).toBeGreaterThan(40);
     },
   );

@@ -2,6 +2,8 @@ import { oneOf } from '#api/options.ts';
 import { shownTitle } from '#core/model/design.ts';
 import { changeGoal, describeGoal, MAX_GOAL_VALUE, SURVIVABLE, type Goal } from '#core/model/goal.ts';
 import { printDesign } from '#core/model/printDesign.ts';
+import { styleOf } from '#core/model/views.ts';
+import { engine } from '#engine/engine.ts';
 import { printDocumentText } from '#formats/printers/printText.ts';
 import { improvementBlocks } from '#formats/resilience/improvementBlocks.ts';
 import { improveDesign } from '#improve/improveDesign.ts';
@@ -50,7 +52,11 @@ export const improve: Command = {
       throw new UsageError('The design has no goal. Specify --max-downtime, --max-rto, --max-rpo or --survive.');
     const result = improveDesign(input.design, goal, (done) => progress.show(`Improving ${path}`, done));
     if (!result.ok) throw new Failure(`${path}: ${result.error}`);
-    const { design, ...report } = result.value;
+    const { design: improved, ...report } = result.value;
+    const design = engine.revealEdit(input.design, improved, {
+      style: styleOf(improved, improved.view) ?? 'docs',
+      at: 0,
+    });
     if (output !== undefined)
       await writeOutput(
         output,

@@ -74,7 +74,11 @@ function docsLegend(diagram: Diagram): LegendEntry[] {
     ...entry,
     pens: { light: light.pens[role], dark: dark.pens[role] },
   });
-  const cuts = new Set(lines.flatMap((line) => (line.role !== 'interrupted' ? [] : isSketchArrow(line) && line.meaning !== 'plain' ? BROKEN : INTERRUPTED)));
+  const cuts = new Set(
+    lines.flatMap((line) =>
+      line.role !== 'interrupted' ? [] : isSketchArrow(line) && line.meaning !== 'plain' ? BROKEN : INTERRUPTED,
+    ),
+  );
   const meanings = new Set<string>(lines.flatMap(({ id, meaning }) => (isCallout(id) ? [] : meaning)));
   // This style draws the use of storage like a plain arrow.
   const relations = RELATIONS.filter(({ sample }) => meanings.has(sample)).map((entry) =>

@@ -1,5 +1,6 @@
+import { LOOKS } from './docsLook.ts';
 import { describe, expect, test } from 'vitest';
-import { paletteOf, type Palette } from './theme.ts';
+import { paletteFor, type Palette } from './theme.ts';
 
 /** Relative luminance of a hex color (WCAG 2.2, "relative luminance"). */
 function luminance(hex: string): number {
@@ -32,32 +33,43 @@ function pairs(palette: Palette): [string, string, string][] {
   ];
 }
 
-describe.each(['docs', 'workbench'] as const)('%s', (style) => {
-  test.each(['light', 'dark'] as const)('%s: every text stands out from its surface', (theme) => {
-    const palette = paletteOf(style, theme);
-    const cases = pairs(palette).filter(
-      ([name, , surface]) => style === 'workbench' || name !== 'ink' || !isBright(surface),
-    );
-    for (const [name, ink, surface] of style === 'docs' && theme === 'light' ? pairs(palette) : cases) {
+describe.each(['light', 'dark'] as const)('on %s paper', (theme) => {
+  const palette = paletteFor({ style: 'workbench', theme });
+
+  test('every text of Workbench stands out from its surface', () => {
+    for (const [name, ink, surface] of pairs(palette)) {
       expect(contrast(ink, surface), `${name} ${ink} on ${surface}`).toBeGreaterThanOrEqual(4.5);
     }
   });
 
-  test.each(['light', 'dark'] as const)('%s: lines stand out from the paper', (theme) => {
-    const palette = paletteOf(style, theme);
+  test('the lines of Workbench stand out from the paper', () => {
     for (const line of [palette.replication, palette.use, palette.path]) {
       expect(contrast(line, palette.paper)).toBeGreaterThanOrEqual(3);
     }
   });
+
+  test.each(Object.entries(LOOKS))('the text and lines of the %s look stand out', (_name, { [theme]: colors }) => {
+    const names = {
+      black: '#000000',
+      green: '#00ff00',
+      red: '#ff0000',
+      gold: '#ffd700',
+      orange: '#ffa500',
+      lightgrey: '#d3d3d3',
+    };
+    const hex = (color) => names[color] ?? color;
+    expect(colors.paper).toBe(palette.paper);
+    for (const [role, { fill = colors.paper, ink = colors.ink }] of Object.entries(colors.pens)) {
+      expect(contrast(hex(ink), hex(fill)), role).toBeGreaterThanOrEqual(4.5);
+    }
+    const lines = ['line', 'replication', 'dependency', 'interrupted'].map((role) => colors.pens[role].line);
+    for (const line of [...lines, ...colors.series])
+      expect(contrast(hex(line), colors.paper), line).toBeGreaterThanOrEqual(3);
+  });
 });
 
-/** The bright fills of the docs style have their own black text color, and never use that of the page. */
-function isBright(surface: string): boolean {
-  return luminance(surface) > 0.2;
-}
-
 describe.each(['light', 'dark'] as const)('with more contrast, on %s paper', (theme) => {
-  const palette = paletteOf('workbench', theme, 'more');
+  const palette = paletteFor({ style: 'workbench', theme, contrast: 'more' });
 
   test('all text has a contrast of 7 to 1', () => {
     for (const [name, ink, surface] of pairs(palette)) {

@@ -13,7 +13,7 @@ import { notesOf } from '../model/notesOf.ts';
 import { MARGIN } from '../model/page.ts';
 import { placeFindings } from '../model/placeFindings.ts';
 import type { DiagramSection, SectionedDiagram } from '../model/sections.ts';
-import { paletteOf, type DiagramAppearance } from '../model/theme.ts';
+import { paletteFor, type DiagramAppearance } from '../model/theme.ts';
 import { itemsById, shownAs } from './itemsById.ts';
 import type { DrawnTile, TiledDrawing } from './tiledDrawing.ts';
 import { ownersIn, type Tile } from './tilesOf.ts';
@@ -34,7 +34,7 @@ export function drawTiles(
   findings: readonly Finding[],
   { theme, contrast }: Omit<DiagramAppearance, 'style'>,
 ): TiledDrawing {
-  const palette = paletteOf('workbench', theme, contrast);
+  const palette = paletteFor({ style: 'workbench', theme, ...(contrast && { contrast }) });
   const layoutOf = (tile: Tile): Layout => layOutGraph(tile.graph, rankings);
   const layouts = tiles.map(layoutOf);
   const size = packParts(layouts, tiles, tiles[0]?.graph.maxWidth);

@@ -163,7 +163,7 @@ function itemsOf(node: DotNode, around: readonly string[], graph: DotGraph): Ite
   };
   const items = [itemOf(first, role, 0)];
   for (const text of isMarked(node) ? [] : lines) {
-    if (text.startsWith('(needed by ')) continue;
+    if (/^\((?:needed by |server assumed)/.test(text)) continue;
     const isDetail = /^(?:failover by|for|\(needs) /.test(text);
     const next = isDetail ? undefined : roles.shift();
     if (next !== undefined) items.push(itemOf(text, next, items.length));

@@ -118,6 +118,33 @@ test('in Graphviz, from an empty page to a GlusterFS pool with a client and the 
   expect((await exportAll(workbench))('alice/etc/fstab')).toContain('glusterfs');
 });
 
+test('in Graphviz, from an empty page to a 2 × 2 GlusterFS volume that its servers mount, and the exports', async ({
+  workbench,
+  page,
+}) => {
+  const { drop, move, box } = sketcher(workbench);
+  const servers = ['alice', 'bob', 'charlie', 'server-4'].map((name) => `${name}, Server`);
+  await workbench.forgetStyle();
+  await workbench.startEmpty();
+  for (let count = 0; count < servers.length; count += 1) await drop('server');
+  for (const server of servers) await drop('brick', server);
+  await box('gv0, ').click();
+  await page.getByLabel('Bricks per set').fill('2');
+  await page.keyboard.press('Enter');
+  await expect(workbench.figure().getByText('2 sets of replica 2')).toBeVisible();
+  for (const server of servers) await move('gv0, ', server);
+  await expect(workbench.figure().getByText('on gv0')).toHaveCount(4);
+  await expect(workbench.figure().getByText('gv0, set 2')).toHaveCount(2);
+
+  await workbench.openTab('Findings');
+  const error = workbench.finding('gluster/replica-2-without-arbiter');
+  await error.getByRole('button', { name: /^Waive/ }).click();
+  await page.getByLabel('Reason').fill('Scratch data');
+  await page.getByRole('button', { name: 'Waive', exact: true }).click();
+  await expect(workbench.part(testIds.findingsCount)).toContainText('0 errors');
+  expect((await exportAll(workbench))('server-4/etc/fstab')).toContain('glusterfs');
+});
+
 for (const id of isFull ? templateIds() : []) {
   test(`each box of ${id} is where Graphviz puts it`, async ({ workbench, page }) => {
     await workbench.openDesign(JSON.parse(template(id)));

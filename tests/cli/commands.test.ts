@@ -120,7 +120,7 @@ test('a reviewer reads findings as JSON and SARIF, and the exit code indicates e
 test('an author draws one server with a title and a legend', async ({ quorate }) => {
   const design = template('drbd-single-primary');
   const dot = (await quorate(['render', '-', '--only', 'alice'], design)).out;
-  expect(dot).toContain('label=Master;');
+  expect(dot).toContain('<b>alice</b> · Master');
   expect(dot).not.toContain('Slave');
   const svg = (await quorate(['render', '-', '--only', 'alice', '--format', 'svg', '--title', '--legend'], design)).out;
   expect(svg).toMatch(/<text [^>]*font-size="16"[^>]*>DRBD, single-primary<\/text>/);

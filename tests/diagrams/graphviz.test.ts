@@ -34,14 +34,20 @@ function shapesIn(svg) {
   const shift = /translate\((\S+) (\S+)\)/.exec(svg)?.slice(1).map(Number) ?? [0, 0];
   return descendants(parseXml(svg).root).flatMap(({ name, attributes: own, text }) => {
     const numbers = {
-      text: [own.x, own.y],
+      // A leading blank moves the visible text.
+      text: [
+        Number(own.x) +
+          0.278 * own['font-size'] * /^\s*/.exec(text)[0].length * (own['text-anchor'] === 'middle' ? 0.5 : 1),
+        own.y,
+      ],
       ellipse: [own.cx, own.cy],
       path: own.d?.match(/-?[\d.]+/g),
       polygon: own.points?.split(/[ ,]/),
       polyline: own.points?.split(/[ ,]/),
     }[name];
     if (!numbers || (own.stroke === 'none' && own.points?.startsWith('-4,4 '))) return [];
-    const look = name === 'text' ? text.replaceAll('\u00a0', ' ') : (own['stroke-dasharray'] ?? '').replace(',', ' ');
+    const look =
+      name === 'text' ? text.replaceAll('\u00a0', ' ').trim() : (own['stroke-dasharray'] ?? '').replace(',', ' ');
     return [
       {
         kind: `${name.replace('polyline', 'path')} ${look}`,

@@ -82,9 +82,9 @@ describe.each([
     expect(pasted.design.elements[pasted.roots[0]]).toMatchObject({ failoverBy: 'vsphere' });
   });
 
-  test.each(['workbench', 'docs'])('keeps that in DOT of the %s style', async (style) => {
-    const shown = { ...design, view: { ...design.view, hiddenLayers: [] } };
-    const { index } = engine.analyze((await importDot(await render(shown, { format: 'dot', style }))).design);
+  test.each(['modern', 'kolab'])('keeps that in DOT of the %s look', async (look) => {
+    const shown = { ...design, look, view: { ...design.view, hiddenLayers: [] } };
+    const { index } = engine.analyze((await importDot(await render(shown, { format: 'dot', style: 'docs' }))).design);
     const typesIn = (one) => ['cluster', 'floating-address'].map((type) => one.elements.some((e) => e.type === type));
     expect(index.all(Service).find(({ name }) => name === 'IMAP')).toMatchObject({ failoverBy: 'vsphere' });
     expect(typesIn(index)).toEqual(typesIn(engine.analyze(design).index));

@@ -17,7 +17,8 @@ test('the replicas of a new pair without a cluster have the roles of their serve
   editor.link('vdb on alice', 'vdb on bob');
   expect(rolesIn(editor.design, 'server')).toEqual(['active', 'passive']);
   expect(rolesIn(editor.design, 'drbd-replica')).toEqual(['Primary', 'Secondary']);
-  const titled: Design = { ...editor.design, view: { ...editor.design.view, titles: 'roles' } };
+  expect(rolesIn(editor.design, 'server', 'docs')).toEqual(['Master', 'Slave']);
+  const titled: Design = { ...editor.design, look: 'kolab', view: { ...editor.design.view, titles: 'roles' } };
   expect(rolesIn(titled, 'server')).toEqual(['active', 'passive']);
   expect(rolesIn(titled, 'server', 'docs')).toEqual(['Master', 'Slave']);
   expect(rolesIn(titled, 'drbd-replica', 'docs')).toEqual([undefined, undefined]);

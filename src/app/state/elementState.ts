@@ -43,7 +43,9 @@ export function stateOf(
     access: mark?.isSecondary === true ? undefined : mark?.access,
     failed: group.simulation.failed.has(element.id),
     fenced: group.simulation.fenced.has(element.id),
-    role: hasRoleTitles ? mark?.roleTitle : roleOf(group, element, mark),
+    role: hasRoleTitles
+      ? mark?.roleTitle
+      : ((style === 'docs' ? mark?.roleName : undefined) ?? roleOf(group, element, mark)),
     runsOn: runningPlace(group, element),
   };
 }

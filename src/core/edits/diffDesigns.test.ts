@@ -102,7 +102,7 @@ test('the diagram view is a setting of the design', () => {
   } as const;
   expect(lines({ ...base, view })).toEqual([
     'changed Design: Direction: Left to right > Top to bottom',
-    'changed Design: Line style: Curved > Orthogonal',
+    'changed Design: Line style: Curved > Angular',
     'changed Design: Hidden layers: - > new layer',
     expect.stringMatching(/^changed Design: Restored layers: - > \w+/),
   ]);

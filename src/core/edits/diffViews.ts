@@ -11,7 +11,7 @@ import type { FieldChange } from './fieldChange.ts';
 
 const DIRECTIONS = { LR: 'Left to right', TB: 'Top to bottom' } as const;
 const TITLES = { names: 'Names', roles: 'Roles (Master, Slave)' } as const;
-const LINES = { curved: 'Curved', straight: 'Straight', angular: 'Orthogonal' } as const;
+const LINES = { curved: 'Curved', straight: 'Straight', angular: 'Angular' } as const;
 const FRAMES = { filled: 'Filled', outlined: 'Outlined' } as const;
 const CLIENTS = { automatic: 'Automatic', collapsed: 'Collapsed', separate: 'Separate' } as const;
 const MEMBER_LAYOUTS = { automatic: 'Automatic', row: 'Side by side', column: 'Stacked' } as const;

@@ -103,7 +103,7 @@ export function dotLook({ look: name, frames }: Diagram, theme: DrawingTheme): D
       const { shape: type, icon = 'none', role, tint, layer } = box;
       const own = textsOf(box).length === 0 && icon === 'none' ? 'point' : (ICON_SHAPES[icon] ?? 'box');
       const shape = type === 'box' ? own : (shapes[type] ?? shapes.other);
-      const sort = type === 'box' ? (icon === 'tier' ? 'tier' : `box icon-${icon}`) : type;
+      const sort = type === 'box' ? (icon === 'tier' ? 'tier' : `box icon-${icon}`) : box.isBrickSet ? 'set' : type;
       return {
         class: [layer === 'failure-domains' ? 'failure-domain' : sort, ...(NEUTRAL.has(role) ? [] : [role])].join(' '),
         shape,

@@ -32,12 +32,12 @@ const UNRANKED = ['constraint', 'false'] as const;
  */
 export function planDot(
   outline: Outline,
-  { direction: stated, look }: Diagram,
+  { direction: stated, look, status }: Diagram,
   names: DotNames,
   lengthOf: (line: PictureLine) => number,
 ): DotPlan {
   // DRBD partners are left and right of each other in either direction, and each is read from top to bottom.
-  const direction = outline.lines.some(({ set }) => set?.hasBox) ? 'TB' : stated;
+  const direction = outline.groups.some(({ elementId }) => status.get(elementId)?.role) ? 'TB' : stated;
   const rows = direction === 'TB' ? wrapParts(outline) : [];
   const hubs = planHubs(outline, names, rows.length > 1);
   const lines = planLines(outline, hubs, lengthOf);

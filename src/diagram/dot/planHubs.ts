@@ -84,7 +84,7 @@ export function planHubs(outline: Outline, names: DotNames, isWrapped: boolean):
       ...volumes.flatMap(({ elementId }) =>
         rowsOf(elementId)
           .flat()
-          .map((node) => tie(node, hub)),
+          .map((node) => tie(node, hub, ['weight', '10'])),
       ),
     );
   }

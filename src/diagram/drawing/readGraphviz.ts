@@ -1,4 +1,5 @@
 import { parseXml, XmlElement } from '@rgrove/parse-xml';
+import { measureText } from '#formats/measureText.ts';
 import { curvePath, numbersIn, pointsIn, polygonPoints, roundCoordinate } from '../layout/geometry.ts';
 import type { Point, Rect, Size } from '../layout/layout.ts';
 import { boundsAround } from '../layout/rects.ts';
@@ -65,14 +66,17 @@ function shapeOf({ name, attributes: own, text }: XmlElement, [left, top]: Point
       return { tag: 'ellipse', cx, cy, rx: Number(own['rx']), ry: Number(own['ry']), ...paintOf(own) };
     }
     case 'text': {
-      const [[x, y], anchor] = [moved([Number(own['x']), Number(own['y'])]), own['text-anchor']];
+      const [anchor, fontSize] = [own['text-anchor'], Number(own['font-size'])];
+      // Blanks only keep a text at a distance, so they become a part of its position.
+      const indent = measureText(' ', fontSize) * (text.length - text.trimStart().length);
+      const shift = anchor === 'end' ? 0 : anchor === 'middle' ? indent / 2 : indent;
+      const [x, y] = moved([Number(own['x']) + shift, Number(own['y'])]);
       return {
         tag: 'text',
         x,
         y,
-        // Graphviz has left room for these spaces, which SVG would drop.
-        text: text.replace(/^ | $/g, '\u00a0'),
-        fontSize: Number(own['font-size']),
+        text: text.trim(),
+        fontSize,
         ...(own['font-family']?.startsWith('Times') && { fontFamily: 'Times,serif' }),
         ...(own['font-weight'] === 'bold' && { fontWeight: 'bold' }),
         ...((anchor === 'middle' || anchor === 'end') && { textAnchor: anchor }),

@@ -85,8 +85,8 @@ export interface DiagramArrow {
   readonly originalLabel?: readonly string[];
   /** What is replicated: "DRBD r0". */
   readonly subject?: string;
-  /** The replicas or bricks that it joins. A set whose lines would have to jump over a server gets a box if `hasBox`, and otherwise no lines. */
-  readonly set?: { readonly id: string; readonly hasBox: boolean };
+  /** The replicas or bricks that it joins. The lines of a mesh lead from its source to each other member, and any others form a chain. */
+  readonly set?: { readonly id: string; readonly isMesh: boolean };
   /** The color of a network or fabric. */
   readonly color?: number | string | undefined;
   readonly heads: 'forward' | 'both' | 'none';

@@ -3,8 +3,8 @@ import { diagramTree } from '../model/diagramTree.ts';
 import type { Picture, PictureBox, PictureLine } from './picture.ts';
 
 /**
- * Decides how the copies of the same data are joined. Neighbors get level lines. A DRBD resource with more than two replicas, or whose line would
- * jump over a server, gets a box below its servers, which it shares with the other such resources on them.
+ * Decides how the copies of the same data are joined. Neighbors get level lines. A DRBD resource with more than two replicas, and any set whose line would
+ * jump over a server, gets a box below its servers, which it shares with the other such sets on them.
  */
 export function drawSets(draft: Picture, isBrief: boolean): Picture {
   const { machineOf, pathOf } = diagramTree(draft);
@@ -18,15 +18,14 @@ export function drawSets(draft: Picture, isBrief: boolean): Picture {
   const [level, boxed] = [[] as PictureLine[], [] as (readonly [PictureLine, ...PictureLine[]])[]];
   for (const [id, own] of sets) {
     if (id === undefined) continue;
-    const hasBox = own[0].set?.hasBox === true;
-    const isMesh = hasBox && own.filter(({ meaning }) => meaning === 'replication').length > 1;
-    if (own.every(joinsNeighbors) && !isMesh) level.push(...own.map((line) => ({ ...line, isLevel: true })));
-    else if (hasBox) boxed.push(own);
+    const isStar = own[0].set?.isMesh && own.filter(({ meaning }) => meaning === 'replication').length > 1;
+    if (own.every(joinsNeighbors) && !isStar) level.push(...own.map((line) => ({ ...line, isLevel: true })));
+    else if (!own.every(({ from, to }) => machineOf(from) === machineOf(to))) boxed.push(own);
   }
 
   const endsOf = (own: readonly PictureLine[]): string[] => [...new Set(own.flatMap(({ from, to }) => [from, to]))];
   const shared = groupBy(boxed, (own) =>
-    endsOf(own)
+    [String(own[0].set?.isMesh), ...endsOf(own)]
       .map((id) => machineOf(id) ?? id)
       .sort()
       .join(),
@@ -49,6 +48,7 @@ export function drawSets(draft: Picture, isBrief: boolean): Picture {
         of: elementId,
         label: [subject, ...(label === undefined ? [] : [label])].join(' · '),
         shape: 'resource',
+        ...(!set?.isMesh && { isBrickSet: true }),
         inside: [],
         order: 0,
         role: isBrief ? 'plain' : 'shared',
@@ -66,8 +66,10 @@ export function drawSets(draft: Picture, isBrief: boolean): Picture {
       const lines = own.map(({ label: _label, originalLabel: _original, ...line }) => line);
       const copies = lines.filter(({ meaning }) => meaning === 'replication');
       const source = copies.find(({ role }) => role !== 'interrupted') ?? copies[0] ?? lines[0];
-      const heads = copies.some((line) => line.heads === 'both') ? 'both' : 'forward';
-      if (source) spokes.push({ ...source, id: `${source.id}~source`, to: first.elementId, heads });
+      const heads = copies.some((line) => line.heads === 'both') ? 'both' : (source?.heads ?? 'none');
+      // The chain of a brick set starts at its first line.
+      const start = source?.set?.isMesh ? source : lines[0];
+      if (start) spokes.push({ ...start, id: `${start.id}~source`, to: first.elementId, heads });
       spokes.push(...lines.map((line) => ({ ...line, from: first.elementId })));
     }
   }

@@ -24,6 +24,8 @@ export interface PictureBox extends NamedBox {
   readonly targets: readonly string[];
   /** Its row in its machine, from 0. Peers have the same rows. */
   readonly row: number;
+  /** For the shape `resource`: it stands for bricks, not for DRBD. */
+  readonly isBrickSet?: boolean;
   /** It is outside its server, in that server's `row`. */
   readonly beside?: { readonly serverId: ElementId; readonly side: 'left' | 'right' };
 }

@@ -3,6 +3,10 @@ import { diagramTree } from '../model/diagramTree.ts';
 import { joinLines } from './joinLines.ts';
 import type { NamedBox, Picture, PictureLine } from './picture.ts';
 
+const MOST_CROSSINGS = 1;
+
+const pairsOf = (count: number): number => (count * (count - 1)) / 2;
+
 /**
  * Keeps lines from going around other boxes. Such a line ends at the frame around its box instead, or is left out, and the box then names what it
  * uses or needs.
@@ -20,10 +24,23 @@ export function shortenLines(draft: Picture): Picture {
     ),
     ({ from, to }) => machineOf(boxOf(from)?.shape === 'resource' ? to : from),
   );
-  const reach = new Map(
-    [...leaving].map(([machine, own]) => {
-      const targets = new Set(own.flatMap(({ meaning, to }) => (meaning === 'use' ? to : [])));
-      return [machine, groupBy(targets, (id) => boxOf(id)?.parentId)];
+  const uses = [...leaving.values()].flat().filter(({ meaning }) => meaning === 'use');
+  // The lines to the boxes of one frame cross once for each two targets of each two sources. Servers with one line from their frame count as one.
+  const crowded = new Set(
+    [...groupBy(uses, ({ to }) => boxOf(to)?.parentId)].flatMap(([home, own]) => {
+      const machines = [...new Set(own.map(({ from }) => machineOf(from)))];
+      const targets = Math.max(
+        ...[...groupBy(own, ({ from }) => machineOf(from)).values()].map(
+          (lines) => new Set(lines.map(({ to }) => to)).size,
+        ),
+      );
+      const outer = groupOf(machines[0])?.parentId;
+      const isOne =
+        outer !== undefined &&
+        outer !== home &&
+        groupsIn(outer).every(({ elementId }) => machines.includes(elementId)) &&
+        groupsIn(outer).length === machines.length;
+      return (isOne ? 0 : pairsOf(machines.length)) * pairsOf(targets) > MOST_CROSSINGS ? [home] : [];
     }),
   );
   const cabled = new Set(
@@ -50,8 +67,7 @@ export function shortenLines(draft: Picture): Picture {
     if (target?.shape === 'lun' && cabled.has(machine ?? '')) return undefined;
     const home = target?.parentId;
     // A line into a server would strike its title.
-    const isReachable =
-      groupOf(home)?.shape !== 'server' && target?.row === 0 && reach.get(machine)?.get(home)?.length === 1;
+    const isReachable = groupOf(home)?.shape !== 'server' && target?.row === 0 && !crowded.has(home);
     const end = isReachable ? to : (home ?? to);
     if (pathOf(from).includes(end)) return undefined;
     // Many servers in a frame can share one line.
@@ -123,7 +139,7 @@ function withFrameLines(draft: Picture, lines: readonly PictureLine[]): PictureL
       const [role = first.role, ...others] = new Set(living.map((line) => line.role));
       const count = new Set(own.map((line) => line[end])).size;
       const isShared = count > 1 && count === groupsIn(frame.elementId).length && others.length === 0;
-      return isShared ? own.map((line) => ({ ...line, [end]: frame.elementId, role })) : own;
+      return isShared ? own.map((line) => ({ ...line, [end]: frame.elementId, role, label: 'each server' })) : own;
     }),
   );
 }

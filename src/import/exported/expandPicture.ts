@@ -60,7 +60,9 @@ export function expandPicture(graph: DotGraph): Result<DotGraph, string> {
   const visible = graph.nodes.filter(({ attributes }) => !isInvisible(attributes));
   const names = new Set(visible.map(({ name }) => name));
   const copies = groupBy(visible, ({ attributes: { of = '' } }) => (names.has(of) ? of : undefined));
-  const items = (copies.get(undefined) ?? []).flatMap((node) => itemsOf(node, aroundOf(node.name), graph));
+  // The bricks of a set name it.
+  const originals = (copies.get(undefined) ?? []).filter(({ attributes }) => classesOf(attributes)[0] !== 'set');
+  const items = originals.flatMap((node) => itemsOf(node, aroundOf(node.name), graph));
   const inNode = groupBy(items, ({ node }) => node.name);
   const inFrame = groupBy(
     items.flatMap((item) => item.around.map((frame) => ({ frame, item }))),
@@ -76,7 +78,9 @@ export function expandPicture(graph: DotGraph): Result<DotGraph, string> {
   const isCopy = ({ node, border }: EdgeEnd): boolean => border === '' && names.has(node) && !inNode.has(node);
   const picture: Picture = {
     items,
-    edges: visibleEdges(graph).filter(({ from, to }) => !isCopy(from) && !isCopy(to)),
+    edges: visibleEdges({ ...graph, edges: graph.edges.map(withoutSharing) }).filter(
+      ({ from, to }) => !isCopy(from) && !isCopy(to),
+    ),
     at: ({ node, border }) =>
       border === '' ? counted(inNode.get(node)) : counted(inFrame.get(border)).map(({ item }) => item),
     serversAt: ({ node, border }) =>
@@ -139,6 +143,11 @@ export function expandPicture(graph: DotGraph): Result<DotGraph, string> {
     edges,
     subgraphs: graph.subgraphs.map(toSubgraph),
   });
+}
+
+function withoutSharing(edge: DotEdge): DotEdge {
+  const { label = '', ...attributes } = edge.attributes;
+  return label.trim() === 'each server' ? { ...edge, attributes } : edge;
 }
 
 function frameAttributes({ name, attributes }: DotSubgraph, graph: DotGraph): DotSubgraph['attributes'] {

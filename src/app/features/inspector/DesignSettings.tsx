@@ -119,7 +119,7 @@ export function DesignSettings({ design }: { readonly design: Design }) {
         <LabeledSelect
           label="Line style"
           value={view.lines ?? 'curved'}
-          options={{ curved: 'Curved', straight: 'Straight', angular: 'Orthogonal' }}
+          options={{ curved: 'Curved', straight: 'Straight', angular: 'Angular' }}
           onChoose={(lines: NonNullable<ViewSettings['lines']>) => changeView(`Set line style to ${lines}`, { lines })}
         />
         <LabeledSelect

@@ -1,5 +1,6 @@
 import type { ElementId } from '#core/model/element.ts';
 import type { Diagram, DrawnArrow } from '#diagram/model/diagram.ts';
+import { diagramTree } from '#diagram/model/diagramTree.ts';
 import type { DiskState } from '../../ui/schematic.tsx';
 
 /** A machine in a thumbnail and its data, in thumbnail coordinates. */
@@ -36,7 +37,20 @@ export function layoutThumbnail({ groups, boxes, arrows, status }: Diagram): Thu
   const ownerOf = new Map(boxes.map(({ elementId, parentId }) => [elementId, parentId]));
   const machineOf = (id: ElementId): ElementId | undefined =>
     [id, ownerOf.get(id)].find((one) => one !== undefined && machineIds.includes(one));
-  const uses = usesBetween(arrows, machineOf);
+  // A volume, or its pool, stands for the servers of the pool.
+  const { pathOf } = diagramTree({ groups, boxes });
+  const inPool = (id: ElementId): ElementId[] => {
+    const pool = groups.find(({ elementId, shape }) => shape === 'pool' && [id, ownerOf.get(id)].includes(elementId));
+    return pool ? machineIds.filter((one) => pathOf(one).includes(pool.elementId)) : [id];
+  };
+  const uses = usesBetween(
+    arrows.flatMap((arrow) =>
+      pathOf(arrow.from).includes(ownerOf.get(arrow.to) ?? arrow.to)
+        ? []
+        : inPool(arrow.to).map((to) => ({ ...arrow, to })),
+    ),
+    machineOf,
+  );
   const serving = new Set(uses.map(({ toId }) => toId));
   const rows = [machineIds.filter((id) => !serving.has(id)), machineIds.filter((id) => serving.has(id))].flatMap(
     inRows,

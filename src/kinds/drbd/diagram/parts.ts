@@ -70,7 +70,7 @@ function volumeParts(volume: Volume, resource: Resource, context: DrawContext): 
       },
     ];
   });
-  const set = { id: volume.id, hasBox: true };
+  const set = { id: volume.id, isMesh: true };
   const orderOf = (replica: Replica): number => index.get(replica.serverId)?.order ?? 0;
   const links = replicationOf(volume, resource, context).map(({ source, target, ...line }): DiagramPart => {
     const common = { ...line, part: 'link', to: rowOf(target) } as const;

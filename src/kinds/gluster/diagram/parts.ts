@@ -16,7 +16,7 @@ import {
   wiringOf,
 } from '#kinds/common/index.ts';
 import type { DrawContext } from '#kinds/contract/kind.ts';
-import { brickSetsOf, bricksOf, type BrickSet } from '../model/brickSets.ts';
+import { brickSetsOf, bricksOf, bricksPerSet, type BrickSet } from '../model/brickSets.ts';
 import { GlusterVolume, Peer, Pool, type Brick } from '../model/elements.ts';
 import { thinArbiterOf } from '../model/thinArbiter.ts';
 import { usableSize } from '../model/usableSize.ts';
@@ -84,7 +84,8 @@ function volumeParts(
       brick === set.arbiter ? { word: 'arbiter', tone: 'standby' } : { word: 'brick', tone: 'active' };
     const running: RowState = blamed.has(brick.id) ? { word: 'outdated', tone: 'caution' } : healthy;
     const state: RowState = isDown(brick) ? { word: 'offline', tone: 'bad' } : running;
-    const description = [sets.length > 1 ? name : volumeName, describeShare(brick, set, volume)];
+    const share = volume.form === 'distribute' ? `${volumeName}, part ${number} of ${sets.length}` : name;
+    const description = [sets.length > 1 ? share : volumeName, describeShare(brick, set, volume)];
     const { id, serverId, backingId } = brick;
     if (rowOf(brick) !== id) {
       const docs = { description, isOptional };
@@ -133,7 +134,7 @@ function volumeParts(
         from: before.id,
         to: brick.id,
         subject: nameOf(number),
-        set: { id: `${volume.id}~${number}`, hasBox: false },
+        set: { id: `${volume.id}~${number}`, isMesh: false },
         heads: isArbiter || volume.form === 'disperse' ? 'none' : 'both',
         meaning: 'replication',
         ...(isArbiter && { line: 'dashed' }),
@@ -200,10 +201,11 @@ function thinArbiterLink(volume: GlusterVolume, { simulation }: DrawContext): Di
 }
 
 /** What a brick holds of the files of its set. */
-function describeShare(brick: Brick, { bricks, arbiter }: BrickSet, { form }: GlusterVolume): string {
+function describeShare(brick: Brick, { bricks, arbiter }: BrickSet, volume: GlusterVolume): string {
+  const { form } = volume;
   if (brick === arbiter) return 'metadata only';
-  if (form === 'distribute') return 'only copy';
-  const count = bricks.length - Number(arbiter !== undefined);
+  if (form === 'distribute') return 'no other copy';
+  const count = bricksPerSet(volume) - Number(form === 'arbiter');
   return `${form === 'disperse' ? 'fragment' : 'copy'} ${bricks.indexOf(brick) + 1} of ${count}`;
 }
 

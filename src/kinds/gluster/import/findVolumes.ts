@@ -62,8 +62,9 @@ interface DrawnBrick {
 /** A disk has two lines for each of its bricks: "gv0, set 1" and "copy 2 of 3". */
 function bricksOn(disk: DrawnPart): DrawnBrick[] {
   return disk.details.flatMap((text, at) => {
-    const share = /^(?:(?:copy|fragment) (\d+) of \d+|only copy|metadata only)$/.exec(text);
-    const [, volumeName = '', set = 1] = /^(.*?)(?:, set (\d+))?$/.exec(disk.details[at - 1] ?? '') ?? [];
+    const share = /^(?:(?:copy|fragment) (\d+) of \d+|no other copy|metadata only)$/.exec(text);
+    const [, volumeName = '', set = 1] =
+      /^(.*?)(?:, (?:set|part) (\d+)(?: of \d+)?)?$/.exec(disk.details[at - 1] ?? '') ?? [];
     return share ? { disk, volumeName, set: Number(set), number: Number(share[1] ?? MOST_PER_SET) } : [];
   });
 }

@@ -2,7 +2,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { editedFiles } from '../tests/import/editedFiles.ts';
 import { dropFiles } from './support/dropFile.ts';
-import { example, inWorkbench } from './support/examples.ts';
+import { example, inWorkbench, template } from './support/examples.ts';
 import { restOf } from './support/gestures.ts';
 import { screenshot, screenshotOfSummary } from './support/pictures.ts';
 import { sketcher } from './support/sketcher.ts';
@@ -144,7 +144,7 @@ test('import.md, changes.md and saving.md @full', async ({ workbench, page }) =>
 });
 
 test('document.md @full', async ({ workbench, page }) => {
-  await workbench.openDesign(inWorkbench('drbd-two-sites'));
+  await workbench.openDesign(JSON.parse(template('drbd-two-sites')));
   await chooseFromFileMenu(page, /^Design document/);
   await page.getByLabel('Customer').fill('Example Ltd');
   const html = (await workbench.download(() => press(page, 'Download HTML'))).bytes.toString();

@@ -31,7 +31,7 @@ export interface Illustrator {
   /** A figure that has its own legend, in as many parts as it needs. */
   draw(figure: Figure, caption: string): Promise<readonly FigureBlock[]>;
   view(view: View): Promise<readonly FigureBlock[]>;
-  /** The first of the whole views that fits a height in millimeters, or else an overview of the design or of a part. */
+  /** What fits a height in millimeters: the first whole view, an overview, another whole view, or a part of the design. */
   main(height: number): Promise<{ readonly view: View; readonly block: FigureBlock } | undefined>;
   /** The state after some events, on one page: of the whole design, or else of the servers around them. Empty if neither fits. */
   failure(events: readonly ScenarioEvent[], caption: string): Promise<readonly FigureBlock[]>;
@@ -124,7 +124,7 @@ export function createIllustrator(
     caption: 'Overview of the design.',
   };
   const servers = analysis.index.all(Server);
-  const wholes = servers.length > MAX_WHOLE_SERVERS ? [] : [...wholeViews, overview];
+  const wholes = servers.length > MAX_WHOLE_SERVERS ? [] : wholeViews.toSpliced(1, 0, overview);
   /** The servers around some elements: those of their independent groups, and then fewer. */
   const partsAround = (ids: readonly ElementId[]): readonly ElementId[][] => {
     const hit = servers.filter(({ id }) =>

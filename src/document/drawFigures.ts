@@ -80,10 +80,10 @@ export function createIllustrator(
     const drawing = imageDrawing(laidOut.value.layout, laidOut.value.diagram, { style, theme: 'light' }, { hasLegend });
     return succeed({ drawing, figure, isReplaced: false });
   };
-  const drawingOf = async (figure: Figure, hasLegend = true): Promise<Drawn> => {
+  const drawingOf = async (figure: Figure, hasLegend = true, room = page): Promise<Drawn> => {
     const own = await drawingIn(figure, hasLegend);
     // Graphviz does not wrap its rows to the page, and refuses a very large graph.
-    const isReplaced = figure.style === 'docs' && !(own.ok && fitFigure(own.value.drawing, page));
+    const isReplaced = figure.style === 'docs' && !(own.ok && fitFigure(own.value.drawing, room));
     const drawn = isReplaced ? await drawingIn({ ...figure, style: 'workbench' }, hasLegend) : own;
     if (!drawn.ok) throw new LayoutFailure(`View “${viewName(figure.view)}”: ${drawn.error}`);
     onFigure();
@@ -105,7 +105,8 @@ export function createIllustrator(
     );
   const firstThatFits = async (views: readonly View[], room: Room): ReturnType<Illustrator['main']> => {
     for (const view of views) {
-      const drawn = await drawingOfView(view);
+      // The overview has no other place, so it gives up its style to fit this one.
+      const drawn = await (view === overview ? drawingOf(figureFor(view), true, room) : drawingOfView(view));
       const picture = fitFigure(drawn.drawing, room);
       if (picture) return { view, block: blockOf(drawn, picture, captionOf(drawn.figure)) };
     }

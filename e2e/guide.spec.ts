@@ -2,7 +2,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { editedFiles } from '../tests/import/editedFiles.ts';
 import { dropFiles } from './support/dropFile.ts';
-import { example, inWorkbench, template } from './support/examples.ts';
+import { example, template } from './support/examples.ts';
 import { restOf } from './support/gestures.ts';
 import { screenshot, screenshotOfSummary } from './support/pictures.ts';
 import { sketcher } from './support/sketcher.ts';

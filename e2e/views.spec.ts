@@ -161,7 +161,8 @@ test('the design document and the viewer show the views of an example', async ({
   await expect(tabsOf(workbench)).toHaveCount(4);
   await workbench.expectPrint(() => page.keyboard.press('Control+p'));
   const figures = await workbench.documentFigures();
-  expect(figures).toHaveLength(4);
+  // The first view is too tall for the summary, which has an overview instead.
+  expect(figures).toHaveLength(5);
   expect(figures.join()).toContain('Scenario: alice fails.');
 
   const viewer = new Workbench(await context.newPage());

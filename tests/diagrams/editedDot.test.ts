@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
+import { engine } from '../../src/engine/engine.ts';
 import { ANNOTATED_TEXT, loadValid } from '../support/annotatedDesign.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
 import { exportDot, hiding, importedDot, topologyOf } from './importedDot.ts';
@@ -68,4 +69,14 @@ test('notes and their numbers do not become part of a name', async () => {
 test.each(CASES)('the export of %s discloses no hidden address', (id) => {
   const design = hiding(templateNamed(id), ['addresses', 'floating-addresses', 'fence-devices', 'networks']);
   expect(exportDot(design)).not.toMatch(/\d+\.\d+\.\d+\.\d+/);
+});
+
+test.each(['modern', 'kolab'])('a pair without a cluster gets none from its DOT in the %s look', async (look) => {
+  const original = templateNamed('postgresql-drbd');
+  const plain = engine.remove({ ...original, look }, ['cluster-postgres']);
+  const clustersIn = ({ elements }) => Object.values(elements).filter(({ type }) => type === 'cluster');
+  expect([clustersIn(original).length, clustersIn(plain).length]).toEqual([1, 0]);
+  const { design } = await importedDot(exportDot(plain));
+  expect(topologyOf(design).drbd).toEqual(topologyOf(plain).drbd);
+  expect(clustersIn(design)).toEqual([]);
 });

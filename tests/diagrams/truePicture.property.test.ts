@@ -171,7 +171,9 @@ function expectTrueLines(design) {
       ...all(design, 'drbd-replica').flatMap(({ resourceId, disks }) =>
         disks.some(({ backingId }) => partsAt(id).includes(backingId)) ? resourceId : [],
       ),
-      ...all(design, 'brick').flatMap(({ volumeId, backingId }) => (partsAt(id).includes(backingId) ? volumeId : [])),
+      ...all(design, 'brick').flatMap((brick) =>
+        [brick.id, brick.backingId].some((one) => partsAt(id).includes(one)) ? brick.volumeId : [],
+      ),
     ];
     const mounts = (serverId, to) =>
       all(design, 'mount').some(({ sourceId, standbyIds, ...mount }) => {

@@ -55,11 +55,7 @@ export function diagramDot(diagram: Diagram, theme: DrawingTheme = 'light'): Dot
     rankdir: plan.direction,
     // For the DOT import, which otherwise takes the direction from `rankdir`.
     direction: plan.direction === diagram.direction ? undefined : diagram.direction,
-    // It also has to know whether a service has raw volumes, or mounts that are hidden.
-    mounts:
-      picture.boxes.some(({ shape }) => shape === 'service') && !Object.values(diagram.types).includes('mount')
-        ? 'none'
-        : undefined,
+    ...writer.hints.graph,
     splines: SPLINES[diagram.lines ?? 'curved'],
     // Lines can end at frames, ranks apply across frames, and no second pass undoes the order within a rank.
     ...(picture.groups.length > 0 && { compound: 'true', newrank: 'true', remincross: 'false' }),

@@ -5,6 +5,8 @@ import type { DotNames } from './dotNames.ts';
 
 /** The attributes that tell the DOT import what a reader sees at once. They hold no names or values. */
 export interface ImportHints {
+  /** Whether mounts and clusters that are not drawn do not exist either. The import would otherwise assume them. */
+  readonly graph: Attributes;
   /** The node that a box is a copy of, and the types of the elements in a group. */
   box(box: PictureBox): Attributes;
   /** Which members of a group a dependency means, counted from 1. */
@@ -16,7 +18,10 @@ export function importHints({ types, arrows }: Diagram, { boxes }: Picture, name
     boxes.flatMap((box) => [box, ...box.members].map(({ elementId }) => [elementId, box] as const)),
   );
   const targets = new Map(arrows.map(({ id, to }) => [id, to]));
+  const lacks = (type: string, user: string): string | undefined =>
+    boxes.some(({ shape }) => shape === user) && !Object.values(types).includes(type) ? 'none' : undefined;
   return {
+    graph: { mounts: lacks('mount', 'service'), clusters: lacks('cluster', 'disk') ?? lacks('cluster', 'mount') },
     box: (box) => {
       const original = groups.get(box.of ?? '');
       const held = [box, ...box.members].map(({ elementId, of = elementId, shape }) =>

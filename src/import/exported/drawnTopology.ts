@@ -60,6 +60,8 @@ export interface DrawnTopology {
   readonly direction: 'LR' | 'TB';
   /** With `roles`, the servers are titled "Master" and "Slave". */
   readonly titles: 'names' | 'roles';
+  /** False if the graph states that there is no cluster. */
+  readonly mayHaveClusters: boolean;
   /** Each part is listed after the parts that contain it. */
   readonly parts: readonly DrawnPart[];
   readonly links: readonly DrawnLink[];

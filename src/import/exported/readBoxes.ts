@@ -66,6 +66,7 @@ export function readBoxes(source: DotGraph, style: BoxStyle): DrawnTopology {
     name: graph.name,
     direction,
     titles: isTitledByRole(links) ? 'roles' : 'names',
+    mayHaveClusters: graph.attributes['clusters'] !== 'none',
     parts: [...frames.values(), ...nodes.values()],
     links,
     problems,

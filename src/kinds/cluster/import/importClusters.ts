@@ -66,7 +66,7 @@ function findMembers(
 ): { readonly frame: DrawnPart | undefined; readonly serverIds: ElementId[] }[] {
   const { join, find } = createDisjointSets();
   for (const group of context.failoverGroups) for (const id of group) join(group[0] ?? id, id);
-  const needsCluster = new Set(context.failoverGroups.flat());
+  const needsCluster = new Set(context.topology.mayHaveClusters ? context.failoverGroups.flat() : []);
   // Frames cannot overlap, so a member in a pool or shared rack is drawn outside the cluster frame. Its fence device stays inside.
   const fencedBy = new Map(
     context

@@ -294,7 +294,7 @@ function addService(service: ServicePlan, isShared: boolean, context: TopologyIm
     context.builder.report(part.place, 'Placement constraints are not imported.');
   }
   // The workbench style of release 0.1.0, which has details but no standbys, adds no question mark.
-  const isLiteral = part.details.some((text) => text !== 'raw') && !part.standbys;
+  const isLiteral = part.details.some((text) => !/^(?:raw$|\(needs |failover by )/.test(text)) && !part.standbys;
   const { name, ...tentative } = isLiteral ? { name: part.name } : readServiceLabel(part.name);
   context.add(
     Service,

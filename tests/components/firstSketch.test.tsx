@@ -1,5 +1,5 @@
 import { act, screen, waitFor, within } from '@testing-library/react';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { ReadyToDeploy } from '#app/features/bundle/ReadyToDeploy.tsx';
 import { useBlockers } from '#app/features/bundle/useBlockers.ts';
 import { FindingsPanel } from '#app/features/findings/FindingsPanel.tsx';
@@ -115,4 +115,27 @@ test('a step that is also an action of the element is offered once', async () =>
   selectElements('Data Disk');
   const steps = await screen.findByRole('region', { name: 'Next steps' });
   expect(await within(steps).findAllByRole('button', { name: /^Mount r0 on/ })).toHaveLength(1);
+});
+
+test('after a next step, the page that is about to be replaced shows no steps of the new design', async () => {
+  const editor = startEditor();
+  editor.drop('server');
+  editor.drop('disk-data', editor.drop('server').name);
+  await renderEditor(editor.design, <Inspector />);
+  selectElements('Data Disk');
+  const steps = () => screen.getByRole('region', { name: 'Next steps' }).textContent;
+  const before = steps();
+  const frames = [];
+  const spy = vi.spyOn(globalThis, 'requestAnimationFrame').mockImplementation((run) => frames.push(run));
+  onTestFinished(() => spy.mockRestore());
+  act(() => screen.getByRole('button', { name: /^Replicate .* on alice$/ }).click());
+  // On a busy machine, the parts of the inspector follow one by one.
+  while (!screen.queryByRole('heading', { name: 'DRBD resource' })) {
+    // The focus would move to a new step, and a key would be lost when that step is removed in turn.
+    expect(steps()).toBe(before);
+    await act(async () => {
+      frames.shift()(0);
+      await new Promise((resolve) => setTimeout(resolve));
+    });
+  }
 });

@@ -73,7 +73,10 @@ interface Props {
 /** Everything about one element: its fields, findings, relations, and what can be done with it. */
 export function ElementPage(props: Props) {
   // The sections around the form update only after the diagram has shown a keystroke.
-  return <Sections {...props} later={useShownState().analysis} />;
+  const { analysis, selection } = useShownState();
+  // The state of another selection is for the page that is about to replace this one.
+  const isOwn = selection.length === 1 && selection[0] === props.element.id;
+  return <Sections {...props} later={isOwn ? analysis : props.analysis} />;
 }
 
 const Sections = memo(function Sections({ element, analysis, later }: Props & { readonly later: Analysis }) {

@@ -55,7 +55,7 @@ export function startEditing(page: Page, start: Design): () => AsyncGenerator<Ti
   return async function* () {
     const hostId = await selectServer(count);
     // Other disks may come into view, so the new one is recognized by its id, which is random.
-    const added = `${DIAGRAM} [aria-label^="Data Disk"]:not(${[...knownIds].map((one) => `[data-element="${one}"]`).join(', ')})`;
+    const added = `${DIAGRAM} [aria-label^="Data Disk"]:not([data-kind="arrow"], ${[...knownIds].map((one) => `[data-element="${one}"]`).join(', ')})`;
     const add = await press(page, `[data-test="${paletteTestId('disk-data')}"]`, { selector: added, change: 1 });
     const diskId = (await page.locator(added).getAttribute('data-element')) ?? '';
     knownIds.add(diskId);

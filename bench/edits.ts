@@ -38,10 +38,10 @@ export async function benchEdits(browser: Browser, url: string): Promise<string[
   }
   return [
     '## Targets',
-    'The speed of the finished picture after an edit, as a multiple of the baseline’s. Below 1, the baseline is faster. The first three designs have fewer than ten servers; in the others, the servers are DRBD pairs.',
+    'The speed of the finished picture after an edit in Workbench, as a multiple of the baseline’s. Below 1, the baseline is faster. The first three designs have fewer than ten servers; in the others, the servers are DRBD pairs.',
     table([['design', 'target', ...TARGET_EDITS, 'result'], ...targets]),
     '## Edits',
-    'Milliseconds from the key to the end of a frame, and the speed as a multiple of the baseline’s. A 60 Hz display shows a frame at its next refresh, on average 8 ms later; that wait is in neither time.',
+    'Milliseconds from the key to the end of a frame, and the speed as a multiple of the baseline’s. A 60 Hz display shows a frame at its next refresh, on average 8 ms later; that wait is in neither time. A design is in Workbench unless its row says otherwise.',
     table([['design', 'measured', ...EDITS], ...times]),
     'The **baseline** is what an online DOT editor does: Graphviz lays out the exported DOT, and `innerHTML` shows it. The **finished picture** is the last frame in which a shape changes. The badges of findings follow it, and so do the inspector and the outline.',
     'The **first frame** is the first that shows the edit. It comes earlier if the view then pans to the selection, and for a name that is typed in a large design: the name appears in its old box, and the layout follows after a pause of 200 ms. An undo finds its layout in a cache. After a click or a drop, boxes also glide to their places for 240 ms.',

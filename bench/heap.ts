@@ -44,13 +44,12 @@ async function heapAfter(page: Page, session: CDPSession, [from, to]: readonly [
   }
   const withHistory = await usedHeap(page, session);
   const undo = page.locator(`[data-test="${testIds.undo}"]`);
+  const nextUndo = async (): Promise<string> => (await undo.getAttribute('aria-label')) ?? '';
   // One step further would close the design.
-  while (/^Undo: (?!Open)/.test((await undo.getAttribute('aria-label')) ?? '')) {
+  for (let label = await nextUndo(); /^Undo: (?!Open)/.test(label); label = await nextUndo()) {
     await undo.dispatchEvent('click');
-    // The label follows the diagram.
-    await page.evaluate(
-      () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(() => requestAnimationFrame(resolve)))),
-    );
+    // The label follows the diagram. No two steps in a row have the same one.
+    await undo.and(page.locator(`:not([aria-label=${JSON.stringify(label)}])`)).waitFor();
   }
   await rename(page, 0, `after${to}`);
   // That text box keeps the earlier history, so that Esc can restore it. Go on to another server.

@@ -48,7 +48,7 @@ export async function benchStart(browser: Browser, url: string): Promise<string[
       ['a click on a template, after 0.3 s of hovering', 'its diagram', median((run) => run.template), beforeDiagram],
       ['opening the page again', 'the diagram of the stored design', median((run) => run.reopened), ''],
     ]),
-    `The server is local. The download does not count Graphviz, which is another ${size((path) => WORKER.test(path))} kB. It is loaded ahead, and the Graphviz style waits for it. In Workbench, a template appears without it, because its ranks are stored.`,
+    `The server is local. The download does not count Graphviz, which is another ${size((path) => WORKER.test(path))} kB. It is loaded ahead. Both diagrams are in the Graphviz style, the default, and wait for it. In Workbench, a template appears without it, because its ranks are stored.`,
   ];
 }
 

@@ -21,19 +21,25 @@ export interface Subject {
 }
 
 export function timedSubjects(): Subject[] {
-  const inGraphviz = (design: Design): Subject => ({
-    design: { ...patchView(design, styleFields('docs')), title: `${design.title}, Graphviz style` },
-  });
-  const inWorkbench = (subject: Subject): Subject => ({
-    ...subject,
-    design: patchView(subject.design, styleFields('workbench')),
-  });
+  const small = smallDesigns().map((design): Subject => ({ design, isSmall: true }));
   const arranged: Subject[] = [
-    ...smallDesigns().map((design): Subject => ({ design, target: 0.5, isSmall: true })),
+    ...small.map((subject) => ({ ...subject, target: 0.5 })),
     { design: withNetworks(designOfPairs(100)), target: 3 },
     { design: designOfDependencies(100), target: 1 },
     ...[designOfPairs(100), designOfGlusterPool(), designOfSanCluster()].map((design) => ({ design })),
     { design: designOfPairs(1_000), hasBaseline: false },
   ];
-  return [...arranged.map(inWorkbench), ...[designOfPairs(100), designOfDependencies(100)].map(inGraphviz)];
+  const drawn: Subject[] = [...small, { design: designOfPairs(100) }, { design: designOfDependencies(100) }];
+  return [...arranged.map(inWorkbench), ...drawn.map(inGraphviz)];
+}
+
+function inWorkbench(subject: Subject): Subject {
+  return { ...subject, design: patchView(subject.design, styleFields('workbench')) };
+}
+
+function inGraphviz({ design, ...subject }: Subject): Subject {
+  return {
+    ...subject,
+    design: { ...patchView(design, styleFields('docs')), title: `${design.title}, Graphviz style` },
+  };
 }

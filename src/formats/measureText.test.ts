@@ -6,6 +6,7 @@ test.each([
   ['i', 2.22],
   ['Data Disk', 43.34],
   ['服务器', 30],
+  ['Шлюз', 26],
 ])('%j is %f points wide at size 10', (text, width) => {
   expect(measureText(text, 10)).toBeCloseTo(width, 2);
 });

@@ -28,8 +28,9 @@ function widthOf(code: number): number {
   if (code < 0x20) return 0;
   const known = HELVETICA[code - 0x20];
   if (known !== undefined) return known;
-  // Latin, Greek and Cyrillic letters beyond ASCII are about as wide as an "o"; from Hangul Jamo on they fill a square.
-  return code < 0x1100 ? 600 : 1000;
+  // From Hangul Jamo on, letters fill a square. Latin, Greek and Cyrillic ones are about as wide as an "O" or an "o".
+  if (code >= 0x1100) return 1000;
+  return /\p{Lu}/u.test(String.fromCharCode(code)) ? 800 : 600;
 }
 
 /** The text, cut with an ellipsis if it is wider than `width` points. */

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { putElements } from '../../src/core/edits/edit.ts';
 import { setAppearance } from '../../src/core/edits/setAppearance.ts';
 import { isRelation } from '../../src/diagram/model/cardDiagram.ts';
 import { LOOK_NAMES, lookNameOf, type Design } from '../../src/core/model/design.ts';
@@ -7,6 +8,7 @@ import { LOOKS } from '../../src/diagram/model/docsLook.ts';
 import { layersHiddenIn, PRESET_NAMES } from '../../src/diagram/model/layerPresets.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { FenceDevice } from '../../src/kinds/cluster/index.ts';
+import { Mount } from '../../src/kinds/common/index.ts';
 import { readDot } from '../../src/platform/layout/readDot.ts';
 import { GlusterVolume } from '../../src/kinds/gluster/index.ts';
 import { loadValid } from '../support/annotatedDesign.ts';
@@ -20,6 +22,7 @@ import { canonicalGraph } from './canonicalGraph.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
 import { generatedDesigns } from './generatedDesigns.ts';
 import { exportDot, hiding, importedDot, topologyOf } from './importedDot.ts';
+import { ORDINARY } from './ordinaryDesigns.ts';
 import { everyNth, sample } from '../support/full.ts';
 
 const SERIES = LOOKS.modern.light.series;
@@ -116,6 +119,33 @@ test.each(sample(OTHER_CASES, everyNth(5)))('%s keeps its topology in the %s loo
   const { view } = hiding(original, []);
   const { design } = await importedDot(exportDot({ ...original, look, view: { ...view, clients: 'separate' } }));
   expect(topologyOf(design)).toEqual(topologyOf(original));
+});
+
+/** What each server may do with the data, as the picture says it. */
+function accessIn(design: Design): string[] {
+  return [...exportDot(design).matchAll(/class="((?:mount|disk|service) [a-z-]+)"/g)].map(([, words]) => words).sort();
+}
+
+test.each(
+  sample([...TEMPLATES.map(([id, design]) => [id, () => design] as const), ...Object.entries(ORDINARY)], everyNth(5)),
+)('%s keeps who may write, also with a read-only mount', async (_name, designOf) => {
+  const design: Design = { ...designOf(), look: 'modern', view: engine.newDesign('').view };
+  const mounts = engine.analyze(design).index.all(Mount).slice(-1);
+  for (const one of [
+    design,
+    putElements(
+      design,
+      mounts.map((mount) => ({ ...mount, options: ['ro'] })),
+    ),
+  ])
+    expect(accessIn((await importedDot(exportDot(one))).design)).toEqual(accessIn(one));
+});
+
+test.each(TEMPLATES)('%s imports whole and working from the default layers', async (_id, template) => {
+  const shown = { ...template, view: engine.newDesign('').view };
+  const { design, problems } = await importedDot(exportDot(shown));
+  expect(accessIn(design)).toEqual(accessIn(shown));
+  expect(problems.filter((problem) => /not imported/i.test(problem))).toEqual([]);
 });
 
 const GIVEN = 'cases/figures/designs';

@@ -91,6 +91,10 @@ function* variantsOf(design) {
     const [, second] = all(design, 'drbd-replica').filter(({ resourceId }) => resourceId === resource.id);
     yield change('one primary', { ...resource, mode: 'single-primary' }, { ...second, role: 'secondary' });
   }
+  for (const filesystem of all(design, 'filesystem').filter(({ fsType }) => fsType === 'gfs2')) {
+    if (design.look === 'modern')
+      yield change('a filesystem that is not for sharing', { ...filesystem, fsType: 'xfs' });
+  }
   const isOnLun = (id) => design.elements[design.elements[id]?.backingId ?? id]?.type === 'lun';
   for (const mount of all(design, 'mount').filter(({ sourceId }) => isOnLun(sourceId))) {
     yield change('a LUN that is only read', { ...mount, options: ['ro'] });
@@ -136,7 +140,26 @@ function expectNamed(design) {
   }
   for (const { id, name, form } of all(design, 'gluster-volume')) {
     const type = { replicate: 'replica', disperse: 'dispersed', distribute: 'distributed' }[form] ?? 'arbiter';
-    expect(textOn(id)).toMatch(new RegExp(`^${name}\\n.*${type}`));
+    expect(textOn(id)).toMatch(new RegExp(`^${name}\\nGlusterFS .*${type}`));
+  }
+  // The technology shows, whatever the name is.
+  const renamed = pictureOf(
+    diagramOf(
+      putElements(
+        modern,
+        [...all(design, 'lun'), ...all(design, 'export')].map((one) => ({ ...one, name: 'x' })),
+      ),
+    ),
+  );
+  for (const box of renamed.boxes.filter(({ shape }) => shape === 'lun' || shape === 'export'))
+    expect(
+      textsOf(box)
+        .map(({ text }) => text)
+        .join(),
+    ).toMatch(box.shape === 'lun' ? /^x,LUN/ : /^x,NFS \d/);
+  for (const { id, sourceId } of all(design, 'mount')) {
+    const { fsType = '' } = design.elements[sourceId] ?? {};
+    if (fsType.endsWith('fs2')) expect(textOn(id)).toContain(fsType.toUpperCase());
   }
   for (const { volumeId, backingId } of all(design, 'brick'))
     expect(textOn(backingId)).toContain(design.elements[volumeId].volumeName);
@@ -145,7 +168,7 @@ function expectNamed(design) {
   for (const { elementId, title, remarks } of groups.filter(({ shape }) => shape === 'server')) {
     expect(title).toBe(design.elements[elementId].name);
     const replicas = boxes.filter(
-      (box) => box.parentId === elementId && /DRBD .*\n(read-write|no access)/.test(textOn(box.elementId)),
+      (box) => box.parentId === elementId && /DRBD .*\n(read-write|copy, no access)/.test(textOn(box.elementId)),
     );
     const writable = replicas.filter(({ role }) => role === 'writable').length;
     const role = writable === 0 ? /^Slave$/ : writable === replicas.length ? /^Master$/ : /^Master for /;
@@ -398,3 +421,14 @@ test.each(LOOK_NAMES)('labels in a wide script fit their boxes, frames and pictu
   expect(items.filter(({ shapes }) => shapes.some(({ text }) => text?.includes(name))).length).toBeGreaterThan(20);
   expect(cut).toEqual([]);
 });
+
+test.each(['東京の主サーバー', 'ЖУРНАЛ-ШЛЮЗ', 'Œuvre'])(
+  'no text starts inside the name of the server %s',
+  async (name) => {
+    const design = templateNamed('drbd-tie-breaker');
+    const renamed = putElements(design, [{ ...design.elements['server-alice'], name }]);
+    const { items } = await drawingOf(renamed, [], 'docs');
+    const shapes = items.filter(({ elementId }) => elementId === 'server-alice').flatMap((item) => item.shapes);
+    expect(shapes.flatMap(({ text }) => text ?? [])).toEqual([`${name} · Master`]);
+  },
+);

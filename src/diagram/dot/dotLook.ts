@@ -108,6 +108,8 @@ export function dotLook({ look: name, frames }: Diagram, theme: DrawingTheme): D
         class: [layer === 'failure-domains' ? 'failure-domain' : sort, ...(NEUTRAL.has(role) ? [] : [role])].join(' '),
         shape,
         ...paint(tinted(role, tint, type === 'box' ? 0.4 : 0.12), shape === 'box' && (isRefined || type === 'box')),
+        // The rim would touch the first of three lines.
+        ...(shape === 'cylinder' && spacing({ margin: '0.1,0.09' })),
         ...(shape === 'point' && { height: 0.05 }),
       };
     },

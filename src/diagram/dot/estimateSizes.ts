@@ -44,6 +44,10 @@ export function estimateSizes(outline: Outline, pen: DotLook): Sizes {
   const stretchOf = (box: PictureBox): readonly [number, number] => STRETCH[String(pen.box(box)['shape'])] ?? [1, 1];
   const ownWidth = (box: PictureBox): number =>
     Math.max(LEAST_WIDTH, (textWidth(linesOf(box), textSize) + 16) * stretchOf(box)[0]);
+  const ownHeight = (box: PictureBox): number => {
+    const [, margin = 0.055] = String(pen.box(box)['margin']).split(',');
+    return (linesOf(box).length * 1.15 * textSize + 2 * 72 * Number(margin)) * stretchOf(box)[1];
+  };
   const titleWidth = (id: string): number => {
     const frame = groupOf(id);
     return frame ? measureText(titleText(frame), titleSize, 'bold') : 0;
@@ -73,7 +77,7 @@ export function estimateSizes(outline: Outline, pen: DotLook): Sizes {
       !columns.has(box.parentId) && UNKNOWN_LETTER.test(linesOf(box).join('')) ? ownWidth(box) : undefined,
     helperSize: ({ like, parentId, attributes, isBorder }) => {
       if (attributes || isBorder) return [TINY * (attributes?.['label']?.split('|').length ?? 1), TINY];
-      const height = like ? (linesOf(like).length * 1.15 * textSize + 8) * stretchOf(like)[1] : LEAST_WIDTH / 2;
+      const height = like ? ownHeight(like) : LEAST_WIDTH / 2;
       return [columns.get(parentId) ?? LEAST_WIDTH, height];
     },
     lengthOf: ({ from, to, label = '' }) => {

@@ -24,7 +24,9 @@ export function titleText({ title, remarks }: PictureFrame): string {
 export function frameLabel(frame: PictureFrame, { isRefined, titleSize }: Look): Attributes {
   const [text, name] = [titleText(frame), dotHtml(frame.title)];
   if (name === '' || !(isRefined || UNKNOWN_LETTER.test(text))) return { label: dotText(text.trim()) };
-  const html = [isRefined ? `<b>${name}</b>` : name, ...frame.remarks.map(dotHtml)].join(' · ');
+  // Remarks in another weight would start where Graphviz believes that the name ends.
+  const [first, ...rest] = UNKNOWN_LETTER.test(name) ? [dotHtml(text)] : [name, ...frame.remarks.map(dotHtml)];
+  const html = [isRefined ? `<b>${first}</b>` : first, ...rest].join(' · ');
   return { [HTML]: UNKNOWN_LETTER.test(text) ? withRoom(html, measureText(text, titleSize, 'bold')) : html };
 }
 

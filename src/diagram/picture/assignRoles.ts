@@ -57,7 +57,7 @@ function troubleOf(
   if (caution === 'diskless') return ['unavailable', 'detached'];
   if (bad !== undefined) return ['unavailable', bad];
   if (caution !== undefined || own.isOutdated) return ['outdated', caution ?? 'outdated'];
-  if (own.isSecondary) return ['passive', 'no access'];
+  if (own.isSecondary) return ['passive', 'copy, no access'];
   if (own.access === 'none')
     return ['unavailable', shape === 'service' || shape === 'export' ? 'stopped' : 'no access'];
   if (own.isUnavailable) return ['unavailable', 'unavailable'];

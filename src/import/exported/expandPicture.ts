@@ -39,7 +39,7 @@ interface Picture {
 const MAX_STEPS = 5_000_000;
 
 const STATE =
-  /^(?:read-write|read-only|no access|standby|stopped|failed|offline|detached|outdated|inconsistent|unavailable|corrupted)$/;
+  /^(?:read-write|read-only|(?:copy, )?no access|standby|stopped|failed|offline|detached|outdated|inconsistent|unavailable|corrupted)$/;
 const REMARKS = / · (?:Master|Slave|Standby|failed|fenced|unavailable|cut off)\b.*$/;
 
 /** True for a graph that has the class of a look. Releases up to 0.5.0 wrote none. */
@@ -126,8 +126,9 @@ export function expandPicture(graph: DotGraph): Result<DotGraph, string> {
       },
     };
   };
+  // A node that is no element stays invisible, because a line to its frame may start or end there.
   const idsOf = (name: string): string[] =>
-    names.has(name) ? (inNode.get(name) ?? []).flatMap(({ id, role }) => (role === 'resource' ? [] : id)) : [name];
+    inNode.get(name)?.flatMap(({ id, role }) => (role === 'resource' ? [] : id)) ?? [name];
   const toSubgraph = (subgraph: DotSubgraph): DotSubgraph => ({
     ...subgraph,
     attributes: nesting.clusters.has(subgraph) ? frameAttributes(subgraph, graph) : subgraph.attributes,
@@ -138,7 +139,9 @@ export function expandPicture(graph: DotGraph): Result<DotGraph, string> {
     ...graph,
     nodes: [
       ...items.filter(({ role }) => role !== 'resource').map(toNode),
-      ...graph.nodes.filter(({ name }) => !names.has(name)),
+      ...graph.nodes.flatMap((node) =>
+        inNode.has(node.name) ? [] : names.has(node.name) ? { name: node.name, attributes: { style: 'invis' } } : node,
+      ),
     ],
     edges,
     subgraphs: graph.subgraphs.map(toSubgraph),
@@ -179,7 +182,9 @@ function itemsOf(node: DotNode, around: readonly string[], graph: DotGraph): Ite
     else if (text.startsWith('on ') && role !== 'failure-domain') targets.push(text.slice(3));
     else if (role === 'resource') items.push(itemOf(text, role, items.length));
     else if (role === 'service' && isIpAddress(text)) items.push(itemOf(text, 'address', items.length));
-    else if (!STATE.test(text)) items.at(-1)?.details.push(text === 'tiebreaker, no data' ? 'diskless' : text);
+    // A mount is read-only by its options, and other boxes as a result.
+    else if (!STATE.test(text) || (role === 'mount' && text === 'read-only'))
+      items.at(-1)?.details.push(text === 'tiebreaker, no data' ? 'diskless' : text);
   }
   return items;
 }

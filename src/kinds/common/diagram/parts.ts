@@ -18,6 +18,7 @@ import {
   Service,
   Site,
 } from '../model/elements/index.ts';
+import { isClusterFilesystem } from '../model/elements/filesystem.ts';
 import { dependentsOf } from '../model/servers/failureDomains.ts';
 import { linkLabels } from '../model/links/links.ts';
 import { lunsOf } from '../model/services/iscsiTarget.ts';
@@ -355,6 +356,9 @@ function mountParts(mount: Mount, context: DrawContext): DiagramPart[] {
   const details = filesystem
     ? [FILESYSTEM_NAMES[filesystem.fsType], ...volumeDetails(filesystem.backingId, filesystem.id, context)]
     : [];
+  // Only the type of a filesystem tells whether several servers may write to it.
+  const isShared =
+    filesystem && (isClusterFilesystem(filesystem) || context.index.by(Mount, 'sourceId', filesystem.id).length > 1);
   const row = {
     elementId,
     section: 'mount',
@@ -363,6 +367,7 @@ function mountParts(mount: Mount, context: DrawContext): DiagramPart[] {
     details,
     technicalName: path,
     usedAs: path,
+    docs: { description: isShared ? details.slice(0, 1).filter((type) => !name.includes(type)) : [] },
   } as const;
   const rows = floatingRows({ ...row, layer: 'mounts' }, serverId, candidateServersOf(mount))
     .map(activeOn(activeHosts(mount, context)))

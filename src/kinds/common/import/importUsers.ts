@@ -238,7 +238,7 @@ function addMounts(storage: Storage | undefined, mounts: readonly MountPlan[], c
         serverId,
         standbyIds: [...standbyIds],
         path,
-        options: [],
+        options: part?.details.includes('read-only') ? ['ro'] : [],
         ...(sourceId !== undefined && { sourceId }),
       };
       if (part) context.add(Mount, part, fields);

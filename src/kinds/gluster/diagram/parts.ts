@@ -142,6 +142,7 @@ function volumeParts(
       };
     });
   };
+  const description = describeType(volume, sets.length);
   const usable = sizeDetail(usableSize(volume, paths), context).map((size) => `${size} usable`);
   return [
     {
@@ -158,7 +159,7 @@ function volumeParts(
         ...externalClientDetails(volume),
       ],
       order: volume.order,
-      docs: { shape: 'volume', inside: [volume.poolId], description: [describeType(volume, sets.length)], isOptional },
+      docs: { shape: 'volume', inside: [volume.poolId], description, isOptional },
     },
     ...sets.flatMap((set, at) => set.bricks.flatMap((brick) => brickParts(brick, set, at + 1))),
     ...sets.flatMap((set, at) => setLinks(set, at + 1)),
@@ -209,15 +210,15 @@ function describeShare(brick: Brick, { bricks, arbiter }: BrickSet, volume: Glus
   return `${form === 'disperse' ? 'fragment' : 'copy'} ${bricks.indexOf(brick) + 1} of ${count}`;
 }
 
-function describeType({ form, setSize, redundancy }: GlusterVolume, sets: number): string {
-  if (form === 'distribute') return `distributed over ${sets} ${sets === 1 ? 'brick' : 'bricks'}`;
+function describeType({ form, setSize, redundancy }: GlusterVolume, sets: number): string[] {
+  if (form === 'distribute') return [`GlusterFS distributed over ${sets} ${sets === 1 ? 'brick' : 'bricks'}`];
   const type = {
     replicate: `replica ${setSize}`,
     arbiter: 'replica 2 + arbiter',
     'thin-arbiter': 'replica 2 + thin arbiter',
     disperse: `dispersed ${setSize - redundancy} + ${redundancy}`,
   }[form];
-  return sets > 1 ? `${sets} sets of ${type}` : type;
+  return [`GlusterFS ${type}`, ...(sets > 1 ? [`files split over ${sets} sets`] : [])];
 }
 
 /** The layout in the words of `gluster volume create`. */

@@ -102,7 +102,7 @@ function thinArbiterLine(
 }
 
 function readLayout(card: DrawnPart, { builder }: TopologyImport): Layout {
-  const text = detailOf(card, /^(?:\d+ sets of )?(distributed .*|replica \d+.*|dispersed \d+ \+ \d+)$/);
+  const text = detailOf(card, /^GlusterFS (distributed .*|replica \d+.*|dispersed \d+ \+ \d+)$/);
   if (text === undefined)
     builder.report(card.place, 'The layout of the volume is not recognized. It was imported as distributed.');
   if (text === undefined || text.startsWith('distributed')) return { form: 'distribute', setSize: 1, redundancy: 0 };

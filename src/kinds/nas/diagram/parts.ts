@@ -80,13 +80,15 @@ function serverParts(server: NfsServer, context: DrawContext): DiagramPart[] {
 }
 
 function exportRow(item: Export, host: Filer | NfsServer, context: DrawContext): Omit<RowPart, 'part' | 'cardId'> {
+  const protocol = `NFS ${item.version}`;
   return {
     elementId: item.id,
     section: 'mount',
     icon: 'export',
     label: item.name,
-    details: [`NFS ${item.version}`, ...sizeDetail(item.size, context), ...externalClientDetails(item)],
+    details: [protocol, ...sizeDetail(item.size, context), ...externalClientDetails(item)],
     usedAs: mayName(host.id, context) ? `${host.hostName}:${item.path}` : item.path,
-    docs: { description: externalClientDetails(item) },
+    // The export of an NFS server shares a box with it.
+    docs: { description: [...(host.type === Filer.type ? [protocol] : []), ...externalClientDetails(item)] },
   };
 }

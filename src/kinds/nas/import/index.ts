@@ -98,8 +98,9 @@ function connectNfsHosts(context: TopologyImport): void {
     builder.update(NfsServer, id, { mountId: mount.id });
     for (const row of [part, ...served.flatMap((one) => one.part ?? [])]) checkStandbys(row, mount, context);
     const clusterId = context.clusterIds.get(mount.serverId);
-    if (clusterId === undefined || builder.all(FloatingAddress).some(({ followsId }) => followsId === mount.id))
-      continue;
+    const address = builder.all(FloatingAddress).find(({ followsId }) => followsId === mount.id);
+    if (address && context.parts('network').length === 0) context.networks.attach(address.networkId, clientsOf(id));
+    if (clusterId === undefined || address) continue;
     const networkId = context.networks.shared('storage', [mount.serverId, ...mount.standbyIds, ...clientsOf(id)]);
     const ip = context.networks.freeAddress(networkId, FIRST_VIRTUAL);
     builder.add(FloatingAddress, ip, { clusterId, networkId, ip, followsId: mount.id });

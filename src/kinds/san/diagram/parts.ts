@@ -38,6 +38,7 @@ export function diagram(context: DrawContext): readonly DiagramPart[] {
       icon: 'lun',
       label: name,
       details: sizeDetail(size, context),
+      docs: { description: /\bLUN\b/.test(name) ? [] : ['LUN'] },
     })),
     ...index.all(SanController).flatMap((controller) => lunLinks(controller, context)),
   ];

@@ -41,6 +41,22 @@ export function memoize<K extends object, V extends object>(compute: (key: K) =>
   };
 }
 
+const RECENT = 8;
+
+/** Like `memoize`, but it keeps only the results of recent arguments: at least `RECENT`, and at most twice as many. */
+export function memoizeRecent<K extends object, V extends object>(compute: (key: K) => V): (key: K) => V {
+  let [newer, older, size] = [new WeakMap<K, V>(), new WeakMap<K, V>(), 0];
+  return (key) => {
+    const known = newer.get(key);
+    if (known) return known;
+    const value = older.get(key) ?? compute(key);
+    if (size === RECENT) [newer, older, size] = [new WeakMap(), newer, 0];
+    newer.set(key, value);
+    size += 1;
+    return value;
+  };
+}
+
 /** The cache size, which exceeds the number of addresses in the largest design. */
 const MAX_TEXTS = 20_000;
 

@@ -2,7 +2,7 @@ import { declareClaims } from '#core/claims/claim.ts';
 import { putElements, removeElements, type Edit } from '#core/edits/edit.ts';
 import { markInvented } from '#core/edits/valueOrigins.ts';
 import { PALETTE_SECTIONS, type PaletteItem } from '#core/edits/verdict.ts';
-import { memoize } from '#core/lazy.ts';
+import { memoize, memoizeRecent } from '#core/lazy.ts';
 import {
   emptyDesign,
   FIXED_VIEW,
@@ -63,7 +63,7 @@ export interface EditorEngine extends Clipboard, Omit<Gestures, 'settle' | 'fitC
   /** Parses clipboard text. */
   readPart(text: string): Result<Part, readonly LoadProblem[]>;
   readonly analyze: Analyze;
-  /** The whole diagram of an analysis with the settings of a view, by default the first. The same arguments give the same object. */
+  /** The whole diagram of an analysis with the settings of a view, by default the first. Recently used arguments give the same object. */
   draw(analysis: Analysis, findings: readonly Finding[], view?: View): Diagram;
   /** Like `draw`, but without findings, and in sections that are reused across edits. A given view's selection applies. */
   drawSections(analysis: Analysis, view?: View): SectionedDiagram;
@@ -102,7 +102,8 @@ export function createEngine(kinds: readonly Kind[], templates: readonly Templat
   const analyze = createAnalyzer({ kinds, catalog, layers, behaviors });
   const nesting = createNesting(analyze);
   const drawer = createDrawer(kinds);
-  const diagrams = memoize((analysis: Analysis) =>
+  // Each undo step has an analysis, and its diagram would double its size.
+  const diagrams = memoizeRecent((analysis: Analysis) =>
     memoize((view: View) => memoize((findings: readonly Finding[]) => drawer.draw(analysis, findings, view))),
   );
   const draw: EditorEngine['draw'] = (analysis, findings, view = analysis.design.view) =>

@@ -1,6 +1,6 @@
 import { lazyObject, once } from '#core/lazy.ts';
 import { nameIn } from '#core/model/appearance.ts';
-import { memberLayoutOf, type Design } from '#core/model/design.ts';
+import { memberLayoutOf } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { addRelations } from '#diagram/cards/addRelations.ts';
@@ -20,7 +20,7 @@ import type { DrawContext, Kind } from '#kinds/contract/kind.ts';
 import { collectNotes, type ElementNote } from './collectNotes.ts';
 import type { DocsView } from './docsView.ts';
 import { createPositionFinder } from './findPositions.ts';
-import { markPlaceholders } from './markPlaceholders.ts';
+import { markPlaceholders, type ImportRecord } from './markPlaceholders.ts';
 import { withIdleCards } from '#diagram/cards/withIdleCards.ts';
 
 /** What the element kinds draw for a design or one independent group, without findings. Each property is computed on first use. */
@@ -51,7 +51,7 @@ export function drawContent(
   kinds: readonly Kind[],
   context: DrawContext,
   docsView: DocsView = context.settings,
-  design: Design = context.index.design,
+  design: ImportRecord = context.index.design,
 ): DiagramContent {
   const hiddenLayers = new Set([...context.settings.hiddenLayers, HIDDEN_LAYER]);
   const perKind = once(() => kinds.map((kind) => ({ kind, parts: kind.diagram(context) })));

@@ -42,6 +42,8 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
     const { positions, appearance, grid: _grid, ...settings } = settingsOf(view);
     const docsView = docsViewOf(kinds, view, indexesOf(analysis), lookNameOf(design));
     const settingsKey = JSON.stringify([settings, docsView, design.imported && Object.keys(design.waivers)]);
+    // A group's content outlasts the design, and would keep it in memory.
+    const record = { waivers: design.waivers, ...(design.imported && { imported: design.imported }) };
     const colors = seriesColors(
       types,
       groups.map((group) => group.index),
@@ -57,7 +59,7 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
           ...(placed?.key && { positions: placed.own }),
           ...(styled?.key && { appearance: styled.own }),
         };
-        return drawContent(kinds, drawContext(group.view, ownSettings, ownColors), docsView, design);
+        return drawContent(kinds, drawContext(group.view, ownSettings, ownColors), docsView, record);
       });
     };
     const [shared, own] = [contentOf(groups[0]), groups.slice(1).map(contentOf)];

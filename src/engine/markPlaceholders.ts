@@ -9,6 +9,9 @@ import { referencesIn } from '#core/model/reference.ts';
 import { isAssumed, unknownFields, withPlaceholders } from '#core/model/unknownFields.ts';
 import type { DiagramPart } from '#diagram/model/diagram.ts';
 
+/** What a design says about its placeholders. */
+export type ImportRecord = Pick<Design, 'imported' | 'waivers'>;
+
 const WORD = 'assumed';
 const PLACE = `(server ${WORD})`;
 
@@ -23,7 +26,7 @@ const DETAILS = ['subtitles', 'details', 'detail', 'description'];
 export function markPlaceholders(
   describe: (index: DesignIndex) => readonly DiagramPart[],
   index: DesignIndex,
-  design: Design,
+  design: ImportRecord,
 ): readonly DiagramPart[] {
   const parts = describe(index);
   const incomplete = design.imported ? index.elements.filter((one) => unknownFields(one, design).length > 0) : [];

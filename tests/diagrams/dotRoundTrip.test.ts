@@ -123,7 +123,7 @@ test.each(sample(OTHER_CASES, everyNth(5)))('%s keeps its topology in the %s loo
 
 /** What each server may do with the data, as the picture says it. */
 function accessIn(design: Design): string[] {
-  return [...exportDot(design).matchAll(/class="((?:mount|disk|service) [a-z-]+)"/g)].map(([, words]) => words).sort();
+  return [...exportDot(design).matchAll(/class="(?:mount|disk|service) [a-z-]+"/g)].map(([words]) => words).sort();
 }
 
 test.each(

@@ -32,7 +32,7 @@ export function placeholderFields(element: ElementBase): readonly string[] {
 }
 
 /** Like `placeholderFields`, but empty if the author has accepted the placeholders. */
-export function unknownFields(element: ElementBase, { waivers }: Design): readonly string[] {
+export function unknownFields(element: ElementBase, { waivers }: Pick<Design, 'waivers'>): readonly string[] {
   const fields = placeholderFields(element);
   return fields.length > 0 && Object.hasOwn(waivers, waiverKey(UNKNOWN_VALUE_RULE, element.id)) ? [] : fields;
 }
@@ -59,6 +59,6 @@ export function incompleteElements(index: DesignIndex): readonly ElementBase[] {
 }
 
 /** True for an element that the import assumed, until its values are entered or accepted. */
-export function isAssumed(element: ElementBase, design: Design): boolean {
+export function isAssumed(element: ElementBase, design: Pick<Design, 'waivers'>): boolean {
   return element.imported?.isAssumed === true && unknownFields(element, design).length > 0;
 }

@@ -35,15 +35,15 @@ async function expectDrawnByGraphviz(workbench, dot) {
       return name.startsWith('cluster') && style !== 'invis' ? [[left, -top, right - left, top - bottom]] : [];
     }
     const [x, y] = pos.split(',').map(Number);
-    // The tab of a folder is above the node's bounds.
-    const tab = shape === 'folder' ? 4 : 0;
+    // The tab of a folder is above the node's bounds, and smaller on a low one.
+    const tab = shape === 'folder' ? Math.min(4, 8 * height) : 0;
     return style === 'invis' ? [] : [[x - 36 * width, -y - 36 * height - tab, 72 * width, 72 * height + tab]];
   });
   await workbench.diagramDrawn();
   const shown = await workbench.figure().evaluate((svg) => {
     const { a: zoom } = svg.querySelector('g').getCTM();
-    // The first shape after the selection ring is the outline.
-    return [...svg.querySelectorAll('[data-kind="box"] > rect + *, [data-kind="group"] > rect + *')].map((shape) => {
+    // The first shape after the selection ring is the outline. The member of a group has only text.
+    return [...svg.querySelectorAll(':is([data-kind="box"], [data-kind="group"]) > rect + :not(text)')].map((shape) => {
       const [{ e, f }, { x, y, width, height }] = [shape.getCTM(), shape.getBBox()];
       return [e / zoom + x, f / zoom + y, width, height];
     });
@@ -131,7 +131,7 @@ test('in Graphviz, from an empty page to a 2 × 2 GlusterFS volume that its serv
   await box('gv0, ').click();
   await page.getByLabel('Bricks per set').fill('2');
   await page.keyboard.press('Enter');
-  await expect(workbench.figure().getByText('2 sets of replica 2')).toBeVisible();
+  await expect(workbench.figure().getByText('files split over 2 sets')).toBeVisible();
   for (const server of servers) await move('gv0, ', server);
   await expect(workbench.figure().getByText('on gv0')).toHaveCount(4);
   await expect(workbench.figure().getByText('gv0, set 2')).toHaveCount(2);
@@ -145,7 +145,7 @@ test('in Graphviz, from an empty page to a 2 × 2 GlusterFS volume that its serv
   expect((await exportAll(workbench))('server-4/etc/fstab')).toContain('glusterfs');
 });
 
-for (const id of isFull ? templateIds() : []) {
+for (const id of isFull ? templateIds() : ['web-application']) {
   test(`each box of ${id} is where Graphviz puts it`, async ({ workbench, page }) => {
     await workbench.openDesign(JSON.parse(template(id)));
     await workbench.chooseStyle('Graphviz');

@@ -36,7 +36,7 @@ test.describe('Kolab’s figures are drawn in the Kolab look', () => {
     }
     await link('Data Disk, Disk in alice', 'Data Disk, Disk in bob');
     await expectFigure(workbench, {
-      group: ['alice, active', 'bob, passive'],
+      group: ['alice, Master, active', 'bob, Slave, passive'],
       box: [...osDisks('alice', 'bob'), 'Data Disk, read-write, in alice', 'Data Disk, no access, in bob'],
       arrow: [REPLICATION],
     });
@@ -63,7 +63,7 @@ test.describe('Kolab’s figures are drawn in the Kolab look', () => {
       `Data Disk, no access, in ${host}`,
     ]);
     await expectFigure(workbench, {
-      group: ['alice, active', 'bob, active'],
+      group: ['alice, Master for r0, active', 'bob, Master for r1, active'],
       box: [...osDisks('alice', 'bob'), ...dataDisks, 'LDAP, running', 'IMAP, running'],
       arrow: [REPLICATION, REPLICATION, 'LDAP to Data Disk', 'IMAP to Data Disk'],
     });

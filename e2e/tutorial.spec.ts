@@ -30,7 +30,7 @@ test('the steps of docs/guide/first-design.md @fresh @core', async ({ workbench,
     }
     await workbench.diagramDrawn();
     await restOf(workbench.box(/^alice, Server/));
-    await workbench.clickCard(/^alice, active/);
+    await workbench.clickCard(/^alice, Master/);
     await inspector.getByLabel('Hostname', { exact: true }).fill('mail1');
     await page.keyboard.press('Enter');
     await expect(workbench.box(/^mail1, Server/)).toBeVisible();

@@ -290,12 +290,30 @@ async function expectStableOrder(design) {
   }
 }
 
+async function expectSpokenTexts(design) {
+  for (const own of inLooks(design)) {
+    for (const failed of [[], [all(design, 'server')[0].id]]) {
+      const { items } = await drawingOf(own, failed, 'docs');
+      const unspoken = items
+        .filter(({ isCaption }) => !isCaption)
+        .flatMap(({ label, shapes }) =>
+          shapes
+            .flatMap(({ tag, text }) => (tag === 'text' ? text.split('·') : []))
+            .filter((text) => !label.includes(text.trim()))
+            .map((text) => `"${text}" is not in "${label}"`),
+        );
+      expect(unspoken).toEqual([]);
+    }
+  }
+}
+
 const PROPERTIES = {
   'differs if a disk holds something else, or another server may write': expectDistinct,
   'names servers, resources and volumes, with their roles and types': expectNamed,
   'has lines only between what is connected': expectTrueLines,
   'shows what has failed, and nothing else as failed': expectClearFailures,
   'keeps its order with one more disk, service or client': expectStableOrder,
+  'tells a screen reader every text that it shows': expectSpokenTexts,
 };
 
 const CORPUS = [

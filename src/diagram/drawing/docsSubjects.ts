@@ -1,4 +1,5 @@
 import type { ElementId } from '#core/model/element.ts';
+import { groupBy } from '#core/model/groupBy.ts';
 import type { CardDiagram } from '../model/cardDiagram.ts';
 import type { Diagram, DiagramStatus, DrawnBox } from '../model/diagram.ts';
 import { diagramTree } from '../model/diagramTree.ts';
@@ -9,7 +10,7 @@ import { pictureOf } from '../picture/pictureOf.ts';
 import { describeFinding } from './drawBadge.ts';
 import { VERBS, type BoxSubject, type LineSubject, type Subject, type Subjects } from './drawing.ts';
 
-/** The keys and accessible labels of the Graphviz style: the name, state, location and findings of each part. `findings` replace those of the diagram. */
+/** The keys and accessible labels of the Graphviz style: the texts, state, location and findings of each part. `findings` replace those of the diagram. */
 export function docsSubjects(diagram: Diagram, findings?: CardDiagram['findings']): Subjects {
   const picture = pictureOf(diagram);
   const { groupOf, boxOf } = diagramTree(picture);
@@ -20,23 +21,27 @@ export function docsSubjects(diagram: Diagram, findings?: CardDiagram['findings'
   const nameOf = (id: ElementId): string => groupOf(id)?.title ?? boxOf(id)?.label ?? '';
   const subjectOf = (
     part: PictureFrame | DrawnBox,
-    name: string,
+    texts: readonly string[],
     word: string,
     elementId = part.elementId,
   ): Subject => {
     const { parentId } = part;
     const isStandby = part.part === 'box' && part.isStandby === true;
     const finding = isStandby ? '' : findingOf(elementId);
-    const label = phrase(name, word, parentId === undefined ? '' : `in ${nameOf(parentId)}`, finding);
+    const place = parentId === undefined ? '' : `in ${nameOf(parentId)}`;
+    const label = phrase(...texts.filter((text) => text !== word), word, place, finding);
     return { key: keyOf(part.elementId), elementId, kind: part.part, label, state: phrase(word, finding), isStandby };
   };
   const boxSubject = (box: PictureBox): BoxSubject => {
+    const texts = textsOf(box);
+    const linesOf = groupBy(texts, ({ part }) => part);
     const partSubject = (part: DrawnBox): Subject => {
       const word = box.word || accessLabel(part, statusOf(part.of ?? part.elementId));
-      return subjectOf(part, phrase(part.label, part.detail ?? ''), word, part.of);
+      const [name = '', ...further] = linesOf.get(part)?.map(({ text }) => text) ?? [];
+      return subjectOf(part, [name, part.detail ?? '', ...further], word, part.of);
     };
     const members = new Map(box.members.map((part) => [part, partSubject(part)]));
-    return { ...partSubject(box), texts: textsOf(box).map(({ part }) => members.get(part)) };
+    return { ...partSubject(box), texts: texts.map(({ part }) => members.get(part)) };
   };
   const lineSubject = (line: PictureLine): LineSubject => {
     const { id, elementId, alsoIds = [], mergedIds, from, to, heads, meaning, role } = line;
@@ -56,7 +61,10 @@ export function docsSubjects(diagram: Diagram, findings?: CardDiagram['findings'
   };
   return {
     frames: new Map(
-      picture.groups.map((one) => [one.elementId, subjectOf(one, one.title, roleLabel(statusOf(one.elementId)))]),
+      picture.groups.map((one) => [
+        one.elementId,
+        subjectOf(one, [one.title, ...one.remarks], roleLabel(statusOf(one.elementId))),
+      ]),
     ),
     boxes: new Map(picture.boxes.map((box) => [box.elementId, boxSubject(box)])),
     lines: new Map(picture.lines.map((line) => [line.id, lineSubject(line)])),

@@ -166,12 +166,12 @@ test('a template opens in Graphviz, which is loaded ahead, keeps its look throug
     .toContainEqual(expect.stringMatching(/layoutWorker/));
   await workbench.startAsNewUser('DRBD, single-primary');
   await expect(workbench.style('Graphviz')).toBeChecked();
-  await expect(page.getByLabel('Look', { exact: true })).toHaveValue('modern');
-  await page.getByLabel('Look', { exact: true }).selectOption('Kolab');
+  await expect(workbench.figure().getByText('One-Way Replication')).toHaveCSS('font-family', /^Helvetica/);
+  await workbench.chooseKolabLook();
   await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Set the look to Kolab');
   await workbench.waitUntilSaved();
   await page.reload();
-  await expect(workbench.figure().getByText('One-Way Replication')).toHaveAttribute('font-family', 'Times,serif');
+  await expect(workbench.figure().getByText('One-Way Replication')).toHaveCSS('font-family', 'Times, serif');
 
   await workbench.editorLoaded();
   await exportButton(page).click();
@@ -180,7 +180,7 @@ test('a template opens in Graphviz, which is loaded ahead, keeps its look throug
   await page.getByRole('button', { name: 'Copy link' }).click();
   const viewer = new Workbench(await context.newPage());
   await viewer.page.goto(await page.evaluate(() => navigator.clipboard.readText()));
-  await expect(viewer.page.getByText('One-Way Replication')).toHaveAttribute('font-family', 'Times,serif');
+  await expect(viewer.page.getByText('One-Way Replication')).toHaveCSS('font-family', 'Times, serif');
   await viewer.page.close();
   await page.keyboard.press('Escape');
 
@@ -189,7 +189,7 @@ test('a template opens in Graphviz, which is loaded ahead, keeps its look throug
   await page.getByRole('menuitem', { name: /^New/ }).first().click();
   await workbench.startFromCard('NAS');
   await expect(workbench.style('Workbench')).toBeChecked();
-  await expect(page.getByLabel('Look', { exact: true })).toHaveCount(0);
+  await expect(workbench.figure()).toHaveCSS('font-family', /^Helvetica/);
 });
 
 test('the Graphviz picture is edited and follows a failure, and a drag that places a box offers Workbench', async ({

@@ -89,7 +89,9 @@ test('an author configures and exports the diagram by keyboard alone @full', asy
   const settings = workbench.part(testIds.inspector);
   // The direction and the labels apply to the Graphviz style.
   await page.getByRole('radiogroup', { name: 'Diagram style' }).getByRole('radio', { name: 'Graphviz' }).press('Space');
-  await pick(page.getByLabel('Look', { exact: true }), 'Kolab');
+  await page.getByRole('button', { name: 'Look…' }).press('Enter');
+  await pick(page.getByLabel('Start from'), 'Kolab');
+  await page.getByRole('button', { name: 'Apply' }).press('Enter');
   const server = workbench.drawn(/^alice/).first();
   await pick(settings.getByLabel('Server labels'), 'Names');
   const filled = await server.locator('polygon, path').first().getAttribute('fill');

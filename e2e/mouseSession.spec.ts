@@ -86,7 +86,7 @@ test('a reader resizes panes, chooses the diagram layers and exports the diagram
   const settings = workbench.part(testIds.inspector);
   const styles = page.getByRole('radiogroup', { name: 'Diagram style' });
   await styles.getByText('Graphviz').click();
-  await page.getByLabel('Look', { exact: true }).selectOption('Kolab');
+  await workbench.chooseKolabLook();
   await expect(workbench.drawn(/^Master/)).toBeVisible();
   await settings.getByLabel('Server labels').selectOption({ label: 'Names' });
   await expect(workbench.drawn(/^alice/).first()).toBeVisible();

@@ -135,7 +135,9 @@ export class Workbench {
   /** Shows the view in Graphviz with the Kolab look, which can label servers with their roles. */
   async chooseKolabLook(): Promise<void> {
     await this.chooseStyle('Graphviz');
-    await this.part(testIds.diagram).getByLabel('Look', { exact: true }).selectOption('Kolab');
+    await this.page.getByRole('button', { name: 'Look…' }).click();
+    await this.page.getByLabel('Start from', { exact: true }).selectOption('Kolab');
+    await this.page.getByRole('button', { name: 'Apply', exact: true }).click();
     await this.diagramDrawn();
   }
 

@@ -16,6 +16,7 @@ import { importDotText } from './importDotText.ts';
 import { importConfigFiles, readConfigFiles } from './importFiles.ts';
 import { loadInput, toEngineDesign } from './loadInput.ts';
 import { invalidOption } from './options.ts';
+import { readLook } from './readLook.ts';
 import { renderDesign, renderViews as renderAllViews } from './renderDesign.ts';
 import { simulateDesign } from './simulateDesign.ts';
 import type {
@@ -37,6 +38,7 @@ import type {
   Plan,
   PlanOptions,
   RenderDiffOptions,
+  LookImport,
   RenderOptions,
   RenderViewsOptions,
   Resilience,
@@ -144,6 +146,11 @@ export function importFiles(files: readonly ConfigFile[]): Import {
 /** Builds a design from the DOT graphs in a file. What is not recognized as storage becomes boxes, frames and arrows. */
 export function importDot(content: string | Uint8Array): Promise<DotImport> {
   return importDotText(content);
+}
+
+/** Reads a look file, or takes a look from a DOT graph. That look starts from the built-in look of `design`, or from Modern. */
+export async function importLook(content: string | Uint8Array, design?: Design): Promise<LookImport> {
+  return readLook(content, design ? toEngineDesign(design) : { look: 'modern' });
 }
 
 /** Lists the differences between two inputs. Each input is a design or a list of configuration files. */

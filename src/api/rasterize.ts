@@ -13,8 +13,8 @@ const require = createRequire(import.meta.url);
 /** Arimo has the metrics of Helvetica, with which the diagram was laid out. */
 const FONT = 'Arimo';
 
-/** The default font of Graphviz. Tinos has its metrics. */
-const TIMES = ' font-family="Times,serif"';
+/** The fonts whose widths Arimo or Tinos has. */
+const SUBSTITUTED = /^(Helvetica|Arial|Arimo|Liberation S|Times|Tinos)/i;
 
 /** The arrows, mathematical signs, lines, shapes and check marks that are taken from DejaVu Sans. */
 const SYMBOLS = /([\u2190-\u22ff\u2500-\u269c\u26a0\u26a1\u2713-\u2718\u2794\u27a1])/g;
@@ -43,28 +43,33 @@ export async function rasterize(
       `The built-in font lacks these characters: ${missing.slice(0, 20).join(' ')}. Supply a font, or use SVG.`,
     );
   }
+  const family = /font-family="([^"]*)"/.exec(svgImage.text)?.[1]?.replaceAll("'", '').split(',') ?? [];
+  const [name = FONT, isSerif] = [family[0], family.at(-1) === 'serif'];
+  if (!SUBSTITUTED.test(name) && fonts.length === 0)
+    onWarning?.(
+      `The font ${name} is not built in, so the PNG has ${isSerif ? 'Tinos' : FONT}. Supply its file, or use SVG.`,
+    );
   const svg = svgImage.text.replace(/<text ([^>]*)>([^<]*)<\/text>/g, withSymbolsApart);
   const files = [
-    ...subsets.flatMap(({ name }) =>
-      [400, 700].map((weight) => require.resolve(`@fontsource/arimo/files/arimo-${name}-${weight}-normal.woff2`)),
-    ),
-    ...(svg.includes(TIMES) ? fontSubsets(require('@fontsource/tinos/unicode.json')) : []).map(({ name }) =>
-      require.resolve(`@fontsource/tinos/files/tinos-${name}-400-normal.woff2`),
-    ),
+    ...filesOf('arimo', subsets),
+    ...(isSerif ? filesOf('tinos', fontSubsets(require('@fontsource/tinos/unicode.json'))) : []),
     ...(svg === svgImage.text
       ? []
       : [require.resolve('@fontsource/dejavu-sans/files/dejavu-sans-latin-400-normal.woff2')]),
   ];
   const builtIn = await Promise.all(files.map((file) => readFile(file)));
   const resvg = await loadResvg();
-  const renderer = new resvg.Resvg(svg.replaceAll(TIMES, ' font-family="Tinos"'), {
-    fitTo: { mode: 'zoom', value: scale },
-    font: {
-      fontBuffers: [...builtIn, ...fonts],
-      defaultFontFamily: FONT,
-      sansSerifFamily: FONT,
+  const renderer = new resvg.Resvg(
+    svg.replace(/font-family="[^"]*"/, `font-family="'${name}',${isSerif ? 'Tinos' : FONT}"`),
+    {
+      fitTo: { mode: 'zoom', value: scale },
+      font: {
+        fontBuffers: [...builtIn, ...fonts],
+        defaultFontFamily: FONT,
+        sansSerifFamily: FONT,
+      },
     },
-  });
+  );
   const image = renderer.render();
   try {
     return image.asPng();
@@ -72,6 +77,12 @@ export async function rasterize(
     image.free();
     renderer.free();
   }
+}
+
+function filesOf(font: string, subsets: readonly Subset[]): string[] {
+  return subsets.flatMap(({ name }) =>
+    [400, 700].map((weight) => require.resolve(`@fontsource/${font}/files/${font}-${name}-${weight}-normal.woff2`)),
+  );
 }
 
 /** resvg sets a whole line in the fallback font, which is wider. So each symbol and each run between them gets a position of its own. */

@@ -1,5 +1,5 @@
 import { patchViews, withPatch, type ViewPatch } from '#core/edits/patchView.ts';
-import { LOOK_NAMES, PAGE_WIDTHS, type Design, type View } from '#core/model/design.ts';
+import { PAGE_WIDTHS, type Design, type View } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { STYLES, viewName, viewsOf, viewStem } from '#core/model/views.ts';
 import { succeed, type Result } from '#core/result.ts';
@@ -21,6 +21,7 @@ import { withoutSecrets } from '#secrets/designSecrets.ts';
 import { QuorateError } from './errors.ts';
 import { elementsNamed, invalidOption, oneOf } from './options.ts';
 import { rasterize } from './rasterize.ts';
+import { withLook } from './readLook.ts';
 import { scenarioOf } from './scenarioOf.ts';
 import type { RenderOptions, RenderViewsOptions } from './types.ts';
 
@@ -30,7 +31,7 @@ type Unchecked<Options> = Omit<Options, Choice | 'pages'> &
 export type UncheckedRenderOptions = Unchecked<RenderOptions>;
 export type UncheckedViewsOptions = Unchecked<RenderViewsOptions> & { readonly pages?: readonly string[] | undefined };
 type OnLayout = (done: number) => void;
-type Choice = 'format' | 'style' | 'look' | 'theme' | 'background';
+type Choice = 'format' | 'style' | 'theme' | 'background';
 
 const FORMATS = ['svg', 'dot', 'png', 'drawio'] as const;
 type Format = (typeof FORMATS)[number];
@@ -160,11 +161,6 @@ function styleOf({ style, graphviz }: UncheckedViewsOptions): DrawingStyle | und
   if (style !== undefined) return oneOf('style', style, STYLES);
   if (graphviz === undefined) return undefined;
   return isGraphviz ? 'docs' : 'workbench';
-}
-
-/** The design in the look that the caller has chosen, if any. */
-export function withLook(design: Design, { look }: Pick<UncheckedViewsOptions, 'look'>): Design {
-  return look === undefined ? design : { ...design, look: oneOf('look', look, LOOK_NAMES) };
 }
 
 /** The view with this name or file name. It takes precedence over a preset. */

@@ -122,8 +122,8 @@ export interface RenderOptions extends SimulateOptions {
   readonly style?: 'docs' | 'workbench' | undefined;
   /** Another way to choose the style: true is `docs`, and false is `workbench`. `style` takes precedence. */
   readonly graphviz?: boolean | undefined;
-  /** The look of the Graphviz style. Default: that of the design. */
-  readonly look?: 'modern' | 'kolab' | undefined;
+  /** Replaces the look of the design. */
+  readonly look?: Look | undefined;
   /** Default: `light`. */
   readonly theme?: 'light' | 'dark' | undefined;
   /**
@@ -268,6 +268,30 @@ export interface DiffSummary {
 }
 
 /** The options of `writeDocument`. Customer, author, revision, paper and sections replace the settings in the design. */
+/** A built-in look, or the content of a look file. */
+export type Look =
+  | 'modern'
+  | 'kolab'
+  | {
+      readonly format?: 'quorate-look';
+      readonly base: 'modern' | 'kolab';
+      readonly font?: string;
+      readonly fontSize?: number;
+      readonly textColor?: string;
+      /** By role, as #rrggbb. */
+      readonly colors?: Readonly<Partial<Record<string, { readonly line?: string; readonly fill?: string }>>>;
+      readonly shapes?: Readonly<Partial<Record<string, string>>>;
+      /** By the usual label that they replace. */
+      readonly words?: Readonly<Partial<Record<string, string>>>;
+    };
+
+/** A look that was read from a file, with what it changes and what a DOT graph has besides, in words. */
+export interface LookImport {
+  readonly look: Look;
+  readonly taken: readonly string[];
+  readonly notTaken: readonly string[];
+}
+
 export interface DocumentOptions extends Pick<RenderOptions, 'look' | 'fonts' | 'onWarning'> {
   /** Default: `docx`. */
   readonly format?: 'docx' | 'html' | 'md' | 'rst' | undefined;

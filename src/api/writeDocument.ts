@@ -12,16 +12,13 @@ import { today } from '#platform/today.ts';
 import { summarizeInputs } from './describeDiff.ts';
 import { invalidOption, oneOf } from './options.ts';
 import { rasterize } from './rasterize.ts';
-import { layOutInThread, valueOf, withLook } from './renderDesign.ts';
+import { withLook } from './readLook.ts';
+import { layOutInThread, valueOf } from './renderDesign.ts';
 import type { DocumentOptions } from './types.ts';
 
 /** Options as a caller gives them: the choices are still to be validated. */
-export interface UncheckedDocumentOptions extends Omit<
-  DocumentOptions,
-  'format' | 'look' | 'paper' | 'sections' | 'since'
-> {
+export interface UncheckedDocumentOptions extends Omit<DocumentOptions, 'format' | 'paper' | 'sections' | 'since'> {
   readonly format?: string | undefined;
-  readonly look?: string | undefined;
   readonly paper?: string | undefined;
   readonly sections?: readonly string[] | undefined;
   readonly since?: DiffInput | undefined;

@@ -1,3 +1,4 @@
+import { lookChoiceOf } from '#core/model/look.ts';
 import type { OpenPorts } from '#bundle/runbook/deployment.ts';
 import { shownTitle, type Design } from '#core/model/design.ts';
 import { DOCUMENT_SECTIONS, sectionsOf, type DocumentSection } from '#core/model/documentSettings.ts';
@@ -22,6 +23,7 @@ import { explainDesign } from './explainDesign.ts';
 import type { Facts } from './facts.ts';
 import { failureBlocks, mainFailure, scenarioBlocks } from './failureBlocks.ts';
 import { createExampleMarker, EXAMPLE_MARK } from './markExamples.ts';
+import { pageLookOf } from './pageLookOf.ts';
 import { portBlocks } from './portBlocks.ts';
 import { hardwareBlocks, hostBlocks } from './requirementBlocks.ts';
 import { riskBlocks } from './riskBlocks.ts';
@@ -81,6 +83,7 @@ export async function buildDocument(
     return succeed({
       title: shownTitle(design),
       paper,
+      look: pageLookOf(lookChoiceOf(design)),
       cover: { subtitle: 'Design document', customer, author, revision, date },
       sections: withExampleNote(sections),
       warnings: [...illustrator.inWorkbench].map(

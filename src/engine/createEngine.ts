@@ -1,17 +1,10 @@
+import { lookChoiceOf } from '#core/model/look.ts';
 import { declareClaims } from '#core/claims/claim.ts';
 import { putElements, removeElements, type Edit } from '#core/edits/edit.ts';
 import { markInvented } from '#core/edits/valueOrigins.ts';
 import { PALETTE_SECTIONS, type PaletteItem } from '#core/edits/verdict.ts';
 import { memoize, memoizeRecent } from '#core/lazy.ts';
-import {
-  emptyDesign,
-  FIXED_VIEW,
-  lookNameOf,
-  waiverKey,
-  type Design,
-  type TargetOs,
-  type View,
-} from '#core/model/design.ts';
+import { emptyDesign, FIXED_VIEW, waiverKey, type Design, type TargetOs, type View } from '#core/model/design.ts';
 import type { ElementCatalog, ElementId } from '#core/model/element.ts';
 import type { LoadProblem } from '#core/model/integrity.ts';
 import { loadDesign } from '#core/model/loadDesign.ts';
@@ -136,7 +129,7 @@ export function createEngine(kinds: readonly Kind[], templates: readonly Templat
     revealEdit: (before, after, place) => revealEdit(engine, drawer, [before, after], place),
     hiddenLayers: (design, style, at = 0) => {
       const view = viewAt(design, at);
-      return (style === 'docs' ? docsViewOf(kinds, view, indexesOf(analyze(design)), lookNameOf(design)) : view)
+      return (style === 'docs' ? docsViewOf(kinds, view, indexesOf(analyze(design)), lookChoiceOf(design)) : view)
         .hiddenLayers;
     },
     describeState: (analysis, view) => {

@@ -1,6 +1,7 @@
-import type { LookName, ViewSettings } from '#core/model/design.ts';
+import type { ViewSettings } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { LOOKS } from '#diagram/model/docsLook.ts';
+import type { LookChoice } from '#core/model/look.ts';
+import { lookOf } from '#diagram/model/lookOf.ts';
 import type { DocsView } from '#diagram/model/projectDocs.ts';
 import type { Kind } from '#kinds/contract/kind.ts';
 import type { Analysis } from './analysis.ts';
@@ -12,9 +13,9 @@ export function docsViewOf(
   kinds: readonly Kind[],
   { hiddenLayers, shownLayers, direction, autoDirection }: ViewSettings,
   indexes: readonly DesignIndex[],
-  look: LookName,
+  look: LookChoice,
 ): DocsView {
-  const { isBrief } = LOOKS[look];
+  const { isBrief } = lookOf(look);
   const byDefault = kinds
     .flatMap((kind) => kind.layers)
     .filter(({ id }) => shownLayers !== undefined && !shownLayers.includes(id) && !hiddenLayers.includes(id))

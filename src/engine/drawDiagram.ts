@@ -1,6 +1,7 @@
+import { lookChoiceOf } from '#core/model/look.ts';
 import { lazyObject } from '#core/lazy.ts';
 import { ancestorsOf } from '#core/model/ancestorsOf.ts';
-import { lookNameOf, type Design, type ViewSettings } from '#core/model/design.ts';
+import type { Design, ViewSettings } from '#core/model/design.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import { markFootnotes } from '#diagram/cards/footnotes.ts';
 import { elementsIn } from '#diagram/model/cardDiagram.ts';
@@ -20,7 +21,7 @@ export function drawDiagram(
   findings: readonly Finding[],
 ): Diagram {
   const context = drawContext(view, design.view, seriesColors(coloredTypes(kinds), [view.index]));
-  const content = drawContent(kinds, context, docsViewOf(kinds, design.view, [view.index], lookNameOf(design)));
+  const content = drawContent(kinds, context, docsViewOf(kinds, design.view, [view.index], lookChoiceOf(design)));
   return toDiagram(content, design, numberNotes(design, content.notes), findings);
 }
 
@@ -46,7 +47,7 @@ export function toDiagram(
   return lazyObject<Diagram>({
     name: () => content.name,
     title: () => design.title,
-    look: () => lookNameOf(design),
+    look: () => lookChoiceOf(design),
     direction: () => content.direction,
     titles: () => settings.titles,
     lines: () => settings.lines,

@@ -1,7 +1,8 @@
+import { lookChoiceOf } from '#core/model/look.ts';
 import { createKeyedCache } from '#core/keyedCache.ts';
 import { lazyObject, memoize, once } from '#core/lazy.ts';
 import { ownerOf, type Appearance } from '#core/model/appearance.ts';
-import { lookNameOf, type Position, type View } from '#core/model/design.ts';
+import type { Position, View } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { settingsOf } from '#core/model/views.ts';
@@ -40,7 +41,7 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
   const drawGroups = perView((analysis, view): DrawnGroups => {
     const { design, groups } = analysis;
     const { positions, appearance, grid: _grid, ...settings } = settingsOf(view);
-    const docsView = docsViewOf(kinds, view, indexesOf(analysis), lookNameOf(design));
+    const docsView = docsViewOf(kinds, view, indexesOf(analysis), lookChoiceOf(design));
     const settingsKey = JSON.stringify([settings, docsView, design.imported && Object.keys(design.waivers)]);
     // A group's content outlasts the design, and would keep it in memory.
     const record = { waivers: design.waivers, ...(design.imported && { imported: design.imported }) };
@@ -114,6 +115,7 @@ export function createDrawer(kinds: readonly Kind[]): Drawer {
     const empty = toSection(shared, []);
     return {
       title: analysis.design.title,
+      look: lookChoiceOf(analysis.design),
       notes,
       sections: [...byGroup.values()],
       sectionOf: (id) => byGroup.get(analysis.groupOf(id)) ?? empty,

@@ -5,18 +5,21 @@ import type { ElementBase } from '#core/model/element.ts';
 import { MAX_DESIGN_LENGTH } from '#core/model/loadDesign.ts';
 import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
+import { lookOf } from '#diagram/model/lookOf.ts';
 import { PLACED_CLASS } from '#formats/dot/dotAst.ts';
 import type { DotGraph } from '#formats/dot/dotGraph.ts';
 import { cleanText } from '#formats/dot/dotText.ts';
 import type { Draft } from '#import/draft.ts';
 import { createDraftBuilder, type DraftBuilder } from '#import/draftBuilder.ts';
 import type { DrawnTopology } from '#import/exported/drawnTopology.ts';
-import { expandPicture, isPicture } from '#import/exported/expandPicture.ts';
+import { expandPicture } from '#import/exported/expandPicture.ts';
 import { readQuorateDot } from '#import/exported/readQuorateDot.ts';
 import { createImportState, finishImport } from '#import/exported/topologyImport.ts';
+import { withUsualWords } from '#import/exported/withUsualWords.ts';
 import { fromPlacedDot } from '#import/fromPlacedDot.ts';
 import { formatCount } from '#import/limits.ts';
-import { isMarkedAsSketch, withoutMarkedSketch } from '#import/ownClasses.ts';
+import { importLook } from '#import/look/importLook.ts';
+import { isMarked, isMarkedAsSketch, isPicture, withoutMarkedSketch } from '#import/ownClasses.ts';
 import { readSketch } from '#import/sketch/readSketch.ts';
 import type { Sketch } from '#import/sketch/sketch.ts';
 import { formatBytes } from '#kinds/common/index.ts';
@@ -25,25 +28,33 @@ import { engine } from './editorEngine.ts';
 
 /**
  * Imports a DOT graph. A graph written by Quorate is read by all element kinds together. Any other graph goes to the most specific kind that
- * recognizes it; other kinds may add to the result. The rest becomes boxes, frames and arrows. `earlier` holds elements from previous graphs: the
+ * recognizes it; other kinds may add to the result. The rest becomes boxes, frames and arrows, and the first graph keeps its look. `earlier` holds elements from previous graphs: the
  * draft reuses their networks and avoids their names and addresses.
  */
 export function importDot(source: DotGraph, newId: NewId, earlier: readonly ElementBase[] = []): Result<Draft, string> {
-  const look = source.attributes['class'];
-  const expanded = isPicture(source) ? expandPicture(source) : succeed(source);
+  const pictured = isPicture(source) ? importLook(source, true) : undefined;
+  const expanded = pictured ? expandPicture(withUsualWords(source, pictured)) : succeed(source);
   if (!expanded.ok) return expanded;
-  const graph = look === PLACED_CLASS ? fromPlacedDot(source) : expanded.value;
-  const sketch = readSketch(graph);
+  const isPlaced = source.attributes['class'] === PLACED_CLASS;
+  const graph = isPlaced ? fromPlacedDot(source) : expanded.value;
   const builder = createDraftBuilder(newId, earlier);
   const next = ({ elements }: Draft): DraftBuilder => ({
     ...createDraftBuilder(newId, [...earlier, ...elements]),
     recognized: builder.recognized,
   });
-  const storage = importStorage(withoutMarkedSketch(graph), builder, next) ?? emptyDraft(sketch);
-  const read = importers.reduce((sofar, kind) => kind.importRest?.(sketch, sofar, next(sofar)) ?? sofar, storage);
+  const unmarked = withoutMarkedSketch(graph);
+  const topology = readQuorateDot(unmarked);
+  const storage = topology ? importTopology(topology, unmarked, builder) : importStorage(unmarked, builder, next);
+  const isForeign = !isPlaced && !topology && !graph.nodes.some(isMarked) && earlier.length === 0;
+  const look = pictured ?? (isForeign ? importLook(graph, storage !== undefined) : 'kolab');
+  const sketch = readSketch({ ...graph, look: lookOf(look) });
+  const read = importers.reduce(
+    (sofar, kind) => kind.importRest?.(sketch, sofar, next(sofar)) ?? sofar,
+    storage ?? emptyDraft(sketch),
+  );
   const draft: Draft = {
     ...read,
-    ...(look === 'modern' && { look }),
+    ...(look !== 'kolab' && { look }),
     elements: withInventedMarked(read.elements, graph),
   };
   // A default label is repeated in every node and edge, so a short graph can give a long design.
@@ -75,8 +86,6 @@ function importStorage(
   builder: DraftBuilder,
   next: (draft: Draft) => DraftBuilder,
 ): Draft | undefined {
-  const topology = readQuorateDot(graph);
-  if (topology) return importTopology(topology, graph, builder);
   for (const kind of importers.toReversed()) {
     const draft = kind.importDot?.(graph, builder);
     if (draft) return importers.reduce((sofar, other) => other.completeDraft?.(sofar, next(sofar)) ?? sofar, draft);

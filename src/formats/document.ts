@@ -1,13 +1,37 @@
 import { PAPER_SIZES, type PaperSize } from '#core/model/documentSettings.ts';
+import { typefaceOf, type Typeface } from './fonts.ts';
 
 /** A document, independent of the output format. */
 export interface Document {
   readonly title: string;
   readonly paper: PaperSize;
+  /** Default: `USUAL_PAGE_LOOK`. */
+  readonly look?: PageLook;
   /** Present if the first page is a cover, which also lists the contents. */
   readonly cover?: Cover;
   readonly sections: readonly Section[];
 }
+
+/** The font of HTML and Word, and their colors as #rrggbb. */
+export interface PageLook {
+  readonly font: Typeface;
+  /** Headings, and minor text. */
+  readonly accent: string;
+  readonly muted: string;
+  /** The lines of a table, and the fill of its first row. */
+  readonly rule: string;
+  readonly header: string;
+}
+
+export const USUAL_PAGE_LOOK: PageLook = {
+  font: typefaceOf('Arial'),
+  accent: '#1F3A5F',
+  muted: '#555555',
+  rule: '#B4BCC6',
+  header: '#E8EDF3',
+};
+
+export type Page = Pick<Document, 'paper' | 'look'>;
 
 export interface Cover {
   readonly subtitle: string;

@@ -1,4 +1,5 @@
-import type { LookName, ViewSettings } from '#core/model/design.ts';
+import type { LookChoice } from '#core/model/look.ts';
+import type { ViewSettings } from '#core/model/design.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 
 /** Something in the input that was not imported. */
@@ -13,7 +14,7 @@ export interface Draft {
   readonly title: string;
   readonly elements: readonly ElementBase[];
   readonly view?: Partial<ViewSettings>;
-  readonly look?: LookName;
+  readonly look?: LookChoice;
   readonly problems: readonly ImportProblem[];
   /** The groups of servers that share a frame. The `cluster` element kind turns each group into a cluster. */
   readonly serverGroups?: readonly {

@@ -9,6 +9,11 @@ export function classesOf(attributes: Attributes): string[] {
   return (attributes['class'] ?? '').split(/\s+/).filter((word) => word !== '');
 }
 
+/** True for a graph that has the class of a look. Releases up to 0.5.0 wrote none. */
+export function isPicture({ attributes }: DotGraph): boolean {
+  return attributes['class'] === 'modern' || attributes['class'] === 'kolab';
+}
+
 export function isMarkedAsSketch(classes: readonly string[]): boolean {
   return CLASSES.has(classes[0] ?? '');
 }

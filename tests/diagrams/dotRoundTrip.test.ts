@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { putElements } from '../../src/core/edits/edit.ts';
 import { setAppearance } from '../../src/core/edits/setAppearance.ts';
 import { isRelation } from '../../src/diagram/model/cardDiagram.ts';
-import { LOOK_NAMES, lookNameOf, type Design } from '../../src/core/model/design.ts';
+import type { Design } from '../../src/core/model/design.ts';
+import { LOOK_NAMES, lookChoiceOf } from '../../src/core/model/look.ts';
 import { LOOKS } from '../../src/diagram/model/docsLook.ts';
 import { layersHiddenIn, PRESET_NAMES } from '../../src/diagram/model/layerPresets.ts';
 import { engine } from '../../src/engine/engine.ts';
@@ -63,7 +64,7 @@ describe.each(CASES)('%s in the %s look', (id, look) => {
 
   test('is drawn the same after export and import', async () => {
     const { design } = await importedDot(exportDot(template));
-    expect(lookNameOf(design)).toBe(look);
+    expect(lookChoiceOf(design)).toBe(look);
     expect(await shownBy(design)).toEqual(await shownBy(template));
   });
 

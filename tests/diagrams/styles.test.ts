@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { HELVETICA } from '#formats/fonts.ts';
 import { bundleDesign } from '#api/bundleDesign.ts';
 import { renderDesign, renderViews } from '#api/renderDesign.ts';
 import { writeDocument } from '#api/writeDocument.ts';
@@ -70,8 +71,12 @@ describe('the look', () => {
     await expect(writeDocument(NAS, { look: 'retro' })).rejects.toThrow('modern');
   });
 
-  test('is absent from an imported graph', async () => {
-    expect((await importedDot('digraph { a -> b }')).design.look).toBeUndefined();
+  test('of an imported graph is Kolab, with what the graph does differently', async () => {
+    expect((await importedDot('digraph { node [shape=box, style=rounded]; a -> b }')).design.look.base).toBe('kolab');
+    expect((await importedDot('digraph { a -> b }')).design.look).toEqual({
+      base: 'kolab',
+      shapes: { box: 'ellipse' },
+    });
   });
 });
 
@@ -90,7 +95,10 @@ test.each([
   const picture = (await drawDot(`digraph { a [style=filled, fillcolor=yellow, shape=${shape}] }`)).value;
   const item = { key: 'box a', elementId: 'a', kind: 'box', label: '', ...picture.nodes.get('a') };
   const view = { x: 0, y: 0, width: picture.width, height: picture.height };
-  const drawing = publishDrawing({ view, paper: '#ffffff', ink: '#000000', items: [item] }, { types: {} });
+  const drawing = publishDrawing(
+    { view, paper: '#ffffff', ink: '#000000', font: HELVETICA, items: [item] },
+    { types: {} },
+  );
 
   // Graphviz's own ids distinguish the nodes of its SVG.
   const { nodes, edges } = (await drawDot(writePlacedDot(drawing).replace('id="box-a", ', ''))).value;

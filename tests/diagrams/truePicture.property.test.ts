@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { putElements } from '#core/edits/edit.ts';
-import { LOOK_NAMES } from '#core/model/design.ts';
+import { LOOK_NAMES } from '#core/model/look.ts';
 import { printDiagramDot } from '#diagram/dot/printDiagramDot.ts';
 import { diagramTree } from '#diagram/model/diagramTree.ts';
 import { LOOKS } from '#diagram/model/docsLook.ts';

@@ -1,4 +1,5 @@
 import type { LoadProblem } from '#core/model/integrity.ts';
+import { isLookFile, loadLook } from '#core/model/loadLook.ts';
 import { succeed, type Result } from '#core/result.ts';
 import { looksLikePart } from '#clipboard/partText.ts';
 import { engine } from '#engine/editorEngine.ts';
@@ -15,15 +16,21 @@ import { pasteElements } from './copyElements.ts';
 import { withoutSchemaLink } from './schemaLink.ts';
 
 /**
- * Opens text as a design, or previews it as an import of DOT, configuration or hosts. Copied elements are pasted into the open design.
+ * Opens text as a design, or previews it as an import of DOT, configuration or hosts. Copied elements are pasted into the open design, and a look is offered for it.
  * `source` names the text in messages. Returns the type of content, or undefined after showing why it cannot be opened.
  */
-export async function openText(text: string, source: string): Promise<Input['format'] | 'part' | undefined> {
+export async function openText(text: string, source: string): Promise<Input['format'] | 'part' | 'look' | undefined> {
   if (looksLikePart(text)) return pasteElements(text) ? 'part' : undefined;
   const refuse = (problems: readonly LoadProblem[]): undefined => {
     openDialog({ name: 'problems', title: `Cannot open ${source}`, problems });
     return undefined;
   };
+  if (isLookFile(text)) {
+    const look = loadLook(text);
+    if (!look.ok) return refuse(look.error);
+    openDialog({ name: 'look', given: look.value });
+    return 'look';
+  }
   const input = readInput(text, engine.load, source);
   if (!input.ok) return refuse(input.error);
   const { value } = input;

@@ -1,6 +1,7 @@
 import type { Design } from '#core/model/design.ts';
 import { styleOf } from '#core/model/views.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
+import { readDefaultLookText } from '#platform/persistence/defaultLookText.ts';
 import { blankAppDesign, withAppDefaults } from '../state/appDefaults.ts';
 import { chosenStyle, replaceInChosenStyle } from '../state/diagramStyle.ts';
 import { loadEditor } from '../state/editorLoader.ts';
@@ -31,6 +32,9 @@ export function startNew(): void {
 
 /** Starts an empty design. The open design stays saved in the browser. */
 export function startOver(): void {
+  // The start page cannot check a stored look on its own.
+  if (readDefaultLookText() !== '')
+    return void startFrom(() => Promise.resolve(blankAppDesign())).then(() => startEmpty(true));
   const design = currentDesign();
   if (!isBlank(design) || chosenStyle() !== styleOf(design, design.view))
     replaceInChosenStyle('New design', blankAppDesign());
@@ -39,9 +43,13 @@ export function startOver(): void {
 
 async function startFrom(make: (engine: EditorEngine) => Promise<Design | undefined>): Promise<void> {
   try {
-    const [{ engine }] = await Promise.all([loadEngine(), loadEditor()]);
+    const [{ engine }, { withDefaultLook }] = await Promise.all([
+      loadEngine(),
+      import('../state/defaultLook.ts'),
+      loadEditor(),
+    ]);
     const design = await make(engine);
-    if (design) replaceInChosenStyle(`Start from ${design.title}`, withAppDefaults(design));
+    if (design) replaceInChosenStyle(`Start from ${design.title}`, withDefaultLook(withAppDefaults(design)));
   } catch {
     notify('The editor could not be loaded. Check your connection and try again.', 'bad');
   }

@@ -63,6 +63,7 @@ const DescriptionDialog = lazyWithPreload(() =>
 const ViewDialog = lazyWithPreload(() =>
   import('../features/views/ViewDialog.tsx').then((module) => module.ViewDialog),
 );
+const LookDialog = lazyWithPreload(() => import('../features/look/LookDialog.tsx').then((module) => module.LookDialog));
 const HelpSheet = lazyWithPreload(() => import('./commands/HelpSheet.tsx').then((module) => module.HelpSheet));
 
 /** Preloads the dialogs that shortcuts open, so that they receive the keys typed right afterward. */
@@ -88,6 +89,8 @@ export function Dialogs() {
       return <DocumentDialog prints={dialog.prints === true} onClose={closeDialog} />;
     case 'view':
       return <ViewDialog isNew={dialog.isNew} onClose={closeDialog} />;
+    case 'look':
+      return <LookDialog given={dialog.given} onClose={closeDialog} />;
     case 'paste':
       return <PasteDialog onClose={closeDialog} />;
     case 'import-config':

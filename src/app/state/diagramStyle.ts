@@ -1,5 +1,7 @@
 import { patchViews } from '#core/edits/patchView.ts';
-import { LOOK_TITLES, lookNameOf, type Design, type DrawingStyle, type LookName } from '#core/model/design.ts';
+import type { Design, DrawingStyle } from '#core/model/design.ts';
+import { LOOK_TITLES, lookChoiceOf, type LookChoice } from '#core/model/look.ts';
+import { printLook } from '#core/model/printLook.ts';
 import { STYLE_NAMES, styleFields, styleOf, STYLES, viewAt } from '#core/model/views.ts';
 import { readPreference, savePreference } from '#platform/persistence/preferences.ts';
 import { patchShownView } from './shownView.ts';
@@ -46,10 +48,10 @@ export function setDiagramStyle(style: DrawingStyle): void {
   savePreference(KEY, style);
 }
 
-/** Changes the look of the Graphviz style, in all views. */
-export function setLook(look: LookName): void {
-  commit(`Set the look to ${LOOK_TITLES[look]}`, (design) =>
-    lookNameOf(design) === look ? design : { ...design, look },
+/** Changes the look of all views. */
+export function setLook(look: LookChoice): void {
+  commit(typeof look === 'string' ? `Set the look to ${LOOK_TITLES[look]}` : 'Change the look', (design) =>
+    printLook(lookChoiceOf(design)) === printLook(look) ? design : { ...design, look },
   );
 }
 

@@ -1,5 +1,5 @@
 import { memoize } from '#core/lazy.ts';
-import { lookNameOf } from '#core/model/design.ts';
+import { baseOf, lookChoiceOf, roleNameIn } from '#core/model/look.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import { placementOf } from '#core/model/simulationState.ts';
 import type { DiagramStatus } from '#diagram/model/diagram.ts';
@@ -37,15 +37,14 @@ export function stateOf(
 ): ElementState {
   const group = analysis.groupOf(element.id);
   const mark = contentOf(group).status.get(element.id);
-  const hasRoleTitles = style === 'docs' && titles === 'roles' && lookNameOf(analysis.design) === 'kolab';
+  const look = lookChoiceOf(analysis.design);
+  const drawn = titles === 'roles' && baseOf(look) === 'kolab' ? mark?.roleTitle : mark?.roleName;
   return {
     // A healthy secondary is a standby, and must not look like a failure.
     access: mark?.isSecondary === true ? undefined : mark?.access,
     failed: group.simulation.failed.has(element.id),
     fenced: group.simulation.fenced.has(element.id),
-    role: hasRoleTitles
-      ? mark?.roleTitle
-      : ((style === 'docs' ? mark?.roleName : undefined) ?? roleOf(group, element, mark)),
+    role: style === 'docs' && drawn !== undefined ? roleNameIn(look, drawn) : roleOf(group, element, mark),
     runsOn: runningPlace(group, element),
   };
 }

@@ -1,12 +1,19 @@
 import { patchView } from '#core/edits/patchView.ts';
 import { shownTitle, type Design } from '#core/model/design.ts';
+import { lookChoiceOf } from '#core/model/look.ts';
 import { printDesign } from '#core/model/printDesign.ts';
+import { printLook } from '#core/model/printLook.ts';
+import { readDefaultLookText } from '#platform/persistence/defaultLookText.ts';
 import { blankAppDesign } from './appDefaults.ts';
 import { elementCount } from './elementCount.ts';
 
-/** Whether a design holds no work: it equals a new one, except for the diagram style, which a new design takes from the preferences. */
+/** Whether a design holds no work: it equals a new one, except for the diagram style and the look, which a new design takes from the preferences. */
 export function isBlank(design: Design): boolean {
-  return elementCount(design) === 0 && contentOf(design) === contentOf(blankAppDesign());
+  if (elementCount(design) > 0) return false;
+  const look = lookChoiceOf(design);
+  return (
+    contentOf(design) === contentOf({ ...blankAppDesign(), ...(printLook(look) === readDefaultLookText() && { look }) })
+  );
 }
 
 function contentOf(design: Design): string {

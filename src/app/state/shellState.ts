@@ -1,3 +1,4 @@
+import type { LookChoice } from '#core/model/look.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { LoadProblem } from '#core/model/integrity.ts';
@@ -22,6 +23,8 @@ export type OpenDialog =
   | { readonly name: 'export'; readonly at?: 'link' }
   | { readonly name: 'document'; readonly prints?: boolean }
   | { readonly name: 'view'; readonly isNew: boolean }
+  /** `given`: the look of a file that was opened. */
+  | { readonly name: 'look'; readonly given?: LookChoice }
   | { readonly name: 'paste' }
   | { readonly name: 'import-config' }
   | { readonly name: 'diff' }

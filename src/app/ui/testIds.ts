@@ -42,6 +42,7 @@ export const testIds = {
   banners: 'banners',
   insert: 'insert',
   keptDesigns: 'kept-designs',
+  lookInput: 'look-input',
   backupInput: 'backup-input',
   start: 'start',
   status: 'status',

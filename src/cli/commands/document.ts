@@ -7,12 +7,13 @@ import { EXIT, printError, type Command } from '../command.ts';
 import { readDesignOrConfig } from '../io/givenFiles.ts';
 import { readDesignFile } from '../io/input.ts';
 import { readFont } from '../io/readFont.ts';
+import { readLookOption } from '../io/readLookOption.ts';
 import { refuseToReplaceInput, writeOutput } from '../io/output.ts';
 import { progress } from '../progress.ts';
 
 export const document: Command = {
   usage:
-    'document FILE -o NAME.docx|.html|.md|.rst [--customer TEXT] [--author TEXT] [--revision TEXT] [--date YYYY-MM-DD] [--paper a4|letter] [--look modern|kolab] [--sections LIST] [--appendix] [--since FILE] [--font FILE]',
+    'document FILE -o NAME.docx|.html|.md|.rst [--customer TEXT] [--author TEXT] [--revision TEXT] [--date YYYY-MM-DD] [--paper a4|letter] [--look modern|kolab|FILE] [--sections LIST] [--appendix] [--since FILE] [--font FILE]',
   summary:
     'Write the design document for a customer. The figures of Markdown and reST are written beside it. The options replace the settings in the design. --sections chooses from summary, design, failures, requirements, risks and appendix. --since adds what has changed since an earlier design.',
   run: async (args) => {
@@ -31,7 +32,9 @@ export const document: Command = {
       output: { type: 'string', short: 'o' },
     });
     const path = singleArgument(read, 'FILE');
-    const [output = '', since, font] = ['output', 'since', 'font'].map((option) => textOption(read, option));
+    const [output = '', since, font, look] = ['output', 'since', 'font', 'look'].map((option) =>
+      textOption(read, option),
+    );
     const format = DOCUMENT_FORMATS.find((one) => `.${one}` === extname(output).toLowerCase());
     if (!format) {
       const pdf = /\.pdf$/i.test(output) ? ' For a PDF, print the HTML file or export the Word file.' : '';
@@ -41,9 +44,10 @@ export const document: Command = {
     const sections = listOption(read, 'sections');
     const files = await writeDocument(design, {
       ...Object.fromEntries(
-        ['customer', 'author', 'revision', 'date', 'paper', 'look'].map((option) => [option, textOption(read, option)]),
+        ['customer', 'author', 'revision', 'date', 'paper'].map((option) => [option, textOption(read, option)]),
       ),
       format,
+      look: await readLookOption(look, design),
       name: basename(output, extname(output)),
       sections:
         read.options['appendix'] === true
@@ -56,7 +60,7 @@ export const document: Command = {
     });
     const targets = files.map((file, at) => ({ ...file, path: at === 0 ? output : join(dirname(output), file.path) }));
     for (const target of targets)
-      refuseToReplaceInput([path, since ?? [], font ?? []].flat(), target.path, 'a document');
+      refuseToReplaceInput([path, since ?? [], font ?? [], look ?? []].flat(), target.path, 'a document');
     for (const target of targets) await writeOutput(target.path, target.content);
     return EXIT.fine;
   },

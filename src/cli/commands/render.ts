@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { extname, join } from 'node:path';
+import type { Design } from '#core/model/design.ts';
 import { oneOf } from '#api/options.ts';
 import { renderDesign, renderViews, type UncheckedViewsOptions } from '#api/renderDesign.ts';
 import { findOutdated, PAGE_FORMATS } from '#figures/printFigures.ts';
@@ -16,6 +17,7 @@ import {
 import { EXIT, Failure, printError, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { readFont } from '../io/readFont.ts';
+import { readLookOption } from '../io/readLookOption.ts';
 import { isStandardOutput, refuseToReplaceInput, writeOutput } from '../io/output.ts';
 import { codeOf, reasonOf } from '../io/systemError.ts';
 import { progress } from '../progress.ts';
@@ -27,7 +29,7 @@ const OTHER_IMAGES = /^(?:avif|bmp|emf|eps|gif|jpe?g|pdf|ps|svgz|tiff?|webp)$/;
 
 export const render: Command = {
   usage:
-    'render FILE [--format dot|svg|png|drawio] [--graphviz] [--placed] [--width MM] [--style docs|workbench] [--look modern|kolab] [--theme light|dark] [--only NAME[,NAME]] [--view NAME|everything|overview|storage|replication|services|network|power] [--fail NAME[,NAME]] [--isolate NAME[,NAME]] [--all-views] [--page md|rst|rst-svg] [--check] [--background theme|transparent] [--title] [--legend] [--no-badges] [--embed] [--no-embed] [--scale N] [--font FILE] [-o FILE|FOLDER]',
+    'render FILE [--format dot|svg|png|drawio] [--graphviz] [--placed] [--width MM] [--style docs|workbench] [--look modern|kolab|FILE] [--theme light|dark] [--only NAME[,NAME]] [--view NAME|everything|overview|storage|replication|services|network|power] [--fail NAME[,NAME]] [--isolate NAME[,NAME]] [--all-views] [--page md|rst|rst-svg] [--check] [--background theme|transparent] [--title] [--legend] [--no-badges] [--embed] [--no-embed] [--scale N] [--font FILE] [-o FILE|FOLDER]',
   summary:
     'Render a diagram of a design, of one of its views or of selected elements. The format is DOT unless the output file ends in .svg, .png or .drawio, or --graphviz asks for SVG. The style is that of the view. --style docs and --graphviz choose the Graphviz style, and --look its look. --placed writes DOT with the positions and routes of the SVG; the DOT of --style workbench is always placed. --width fits the figure to a page of that width in millimeters, such as 170 for A4. --fail and --isolate draw a failure, as in simulate. --all-views writes one file for each view into a folder, as SVG by default; --page adds a Markdown or reST page that includes them, and --check writes nothing and exits with 1 if a file is stale or missing. --background, --title, --legend, --no-badges (omit finding badges) and --embed (the whole design, including fence addresses, notes and all that is hidden, so that the image can be opened again; --no-embed is the default) apply to SVG and PNG. --scale (default 2) and --font (an additional font file) apply to PNG.',
   run: async (args) => {
@@ -68,14 +70,17 @@ async function renderOne(read: Arguments): Promise<number> {
   const path = singleArgument(read, 'FILE');
   const input = await readDesignFile(path);
   const only = listOption(read, 'only');
-  const options = await commonOptions(read);
+  const options = await commonOptions(read, input.design);
   // An image may overwrite its own input file, as long as the new image still embeds the design.
   if (input.format !== format) refuseToReplaceInput([path], output, `a diagram in ${format.toUpperCase()} format`);
   if (only || options.embed !== true) refuseToReplaceInput([path], output, 'an image without an embedded design');
   if (read.options['view'] !== undefined)
     refuseToReplaceInput([path], output, 'an image whose embedded design has different layers');
-  const font = textOption(read, 'font');
-  if (font !== undefined) refuseToReplaceInput([font], output, 'an image');
+  refuseToReplaceInput(
+    ['font', 'look'].flatMap((option) => textOption(read, option) ?? []),
+    output,
+    'an image',
+  );
   progress.show('Drawing the diagram');
   const diagram = await renderDesign(input.design, {
     ...options,
@@ -102,7 +107,7 @@ async function renderAll(read: Arguments): Promise<number> {
   const path = singleArgument(read, 'FILE');
   const { design } = await readDesignFile(path);
   progress.show('Drawing the views');
-  const files = await renderViews(design, { ...(await commonOptions(read)), format, pages });
+  const files = await renderViews(design, { ...(await commonOptions(read, design)), format, pages });
   const outdated = findOutdated(files, (name) => readExisting(join(folder, name)));
   if (read.options['check'] === true) {
     await writeOutput(undefined, outdated.map((file) => `${join(folder, file.path)}: ${file.problem}\n`).join(''));
@@ -111,7 +116,12 @@ async function renderAll(read: Arguments): Promise<number> {
   }
   // A current file keeps its time stamp, so that a documentation build can skip it.
   const changed = files.filter((file) => outdated.some((one) => one.path === file.path));
-  for (const file of changed) refuseToReplaceInput([path], join(folder, file.path), 'the figure of a view');
+  for (const file of changed)
+    refuseToReplaceInput(
+      [path, textOption(read, 'look') ?? []].flat(),
+      join(folder, file.path),
+      'the figure of a view',
+    );
   for (const file of changed) await writeOutput(join(folder, file.path), file.content);
   return EXIT.fine;
 }
@@ -126,7 +136,7 @@ function readExisting(path: string): Uint8Array | undefined {
   }
 }
 
-async function commonOptions(read: Arguments): Promise<UncheckedViewsOptions> {
+async function commonOptions(read: Arguments, design: Design): Promise<UncheckedViewsOptions> {
   const [embeds, omits] = [read.options['embed'] === true, read.options['no-embed'] === true];
   if (embeds && omits) throw new UsageError('--embed and --no-embed cannot be used together.');
   return {
@@ -134,7 +144,7 @@ async function commonOptions(read: Arguments): Promise<UncheckedViewsOptions> {
     placed: read.options['placed'] === true,
     width: read.options['width'] === undefined ? undefined : Number(read.options['width']),
     style: textOption(read, 'style'),
-    look: textOption(read, 'look'),
+    look: await readLookOption(textOption(read, 'look'), design),
     theme: textOption(read, 'theme'),
     background: textOption(read, 'background'),
     title: read.options['title'] === true,

@@ -1,5 +1,6 @@
+import { baseOf, listLookSettings, LOOK_TITLES, lookChoiceOf } from '../model/look.ts';
 import { ASSUMPTION_KEYS } from '../model/assumptions.ts';
-import { LOOK_TITLES, lookNameOf, SEPARATION, TARGET_OS, type Design } from '../model/design.ts';
+import { SEPARATION, TARGET_OS, type Design } from '../model/design.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
 import { DOCUMENT_SECTIONS, PAPER_SIZES, sectionsOf } from '../model/documentSettings.ts';
 import type { ElementBase, ElementId } from '../model/element.ts';
@@ -135,14 +136,25 @@ const DOCUMENT_FIELDS: Readonly<Record<string, (design: Design) => string | unde
       .join(', '),
 };
 
+function lookSettings(design: Design): ReadonlyMap<string, string> {
+  const look = lookChoiceOf(design);
+  const own = listLookSettings(look).map(([title, value]) => [`Look: ${title}`, value] as const);
+  return new Map([['Look', LOOK_TITLES[baseOf(look)]], ...own]);
+}
+
 function settingChanges(before: Design, after: Design): FieldChange[] {
+  const [former, latter] = [lookSettings(before), lookSettings(after)];
   const settings = [
     { label: 'Title', before: before.title, after: after.title },
     { label: 'Note', before: before.note, after: after.note },
     { label: 'Target OS', before: TARGET_OS[before.targetOs], after: TARGET_OS[after.targetOs] },
     { label: 'Profile', before: PROFILES[before.profile], after: PROFILES[after.profile] },
     { label: 'Failure domain level', before: SEPARATION[before.separation], after: SEPARATION[after.separation] },
-    { label: 'Look', before: LOOK_TITLES[lookNameOf(before)], after: LOOK_TITLES[lookNameOf(after)] },
+    ...[...new Set([...former.keys(), ...latter.keys()])].map((label) => ({
+      label,
+      before: former.get(label),
+      after: latter.get(label),
+    })),
     { label: 'Goal', before: before.goal && describeGoal(before.goal), after: after.goal && describeGoal(after.goal) },
     ...Object.entries(DOCUMENT_FIELDS).map(([label, read]) => ({ label, before: read(before), after: read(after) })),
     ...ASSUMPTION_KEYS.map((key) => ({

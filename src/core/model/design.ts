@@ -5,6 +5,7 @@ import type { ElementBase, ElementId } from './element.ts';
 import type { Goal } from './goal.ts';
 import type { Grid } from './grid.ts';
 import type { DesignOrigin } from './imported.ts';
+import type { LookChoice } from './look.ts';
 import { MAX_NAME_LENGTH } from './nameLength.ts';
 import type { ScenarioEvent } from './simulationState.ts';
 
@@ -83,15 +84,6 @@ export interface View extends ViewSettings {
   readonly deleted?: Readonly<Record<ElementId, string>>;
 }
 
-/** The looks of the Graphviz style. */
-export const LOOK_NAMES = ['modern', 'kolab'] as const;
-export type LookName = (typeof LOOK_NAMES)[number];
-export const LOOK_TITLES: Readonly<Record<LookName, string>> = { modern: 'Modern', kolab: 'Kolab' };
-
-export function lookNameOf({ look = 'kolab' }: Pick<Design, 'look'>): LookName {
-  return look;
-}
-
 /** How the members of a cluster or pool are drawn: side by side, or stacked. */
 export type MemberLayout = 'row' | 'column';
 
@@ -138,8 +130,8 @@ export interface Design {
   readonly document?: DocumentSettings;
   /** Present if the design was imported from configuration files. */
   readonly imported?: DesignOrigin;
-  /** The look of the Graphviz style, in all views. Without one, it is Kolab. */
-  readonly look?: LookName;
+  /** The look of all views. See `lookChoiceOf`. */
+  readonly look?: LookChoice;
   /** The first view. */
   readonly view: View;
   /** The other views, in order. */

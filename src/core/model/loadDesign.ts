@@ -1,12 +1,13 @@
 import { fail, succeed, type Result } from '../result.ts';
 import { z } from '../schema.ts';
 import { ASSUMPTION_KEYS, maximumOf } from './assumptions.ts';
-import { LOOK_NAMES, SEPARATION, TARGET_OS, type Design, type Separation, type TargetOs } from './design.ts';
+import { SEPARATION, TARGET_OS, type Design, type Separation, type TargetOs } from './design.ts';
 import { documentSettingsSchema } from './documentSettings.ts';
 import { goalSchema } from './goal.ts';
 import { designOriginSchema } from './imported.ts';
 import { checkIntegrity, type LoadProblem } from './integrity.ts';
 import { findJsonError } from './jsonError.ts';
+import { lookSchema } from './lookSchema.ts';
 import { MAX_NAME_LENGTH, MAX_NOTE_LENGTH } from './nameLength.ts';
 import { parseLeniently } from './parseLeniently.ts';
 import { failAt, formatBadId, MAX_PROBLEMS, problemsOf, readElements, type LoadContext } from './readElements.ts';
@@ -34,7 +35,7 @@ export const designEnvelope = z.strictObject({
   goal: goalSchema.exactOptional(),
   document: documentSettingsSchema.exactOptional(),
   imported: designOriginSchema.exactOptional(),
-  look: z.enum(LOOK_NAMES).exactOptional(),
+  look: lookSchema.exactOptional(),
   view: firstViewSchema,
   views: otherViewsSchema.exactOptional(),
   elements: z.record(z.string(), z.unknown()),
@@ -68,6 +69,7 @@ export function loadDesign(text: string, context: LoadContext): Result<Design, L
       'The file is a Quorate backup, not a design. Restore it on the start page of the web app.',
     );
   }
+  if (format === 'quorate-look') return failAt('/format', 'The file is a look, not a design. Pass it with --look.');
   if (format !== 'cluster-design') {
     return failAt('/format', 'The file is not a Quorate design: "format" is not "cluster-design".');
   }

@@ -20,7 +20,7 @@ export function printDesign(design: Design): string {
     ...(design.goal && { goal: sortKeys(design.goal) }),
     ...(design.document && { document: sortKeys(design.document) }),
     ...(design.imported && { imported: sortKeys(design.imported) }),
-    ...(design.look && { look: design.look }),
+    ...(design.look && { look: sortKeys(design.look) }),
     view: sortKeys(view),
     ...(design.views && { views: sortKeys(design.views) }),
     elements: {},
@@ -49,7 +49,7 @@ function printElement(element: ElementBase): string {
 }
 
 /** Sorts the keys of a value and of all objects in it; arrays keep their order. */
-function sortKeys(value: unknown): unknown {
+export function sortKeys(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sortKeys);
   if (value === null || typeof value !== 'object') return value;
   const entries = Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1));

@@ -1,3 +1,4 @@
+import { baseOf } from '#core/model/look.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { DotAst, DotAttributes, DotDefaults, DotStatement } from '#formats/dot/dotAst.ts';
 import { dotText } from '#formats/dot/dotText.ts';
@@ -51,7 +52,7 @@ export function diagramDot(diagram: Diagram, theme: DrawingTheme = 'light'): Dot
     nodesIn: groupBy(nodes, ({ parentId }) => parentId),
   };
   const layout = {
-    class: diagram.look,
+    class: baseOf(diagram.look),
     rankdir: plan.direction,
     // For the DOT import, which otherwise takes the direction from `rankdir`.
     direction: plan.direction === diagram.direction ? undefined : diagram.direction,

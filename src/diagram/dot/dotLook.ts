@@ -1,7 +1,8 @@
 import type { Icon } from '../model/cardParts.ts';
 import type { Diagram } from '../model/diagram.ts';
-import { LOOKS, type Look, type LookColors, type Pen } from '../model/docsLook.ts';
+import { shapedAs, type Look, type LookColors, type Pen } from '../model/docsLook.ts';
 import { isSketchArrow } from '../model/isSketchArrow.ts';
+import { lookOf } from '../model/lookOf.ts';
 import type { DrawingTheme } from '../model/theme.ts';
 import { tintTone } from '../model/tintTone.ts';
 import { textsOf, type PictureBox, type PictureFrame, type PictureLine } from '../picture/picture.ts';
@@ -30,10 +31,11 @@ export const BUILT_IN: Attributes = {
   penwidth: 1,
   labelloc: 't',
   labeljust: 'c',
+  tinted: '',
 };
 
 /** DOT has no icons, so these are drawn as the nearest Graphviz shape. */
-const ICON_SHAPES: Partial<Record<Icon, string>> = {
+export const ICON_SHAPES: Partial<Record<Icon, string>> = {
   database: 'cylinder',
   storage: 'cylinder',
   backup: 'folder',
@@ -46,10 +48,11 @@ const ICON_SHAPES: Partial<Record<Icon, string>> = {
 /** The roles whose fill tells nothing, so that the author's color can replace it. */
 const NEUTRAL: ReadonlySet<string> = new Set(['plain', 'shared', 'frame', 'server']);
 
-/** The classes tell the DOT import what each node, subgraph and edge is. `color` is the author's color, if there is one. */
-export function dotLook({ look: name, frames }: Diagram, theme: DrawingTheme): DotLook {
-  const look = LOOKS[name];
-  const { font: fontname, textSize, titleSize, isRefined, shapes } = look;
+/** The classes tell the DOT import what each node, subgraph and edge is. `tinted` tells it that `color` is the author's color for this one. */
+export function dotLook({ look: choice, frames }: Diagram, theme: DrawingTheme): DotLook {
+  const look = lookOf(choice);
+  const { font, textSize, titleSize, isRefined, shapes } = look;
+  const fontname = font.name === 'Times' ? 'Times-Roman' : font.name;
   const colors = look[theme];
   const { pens, series } = colors;
   const paint = ({ line, fill, ink = colors.ink, pattern, width = 1 }: Pen, isRounded = false): Attributes => ({
@@ -65,6 +68,10 @@ export function dotLook({ look: name, frames }: Diagram, theme: DrawingTheme): D
       ? { line: tint, fill: fillOf(tint, colors, share) }
       : { ...pens[role], line: tint, width: 2 };
   };
+  const shaped = (shape: string, pen: Pen): Attributes => ({
+    shape: shape === 'rounded' ? 'box' : shape,
+    ...paint(pen, shape === 'rounded'),
+  });
   const spacing = (attributes: Attributes): Attributes => (isRefined ? attributes : {});
   return {
     look,
@@ -72,14 +79,13 @@ export function dotLook({ look: name, frames }: Diagram, theme: DrawingTheme): D
       graph: {
         fontname,
         fontsize: titleSize,
-        ...paint(pens.frame, isRefined),
+        ...paint(pens.frame, shapes.frame === 'rounded'),
         ...spacing({ labeljust: 'l', ranksep: 0.25 }),
       },
       node: {
         fontname,
         fontsize: textSize,
-        shape: shapes.other,
-        ...paint(pens.plain, isRefined),
+        ...shaped(shapes.other, pens.plain),
         ...spacing({ height: 0.35, margin: '0.1,0.05' }),
       },
       edge: { fontname, fontsize: textSize, ...paint(pens.line), ...spacing({ arrowsize: 0.7 }) },
@@ -95,19 +101,21 @@ export function dotLook({ look: name, frames }: Diagram, theme: DrawingTheme): D
         class: role === 'active' || role === 'down' ? `${shape} ${role}` : shape,
         ...paint(
           { ...(isDashed && { pattern: 'dashed' }), ...pen },
-          isRefined || shape === 'frame' || shape === 'tier',
+          shapes.frame === 'rounded' || (!isRefined && (shape === 'frame' || shape === 'tier')),
         ),
+        // A frame inherits from the one around it.
+        tinted: tint === undefined ? '' : 'true',
       };
     },
     box: (box) => {
       const { shape: type, icon = 'none', role, tint, layer } = box;
-      const own = textsOf(box).length === 0 && icon === 'none' ? 'point' : (ICON_SHAPES[icon] ?? 'box');
-      const shape = type === 'box' ? own : (shapes[type] ?? shapes.other);
+      const own = textsOf(box).length === 0 && icon === 'none' ? 'point' : ICON_SHAPES[icon];
+      const shape = (type === 'box' ? own : undefined) ?? shapes[shapedAs(type)];
       const sort = type === 'box' ? (icon === 'tier' ? 'tier' : `box icon-${icon}`) : box.isBrickSet ? 'set' : type;
       return {
         class: [layer === 'failure-domains' ? 'failure-domain' : sort, ...(NEUTRAL.has(role) ? [] : [role])].join(' '),
-        shape,
-        ...paint(tinted(role, tint, type === 'box' ? 0.4 : 0.12), shape === 'box' && (isRefined || type === 'box')),
+        ...shaped(shape, tinted(role, tint, type === 'box' ? 0.4 : 0.12)),
+        tinted: tint && 'true',
         // The rim would touch the first of three lines.
         ...(shape === 'cylinder' && spacing({ margin: '0.1,0.09' })),
         ...(shape === 'point' && { height: 0.05 }),
@@ -127,6 +135,7 @@ export function dotLook({ look: name, frames }: Diagram, theme: DrawingTheme): D
             : undefined,
         ...pen,
         ...(role !== 'interrupted' && { style: pattern, color: own ?? pen['color'] }),
+        tinted: (tint !== undefined || typeof color === 'string' || undefined) && 'true',
         ...(meaning === 'dependency' && { arrowhead: 'empty' }),
       };
     },

@@ -39,18 +39,18 @@ export function inches(points: number | undefined): string | undefined {
 
 export function estimateSizes(outline: Outline, pen: DotLook): Sizes {
   const { peers, lines, boxOf, groupOf, pathOf, rowsOf } = outline;
-  const { textSize, titleSize, isRefined } = pen.look;
+  const { font, textSize, titleSize, isRefined } = pen.look;
   const linesOf = (box: PictureBox): string[] => textsOf(box).map(({ text }) => text);
   const stretchOf = (box: PictureBox): readonly [number, number] => STRETCH[String(pen.box(box)['shape'])] ?? [1, 1];
   const ownWidth = (box: PictureBox): number =>
-    Math.max(LEAST_WIDTH, (textWidth(linesOf(box), textSize) + 16) * stretchOf(box)[0]);
+    Math.max(LEAST_WIDTH, (textWidth(linesOf(box), textSize * font.stretch) + 16) * stretchOf(box)[0]);
   const ownHeight = (box: PictureBox): number => {
     const [, margin = 0.055] = String(pen.box(box)['margin']).split(',');
     return (linesOf(box).length * 1.15 * textSize + 2 * 72 * Number(margin)) * stretchOf(box)[1];
   };
   const titleWidth = (id: string): number => {
     const frame = groupOf(id);
-    return frame ? measureText(titleText(frame), titleSize, 'bold') : 0;
+    return frame ? measureText(titleText(frame), titleSize * font.stretch, 'bold') : 0;
   };
   const boxRows = (id: string): PictureBox[][] => rowsOf(id).map((row) => row.flatMap(({ box }) => box ?? []));
 
@@ -86,7 +86,7 @@ export function estimateSizes(outline: Outline, pen: DotLook): Sizes {
         const slack = box ? Math.max(0, (frames.get(box.parentId ?? '') ?? 0) - widthOf(box)) : 0;
         return (around.length - (box ? 1 : 0)) * FRAME_MARGIN + slack * (isRefined ? 1 : 0.5);
       });
-      const text = textWidth(label.split('\n'), textSize) * NATIVE_WIDTH;
+      const text = textWidth(label.split('\n'), textSize * font.stretch) * NATIVE_WIDTH;
       return Math.ceil((text === 0 ? 2 * NODE_GAP : text + 2 * Math.max(...overhangs) + 2 * FRAME_MARGIN) / unit);
     },
   };

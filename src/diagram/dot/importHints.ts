@@ -1,3 +1,5 @@
+import { wordIn, WORDS, type Word } from '#core/model/look.ts';
+import { dotText } from '#formats/dot/dotText.ts';
 import type { Diagram } from '../model/diagram.ts';
 import type { Picture, PictureBox, PictureLine } from '../picture/picture.ts';
 import type { Attributes } from './dotLook.ts';
@@ -5,7 +7,7 @@ import type { DotNames } from './dotNames.ts';
 
 /** The attributes that tell the DOT import what a reader sees at once. They hold no names or values. */
 export interface ImportHints {
-  /** Whether mounts and clusters that are not drawn do not exist either. The import would otherwise assume them. */
+  /** Whether mounts and clusters that are not drawn do not exist either, which the import would otherwise assume. And the usual labels behind those of the look. */
   readonly graph: Attributes;
   /** The node that a box is a copy of, and the types of the elements in a group. */
   box(box: PictureBox): Attributes;
@@ -13,7 +15,12 @@ export interface ImportHints {
   line(line: PictureLine): Attributes;
 }
 
-export function importHints({ types, arrows }: Diagram, { boxes }: Picture, names: DotNames): ImportHints {
+/** The attribute of the graph that holds the look's label for a usual one. */
+export function wordAttribute(usual: Word): string {
+  return `for_${usual.replace(/\W+/g, '_')}`;
+}
+
+export function importHints({ types, arrows, look }: Diagram, { boxes }: Picture, names: DotNames): ImportHints {
   const groups = new Map(
     boxes.flatMap((box) => [box, ...box.members].map(({ elementId }) => [elementId, box] as const)),
   );
@@ -21,7 +28,18 @@ export function importHints({ types, arrows }: Diagram, { boxes }: Picture, name
   const lacks = (type: string, user: string): string | undefined =>
     boxes.some(({ shape }) => shape === user) && !Object.values(types).includes(type) ? 'none' : undefined;
   return {
-    graph: { mounts: lacks('mount', 'service'), clusters: lacks('cluster', 'disk') ?? lacks('cluster', 'mount') },
+    graph: {
+      mounts: lacks('mount', 'service'),
+      clusters: lacks('cluster', 'disk') ?? lacks('cluster', 'mount'),
+      ...Object.fromEntries(
+        Object.values(WORDS)
+          .flat()
+          .map((usual) => [
+            wordAttribute(usual),
+            wordIn(look, usual) === usual ? undefined : dotText(wordIn(look, usual)),
+          ]),
+      ),
+    },
     box: (box) => {
       const original = groups.get(box.of ?? '');
       const held = [box, ...box.members].map(({ elementId, of = elementId, shape }) =>

@@ -21,24 +21,29 @@ export function titleText({ title, remarks }: PictureFrame): string {
   return [title, ...remarks].join(' · ');
 }
 
-export function frameLabel(frame: PictureFrame, { isRefined, titleSize }: Look): Attributes {
+export function frameLabel(frame: PictureFrame, { isRefined, titleSize, font }: Look): Attributes {
   const [text, name] = [titleText(frame), dotHtml(frame.title)];
   if (name === '' || !(isRefined || UNKNOWN_LETTER.test(text))) return { label: dotText(text.trim()) };
   // Remarks in another weight would start where Graphviz believes that the name ends.
   const [first, ...rest] = UNKNOWN_LETTER.test(name) ? [dotHtml(text)] : [name, ...frame.remarks.map(dotHtml)];
   const html = [isRefined ? `<b>${first}</b>` : first, ...rest].join(' · ');
-  return { [HTML]: UNKNOWN_LETTER.test(text) ? withRoom(html, measureText(text, titleSize, 'bold')) : html };
+  return {
+    [HTML]: UNKNOWN_LETTER.test(text) ? withRoom(html, measureText(text, titleSize * font.stretch, 'bold')) : html,
+  };
 }
 
-export function lineLabel(line: PictureLine, { textSize }: Look): Attributes {
+export function lineLabel(line: PictureLine, { textSize, font }: Look): Attributes {
   // A label beside a line that runs down needs some distance from it.
   const indent = line.isLevel ? '' : '  ';
   const lines = (line.label ?? '').split(/\r?\n/).flatMap((text) => (text.trim() === '' ? [] : indent + text));
-  return lines.length === 0 ? {} : { ...labelOf(lines, textSize, '\\n'), original: originalLabelOf(line) };
+  return lines.length === 0
+    ? {}
+    : { ...labelOf(lines, textSize * font.stretch, '\\n'), original: originalLabelOf(line) };
 }
 
 /** Graphviz does not wrap text. */
-export function notesLabel(notes: readonly string[], { titleSize: size }: Look): Attributes {
+export function notesLabel(notes: readonly string[], { titleSize, font }: Look): Attributes {
+  const size = titleSize * font.stretch;
   const lines = notes
     .flatMap((note) => note.split('\n'))
     .flatMap((text) => wrapText(text, NOTE_WIDTH, { size }, Infinity));

@@ -2,7 +2,7 @@ import { createDisjointSets } from '#core/model/disjointSets.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { DotAttributes } from '#formats/dot/dotAst.ts';
 import type { Diagram } from '../model/diagram.ts';
-import { LOOKS } from '../model/docsLook.ts';
+import { lookOf } from '../model/lookOf.ts';
 import type { PictureLine } from '../picture/picture.ts';
 import type { DotNames } from './dotNames.ts';
 import { neighbors, tie, type Outline, type PlannedEdge, type PlannedNode } from './outline.ts';
@@ -57,7 +57,7 @@ export function planDot(
     lines,
     ranks,
     helpers: [...helpers, ...pins.filter((pin) => !isFlat(pin)), ...planRows(rows, hubs)],
-    lowTitles: direction === 'TB' ? findLowTitles(outline, LOOKS[look].isRefined) : new Set(),
+    lowTitles: direction === 'TB' ? findLowTitles(outline, lookOf(look).isRefined) : new Set(),
   };
 }
 

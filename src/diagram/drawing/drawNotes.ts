@@ -2,6 +2,7 @@ import { wrapText } from '#formats/measureText.ts';
 import { FONTS, widthOf } from '../typeset/typesetCard.ts';
 import { drawText } from './drawCard.ts';
 import type { Drawing, DrawingItem } from './drawing.ts';
+import { fitShapes } from './fitFont.ts';
 
 const LINE_HEIGHT = 15;
 const PARAGRAPH_GAP = 4;
@@ -9,7 +10,7 @@ const PARAGRAPH_GAP = 4;
 const MEASURE = { least: 280, most: 640 } as const;
 
 /** Adds the notes below a diagram of the given size. */
-export function addNotes<T extends Pick<Drawing, 'view' | 'ink' | 'items'>>(
+export function addNotes<T extends Pick<Drawing, 'view' | 'ink' | 'font' | 'items'>>(
   drawing: T,
   notes: readonly string[],
   size: { readonly width: number; readonly height: number },
@@ -30,7 +31,7 @@ export function addNotes<T extends Pick<Drawing, 'view' | 'ink' | 'items'>>(
     kind: 'box',
     label: notes.join('\n'),
     frame,
-    shapes,
+    shapes: fitShapes(shapes, drawing.font),
     isCaption: true,
   };
   const { view } = drawing;

@@ -1,4 +1,5 @@
 import type { ElementId } from '#core/model/element.ts';
+import type { Typeface } from '#formats/fonts.ts';
 import type { Point } from '../layout/layout.ts';
 
 /** The SVG presentation attributes of a shape. Colors are hex values or "none", and in Graphviz's picture also names. */
@@ -37,8 +38,9 @@ export type Shape =
       readonly y: number;
       readonly text: string;
       readonly fontSize: number;
-      /** Default: `FONT_FAMILY`. */
-      readonly fontFamily?: 'Times,serif';
+      /** The width that the text is condensed to. */
+      readonly textLength?: number;
+      readonly lengthAdjust?: 'spacingAndGlyphs';
       readonly fontWeight?: 'bold';
       readonly textAnchor?: 'middle' | 'end';
     } & Paint);
@@ -113,11 +115,9 @@ export interface Drawing {
   readonly paper: string;
   /** The text color for this background. Selection frames use it. */
   readonly ink: string;
+  readonly font: Typeface;
   /** In painting order: groups from outside to inside, arrows, captions, boxes. */
   readonly items: readonly DrawingItem[];
   /** The shapes of an image file that belong to no element: the title and the legend. */
   readonly around?: readonly Shape[];
 }
-
-/** System font families, so that an image needs no font file. */
-export const FONT_FAMILY = 'Helvetica,Arial,sans-serif';

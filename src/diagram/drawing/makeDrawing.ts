@@ -2,7 +2,8 @@ import type { CardDiagram } from '../model/cardDiagram.ts';
 import type { Diagram } from '../model/diagram.ts';
 import { notesOf } from '../model/notesOf.ts';
 import { MARGIN } from '../model/page.ts';
-import { paletteFor, type DiagramAppearance } from '../model/theme.ts';
+import { paletteFor } from '../model/paletteFor.ts';
+import type { DiagramAppearance } from '../model/theme.ts';
 import { docsSubjects } from './docsSubjects.ts';
 import type { Drawing } from './drawing.ts';
 import { drawGraphviz, viewOfPicture, type GraphvizLayout } from './drawGraphviz.ts';
@@ -19,8 +20,8 @@ export function makeDrawing(
   appearance: DiagramAppearance,
   findings?: CardDiagram['findings'],
 ): Drawing {
-  const palette = paletteFor(appearance);
-  const colors = { paper: palette.paper, ink: palette.ink };
+  const palette = paletteFor(appearance, diagram.look);
+  const colors = { paper: palette.paper, ink: palette.ink, font: palette.font };
   if ('picture' in layout) {
     const items = drawGraphviz(layout, docsSubjects(diagram, findings));
     return { ...colors, view: viewOfPicture(layout.picture), items };

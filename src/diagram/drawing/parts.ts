@@ -18,6 +18,7 @@ import type { Palette } from '../model/theme.ts';
 import type { TypesetCard } from '../typeset/typesetPeers.ts';
 import type { DrawingItem } from './drawing.ts';
 import { drawScene } from './drawScene.ts';
+import { fitItems } from './fitFont.ts';
 import { sceneOf } from './scene.ts';
 
 /** A piece of a Workbench diagram that is laid out on its own: a connected component, or the whole of a diagram that the author has arranged. */
@@ -79,12 +80,15 @@ export function cardParts(diagram: Diagram, fit?: (card: TypesetCard) => Typeset
       boxesIn: ({ rects }) =>
         typeset.flatMap((card) => [card, ...card.rows.slice(1)].flatMap(() => rects.get(card.elementId) ?? [])),
       draw: (layout, palette, findings) =>
-        drawScene(sceneOf(content, layout), {
-          ...look,
-          palette,
-          findings: findings ?? diagram.cards.findings,
-          hasBadges: !findings,
-        }),
+        fitItems(
+          drawScene(sceneOf(content, layout), {
+            ...look,
+            palette,
+            findings: findings ?? diagram.cards.findings,
+            hasBadges: !findings,
+          }),
+          palette.font,
+        ),
     };
   });
 }

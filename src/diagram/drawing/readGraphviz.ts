@@ -77,7 +77,6 @@ function shapeOf({ name, attributes: own, text }: XmlElement, [left, top]: Point
         y,
         text: text.trim(),
         fontSize,
-        ...(own['font-family']?.startsWith('Times') && { fontFamily: 'Times,serif' }),
         ...(own['font-weight'] === 'bold' && { fontWeight: 'bold' }),
         ...((anchor === 'middle' || anchor === 'end') && { textAnchor: anchor }),
         fill: colorOf(own['fill'] ?? 'black'),

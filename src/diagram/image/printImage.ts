@@ -4,6 +4,7 @@ import { addTitleAndLegend } from '../legend/addTitleAndLegend.ts';
 import { legendOf } from '../legend/legendOf.ts';
 import type { Diagram } from '../model/diagram.ts';
 import { POINTS_PER_PIXEL, scaleToPage } from '../model/page.ts';
+import { paletteFor } from '../model/paletteFor.ts';
 import { patchDiagram } from '../model/patchDiagram.ts';
 import type { DiagramAppearance } from '../model/theme.ts';
 import { publishDrawing, type PublishedDrawing } from './publishDrawing.ts';
@@ -50,7 +51,10 @@ export function imageDrawing(
   { hasTitle = false, hasLegend = false }: ImageExtras,
 ): PublishedDrawing {
   const around = { title: hasTitle ? diagram.title : '', legend: hasLegend ? legendOf(diagram, look.style) : [] };
-  const drawing = publishDrawing(addTitleAndLegend(makeDrawing(layout, diagram, look), around, look), diagram);
+  const drawing = publishDrawing(
+    addTitleAndLegend(makeDrawing(layout, diagram, look), around, look.theme, paletteFor(look, diagram.look)),
+    diagram,
+  );
   return { ...drawing, title: around.title.trim() || drawing.title };
 }
 

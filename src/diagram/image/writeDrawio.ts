@@ -1,3 +1,4 @@
+import { officeName } from '#formats/fonts.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { DrawingItem, Shape } from '../drawing/drawing.ts';
 import { interpolatePoint, distance, roundCoordinate } from '../layout/geometry.ts';
@@ -19,7 +20,7 @@ const BUS_THICKNESS = 10;
  * The drawing as an uncompressed draw.io file. Frames and cards are containers, rows are their children, and connectors are
  * attached at both ends. Icons and badges are left out, and so is the design.
  */
-export function writeDrawio({ title, paper, view, items }: PublishedDrawing): string {
+export function writeDrawio({ title, paper, font, view, items }: PublishedDrawing): string {
   const byKey = new Map(items.map((item) => [item.key, item]));
   const containers = new Set(items.flatMap((item) => item.parentKey ?? []));
   const areaOf = (key: string | undefined): Rect | undefined => {
@@ -47,7 +48,8 @@ export function writeDrawio({ title, paper, view, items }: PublishedDrawing): st
     '<root>',
     '<mxCell id="0"/>',
     `<mxCell id="${LAYER}" parent="0"/>`,
-    ...cells,
+    // No text can hold this, because its quotation marks are escaped.
+    ...cells.map((cell) => cell.replace(' style="html=1;', `$&fontFamily=${officeName(font)};`)),
     '</root>',
     '</mxGraphModel>',
     '</diagram>',
@@ -61,7 +63,7 @@ function cellId(key: string | undefined): string {
 }
 
 function printStyle(style: Style): string {
-  const entries = Object.entries({ html: 1, fontFamily: 'Helvetica', ...style });
+  const entries = Object.entries({ html: 1, ...style });
   return entries.map(([name, value]) => (value === undefined ? '' : `${name}=${value};`)).join('');
 }
 
@@ -124,7 +126,6 @@ function shapeStyle({ shapes, kind }: DrawingItem, isContainer: boolean): Style 
 function textStyle([first]: readonly Text[], { x, y }: Rect): Style {
   if (!first) return {};
   const top = {
-    ...fontOf(first),
     fontSize: Math.min(11, first.fontSize),
     verticalAlign: 'top',
     spacing: 0,
@@ -133,10 +134,6 @@ function textStyle([first]: readonly Text[], { x, y }: Rect): Style {
   return first.textAnchor === 'middle'
     ? { ...top, align: 'center' }
     : { ...top, align: 'left', spacingLeft: roundCoordinate(first.x - x) };
-}
-
-function fontOf(text: Text | undefined): Style {
-  return text?.fontFamily ? { fontFamily: 'Times New Roman' } : {};
 }
 
 /** The room of left-aligned lines of text. */
@@ -235,7 +232,6 @@ function writeConnector(
     endFill: isHollow ? 0 : undefined,
     startSize: 4,
     endSize: isHollow ? 8 : 4,
-    ...fontOf(textsOf(shapes)[0]),
     fontSize: 11,
     labelBackgroundColor: 'none',
     ...port('exit', points[0], fromArea),

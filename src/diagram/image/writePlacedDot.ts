@@ -1,7 +1,7 @@
 import { PLACED_CLASS, type DotAttributes, type DotStatement } from '#formats/dot/dotAst.ts';
 import { dotHtml, dotText } from '#formats/dot/dotText.ts';
 import { printDot } from '#formats/dot/printDot.ts';
-import { FONT_FAMILY, type DrawingItem, type Paint, type Shape } from '../drawing/drawing.ts';
+import type { DrawingItem, Paint, Shape } from '../drawing/drawing.ts';
 import { distance, pointsIn, roundCoordinate } from '../layout/geometry.ts';
 import type { Point, Rect } from '../layout/layout.ts';
 import { measureText } from '#formats/measureText.ts';
@@ -21,10 +21,10 @@ const TEXT_CENTER = 0.28;
  * The drawing as DOT with fixed positions, which `dot` only paints. Each shape and each line of text is a node, in painting order. A frame is a
  * node too, so that an edge can end at it. DOT has no icons.
  */
-export function writePlacedDot({ view, paper, items }: PublishedDrawing): string {
+export function writePlacedDot({ view, paper, font, items }: PublishedDrawing): string {
   const locate: Locate = ([x, y]) => `${roundCoordinate(x - view.x)},${roundCoordinate(view.y + view.height - y)}`;
   const graph = { layout: 'nop2', class: PLACED_CLASS, outputorder: 'nodesfirst', pad: 0, bgcolor: paper };
-  const node = { shape: 'box', fixedsize: 'true', margin: 0, label: '', fontname: FONT_FAMILY };
+  const node = { shape: 'box', fixedsize: 'true', margin: 0, label: '', fontname: font.family.replaceAll("'", '') };
   return printDot({
     name: 'diagram',
     statements: [
@@ -77,7 +77,7 @@ const ANCHORS = { start: [0, '\\l'], middle: [0.5, ''], end: [1, '\\r'] } as con
 
 /** The node can grow, because Graphviz would warn if the installed font needs more room. */
 function textNode(shape: ShapeOf<'text'>, locate: Locate): Attributes {
-  const { x, y, text, fontSize, fontFamily, fontWeight, textAnchor, fill } = shape;
+  const { x, y, text, fontSize, fontWeight, textAnchor, fill } = shape;
   const width = measureText(text, fontSize, fontWeight);
   const [share, justification] = ANCHORS[textAnchor ?? 'start'];
   const area = { x: x - share * width, y: y - (TEXT_CENTER + 0.5) * fontSize, width, height: fontSize };
@@ -86,7 +86,6 @@ function textNode(shape: ShapeOf<'text'>, locate: Locate): Attributes {
     fixedsize: 'false',
     ...placed(area, locate),
     ...(fontWeight ? { html: `<b>${dotHtml(text) || ' '}</b>` } : { label: dotText(text) + justification }),
-    fontname: fontFamily && 'Times-Roman',
     fontsize: fontSize,
     fontcolor: fill,
   };

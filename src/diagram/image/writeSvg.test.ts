@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { HELVETICA } from '#formats/fonts.ts';
 import type { Drawing } from '../drawing/drawing.ts';
 import { escapeXml, writeSvg } from './writeSvg.ts';
 
@@ -8,6 +9,7 @@ const drawing: Drawing = {
   description: 'alice holds <nothing>.',
   paper: '#ffffff',
   ink: '#000000',
+  font: HELVETICA,
   items: [
     {
       key: 'box disk-1',

@@ -1,6 +1,6 @@
 import { cleanText } from '#formats/dot/dotText.ts';
 import { quoteXml } from '#formats/xml.ts';
-import { FONT_FAMILY, type DrawingItem, type Shape } from '../drawing/drawing.ts';
+import type { DrawingItem, Shape } from '../drawing/drawing.ts';
 import { roundCoordinate } from '../layout/geometry.ts';
 import type { PublishedDrawing } from './publishDrawing.ts';
 
@@ -29,7 +29,7 @@ export function writeSvg(
   return [
     '<?xml version="1.0" encoding="UTF-8"?>\n',
     `<svg xmlns="http://www.w3.org/2000/svg" role="img" viewBox="${size}" width="${roundCoordinate(width * scale)}" height="${roundCoordinate(height * scale)}" `,
-    `font-family="${FONT_FAMILY}">\n`,
+    `font-family="${drawing.font.family}">\n`,
     `<title>${escapeXml(drawing.title)}</title>\n<desc>${escapeXml(drawing.description)}</desc>\n`,
     metadata === undefined ? '' : `<metadata>${escapeXml(metadata)}</metadata>\n`,
     background === 'transparent'
@@ -59,6 +59,7 @@ function writeShape(shape: Shape): string {
 
 /** Converts React's attribute names to SVG's: `strokeWidth` becomes `stroke-width`. */
 function attributeName(name: string): string {
+  if (name === 'textLength' || name === 'lengthAdjust') return name;
   return name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
 }
 

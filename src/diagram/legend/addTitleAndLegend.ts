@@ -1,8 +1,9 @@
 import { cleanText } from '#formats/dot/dotText.ts';
 import type { Drawing, Shape } from '../drawing/drawing.ts';
+import { fitShapes } from '../drawing/fitFont.ts';
 import { roundCoordinate } from '../layout/geometry.ts';
 import { fitText, measureText } from '#formats/measureText.ts';
-import { paletteFor, type DiagramAppearance } from '../model/theme.ts';
+import type { DrawingTheme, Palette } from '../model/theme.ts';
 import { drawSample, SAMPLE } from './drawSample.ts';
 import type { LegendEntry } from './legendOf.ts';
 
@@ -25,9 +26,9 @@ const NARROWEST = 220;
 export function addTitleAndLegend(
   drawing: Drawing,
   { title, legend }: TitleAndLegend,
-  look: DiagramAppearance,
+  theme: DrawingTheme,
+  palette: Palette,
 ): Drawing {
-  const palette = paletteFor(look);
   const shown = cleanText(title).replace(/\s+/g, ' ').trim();
   if (shown === '' && legend.length === 0) return drawing;
   const width = Math.max(drawing.view.width, NARROWEST);
@@ -41,27 +42,26 @@ export function addTitleAndLegend(
   return {
     ...drawing,
     view: { x, y: view.y - above, width, height: view.height + above + below },
-    around: [
-      ...(shown === '' ? [] : [titleText(shown, { x: x + width / 2, y: view.y - 9, width }, palette.ink)]),
-      ...rows.flatMap((row, at) => {
-        const y = bottom + ROW.above + (at + 0.5) * ROW.height - 4;
-        return row.flatMap(({ entry, offset }): Shape[] => [
-          ...drawSample(
-            entry,
-            { x: roundCoordinate(left + offset), y: roundCoordinate(y) },
-            { theme: look.theme, palette },
-          ),
-          {
-            tag: 'text',
-            x: roundCoordinate(left + offset + SAMPLE.width + ROW.beforeWords),
-            y: roundCoordinate(y + 4),
-            text: entry.words,
-            fontSize: ROW.size,
-            fill: palette.ink,
-          },
-        ]);
-      }),
-    ],
+    around: fitShapes(
+      [
+        ...(shown === '' ? [] : [titleText(shown, { x: x + width / 2, y: view.y - 9, width }, palette.ink)]),
+        ...rows.flatMap((row, at) => {
+          const y = bottom + ROW.above + (at + 0.5) * ROW.height - 4;
+          return row.flatMap(({ entry, offset }): Shape[] => [
+            ...drawSample(entry, { x: roundCoordinate(left + offset), y: roundCoordinate(y) }, { theme, palette }),
+            {
+              tag: 'text',
+              x: roundCoordinate(left + offset + SAMPLE.width + ROW.beforeWords),
+              y: roundCoordinate(y + 4),
+              text: entry.words,
+              fontSize: ROW.size,
+              fill: palette.ink,
+            },
+          ]);
+        }),
+      ],
+      palette.font,
+    ),
   };
 }
 

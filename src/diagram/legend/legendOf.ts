@@ -1,3 +1,4 @@
+import { wordIn, type Role } from '#core/model/look.ts';
 import { isCallout } from '#core/model/appearance.ts';
 import type { CardDiagram, Link } from '../model/cardDiagram.ts';
 import type { RowState } from '../model/cardParts.ts';
@@ -5,8 +6,9 @@ import type { Diagram } from '../model/diagram.ts';
 import type { DrawingStyle, DrawingTheme } from '../model/theme.ts';
 import { arrangeCards } from '../cards/arrangeCards.ts';
 import { elementsIn, isRelation } from '../model/cardDiagram.ts';
-import { LOOKS, type Pen, type Role } from '../model/docsLook.ts';
+import type { Pen } from '../model/docsLook.ts';
 import { isSketchArrow } from '../model/isSketchArrow.ts';
+import { lookOf } from '../model/lookOf.ts';
 import { pictureOf } from '../picture/pictureOf.ts';
 
 /** What a color or a line of a diagram means. */
@@ -69,9 +71,10 @@ const ROLES: readonly (readonly [Role, LegendEntry['sample'], string])[] = [
 function docsLegend(diagram: Diagram): LegendEntry[] {
   const { groups, boxes, lines } = pictureOf(diagram);
   const roles = new Set<Role>([...groups, ...boxes].map(({ role }) => role));
-  const { light, dark } = LOOKS[diagram.look];
+  const { light, dark } = lookOf(diagram.look);
   const withPens = (entry: LegendEntry, role: Role): LegendEntry => ({
     ...entry,
+    words: wordIn(diagram.look, entry.words),
     pens: { light: light.pens[role], dark: dark.pens[role] },
   });
   const cuts = new Set(

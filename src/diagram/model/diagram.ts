@@ -1,4 +1,5 @@
-import type { LookName, ViewSettings } from '#core/model/design.ts';
+import type { LookChoice } from '#core/model/look.ts';
+import type { ViewSettings } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { CardDiagram } from './cardDiagram.ts';
@@ -112,7 +113,7 @@ export interface Diagram {
   /** Graph name in DOT: a word of letters and digits. */
   readonly name: string;
   readonly title: string;
-  readonly look: LookName;
+  readonly look: LookChoice;
   readonly direction: 'LR' | 'TB';
   readonly titles: 'names' | 'roles';
   readonly lines?: ViewSettings['lines'];

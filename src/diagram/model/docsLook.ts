@@ -1,20 +1,5 @@
-import type { LookName } from '#core/model/design.ts';
-import type { DiagramBox } from './docsParts.ts';
-
-/** What a frame, box or line is in the picture. It is also its class in DOT. */
-export type FrameRole = 'frame' | 'server' | 'active' | 'down';
-export type BoxRole =
-  | 'plain'
-  | 'shared'
-  | 'writable'
-  | 'read-only'
-  | 'passive'
-  | 'standby'
-  | 'outdated'
-  | 'unavailable'
-  | 'failed';
-export type LineRole = 'line' | 'replication' | 'dependency' | 'interrupted';
-export type Role = FrameRole | BoxRole | LineRole;
+import type { LookName, Role, Shaped, ShapeName } from '#core/model/look.ts';
+import { HELVETICA, typefaceOf, type Typeface } from '#formats/fonts.ts';
 
 /** How a role is drawn. A color is #rrggbb, or one of the names that the Kolab documentation uses. */
 export interface Pen {
@@ -39,25 +24,31 @@ export interface LookColors {
 export interface Look {
   /** A brief look shows what Kolab's graphs show: no standbys, no words for healthy states, and colors only where DRBD has roles. */
   readonly isBrief: boolean;
-  readonly font: 'Helvetica' | 'Times-Roman';
+  readonly font: Typeface;
   /** In points. */
   readonly textSize: number;
   readonly titleSize: number;
-  /** Titles are bold and at the left, corners are round, and the gaps are narrower than Graphviz's own. */
+  /** Titles are bold and at the left, and the gaps are narrower than Graphviz's own. */
   readonly isRefined: boolean;
-  /** Graphviz's shape for each type of box. */
-  readonly shapes: Readonly<Partial<Record<DiagramBox['shape'], string>>> & { readonly other: string };
+  readonly shapes: Readonly<Record<Shaped, ShapeName>>;
   readonly light: LookColors;
   readonly dark: LookColors;
 }
 
 const MODERN: Look = {
   isBrief: false,
-  font: 'Helvetica',
+  font: HELVETICA,
   textSize: 12,
   titleSize: 13,
   isRefined: true,
-  shapes: { other: 'box', disk: 'cylinder', lun: 'cylinder', volume: 'folder', export: 'folder' },
+  shapes: {
+    frame: 'rounded',
+    disk: 'cylinder',
+    volume: 'folder',
+    service: 'rounded',
+    box: 'rounded',
+    other: 'rounded',
+  },
   light: {
     paper: '#ffffff',
     ink: '#1f2937',
@@ -138,13 +129,35 @@ function kolabPens(line: string, gray: string, dependency: string): LookColors['
 
 const KOLAB: Look = {
   isBrief: true,
-  font: 'Times-Roman',
+  font: typefaceOf('Times'),
   textSize: 14,
   titleSize: 14,
   isRefined: false,
-  shapes: { other: 'ellipse' },
+  shapes: { frame: 'box', disk: 'ellipse', volume: 'ellipse', service: 'ellipse', box: 'rounded', other: 'ellipse' },
   light: { paper: '#ffffff', ink: '#000000', series: [], pens: kolabPens('black', 'lightgrey', '#6236b0') },
   dark: { paper: '#10151c', ink: '#f1f3f5', series: [], pens: kolabPens('#f1f3f5', '#4a525c', '#c4a9ff') },
 };
 
 export const LOOKS: Readonly<Record<LookName, Look>> = { modern: MODERN, kolab: KOLAB };
+
+/** The names in the Kolab look, as Graphviz paints them. */
+const NAMED: Readonly<Record<string, string>> = {
+  black: '#000000',
+  gold: '#ffd700',
+  green: '#00ff00',
+  lightgrey: '#d3d3d3',
+  orange: '#ffa500',
+  red: '#ff0000',
+};
+
+/** The color of a pen as #rrggbb. */
+export function hexOf(color: string): string {
+  return NAMED[color] ?? color;
+}
+
+/** Which of a look's shapes a type of box has. The type is also the first class of its node in DOT. */
+export function shapedAs(type: string): Shaped {
+  if (type === 'disk' || type === 'lun') return 'disk';
+  if (type === 'volume' || type === 'export') return 'volume';
+  return type === 'service' || type === 'box' ? type : 'other';
+}

@@ -11,13 +11,13 @@ export interface DiagramSection {
 }
 
 /** A design's diagram split into sections, so that an edit redraws only the affected section. */
-export interface SectionedDiagram extends Pick<Diagram, 'title' | 'notes'> {
+export interface SectionedDiagram extends Pick<Diagram, 'title' | 'notes' | 'look'> {
   readonly sections: readonly DiagramSection[];
   /** The only section that can show an element. */
   sectionOf(elementId: ElementId): DiagramSection;
 }
 
 export function asOneSection(diagram: Diagram, index: DesignIndex): SectionedDiagram {
-  const section = { diagram, index };
-  return { title: diagram.title, notes: diagram.notes, sections: [section], sectionOf: () => section };
+  const [section, { title, notes, look }] = [{ diagram, index }, diagram];
+  return { title, notes, look, sections: [section], sectionOf: () => section };
 }

@@ -1,6 +1,7 @@
 import { LOOKS } from './docsLook.ts';
 import { describe, expect, test } from 'vitest';
-import { paletteFor, type Palette } from './theme.ts';
+import { paletteFor } from './paletteFor.ts';
+import type { Palette } from './theme.ts';
 
 /** Relative luminance of a hex color (WCAG 2.2, "relative luminance"). */
 function luminance(hex: string): number {
@@ -34,7 +35,7 @@ function pairs(palette: Palette): [string, string, string][] {
 }
 
 describe.each(['light', 'dark'] as const)('on %s paper', (theme) => {
-  const palette = paletteFor({ style: 'workbench', theme });
+  const palette = paletteFor({ style: 'workbench', theme }, 'modern');
 
   test('every text of Workbench stands out from its surface', () => {
     for (const [name, ink, surface] of pairs(palette)) {
@@ -69,7 +70,7 @@ describe.each(['light', 'dark'] as const)('on %s paper', (theme) => {
 });
 
 describe.each(['light', 'dark'] as const)('with more contrast, on %s paper', (theme) => {
-  const palette = paletteFor({ style: 'workbench', theme, contrast: 'more' });
+  const palette = paletteFor({ style: 'workbench', theme, contrast: 'more' }, 'modern');
 
   test('all text has a contrast of 7 to 1', () => {
     for (const [name, ink, surface] of pairs(palette)) {

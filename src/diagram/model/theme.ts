@@ -1,4 +1,5 @@
 import type { DrawingStyle } from '#core/model/design.ts';
+import { HELVETICA, type Typeface } from '#formats/fonts.ts';
 import type { RowState } from './cardParts.ts';
 
 export type { DrawingStyle };
@@ -19,8 +20,9 @@ export interface Tone {
   readonly ink: string;
 }
 
-/** The colors of one style in one theme. Every text color has a contrast of at least 4.5 against its backgrounds (WCAG 2.2, 1.4.3). */
+/** The font and colors of one style in one theme. Every text color has a contrast of at least 4.5 against its backgrounds (WCAG 2.2, 1.4.3). */
 export interface Palette {
+  readonly font: Typeface;
   readonly paper: string;
   readonly ink: string;
   readonly softInk: string;
@@ -42,6 +44,7 @@ export interface Palette {
 }
 
 const workbenchLight: Palette = {
+  font: HELVETICA,
   paper: '#ffffff',
   ink: '#17202b',
   softInk: '#4d5866',
@@ -61,6 +64,7 @@ const workbenchLight: Palette = {
 };
 
 const workbenchDark: Palette = {
+  font: HELVETICA,
   paper: '#10151c',
   ink: '#e9eef4',
   softInk: '#b0bbc8',
@@ -79,16 +83,19 @@ const workbenchDark: Palette = {
   dependency: '#c4a9ff',
 };
 
+export const PALETTES: Readonly<Record<DrawingTheme, Palette>> = { light: workbenchLight, dark: workbenchDark };
+
 const STRONG_INK = {
   light: { paper: '#ffffff', ink: '#000000', good: '#0a4a1e', caution: '#4f3500', bad: '#7d0d0d', note: '#0f3468' },
   dark: { paper: '#000000', ink: '#ffffff', good: '#a8f0bb', caution: '#ffe59c', bad: '#ffc7c7', note: '#c6dffd' },
 } as const;
 
 /** The high-contrast form of a palette: frames as dark as their text, and no gray text. */
-function strengthen(palette: Palette, theme: DrawingTheme): Palette {
+export function strengthen(palette: Palette, theme: DrawingTheme): Palette {
   const { paper, ink, ...inks } = STRONG_INK[theme];
   const drawn = (tone: Tone, color: string): Tone => ({ ...tone, line: color, ink: color });
   return {
+    ...palette,
     paper,
     ink,
     softInk: ink,
@@ -99,19 +106,10 @@ function strengthen(palette: Palette, theme: DrawingTheme): Palette {
     caution: drawn(palette.caution, inks.caution),
     bad: drawn(palette.bad, inks.bad),
     note: drawn(palette.note, inks.note),
-    standby: palette.standby,
-    series: palette.series,
     replication: inks.note,
     use: ink,
     path: ink,
-    dependency: palette.dependency,
   };
-}
-
-/** The palette of a picture, which its title and legend share. The Graphviz style takes only its paper and ink from it, and has no high-contrast form. */
-export function paletteFor({ style, theme, contrast }: DiagramAppearance): Palette {
-  const palette = theme === 'dark' ? workbenchDark : workbenchLight;
-  return contrast === 'more' && style === 'workbench' ? strengthen(palette, theme) : palette;
 }
 
 export function rowTone(tone: RowState['tone'], palette: Palette): Tone {

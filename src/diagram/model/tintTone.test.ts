@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { paletteFor } from './theme.ts';
+import { paletteFor } from './paletteFor.ts';
 import { tintTone } from './tintTone.ts';
 
 function contrast(a: string, b: string): number {
@@ -21,7 +21,7 @@ test.each([
   ['light', 'more', 7, 4.5],
   ['dark', 'more', 7, 4.5],
 ] as const)('any tint stays readable in the %s theme with %s contrast', (theme, level, text, outline) => {
-  const palette = paletteFor({ style: 'workbench', theme, contrast: level });
+  const palette = paletteFor({ style: 'workbench', theme, contrast: level }, 'modern');
   for (const tint of TINTS) {
     const { fill, line } = tintTone(tint, palette, 0.5);
     expect(Math.min(contrast(fill, palette.ink), contrast(fill, palette.softInk)), tint).toBeGreaterThanOrEqual(text);

@@ -1,6 +1,7 @@
+import { wordIn } from '#core/model/look.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { Diagram, DrawnGroup } from './diagram.ts';
-import { LOOKS } from './docsLook.ts';
+import { lookOf } from './lookOf.ts';
 import type { DrawingStyle } from './theme.ts';
 
 /** The title of a group: its name. A brief look can title a server by its role alone, except in a scenario that concerns it. */
@@ -9,8 +10,8 @@ export function titleOf(
   { titles, status, look }: Pick<Diagram, 'titles' | 'status' | 'look'>,
 ): string {
   const { roleTitle, failed, cutOff } = status.get(group.elementId) ?? {};
-  const isByRole = titles === 'roles' && LOOKS[look].isBrief && failed !== true && cutOff === undefined;
-  return (isByRole ? roleTitle : undefined) ?? group.label;
+  const isByRole = titles === 'roles' && lookOf(look).isBrief && failed !== true && cutOff === undefined;
+  return isByRole && roleTitle !== undefined ? wordIn(look, roleTitle) : group.label;
 }
 
 /** The title with which a style draws an element. Undefined if it has no frame, box or row. */

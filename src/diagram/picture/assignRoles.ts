@@ -1,6 +1,7 @@
+import { roleNameIn, wordIn, WORDS, type BoxRole, type LineRole } from '#core/model/look.ts';
 import type { Diagram, DiagramStatus, DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
-import { LOOKS, type BoxRole, type LineRole } from '../model/docsLook.ts';
 import { findInterrupted } from '../model/findInterrupted.ts';
+import { lookOf } from '../model/lookOf.ts';
 import { titleOf } from '../model/titleOf.ts';
 import type { Picture, PictureBox, PictureFrame } from './picture.ts';
 
@@ -8,8 +9,8 @@ type BoxState = readonly [role: BoxRole, word?: string];
 
 /** Gives every part of a diagram the role and the words that show its state. */
 export function assignRoles(diagram: Diagram): Omit<Picture, 'peers'> {
-  const { groups, boxes, arrows, status } = diagram;
-  const { isBrief } = LOOKS[diagram.look];
+  const { groups, boxes, arrows, status, look } = diagram;
+  const { isBrief } = lookOf(look);
   const parents = new Map(boxes.map(({ elementId, parentId }) => [elementId, parentId]));
   const uses = arrows.filter(({ meaning }) => meaning === 'use');
   const isLocal = ({ from, to }: DrawnArrow): boolean => parents.get(from) === parents.get(to);
@@ -32,13 +33,27 @@ export function assignRoles(diagram: Diagram): Omit<Picture, 'peers'> {
       return showsAccess ? ['writable', states.some(({ word }) => word === 'brick') ? '' : 'read-write'] : ['plain'];
     };
     const [role, word = ''] = troubleOf(box, own, status.get(parentId) ?? {}) ?? healthy();
-    return { ...box, role, word: isBrief && role === 'passive' ? '' : word, members: [], targets: [], row: 0 };
+    return {
+      ...box,
+      label: shape === 'disk' && WORDS.disk.some((usual) => usual === box.label) ? wordIn(look, box.label) : box.label,
+      role,
+      word: isBrief && role === 'passive' ? '' : wordIn(look, word),
+      members: [],
+      targets: [],
+      row: 0,
+    };
   };
   const interrupted = findInterrupted(diagram);
   return {
     groups: groups.map((group) => toFrame(group, diagram)),
     boxes: boxes.map(toBox),
-    lines: arrows.map((arrow) => ({ ...arrow, role: interrupted.has(arrow) ? 'interrupted' : roleOfLine(arrow) })),
+    lines: arrows.map((arrow) => ({
+      ...arrow,
+      ...(arrow.meaning === 'replication' &&
+        arrow.label &&
+        !arrow.originalLabel && { label: wordIn(look, arrow.label) }),
+      role: interrupted.has(arrow) ? 'interrupted' : roleOfLine(arrow),
+    })),
   };
 }
 
@@ -66,8 +81,8 @@ function troubleOf(
 }
 
 function toFrame(group: DrawnGroup, diagram: Diagram): PictureFrame {
-  const { role, roleName, failed, fenced, cutOff, isUnavailable } = diagram.status.get(group.elementId) ?? {};
-  const title = titleOf(group, diagram);
+  const { role, roleName: usual, failed, fenced, cutOff, isUnavailable } = diagram.status.get(group.elementId) ?? {};
+  const [title, roleName] = [titleOf(group, diagram), usual && roleNameIn(diagram.look, usual)];
   const loss = fenced ? 'fenced' : failed ? 'failed' : isUnavailable ? 'unavailable' : undefined;
   if (loss) return { ...group, title, role: 'down', remarks: [loss] };
   return {

@@ -1,6 +1,6 @@
+import type { BoxRole, FrameRole, LineRole } from '#core/model/look.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
-import type { BoxRole, FrameRole, LineRole } from '../model/docsLook.ts';
 
 export interface PictureFrame extends DrawnGroup {
   readonly role: FrameRole;

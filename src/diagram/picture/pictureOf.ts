@@ -2,7 +2,7 @@ import { memoize } from '#core/lazy.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { Diagram } from '../model/diagram.ts';
 import { diagramTree } from '../model/diagramTree.ts';
-import { LOOKS } from '../model/docsLook.ts';
+import { lookOf } from '../model/lookOf.ts';
 import { assignRoles } from './assignRoles.ts';
 import { assignRows } from './assignRows.ts';
 import { drawSets } from './drawSets.ts';
@@ -14,7 +14,7 @@ import { shortenLines } from './shortenLines.ts';
 
 /** The frames, boxes and lines that the Graphviz style draws for a diagram. */
 export const pictureOf = memoize((diagram: Diagram): Picture => {
-  const { isBrief } = LOOKS[diagram.look];
+  const { isBrief } = lookOf(diagram.look);
   const merged = mergeServices(assignRoles(diagram));
   const joined = drawSets({ ...merged, peers: findPeers(merged) }, isBrief);
   const setLines = merged.lines.filter(({ set }) => set);

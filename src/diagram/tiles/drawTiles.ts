@@ -13,7 +13,8 @@ import { notesOf } from '../model/notesOf.ts';
 import { MARGIN } from '../model/page.ts';
 import { placeFindings } from '../model/placeFindings.ts';
 import type { DiagramSection, SectionedDiagram } from '../model/sections.ts';
-import { paletteFor, type DiagramAppearance } from '../model/theme.ts';
+import { paletteFor } from '../model/paletteFor.ts';
+import type { DiagramAppearance } from '../model/theme.ts';
 import { itemsById, shownAs } from './itemsById.ts';
 import type { DrawnTile, TiledDrawing } from './tiledDrawing.ts';
 import { ownersIn, type Tile } from './tilesOf.ts';
@@ -34,7 +35,7 @@ export function drawTiles(
   findings: readonly Finding[],
   { theme, contrast }: Omit<DiagramAppearance, 'style'>,
 ): TiledDrawing {
-  const palette = paletteFor({ style: 'workbench', theme, ...(contrast && { contrast }) });
+  const palette = paletteFor({ style: 'workbench', theme, ...(contrast && { contrast }) }, diagram.look);
   const layoutOf = (tile: Tile): Layout => layOutGraph(tile.graph, rankings);
   const layouts = tiles.map(layoutOf);
   const size = packParts(layouts, tiles, tiles[0]?.graph.maxWidth);
@@ -54,7 +55,7 @@ export function drawTiles(
     sumOfX += placed.sumOfX + placed.count * x;
     const draw = (): readonly DrawingItem[] => {
       const worst = findingsIn(tile.section).worst.get(tile) ?? [];
-      const key = [theme, contrast, JSON.stringify(worst.toSorted(([a], [b]) => (a < b ? -1 : 1)))];
+      const key = [theme, contrast, diagram.look, JSON.stringify(worst.toSorted(([a], [b]) => (a < b ? -1 : 1)))];
       return itemLists(placed, key, () => tile.draw(placed.layout, palette, new Map(worst)));
     };
     const own = (): readonly Finding[] => findingsIn(tile.section).all.get(tile) ?? [];
@@ -63,7 +64,7 @@ export function drawTiles(
 
   const view = { x: -MARGIN, y: -MARGIN, width: size.width + 2 * MARGIN, height: size.height + 2 * MARGIN };
   const items: readonly DrawingItem[] = [];
-  const notes = addNotes({ view, ink: palette.ink, items }, notesOf(diagram, 'workbench'), size);
+  const notes = addNotes({ view, ink: palette.ink, font: palette.font, items }, notesOf(diagram, 'workbench'), size);
   const noteTiles = notes.items.map((item): DrawnTile => {
     return {
       id: item.key,
@@ -77,6 +78,7 @@ export function drawTiles(
   return {
     title: diagram.title,
     view: notes.view,
+    palette,
     tiles: [...drawn, ...noteTiles],
     boxCount,
     centerX: sumOfX / (boxCount || 1),

@@ -6,7 +6,9 @@ import { docsSubjects } from '../drawing/docsSubjects.ts';
 import type { DrawingItem } from '../drawing/drawing.ts';
 import { legendOf } from '../legend/legendOf.ts';
 import type { Diagram } from '../model/diagram.ts';
+import { paletteFor } from '../model/paletteFor.ts';
 import { placeFindings } from '../model/placeFindings.ts';
+import type { DrawingTheme } from '../model/theme.ts';
 import { itemsById, shownAs } from './itemsById.ts';
 import type { DrawnTile, TiledDrawing } from './tiledDrawing.ts';
 
@@ -18,7 +20,11 @@ export interface DrawnDot {
 }
 
 /** Graphviz's picture as the drawing that the page edits. It is one tile, on the background that the DOT has. */
-export function graphvizTiles({ diagram, index, layout }: DrawnDot, findings: readonly Finding[]): TiledDrawing {
+export function graphvizTiles(
+  { diagram, index, layout }: DrawnDot,
+  findings: readonly Finding[],
+  theme: DrawingTheme = 'light',
+): TiledDrawing {
   const { picture } = layout;
   const view = viewOfPicture(picture);
   const plain = drawGraphviz(layout, docsSubjects(diagram));
@@ -40,6 +46,7 @@ export function graphvizTiles({ diagram, index, layout }: DrawnDot, findings: re
   return {
     title: diagram.title,
     view,
+    palette: paletteFor({ style: 'docs', theme }, diagram.look),
     tiles: drawn.length === 0 ? [] : [tile],
     boxCount: drawn.filter(({ kind, isCaption }) => kind === 'box' && !isCaption).length || drawn.length,
     centerX: picture.width / 2,

@@ -3,6 +3,7 @@ import type { Finding } from '#core/rules/rule.ts';
 import type { Drawing, DrawingItem } from '../drawing/drawing.ts';
 import type { Rect, Layout } from '../layout/layout.ts';
 import type { LegendEntry } from '../legend/legendOf.ts';
+import type { Palette } from '../model/theme.ts';
 
 /** A tile with its position in the drawing. */
 export interface DrawnTile {
@@ -27,6 +28,8 @@ export interface TileItem {
 /** The drawing that the page shows. It has the same items as a `Drawing` for an image file, but creates them on demand. */
 export interface TiledDrawing extends Pick<Drawing, 'view'> {
   readonly title: string;
+  /** Its font, and the colors of its legend. */
+  readonly palette: Palette;
   /** In reading order. */
   readonly tiles: readonly DrawnTile[];
   /** The number of boxes and rows. */

@@ -2,7 +2,7 @@ import type { DotGraph, DotSubgraph } from './dotGraph.ts';
 
 type Attributes = Readonly<Record<string, string>>;
 
-const COLOR_ATTRIBUTES = ['color', 'fillcolor', 'pencolor', 'bgcolor'];
+const COLOR_ATTRIBUTES = ['color', 'fillcolor', 'pencolor', 'bgcolor', 'fontcolor'];
 
 /** The colors of a color list such as "red;0.3:blue", each with its color scheme: "/blues9/3". */
 export function colorsIn(attributes: Attributes, name: string): string[] {
@@ -14,6 +14,15 @@ export function colorsIn(attributes: Attributes, name: string): string[] {
     .map((color) =>
       scheme !== '' && /^\w+$/.test(color) && !/^(black|white|lightgrey)$/.test(color) ? `/${scheme}/${color}` : color,
     );
+}
+
+/** A color as #rrggbb. Empty if it is transparent, and undefined if it is unknown. */
+export function resolveColor(text: string, colors: DotGraph['colors']): string | undefined {
+  if (/^(none|invis|transparent)$/.test(text)) return '';
+  const full = /^#[0-9a-f]{3}$/.test(text) ? text.replace(/\w/g, '$&$&') : text.replace(/ /g, '');
+  const [, rgb, alpha] = /^(#[0-9a-f]{6})([0-9a-f]{2})?$/.exec(colors?.get(text) ?? full) ?? [];
+  if (alpha === '00') return '';
+  return rgb === '#000000' && !/black$|gr[ae]y0$|^[#\d.]/.test(text) ? undefined : rgb;
 }
 
 /** The colors of a graph that only Graphviz can resolve: names and HSV values. */

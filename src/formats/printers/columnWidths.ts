@@ -1,5 +1,4 @@
-import type { PaperSize } from '#core/model/documentSettings.ts';
-import { textAreaOf } from '../document.ts';
+import { textAreaOf, USUAL_PAGE_LOOK, type Page } from '../document.ts';
 import { measureText } from '../measureText.ts';
 import { linesOf } from '../plainText.ts';
 import { CELL_PADDING, POINTS_PER_MM, TEXT_STYLES } from './pageStyle.ts';
@@ -13,9 +12,14 @@ const SHORT = 100;
  * The widths in points of the columns of a table that fills the text area. Room goes first to whole words such as addresses, then to
  * short cells, and then to running text.
  */
-export function columnWidths(rows: readonly (readonly string[])[], paper: PaperSize): number[] {
+export function columnWidths(rows: readonly (readonly string[])[], { paper, look = USUAL_PAGE_LOOK }: Page): number[] {
   const available = textAreaOf(paper).width * POINTS_PER_MM;
-  const steps = (rows[0] ?? []).map((_, at) => growthOf(rows.map((row) => row[at] ?? '')));
+  const steps = (rows[0] ?? []).map((_, at) =>
+    growthOf(
+      rows.map((row) => row[at] ?? ''),
+      TEXT_STYLES.cell.size * look.font.stretch,
+    ),
+  );
   const totals = (steps[0] ?? []).map((_, step) => sum(steps.map((widths) => widths[step] ?? 0)));
   const step = totals.findIndex((total) => total >= available);
   const [below = 0, above = 0] = totals.slice(step - 1);
@@ -26,10 +30,10 @@ export function columnWidths(rows: readonly (readonly string[])[], paper: PaperS
 }
 
 /** The widths that a column takes as more and more room is available, from none to more than a page. */
-function growthOf(cells: readonly string[]): number[] {
+function growthOf(cells: readonly string[], size: number): number[] {
   const widest = (split: (cell: string) => string[]): number[] =>
     cells.map((cell, at) => {
-      const widths = split(cell).map((text) => measureText(text, TEXT_STYLES.cell.size, at === 0 ? 'bold' : 'normal'));
+      const widths = split(cell).map((text) => measureText(text, size, at === 0 ? 'bold' : 'normal'));
       // Bold letters are measured by their average, which a short word can exceed.
       return FRAME + max(widths) * (at === 0 ? 1.06 : 1);
     });

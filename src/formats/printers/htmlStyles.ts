@@ -1,23 +1,18 @@
 import { PAPER_SIZES } from '#core/model/documentSettings.ts';
-import { PAGE_MARGIN, textAreaOf, type Document } from '../document.ts';
-import {
-  CELL_PADDING,
-  COLORS,
-  footerTitle,
-  LINE_HEIGHT,
-  LIST_INDENT,
-  TEXT_STYLES,
-  type TextStyle,
-} from './pageStyle.ts';
-
-const FONT = "font-family: Arial, 'Liberation Sans', Helvetica, sans-serif";
+import { PAGE_MARGIN, textAreaOf, USUAL_PAGE_LOOK, type Document } from '../document.ts';
+import { CELL_PADDING, footerTitle, LINE_HEIGHT, LIST_INDENT, TEXT_STYLES, type TextStyle } from './pageStyle.ts';
 
 /** The style sheet of a document. LibreOffice Writer reads only its simple selectors. */
-export function htmlStyles({ title, paper, cover }: Document): string {
+export function htmlStyles({ title, paper, cover, look = USUAL_PAGE_LOOK }: Document): string {
+  const font = `font-family: ${look.font.family}`;
+  const rulesOf = ({ size, before, after, isBold, color }: TextStyle): string => {
+    const rules = [`font-size: ${size}pt`, `margin: ${before}pt 0 ${after}pt`];
+    return [...rules, isBold && 'font-weight: bold', color && `color: ${look[color]}`].filter(Boolean).join('; ');
+  };
   const { width, height } = PAPER_SIZES[paper];
-  const footer = `${FONT}; ${rulesOf(TEXT_STYLES.footer)}`;
+  const footer = `${font}; ${rulesOf(TEXT_STYLES.footer)}`;
   return `
-body { ${FONT}; font-size: ${TEXT_STYLES.body.size}pt; line-height: ${LINE_HEIGHT}; color: #000; background: #fff; overflow-wrap: break-word }
+body { ${font}; font-size: ${TEXT_STYLES.body.size}pt; line-height: ${LINE_HEIGHT}; color: #000; background: #fff; overflow-wrap: break-word }
 h1 { ${rulesOf(cover ? TEXT_STYLES.title : TEXT_STYLES.plainTitle)} }
 h2 { ${rulesOf(TEXT_STYLES.section)} }
 h3 { ${rulesOf(TEXT_STYLES.heading)} }
@@ -33,8 +28,8 @@ figure { margin: 0 }
 img { vertical-align: top }
 p.caption, caption { ${rulesOf(TEXT_STYLES.caption)}; text-align: left }
 table { width: 100%; margin: 0; table-layout: fixed; border-collapse: collapse; border: none }
-th, td { font-size: ${TEXT_STYLES.cell.size}pt; border: 0.5pt solid #${COLORS.rule}; padding: ${CELL_PADDING.y}pt ${CELL_PADDING.x}pt; text-align: left; vertical-align: top }
-th { background: #${COLORS.header}; print-color-adjust: exact }
+th, td { font-size: ${TEXT_STYLES.cell.size}pt; border: 0.5pt solid ${look.rule}; padding: ${CELL_PADDING.y}pt ${CELL_PADDING.x}pt; text-align: left; vertical-align: top }
+th { background: ${look.header}; print-color-adjust: exact }
 table + table { margin-top: 8pt }
 h2, h3, caption, .introduction { break-after: avoid }
 figure, tr, li { break-inside: avoid }
@@ -42,7 +37,7 @@ h2.new-page { page-break-before: always }
 @media screen {
   body { max-width: ${textAreaOf(paper).width}mm; margin: 10mm auto; padding: 0 5mm }
   h1, p.contents { margin-top: 20pt }
-  h2.new-page { margin-top: 24pt; padding-top: 24pt; border-top: 1px solid #${COLORS.rule} }
+  h2.new-page { margin-top: 24pt; padding-top: 24pt; border-top: 1px solid ${look.rule} }
   a:hover { text-decoration: underline }
   figure { overflow-x: auto }
 }
@@ -56,11 +51,6 @@ h2.new-page { page-break-before: always }
 }
 ${cover ? "@page :first { @bottom-left { content: '' } @bottom-right { content: '' } }" : ''}
 `;
-}
-
-function rulesOf({ size, before, after, isBold, color }: TextStyle): string {
-  const rules = [`font-size: ${size}pt`, `margin: ${before}pt 0 ${after}pt`];
-  return [...rules, isBold && 'font-weight: bold', color && `color: #${color}`].filter(Boolean).join('; ');
 }
 
 /** A CSS string that can end neither itself nor its style element. */

@@ -162,9 +162,9 @@ test('Word has the same bytes at any time', async () => {
 
 test('columns fill the page, and running text wraps before addresses and short cells', () => {
   const row = ['2001:db8:1234:5678::1234/64', 'every 3 years', 'word '.repeat(200)];
-  const widths = columnWidths([['Address', 'Outage', ''], row], 'a4');
+  const widths = columnWidths([['Address', 'Outage', ''], row], { paper: 'a4' });
   expect(widths.reduce((sum, width) => sum + width)).toBeCloseTo((170 * 72) / 25.4);
   for (const at of [0, 1]) expect(widths[at]).toBeGreaterThan(measureText(row[at]!, 8.5) + 8);
-  const crowded = columnWidths([Array.from({ length: 40 }, () => 'x'.repeat(500))], 'a4');
+  const crowded = columnWidths([Array.from({ length: 40 }, () => 'x'.repeat(500))], { paper: 'a4' });
   expect(crowded[39]).toBeCloseTo((170 * 72) / 25.4 / 40);
 });

@@ -15,8 +15,16 @@ import {
   type FileChild,
 } from 'docx';
 import { strFromU8, strToU8, unzipSync, zipSync, type Zippable } from 'fflate';
-import { PAPER_SIZES, type PaperSize } from '#core/model/documentSettings.ts';
-import { PAGE_MARGIN, textAreaOf, type Cover, type Document, type Passage } from '../document.ts';
+import { PAPER_SIZES } from '#core/model/documentSettings.ts';
+import {
+  PAGE_MARGIN,
+  textAreaOf,
+  USUAL_PAGE_LOOK,
+  type Cover,
+  type Document,
+  type Page,
+  type Passage,
+} from '../document.ts';
 import { measureText } from '../measureText.ts';
 import { linesOf, oneLine } from '../plainText.ts';
 import { columnWidths } from './columnWidths.ts';
@@ -37,7 +45,7 @@ const MAX_UNSPLIT_LINES = 30;
 
 /** A document as a Word file. `pngs` are its figures in order, for the programs that cannot show SVG. */
 export async function printDocx(document: Document, pngs: readonly Uint8Array[]): Promise<Uint8Array> {
-  const { title, cover, paper } = document;
+  const { title, cover, paper, look = USUAL_PAGE_LOOK } = document;
   const mm = (length: number): number => twips(length * POINTS_PER_MM);
   const margin = mm(PAGE_MARGIN);
   const page = {
@@ -55,7 +63,7 @@ export async function printDocx(document: Document, pngs: readonly Uint8Array[])
         text: oneLine(heading),
         ...(startsPage === true && { pageBreakBefore: true }),
       }),
-      ...blocks.flatMap((_, at) => blockAsDocx(blocks, at, paper, pngs)),
+      ...blocks.flatMap((_, at) => blockAsDocx(blocks, at, document, pngs)),
     ],
   );
   const author = oneLine(cover?.author ?? '') || 'Quorate';
@@ -66,7 +74,7 @@ export async function printDocx(document: Document, pngs: readonly Uint8Array[])
     subject: oneLine(cover?.subtitle ?? ''),
     creator: author,
     lastModifiedBy: author,
-    externalStyles: docxStyles(mm(textAreaOf(paper).width), cover !== undefined),
+    externalStyles: docxStyles(mm(textAreaOf(paper).width), cover !== undefined, look),
     numbering: {
       config: [
         { reference: BULLETS, levels: [{ level: 0, format: 'bullet', text: '•', style: { style: 'ListBullet' } }] },
@@ -100,7 +108,7 @@ function coverAsDocx(cover: Cover): FileChild[] {
 function blockAsDocx(
   blocks: readonly NumberedBlock[],
   at: number,
-  paper: PaperSize,
+  page: Page,
   pngs: readonly Uint8Array[],
 ): FileChild[] {
   const block = blocks[at];
@@ -134,7 +142,7 @@ function blockAsDocx(
     case 'table': {
       // Word joins two tables that have nothing between them.
       const gap = blocks[at - 1]?.type === 'table' ? [new Paragraph({ style: 'TableText' })] : [];
-      return [...(block.caption === undefined ? gap : [captionAsDocx(block)]), tableAsDocx(block.rows, paper)];
+      return [...(block.caption === undefined ? gap : [captionAsDocx(block)]), tableAsDocx(block.rows, page)];
     }
   }
 }
@@ -152,8 +160,8 @@ function captionAsDocx(block: NumberedBlock & { readonly caption?: string }): Pa
   });
 }
 
-function tableAsDocx(rows: readonly (readonly string[])[], paper: PaperSize): Table {
-  const widths = columnWidths(rows, paper).map(twips);
+function tableAsDocx(rows: readonly (readonly string[])[], page: Page): Table {
+  const widths = columnWidths(rows, page).map(twips);
   const cell = (text: string, style: string): TableCell =>
     new TableCell({ children: [new Paragraph({ style, children: runsOf({ text }) })] });
   return new Table({

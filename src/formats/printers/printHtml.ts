@@ -1,11 +1,17 @@
-import type { PaperSize } from '#core/model/documentSettings.ts';
-import type { Cover, Document, Passage, Section, StackedBar } from '../document.ts';
+import {
+  USUAL_PAGE_LOOK,
+  type Cover,
+  type Document,
+  type Page,
+  type Passage,
+  type Section,
+  type StackedBar,
+} from '../document.ts';
 import { imageTag } from '../imageTag.ts';
 import { linesOf, oneLine } from '../plainText.ts';
 import { quoteXml } from '../xml.ts';
 import { columnWidths } from './columnWidths.ts';
 import { htmlStyles } from './htmlStyles.ts';
-import { COLORS } from './pageStyle.ts';
 import { captionOf, CONTENTS, factsOf, isIntroduction, numberedSections, type NumberedBlock } from './parts.ts';
 
 /** Blocks all scripts and external resources, in case a name in the design contains markup. */
@@ -28,7 +34,7 @@ export function printHtml(document: Document): string {
 <header>
 ${htmlFront(document)}
 </header>
-${htmlSections(document.sections, document.paper, document.cover !== undefined)}
+${htmlSections(document.sections, document, document.cover !== undefined)}
 </main>
 </body>
 </html>
@@ -42,12 +48,12 @@ export function htmlFront(document: Document): string {
 }
 
 /** The markup of the sections. It has no style attribute, which the policy of the app would block in the preview. */
-export function htmlSections(sections: readonly Section[], paper: PaperSize, hasCover: boolean): string {
+export function htmlSections(sections: readonly Section[], page: Page, hasCover: boolean): string {
   return numberedSections(sections, hasCover)
     .flatMap(({ title, blocks, startsPage }, at) => [
       '<section>',
       `<h2 id="section-${at + 1}"${startsPage === true ? ' class="new-page"' : ''}>${quoteLine(title)}</h2>`,
-      ...blocks.map((block, position) => blockAsHtml(block, paper, isIntroduction(blocks, position))),
+      ...blocks.map((block, position) => blockAsHtml(block, page, isIntroduction(blocks, position))),
       '</section>',
     ])
     .join('\n');
@@ -63,7 +69,7 @@ function coverAsHtml(cover: Cover, { sections }: Document): string[] {
   ];
 }
 
-function blockAsHtml(block: NumberedBlock, paper: PaperSize, introduces: boolean): string {
+function blockAsHtml(block: NumberedBlock, page: Page, introduces: boolean): string {
   switch (block.type) {
     case 'heading':
       return `<h3>${quoteLine(block.text)}</h3>`;
@@ -78,19 +84,20 @@ function blockAsHtml(block: NumberedBlock, paper: PaperSize, introduces: boolean
       return `<figure><p>${picture}</p><figcaption><p class="caption">${quoteLine(captionOf(block))}</p></figcaption></figure>`;
     }
     case 'table':
-      return tableAsHtml(block.rows, paper, block.caption === undefined ? undefined : captionOf(block));
+      return tableAsHtml(block.rows, page, block.caption === undefined ? undefined : captionOf(block));
   }
 }
 
 /** LibreOffice Writer takes the borders and widths from the attributes. */
-function tableAsHtml(rows: readonly (readonly string[])[], paper: PaperSize, caption: string | undefined): string {
-  const widths = columnWidths(rows, paper);
+function tableAsHtml(rows: readonly (readonly string[])[], page: Page, caption: string | undefined): string {
+  const widths = columnWidths(rows, page);
+  const { look = USUAL_PAGE_LOOK } = page;
   const total = widths.reduce((sum, width) => sum + width, 0);
   const [header = [], ...body] = rows;
   const cell = (text: string): string => `<td>${quoteLines(text)}</td>`;
-  const headers = header.map((text) => `<th scope="col" bgcolor="#${COLORS.header}">${quoteLines(text)}</th>`);
+  const headers = header.map((text) => `<th scope="col" bgcolor="${look.header}">${quoteLines(text)}</th>`);
   return [
-    `<table border="1" bordercolor="#${COLORS.rule}" cellspacing="0" cellpadding="3" width="100%">`,
+    `<table border="1" bordercolor="${look.rule}" cellspacing="0" cellpadding="3" width="100%">`,
     ...(caption === undefined ? [] : [`<caption>${quoteLine(caption)}</caption>`]),
     widths.map((width) => `<col width="${((100 * width) / total).toFixed(2)}%">`).join(''),
     `<thead><tr>${headers.join('')}</tr></thead>`,

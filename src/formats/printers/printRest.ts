@@ -35,7 +35,7 @@ function blockAsRest(block: NumberedBlock, paper: PaperSize, fileOf: (figure: nu
       return [
         `.. list-table::${block.caption === undefined ? '' : ` ${escapeRest(captionOf(block))}`}`,
         `   :header-rows: ${block.rows.length > 1 ? 1 : 0}`,
-        `   :widths: ${columnWidths(block.rows, paper).map(Math.ceil).join(' ')}`,
+        `   :widths: ${columnWidths(block.rows, { paper }).map(Math.ceil).join(' ')}`,
         '',
         ...block.rows.map((row) => hang('   * ', listAsRest(row.map((text) => ({ text }))))),
       ].join('\n');

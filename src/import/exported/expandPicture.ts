@@ -42,11 +42,6 @@ const STATE =
   /^(?:read-write|read-only|(?:copy, )?no access|standby|stopped|failed|offline|detached|outdated|inconsistent|unavailable|corrupted)$/;
 const REMARKS = / · (?:Master|Slave|Standby|failed|fenced|unavailable|cut off)\b.*$/;
 
-/** True for a graph that has the class of a look. Releases up to 0.5.0 wrote none. */
-export function isPicture({ attributes }: DotGraph): boolean {
-  return attributes['class'] === 'modern' || attributes['class'] === 'kolab';
-}
-
 /**
  * Undoes what the Graphviz style does to keep a picture small. In the result, each element has its own node, and each relation an edge between
  * its real ends. A node lists the servers of its standby copies in `standbys`, and what contradicts it in `problem`.

@@ -1,7 +1,7 @@
 import { HTML_LABEL } from '#formats/dot/dotAst.ts';
 import type { DotGraph } from '#formats/dot/dotGraph.ts';
 import type { DrawnTopology } from './drawnTopology.ts';
-import { isPicture } from './expandPicture.ts';
+import { isPicture } from '../ownClasses.ts';
 import { nestingOf } from './graphParts.ts';
 import { readBoxes } from './readBoxes.ts';
 

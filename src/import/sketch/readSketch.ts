@@ -2,14 +2,15 @@ import { HTML_LABEL } from '#formats/dot/dotAst.ts';
 import { assign, isCluster, type DotEdge, type DotGraph, type DotSubgraph } from '#formats/dot/dotGraph.ts';
 import { CELL_SEPARATOR, labelLines, portTexts } from '#formats/dot/labelLines.ts';
 import { isInvisible } from '../dotFacts.ts';
+import { fontOf, stylesOf } from '../readPaint.ts';
 import { classesOf } from '../ownClasses.ts';
-import { readLook, stylesOf } from './readLook.ts';
+import { readAppearance, type GraphInLook } from './readAppearance.ts';
 import { framePlace, nodePlace, type Sketch, type SketchEdge, type SketchFrame, type SketchNode } from './sketch.ts';
 
 type Attributes = Readonly<Record<string, string>>;
 
 /** Reads the visible nodes, frames and edges of any graph. */
-export function readSketch(graph: DotGraph): Sketch {
+export function readSketch(graph: GraphInLook): Sketch {
   const { frames, homes, hints } = readFrames(graph);
   const nodes = new Map<string, SketchNode>();
   const borders = new Map<string, SketchFrame | undefined>();
@@ -38,11 +39,7 @@ export function readSketch(graph: DotGraph): Sketch {
     name: graph.name,
     label: labelLines(graph.attributes, 'label', { name: graph.name, graph: graph.name }).join(' ').trim(),
     direction: directionOf(graph),
-    unkept: [
-      ...unkeptOf(graph.attributes),
-      ...(rankdir === 'RL' || rankdir === 'BT' ? [`rankdir=${rankdir}`] : []),
-      ...hints,
-    ],
+    unkept: [...unkeptOf(graph), ...(rankdir === 'RL' || rankdir === 'BT' ? [`rankdir=${rankdir}`] : []), ...hints],
     frames,
     nodes: [...nodes.values()],
     edges,
@@ -54,10 +51,12 @@ function directionOf({ attributes }: DotGraph): Sketch['direction'] {
 }
 
 /** The reader adds `fontname=Arial` to a graph that has no font. */
-function unkeptOf(attributes: Attributes): string[] {
+function unkeptOf({ attributes, look }: GraphInLook): string[] {
   return Object.entries(attributes)
     .filter(([name, value]) => value !== '' && !/^(label(:html)?|rankdir|compound)$/.test(name))
-    .flatMap(([name, value]) => (name === 'fontname' && value === 'Arial' ? [] : [name]));
+    .flatMap(([name, value]) =>
+      name === 'fontname' && (value === 'Arial' || fontOf(attributes) === look.font.name) ? [] : [name],
+    );
 }
 
 interface Frames {
@@ -68,14 +67,14 @@ interface Frames {
   readonly hints: Set<string>;
 }
 
-function readFrames(graph: DotGraph): Frames {
+function readFrames(graph: GraphInLook): Frames {
   const found: Frames = { frames: [], homes: new Map(), hints: new Set() };
   const visit = (subgraph: DotSubgraph, inherited: Attributes, outer: SketchFrame | undefined): void => {
     const { name, nodes, subgraphs } = subgraph;
     const attributes = assign(inherited, Object.entries(subgraph.attributes));
     const lines = labelLines(attributes, 'label', { name, graph: name });
     const isDrawn = isCluster(subgraph) && !isInvisible(attributes) && (nodes.length > 0 || lines.join('') !== '');
-    const look = readLook('frame', attributes, graph, subgraph.attributes);
+    const look = readAppearance('frame', attributes, graph, subgraph.attributes);
     const frame = isDrawn ? { place: framePlace(name), lines, parent: outer, ...look } : undefined;
     if (frame) {
       found.frames.push(frame);
@@ -87,7 +86,12 @@ function readFrames(graph: DotGraph): Frames {
   return found;
 }
 
-function readNode(name: string, attributes: Attributes, parent: SketchFrame | undefined, graph: DotGraph): SketchNode {
+function readNode(
+  name: string,
+  attributes: Attributes,
+  parent: SketchFrame | undefined,
+  graph: GraphInLook,
+): SketchNode {
   const shape = (attributes['shape'] ?? '').toLowerCase();
   const owner = { name, graph: graph.name };
   const labeled = { ...owner, isRecord: shape.endsWith('record'), direction: directionOf(graph) };
@@ -97,10 +101,10 @@ function readNode(name: string, attributes: Attributes, parent: SketchFrame | un
   const image =
     attributes['image'] || /<img\b[^<>]*\ssrc\s*=\s*["']([^"']*)/i.exec(attributes[HTML_LABEL] ?? '')?.[1] || '';
   const textAt = portTexts(attributes, labeled);
-  return { place: nodePlace(name), lines, parent, shape, image, textAt, ...readLook('node', attributes, graph) };
+  return { place: nodePlace(name), lines, parent, shape, image, textAt, ...readAppearance('node', attributes, graph) };
 }
 
-function readEdge(source: DotEdge, [start, end]: readonly (SketchFrame | undefined)[], graph: DotGraph): SketchEdge {
+function readEdge(source: DotEdge, [start, end]: readonly (SketchFrame | undefined)[], graph: GraphInLook): SketchEdge {
   const { tail, head, attributes } = source;
   const operator = graph.isUndirected === true ? '--' : '->';
   const owner = { name: `${tail}${operator}${head}`, graph: graph.name, tail, head };
@@ -117,7 +121,7 @@ function readEdge(source: DotEdge, [start, end]: readonly (SketchFrame | undefin
     ...(atTail && !atHead ? { from: end, to: start } : { from: start, to: end }),
     heads: atHead && atTail ? 'both' : atHead || atTail ? 'forward' : 'none',
     line: line ?? (Number(attributes['penwidth']) >= 2 ? 'bold' : 'solid'),
-    ...readLook('edge', attributes, graph),
+    ...readAppearance('edge', attributes, graph),
   };
 }
 

@@ -1,4 +1,5 @@
 import { Graphviz } from '@hpcc-js/wasm/graphviz';
+import { typefaceOf } from '#formats/fonts.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
 import { readGraphviz, type GraphvizPicture } from '#diagram/drawing/readGraphviz.ts';
@@ -78,7 +79,15 @@ export async function drawDot(dot: string): Promise<Result<GraphvizPicture, stri
       `The diagram is too large for Graphviz: it has ${edges} edges, and the limit is ${MAX_RANKED_EDGES}. Use the Workbench style, or show a selection.`,
     );
   }
-  return withGraphviz((graphviz) => readGraphviz(graphviz.layout(dot, 'svg', 'dot')));
+  return withGraphviz((graphviz) => readGraphviz(graphviz.layout(withKnownFont(dot), 'svg', 'dot')));
+}
+
+/** This build measures a font that it does not know as Times, which is narrow. Only the three default statements name a font. */
+function withKnownFont(dot: string): string {
+  return dot.replace(
+    /^( {4}(?:graph|node|edge) \[fontname=)(?:"([^"]*)"|(\w+))/gm,
+    (_match, start: string, quoted?: string, plain = '') => `${start}"${typefaceOf(quoted ?? plain).measuredAs}"`,
+  );
 }
 
 /** An instance that has failed is not reused. */

@@ -4,11 +4,16 @@ export function readPreference<const W extends string, const O extends string>(
   words: readonly W[],
   otherwise: O,
 ): W | O {
+  const kept = readStoredText(key);
+  return words.find((word) => word === kept) ?? otherwise;
+}
+
+/** Undefined if nothing is stored, or if there is no storage. */
+export function readStoredText(key: string): string | undefined {
   try {
-    const kept = localStorage.getItem(key);
-    return words.find((word) => word === kept) ?? otherwise;
+    return localStorage.getItem(key) ?? undefined;
   } catch {
-    return otherwise;
+    return undefined;
   }
 }
 

@@ -11,7 +11,7 @@ import {
 } from 'react';
 import type { Design } from '#core/model/design.ts';
 import { drawSample, SAMPLE } from '#diagram/legend/drawSample.ts';
-import { paletteFor, type DiagramAppearance, type DrawingTheme } from '#diagram/model/theme.ts';
+import { PALETTES, type DiagramAppearance, type DrawingTheme } from '#diagram/model/theme.ts';
 import { frameOf } from '#diagram/tiles/frameOf.ts';
 import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
 import { lineElement } from '../../commands/focusBox.ts';
@@ -87,7 +87,7 @@ function DiagramLegend({
   readonly hasExamples: boolean;
 }) {
   const entries = useMemo(() => drawing?.legend() ?? [], [drawing]);
-  const palette = paletteFor(look);
+  const palette = drawing?.palette ?? PALETTES[look.theme];
   const [width, height] = [SAMPLE.width + 2 * EDGE, SAMPLE.height + 2 * EDGE];
   return (
     <div className="flex shrink-0 items-end gap-2 border-t border-line bg-surface px-3 py-1.5 text-xs">
@@ -165,7 +165,7 @@ export function DiagramPane({
       {hasViews && <ViewTabs isEditable={!isFixed} />}
       <DiagramTools
         style={style}
-        hasLook={!isFixed && style === 'docs'}
+        hasLook={!isFixed}
         scale={controls.viewport.scale}
         zoomBy={controls.zoomBy}
         fit={controls.fit}

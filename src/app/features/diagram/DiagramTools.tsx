@@ -1,11 +1,10 @@
-import { Expand, Info, Maximize, PanelsTopLeft, Shrink, ZoomIn, ZoomOut } from 'lucide-react';
+import { Expand, Info, Maximize, Palette, PanelsTopLeft, Shrink, ZoomIn, ZoomOut } from 'lucide-react';
 import { memo, type ComponentType } from 'react';
-import { LOOK_NAMES, LOOK_TITLES, lookNameOf, type LookName } from '#core/model/design.ts';
 import { STYLE_NAMES, STYLES } from '#core/model/views.ts';
 import type { DrawingStyle } from '#diagram/model/theme.ts';
-import { setDiagramStyle, setLook, toggleLegend, useDiagramStyle } from '../../state/diagramStyle.ts';
+import { setDiagramStyle, toggleLegend, useDiagramStyle } from '../../state/diagramStyle.ts';
 import { openDialog } from '../../state/shellState.ts';
-import { useEditor } from '../../state/store.ts';
+import { Button } from '../../ui/Button.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { useFullScreen } from '../../ui/useFullScreen.ts';
 import { toggleFullScreen } from './fullScreen.ts';
@@ -70,7 +69,11 @@ const ViewTools = memo(function ViewTools({ style, hasLook, extra: Extra, canAdd
           </label>
         ))}
       </div>
-      {hasLook && <LookChoice />}
+      {hasLook && (
+        <Button look="quiet" title="Font, colors, shapes and wording" onClick={() => openDialog({ name: 'look' })}>
+          <Palette aria-hidden="true" size={15} /> Look…
+        </Button>
+      )}
       <IconButton
         icon={Info}
         label="Legend"
@@ -90,21 +93,3 @@ const ViewTools = memo(function ViewTools({ style, hasLook, extra: Extra, canAdd
     </>
   );
 });
-
-function LookChoice() {
-  const look = useEditor((state) => lookNameOf(state.history.present));
-  return (
-    <select
-      aria-label="Look"
-      className="rounded-md bg-surface px-1 py-1 text-xs text-muted"
-      value={look}
-      onChange={({ target }) => setLook(target.value as LookName)}
-    >
-      {LOOK_NAMES.map((name) => (
-        <option key={name} value={name}>
-          {LOOK_TITLES[name]}
-        </option>
-      ))}
-    </select>
-  );
-}

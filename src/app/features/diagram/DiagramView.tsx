@@ -12,7 +12,7 @@ import {
 import { flushSync } from 'react-dom';
 import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { FONT_FAMILY, type DrawingItem } from '#diagram/drawing/drawing.ts';
+import type { DrawingItem } from '#diagram/drawing/drawing.ts';
 import { frameOf } from '#diagram/tiles/frameOf.ts';
 import type { TiledDrawing, TileItem } from '#diagram/tiles/tiledDrawing.ts';
 import { engine } from '#engine/editorEngine.ts';
@@ -160,7 +160,7 @@ export function DiagramView({
       aria-label={`Diagram of ${drawing.title}`}
       // Positioned absolutely, because the browser lays out all SVG text again each time a flex container measures the SVG.
       className="absolute inset-0 size-full select-none contain-strict"
-      fontFamily={FONT_FAMILY}
+      fontFamily={drawing.palette.font.family}
       textRendering="geometricPrecision"
     >
       <g

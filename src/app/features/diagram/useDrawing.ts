@@ -41,6 +41,6 @@ function useGraphvizDrawing(wanted: Wanted | undefined, { theme }: DiagramAppear
   const source = useMemo(() => asked && dotSourceOf(asked.analysis, asked.view, theme), [asked, theme]);
   const { drawn, isStale, problem, retry } = useGraphviz(source);
   const findings = useFindings();
-  const drawing = useMemo(() => drawn && graphvizTiles(drawn, findings), [drawn, findings]);
+  const drawing = useMemo(() => drawn && graphvizTiles(drawn, findings, theme), [drawn, findings, theme]);
   return { drawing, design: drawn?.index.design, isStale: isStale || asked !== wanted, problem, retry };
 }

@@ -26,12 +26,15 @@ export function DocumentPreview({
   readonly onKeyDown: (event: KeyboardEvent) => void;
 }) {
   const [frame, setFrame] = useState<Frame>();
-  const { title, paper, sections } = document;
+  const { title, paper, look, sections } = document;
   const hasCover = document.cover !== undefined;
   const styles = htmlStyles(document);
   // In a frame with `srcdoc`, a plain fragment refers to the page around it.
   const front = htmlFront(document).replaceAll('<a href="#', '<a href="about:srcdoc#');
-  const body = useMemo(() => htmlSections(sections, paper, hasCover), [sections, paper, hasCover]);
+  const body = useMemo(
+    () => htmlSections(sections, { paper, ...(look && { look }) }, hasCover),
+    [sections, paper, look, hasCover],
+  );
   useEffect(() => frame && setStyles(frame, title, styles), [frame, title, styles]);
   useEffect(() => frame && setMarkup(frame, 'front', front), [frame, front]);
   useEffect(() => frame && setMarkup(frame, 'body', body), [frame, body]);

@@ -22,7 +22,7 @@ export function DropZone({ children }: { readonly children: ReactNode }) {
       onDrop={(event) => {
         setOver(false);
         const file = event.dataTransfer.files[0];
-        if (!file) return;
+        if (!file || event.defaultPrevented) return;
         event.preventDefault();
         const { files, items } = event.dataTransfer;
         // Read the entries now: the browser provides them only during the drop event.

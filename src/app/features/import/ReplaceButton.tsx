@@ -1,6 +1,7 @@
 import type { Design } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { IMPORTED_LABEL } from '#platform/persistence/versions.ts';
+import { withDefaultLook } from '../../state/defaultLook.ts';
 import { replaceInChosenStyle } from '../../state/diagramStyle.ts';
 import { saveNow } from '../../state/saving.ts';
 import { currentDesign, notify, useEditor } from '../../state/store.ts';
@@ -22,7 +23,7 @@ export function ReplaceButton({
       look="accent"
       onClick={() => {
         onClose();
-        replaceInChosenStyle(`Import ${source}`, design());
+        replaceInChosenStyle(`Import ${source}`, withKeptLook(design()));
         const imported = currentDesign();
         if (imported.imported) saveAsImported(imported);
         notify(`Imported ${source}.`);
@@ -31,6 +32,11 @@ export function ReplaceButton({
       Replace design
     </Button>
   );
+}
+
+/** A graph keeps its own look. Configuration has none. */
+function withKeptLook(design: Design): Design {
+  return design.imported ? withDefaultLook(design) : design;
 }
 
 /** Saves the version that change plans start from. The design is saved with it, because a reload deletes versions without one. */

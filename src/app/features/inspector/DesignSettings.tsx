@@ -1,12 +1,6 @@
+import { baseOf, lookChoiceOf } from '#core/model/look.ts';
 import type { ViewPatch } from '#core/edits/patchView.ts';
-import {
-  lookNameOf,
-  SEPARATION,
-  type Design,
-  type Profile,
-  type Separation,
-  type ViewSettings,
-} from '#core/model/design.ts';
+import { SEPARATION, type Design, type Profile, type Separation, type ViewSettings } from '#core/model/design.ts';
 import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
 import { viewName } from '#core/model/views.ts';
 import { fail, succeed } from '#core/result.ts';
@@ -107,7 +101,7 @@ export function DesignSettings({ design }: { readonly design: Design }) {
             changeView('Change diagram direction', isDocs ? inDocs : { workbenchDirection: direction });
           }}
         />
-        {lookNameOf(design) === 'kolab' && (
+        {baseOf(lookChoiceOf(design)) === 'kolab' && (
           <LabeledSelect
             label="Server labels"
             help="Applies to the Kolab look of the Graphviz style. Naming a server selects Names."

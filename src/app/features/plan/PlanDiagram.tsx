@@ -2,7 +2,6 @@ import { Maximize, ZoomIn, ZoomOut } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import type { PlanStep } from '#bundle/plan/plan.ts';
 import type { Design } from '#core/model/design.ts';
-import { FONT_FAMILY } from '#diagram/drawing/drawing.ts';
 import { frameOf } from '#diagram/tiles/frameOf.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { Skeleton } from '../../ui/Skeleton.tsx';
@@ -48,7 +47,7 @@ export function PlanDiagram({
             role="img"
             aria-label="Diagram with the changes marked"
             className="absolute inset-0 size-full contain-strict"
-            fontFamily={FONT_FAMILY}
+            fontFamily={drawing.palette.font.family}
             textRendering="geometricPrecision"
           >
             <g transform={`translate(${viewport.x} ${viewport.y}) scale(${viewport.scale})`}>

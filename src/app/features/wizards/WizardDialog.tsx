@@ -7,6 +7,7 @@ import { wizardVerdict, type Wizard, type WizardRequest } from '#templates/wizar
 import { Dialog } from '../../components/Dialog.tsx';
 import { blankAppDesign } from '../../state/appDefaults.ts';
 import { applyVerdict, currentDesign, notify, select, useEditor } from '../../state/store.ts';
+import { withDefaultLook } from '../../state/defaultLook.ts';
 import { replaceInChosenStyle } from '../../state/diagramStyle.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
@@ -115,7 +116,7 @@ function WizardPreview({ preview }: { readonly preview: Preview }) {
 
 /** Starts a new design from a wizard, as one undo step. The open design stays saved. True if the parameters were accepted. */
 function createWithWizard(request: WizardRequest): boolean {
-  const blank = blankAppDesign(request.wizard.title);
+  const blank = withDefaultLook(blankAppDesign(request.wizard.title));
   const verdict = wizardVerdict(engine, blank, request);
   if (verdict.ok) replaceInChosenStyle(`Create ${request.wizard.title}`, verdict.edit(blank, newId));
   else notify(verdict.why, 'bad');

@@ -1,4 +1,4 @@
-import { LOOK_NAMES, LOOK_TITLES } from '#core/model/design.ts';
+import { LOOK_NAMES, LOOK_TITLES } from '#core/model/look.ts';
 import { STYLE_NAMES, STYLES } from '#core/model/views.ts';
 import { describePreset, LAYER_PRESETS, PRESET_NAMES } from '#diagram/model/layerPresets.ts';
 import { autoArrange } from '../../commands/arrangeBoxes.ts';
@@ -166,6 +166,14 @@ export const viewCommands: readonly Command[] = [
     keys: [],
     run: () => setDiagramStyle(style),
   })),
+  {
+    id: 'look',
+    group: 'View',
+    label: 'Change the look…',
+    words: 'font colors shapes wording labels company house corporate brand theme style dot',
+    keys: [],
+    run: () => openDialog({ name: 'look' }),
+  },
   ...LOOK_NAMES.map((look): Command => ({
     id: `look-${look}`,
     group: 'View',

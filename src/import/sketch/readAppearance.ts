@@ -1,11 +1,23 @@
-import { LOOKS } from '#diagram/model/docsLook.ts';
-import { colorsIn } from '#formats/dot/dotColors.ts';
+import { hexOf, LOOKS, type Look } from '#diagram/model/docsLook.ts';
+import { colorsIn, resolveColor } from '#formats/dot/dotColors.ts';
 import type { DotGraph } from '#formats/dot/dotGraph.ts';
-import { classesOf, isMarkedAsSketch } from '../ownClasses.ts';
+import {
+  colorIn,
+  colorsOf,
+  DEFAULT_FILL,
+  fontOf,
+  isDark,
+  isFilled,
+  shapeOf,
+  SKETCH_ROLES,
+  stylesOf,
+  WHITE,
+  type Owner,
+} from '../readPaint.ts';
+import { classesOf, isMarkedAsSketch, isPicture } from '../ownClasses.ts';
 import type { SketchItem } from './sketch.ts';
 
 type Attributes = Readonly<Record<string, string>>;
-type Owner = 'node' | 'frame' | 'edge';
 
 /** The attributes that the import reads. Colors and styles are checked by value. */
 const READ: Readonly<Record<Owner, readonly string[]>> = {
@@ -19,8 +31,6 @@ const KEPT_STYLES: Readonly<Record<Owner, readonly string[]>> = {
   edge: ['filled', 'solid', 'dashed', 'dotted', 'bold'],
 };
 const COLORS = ['fillcolor', 'color', 'bgcolor', 'pencolor'];
-/** What Graphviz fills a shape with if no color is specified. */
-const DEFAULT_FILL = '#d3d3d3';
 
 /** The outlines and lines of an export for which the author has chosen no color. */
 const LOOK_COLORS: ReadonlySet<string | undefined> = new Set(
@@ -29,37 +39,54 @@ const LOOK_COLORS: ReadonlySet<string | undefined> = new Set(
   ),
 );
 
-/** The class and the one color of a node, frame or edge, and the attributes that are lost. `own` omits what a frame inherits. */
-export function readLook(
+/** A graph, and the look that its design gets. */
+export interface GraphInLook extends DotGraph {
+  readonly look: Look;
+}
+
+/** The class and the one color of a node, frame or edge, and the attributes that are lost. It needs no color that the look has. `own` omits what a frame inherits. */
+export function readAppearance(
   owner: Owner,
   attributes: Attributes,
-  { colors }: DotGraph,
+  graph: GraphInLook,
   own: Attributes = attributes,
 ): Pick<SketchItem, 'classes' | 'color' | 'unkept'> {
   const classes = classesOf(attributes);
   const isExported = isMarkedAsSketch(classes);
   const styles = stylesOf(attributes);
-  const isFilled = owner !== 'edge' && styles.some((style) => /^(filled|radial|striped|wedged)$/.test(style));
+  const hasFill = owner !== 'edge' && isFilled(attributes);
+  const { font, textSize, shapes, light } = graph.look;
+  const [pen, { line, fill = WHITE }] = [light.pens[SKETCH_ROLES[owner]], colorsOf(owner, attributes, graph)];
+  const isInLook = line === hexOf(pen.line) && fill === hexOf(pen.fill ?? WHITE);
   // An export has the author's color in `color`, and a lighter fill.
   const sources =
     isExported || owner === 'edge'
       ? ['color']
-      : isFilled
+      : hasFill
         ? COLORS
         : owner === 'frame'
           ? ['bgcolor', 'pencolor', 'color']
           : ['color'];
-  const given = sources.flatMap((name) =>
-    colorsIn(attributes, name).map((text) => ({ name, value: resolve(text, colors) })),
+  const all = sources.flatMap((name) =>
+    colorsIn(attributes, name).map((text) => ({ name, value: resolveColor(text, graph.colors) })),
   );
+  const given = isInLook && !isExported ? all.filter(({ value }) => value === undefined) : all;
   const chosen = given.find(({ value }) => value !== undefined && (isExported ? value !== '' : !isNeutral(value)));
-  if (isExported)
-    return { classes, color: LOOK_COLORS.has(attributes['color']) ? undefined : chosen?.value, unkept: [] };
-  const color = chosen?.value ?? (isFilled && given.length === 0 ? DEFAULT_FILL : undefined);
+  if (isExported) {
+    const isUsual =
+      LOOK_COLORS.has(attributes['color']) ||
+      (isPicture(graph) && (isDark(graph) || Object.values(light.pens).some((one) => hexOf(one.line) === line)));
+    return { classes, color: isUsual && !attributes['tinted'] ? undefined : chosen?.value, unkept: [] };
+  }
+  const color = chosen?.value ?? (hasFill && !isInLook && given.length === 0 ? DEFAULT_FILL : undefined);
   const lostColors = given.filter(({ value }) => value === undefined || (value !== color && !isNeutral(value)));
   const read = new Set([...READ[owner], ...COLORS, 'style', 'colorscheme']);
   const isLost = ([name, value]: readonly [string, string]): boolean => {
-    if (name === 'shape') return !/^(|box|rect|rectangle|point)$/i.test(value);
+    if (name === 'shape')
+      return !/^(|point)$/i.test(value) && (/record/i.test(value) || shapeOf(owner, attributes) !== shapes.box);
+    if (name === 'fontname') return value !== '' && fontOf(attributes) !== font.name;
+    if (name === 'fontsize') return value !== '' && Number(value) !== textSize;
+    if (name === 'fontcolor') return value !== '' && colorIn(attributes, [name], graph) !== hexOf(pen.ink ?? light.ink);
     if (name === 'arrowhead' || name === 'arrowtail') return !/^(|none|normal)$/.test(value);
     return value !== '' && !read.has(name);
   };
@@ -73,19 +100,6 @@ export function readLook(
   return { classes, color, unkept };
 }
 
-export function stylesOf(attributes: Attributes): string[] {
-  return (attributes['style'] ?? '').match(/[a-z]+/gi) ?? [];
-}
-
 function isNeutral(color: string): boolean {
   return color === '' || color === '#000000' || color === '#ffffff';
-}
-
-/** A color as #rrggbb. Empty if it is transparent, and undefined if it is unknown. */
-function resolve(text: string, colors: DotGraph['colors']): string | undefined {
-  if (/^(none|invis|transparent)$/.test(text)) return '';
-  const full = /^#[0-9a-f]{3}$/.test(text) ? text.replace(/\w/g, '$&$&') : text.replace(/ /g, '');
-  const [, rgb, alpha] = /^(#[0-9a-f]{6})([0-9a-f]{2})?$/.exec(colors?.get(text) ?? full) ?? [];
-  if (alpha === '00') return '';
-  return rgb === '#000000' && !/black$|gr[ae]y0$|^[#\d.]/.test(text) ? undefined : rgb;
 }

@@ -1,10 +1,11 @@
 import { derivedName } from '#core/edits/derivedName.ts';
-import { nextName } from '#core/edits/unused.ts';
+import { namesOf, nextName } from '#core/edits/unused.ts';
 import { withChangesMarked } from '#core/edits/valueOrigins.ts';
 import type { Design } from '#core/model/design.ts';
 import { indexDesign } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementCatalog, ElementType } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
+import { groupBy } from '#core/model/groupBy.ts';
 import { createValueAssigner, subnetsOf } from './uniqueValue.ts';
 
 /**
@@ -41,20 +42,22 @@ function nameFor(copy: ElementBase, done: ElementBase, catalog: ElementCatalog):
   return isNameless ? type?.label : undefined;
 }
 
-/** Numbers each name that clashes with a sibling in the design, or with a copy that was already renamed. */
+/** Numbers each name that clashes with a sibling in the design. */
 function withOwnNames(
   copies: readonly ElementBase[],
   { catalog, there }: { readonly catalog: ElementCatalog; readonly there: readonly ElementBase[] },
 ): readonly ElementBase[] {
-  const placeOf = (element: ElementBase): unknown => parentKey(element, catalog.get(element.type));
-  const counted: ElementBase[] = [];
+  const placeOf = (element: ElementBase): string =>
+    `${element.type} ${String(parentKey(element, catalog.get(element.type)))}`;
+  const namesByPlace = (elements: readonly ElementBase[]): Map<string, Set<string>> =>
+    new Map([...groupBy(elements, placeOf)].map(([place, alike]) => [place, namesOf(alike)]));
+  const [rivals, taken] = [namesByPlace(there), namesByPlace([...there, ...copies])];
   return copies.map((copy) => {
-    const isSibling = (other: ElementBase): boolean => other.type === copy.type && placeOf(other) === placeOf(copy);
-    const rivals = [...there, ...counted].filter(isSibling);
-    if (!rivals.some(({ name }) => name === copy.name)) return copy;
-    const named = { ...copy, name: nextName([...rivals, ...copies.filter(isSibling)], copy.name) };
-    counted.push(named);
-    return named;
+    const names = taken.get(placeOf(copy));
+    if (!names || !rivals.get(placeOf(copy))?.has(copy.name)) return copy;
+    const name = nextName(names, copy.name);
+    names.add(name);
+    return { ...copy, name };
   });
 }
 

@@ -1,12 +1,15 @@
 import { nextOrder, putElement, putElements, removeElements, type NewId } from '#core/edits/edit.ts';
 import { patchViews } from '#core/edits/patchView.ts';
 import { appearanceOfCopies } from '#core/edits/setAppearance.ts';
-import { filterAppearances, keyNames } from '#core/model/appearance.ts';
+import { nextName } from '#core/edits/unused.ts';
+import { appearanceAt, filterAppearances, keyNames } from '#core/model/appearance.ts';
 import { viewName } from '#core/model/views.ts';
 import type { Design } from '#core/model/design.ts';
+import { indexDesign, type DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementCatalog, ElementId } from '#core/model/element.ts';
 import { metadataOf } from '#core/model/field.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
+import { groupBy } from '#core/model/groupBy.ts';
 import { acceptsType, referencesIn, type ReferenceSpec, type ReferenceUse } from '#core/model/reference.ts';
 import { assignUniqueValues } from './assignUniqueValues.ts';
 import type { Part } from './part.ts';
@@ -22,6 +25,17 @@ export interface Pasted {
   readonly design: Design;
   /** The copies of the selected elements that could be placed. */
   readonly roots: readonly ElementId[];
+  /** The id of each copy, by that of its original. A copy that could not be placed is not in the design. */
+  readonly ids: ReadonlyMap<ElementId, ElementId>;
+  /** The elements outside the part that the design has no match for. */
+  readonly unmatched: ReadonlySet<ElementId>;
+}
+
+interface Paste {
+  readonly part: Part;
+  readonly newId: NewId;
+  /** The candidate parents of a selected element, innermost first. */
+  chainOf(rootId: ElementId): readonly ElementId[];
 }
 
 /** A placeholder for a missing reference target. It never remains in a design. */
@@ -30,46 +44,45 @@ const NOWHERE = 'nowhere';
 /**
  * Adds a copy of the part. Internal references point to the copies; external references to the original target or an element of the same type and
  * name. Without a match, required targets are pasted too and other targets count as deleted. Each selected element goes into the first parent in
- * `chain` that accepts it. Unique values are regenerated.
+ * its chain that accepts it. Unique values are regenerated.
  */
 export function pastePart(
   { catalog, isStorage }: PasteContext,
   design: Design,
-  { part, chain, newId }: { readonly part: Part; readonly chain: readonly ElementId[]; readonly newId: NewId },
+  { part, chainOf, newId }: Paste,
 ): Pasted {
-  const likes = Object.values(part.needed).map((needed) => ({
-    needed,
-    like: findCounterpart(design, needed, needed.id),
-  }));
+  const index = indexDesign(design, catalog);
+  const likeOf = createMatcher(index, part);
+  const likes = Object.values(part.needed).map((needed) => ({ needed, like: likeOf(needed.id) }));
   const elements = [...Object.values(part.elements), ...likes.flatMap(({ needed, like }) => (like ? [] : [needed]))];
   const ids = idsFor(design, elements, newId);
   const fits = (id: ElementId, spec: ReferenceSpec): boolean => {
     const type = Object.hasOwn(design.elements, id) ? design.elements[id]?.type : undefined;
     return type !== undefined && acceptsType(spec, type, isStorage);
   };
-  const likeOf = (id: ElementId, spec: ReferenceSpec): ElementId | undefined => {
-    const known = Object.hasOwn(part.outside, id) ? part.outside[id] : undefined;
-    const like = known && findCounterpart(design, known);
-    return like && fits(like.id, spec) ? like.id : undefined;
+  const unmatched = new Set<ElementId>();
+  const targetIn = (id: ElementId, spec: ReferenceSpec): ElementId => {
+    const like = likeOf(id);
+    if (like && fits(like.id, spec)) return like.id;
+    unmatched.add(id);
+    return NOWHERE;
   };
-  const targetIn = (id: ElementId, spec: ReferenceSpec): ElementId =>
-    fits(id, spec) ? id : (likeOf(id, spec) ?? NOWHERE);
   // An element on storage occupies all of it: a volume holds one filesystem, and a filesystem holds no other.
   const isCovered = (id: ElementId, type: string): boolean =>
-    design.elements[id]?.type === type ||
-    Object.values(design.elements).some((other) => other.type === type && parentIdOf(catalog, other) === id);
+    index.get(id)?.type === type || index.children(id).some((other) => other.type === type);
+  const rootIds = new Set(part.roots);
   const firstOrder = nextOrder(design);
   const raw = elements.map((element, at): ElementBase => {
     const type = catalog.get(element.type);
     const isHome = ({ path }: ReferenceUse): boolean =>
-      part.roots.includes(element.id) && path.length === 1 && type?.parents[0] === path[0];
+      rootIds.has(element.id) && path.length === 1 && type?.parents[0] === path[0];
     // Drop the import data: the source lines, their mistakes and the identifiers belong to the original, not the copy.
     const { imported: _imported, identifiers: _identifiers, ...plain } = element;
     const copy = withReferences(
       ids.get(element.id) === element.id ? element : plain,
       referencesIn(element, type?.references ?? []),
       (use) => {
-        const home = isHome(use) ? chain.find((id) => fits(id, use.spec)) : undefined;
+        const home = isHome(use) ? chainOf(element.id).find((id) => fits(id, use.spec)) : undefined;
         const target = ids.get(use.targetId) ?? home ?? targetIn(use.targetId, use.spec);
         return isHome(use) && use.spec.to === 'storage' && isCovered(target, element.type) ? NOWHERE : target;
       },
@@ -85,18 +98,31 @@ export function pastePart(
   const copies = raw.flatMap(({ id }) => whole.elements[id] ?? []);
   const next = putElements(design, assignUniqueValues(catalog, design, copies, movedSubnets(likes)));
   const roots = part.roots.flatMap((id) => next.elements[ids.get(id) ?? '']?.id ?? []);
-  return { design: withAppearance(next, part, ids), roots };
+  return { design: withAppearance(next, part, ids), roots, ids, unmatched };
 }
 
 /** Each view takes the appearance from the view of the same name, or else from the first. */
-function withAppearance(design: Design, { views, outside }: Part, ids: ReadonlyMap<ElementId, ElementId>): Design {
+function withAppearance(
+  design: Design,
+  { views, outside, elements }: Part,
+  ids: ReadonlyMap<ElementId, ElementId>,
+): Design {
   if (!views) return design;
   const known = new Set([...ids.values(), ...Object.keys(outside)]);
   const isLost = (id: ElementId): boolean => known.has(id) && !Object.hasOwn(design.elements, id);
   return patchViews(design, (view) => {
     const source = views.find(({ name }) => name === viewName(view)) ?? views[0];
     const copied = filterAppearances(appearanceOfCopies(source?.appearance, ids), (key) => !keyNames(key, isLost));
-    return { appearance: { ...view.appearance, ...copied } };
+    const labels = new Set(Object.values(view.appearance ?? {}).flatMap(({ label }) => label ?? []));
+    const relabeled = [...ids].flatMap(([oldId, id]) => {
+      const own = appearanceAt(copied, id);
+      // A copy that keeps its name, such as a disk in a copied server, keeps its label too.
+      if (own?.label === undefined || design.elements[id]?.name === elements[oldId]?.name) return [];
+      const label = nextName(labels, own.label);
+      labels.add(label);
+      return [[id, { ...own, label }] as const];
+    });
+    return { appearance: { ...view.appearance, ...copied, ...Object.fromEntries(relabeled) } };
   });
 }
 
@@ -118,20 +144,36 @@ function withStandbysSwapped(
   return { ...copy, ...Object.fromEntries(lists) };
 }
 
-function parentIdOf(catalog: ElementCatalog, element: ElementBase): unknown {
-  const [field] = catalog.get(element.type)?.parents ?? [];
-  return field === undefined ? undefined : fieldValue(element, field);
-}
-
-/** The design's element with this id, or else an element of the same type and name. */
-function findCounterpart(
-  { elements }: Design,
-  { type, name }: Pick<ElementBase, 'type' | 'name'>,
-  id?: ElementId,
-): ElementBase | undefined {
-  const same = id !== undefined && Object.hasOwn(elements, id) ? elements[id] : undefined;
-  if (same?.type === type) return same;
-  return Object.values(elements).find((element) => element.type === type && element.name === name);
+/**
+ * Finds what stands for an element outside the part: the element with its id, or else one of the same type and name. A required network or device
+ * must also have the same purpose, transport and network, and a part of a device must be in that device.
+ */
+function createMatcher(index: DesignIndex, { needed, outside }: Part): (id: ElementId) => ElementBase | undefined {
+  const named = groupBy(index.elements, ({ type, name }) => `${type} ${name}`);
+  const suits = (wanted: ElementBase, like: ElementBase): boolean => {
+    const isSame = (field: string): boolean => fieldValue(wanted, field) === fieldValue(like, field);
+    const hasSameTarget = (field: string): boolean => {
+      const id = fieldValue(wanted, field);
+      return typeof id === 'string' ? (match(id)?.id ?? NOWHERE) === fieldValue(like, field) : isSame(field);
+    };
+    const owners = index.catalog.get(wanted.type)?.parents.filter((field) => field !== 'siteId') ?? [];
+    return ['purpose', 'transport'].every(isSame) && [...owners, 'networkId'].every(hasSameTarget);
+  };
+  const find = (id: ElementId): ElementBase | undefined => {
+    const wanted = Object.hasOwn(needed, id) ? needed[id] : undefined;
+    const known = wanted ?? (Object.hasOwn(outside, id) ? outside[id] : undefined);
+    const same = index.get(id);
+    if (!known) return same;
+    const likes = [...(same?.type === known.type ? [same] : []), ...(named.get(`${known.type} ${known.name}`) ?? [])];
+    return likes.find((like) => !wanted || suits(wanted, like));
+  };
+  const matches = new Map<ElementId, ElementBase | undefined>();
+  const match = (id: ElementId): ElementBase | undefined => {
+    // The first entry ends a cycle of references.
+    if (!matches.has(id)) matches.set(id, undefined).set(id, find(id));
+    return matches.get(id);
+  };
+  return match;
 }
 
 /**

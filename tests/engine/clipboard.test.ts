@@ -110,12 +110,13 @@ test('a copied fence device is not called after another server', () => {
 test('two servers are copied with what is replicated between them', () => {
   const after = paste(pair, [alice, bob], designOf('nas'));
   const lines = added(designOf('nas'), after);
-  // The cluster there is called kolab, which does not take that name from a resource.
-  expect(lines.filter((line) => line.startsWith('drbd'))).toEqual([
-    'drbd-resource kolab',
-    'drbd-volume kolab/0',
-    'drbd-replica kolab on alice',
-    'drbd-replica kolab on bob',
+  // The cluster there is called kolab, so the copied one and its resource of that name are renamed together.
+  expect(lines.filter((line) => /^(drbd|cluster)/.test(line))).toEqual([
+    'cluster kolab2',
+    'drbd-resource kolab2',
+    'drbd-volume kolab2/0',
+    'drbd-replica kolab2 on alice',
+    'drbd-replica kolab2 on bob',
   ]);
 });
 
@@ -303,15 +304,14 @@ test.each([
   expect(verdict).toMatchObject({ ok: false, why: expect.stringContaining('Duplicate the server instead') });
 });
 
-test('a cluster that is copied without its NAS keeps its services, with data directories of their own', () => {
-  const design = designOf('nas');
+test.each([
+  ['nas', 'export', 'filer'],
+  ['san', 'lun', 'san-array'],
+])('a cluster that is copied in %s gets its own %s on the same %s', (id, storage, device) => {
+  const design = designOf(id);
   const after = paste(design, [clusterOf(design, 'Kolab')], design);
-  expect(added(design, after)).toEqual(expect.arrayContaining(['mount NFS Mount', 'service IMAP']));
+  const types = added(design, after).map((line) => line.split(' ')[0]);
+  expect(types).toEqual(expect.arrayContaining([storage, 'mount', 'service', 'floating-address']));
+  expect(types).not.toContain(device);
   expect(errorsIn(after)).toEqual(errorsIn(design));
-});
-
-test('a cluster that is copied without its LUN has no mount, service or virtual IP address', () => {
-  const design = designOf('san');
-  const after = paste(design, [clusterOf(design, 'Kolab')], design);
-  expect(added(design, after).filter((line) => /^(floating-address|service|mount) /.test(line))).toEqual([]);
 });

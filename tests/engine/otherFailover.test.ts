@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { diff, importDot, plan, render } from '../../src/api/index.ts';
 import { textOf } from '../../src/bundle/files/configFragment.ts';
-import { copyPart } from '../../src/clipboard/copyPart.ts';
 import { pastePart } from '../../src/clipboard/pastePart.ts';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import { sequentialIds } from '../../src/core/edits/sequentialIds.ts';
@@ -77,8 +76,8 @@ describe.each([
 
   test('keeps that in its file and in a copy', () => {
     expect(engine.load(printDesign(design))).toMatchObject({ ok: true, value: { elements: design.elements } });
-    const part = copyPart(engine.analyze(design).index, engine.nesting(design), [IMAP]);
-    const pasted = pastePart(engine, design, { part, chain: [second], newId: sequentialIds(design.elements) });
+    const part = engine.copy(design, [IMAP]);
+    const pasted = pastePart(engine, design, { part, chainOf: () => [second], newId: sequentialIds(design.elements) });
     expect(pasted.design.elements[pasted.roots[0]]).toMatchObject({ failoverBy: 'vsphere' });
   });
 

@@ -5,7 +5,7 @@ import type { ElementBase } from '../model/element.ts';
 
 /** The first candidate that is not in `taken`. `candidate` is called with 0, 1, 2 … and must not repeat a value. */
 export function firstFree(taken: Iterable<string>, candidate: (at: number) => string): string {
-  const known = new Set(taken);
+  const known = taken instanceof Set ? taken : new Set(taken);
   for (let at = 0; ; at += 1) {
     const text = candidate(at);
     if (!known.has(text)) return text;
@@ -56,14 +56,16 @@ export function unusedName(siblings: readonly ElementBase[], stem: string): stri
  * The name for a copy, with its number incremented: "Kolab Server 2", "Kolab Server 3". The digit in a name such as POP3 is not a
  * counter.
  */
-export function nextName(siblings: readonly ElementBase[], name: string): string {
-  // The number in "fence_web1" belongs to the hostname. "fence_web2" would suggest another host.
-  if (/^[a-z]+_/.test(name)) return firstFree(namesOf(siblings), (at) => (at === 0 ? name : `${name}_${at + 1}`));
+export function nextName(taken: ReadonlySet<string>, name: string): string {
   const [, stem, digits] = /^(.*?(?<![A-Z\d]))(\d+)$/s.exec(name) ?? [];
-  if (stem === undefined) return unusedName(siblings, name);
-  return firstFree(namesOf(siblings), (at) => (at === 0 ? name : `${stem}${Number(digits) + at}`));
+  const numbered = (at: number): string => {
+    // The number in "fence_web1" belongs to the hostname. "fence_web2" would suggest another host.
+    if (/^[a-z]+_/.test(name)) return `${name}_${at + 1}`;
+    return stem === undefined ? `${name} ${at + 1}` : `${stem}${Number(digits) + at}`;
+  };
+  return firstFree(taken, (at) => (at === 0 ? name : numbered(at)));
 }
 
-function namesOf(siblings: readonly ElementBase[]): string[] {
-  return siblings.map((sibling) => sibling.name);
+export function namesOf(siblings: readonly ElementBase[]): Set<string> {
+  return new Set(siblings.map((sibling) => sibling.name));
 }

@@ -124,10 +124,18 @@ async function expectTidyingToChangeNoHost(plain, style, seed) {
     const { elements, view } = copy.edit(design, newId);
     expect(view.appearance).toMatchObject(design.view.appearance);
     const isCopy = ({ id, type }) => !design.elements[id] && type === design.elements[ownerId].type;
+    const look = design.view.appearance[ownerId];
     const looks = Object.values(elements)
       .filter(isCopy)
-      .map(({ id }) => view.appearance[id]);
-    expect(looks).toContainEqual(design.view.appearance[ownerId]);
+      .map(({ id, name }) => ({ look: view.appearance[id], isRenamed: name !== design.elements[ownerId].name }));
+    // A renamed copy gets a label of its own.
+    const label = look?.label && expect.toSatisfy((text) => text !== look.label && text.startsWith(look.label[0]));
+    expect(looks).toContainEqual(
+      expect.toBeOneOf([
+        { look, isRenamed: false },
+        { look: label ? { ...look, label } : look, isRenamed: true },
+      ]),
+    );
     expect(Object.keys(view.appearance).filter((key) => !elements[ownerOf(key)])).toEqual([]);
   }
 

@@ -5,6 +5,7 @@ import { RemoteCopy, Replica, Resource } from '../model/elements.ts';
 import { actions } from './actions.ts';
 import { connectPair, linkAdvice, represents } from './connect.ts';
 import { dropMoved, dropNew } from './drop.ts';
+import { fitCopies } from './fitCopies.ts';
 import { palette } from './palette.ts';
 import { promoteSurvivors } from './roles.ts';
 import { settle } from './settle.ts';
@@ -22,4 +23,5 @@ export const edits = editsOf({
     isA(Replica, element) || isA(Resource, element) || isA(RemoteCopy, element) ? elementLine(element) : undefined,
   actions,
   settle,
+  fitCopies,
 });

@@ -6,7 +6,15 @@ import type { ElementId } from '#core/model/element.ts';
 import { slugOf } from '#core/model/slug.ts';
 import { isInSubnet } from '#core/network/subnet.ts';
 import { addNetwork, Network, nextFreeAddress } from '#kinds/common/index.ts';
-import { CONTROLLER_WWPN, LUN_ALIAS, LUN_NUMBER, LUN_VOLUME_GROUP, LUN_WWID, TARGET_NAME } from '../model/claims.ts';
+import {
+  CONTROLLER_WWPN,
+  INITIATOR_NAME,
+  LUN_ALIAS,
+  LUN_NUMBER,
+  LUN_VOLUME_GROUP,
+  LUN_WWID,
+  TARGET_NAME,
+} from '../model/claims.ts';
 import { Lun, SanArray, SanController, SanSwitch } from '../model/elements.ts';
 import { controllersBehind, switchesFor, type Transport } from './fabrics.ts';
 
@@ -52,7 +60,7 @@ export function newPort(index: DesignIndex, transport: Transport, fabric: SanSwi
 }
 
 /** The last two bytes of a WWPN. */
-export function wwpnSuffix(number: number): string {
+function wwpnSuffix(number: number): string {
   return number.toString(16).padStart(4, '0').replace(/^../, '$&:');
 }
 
@@ -83,22 +91,27 @@ function letterAt(at: number): string {
   return at < 26 ? String.fromCharCode(65 + at) : String(at + 1);
 }
 
+/** An unused example WWID. */
+export function newWwid(index: DesignIndex): string {
+  const first = index.all(Lun).length + 0xa1;
+  return firstUnclaimed(index, LUN_WWID, (at) => `36001405${(first + at).toString(16).padStart(25, '0')}`);
+}
+
+/** An unused example WWPN for a host adapter. */
+export function newAdapterWwpn(index: DesignIndex): string {
+  return firstUnclaimed(index, INITIATOR_NAME, (at) => `21:00:00:24:ff:00:${wwpnSuffix(at + 1)}`);
+}
+
 /** Adds a 1 TiB LUN with a unique number, alias and WWID, under HA-LVM (lvmsystemid(7)). */
 export function addLun(builder: EditBuilder, arrayId: ElementId): Lun {
   const { index } = builder;
   const number = firstUnclaimed(index, { ...LUN_NUMBER, scopes: [arrayId] }, (at) => at);
-  const luns = index.all(Lun);
   const alias = firstUnclaimed(index, LUN_ALIAS, (at) => `data${at}`);
-  const wwid = firstUnclaimed(
-    index,
-    LUN_WWID,
-    (more) => `36001405${(luns.length + more + 0xa1).toString(16).padStart(25, '0')}`,
-  );
   return builder.add(Lun, `LUN ${number}`, {
     arrayId,
     number,
     size: TIB,
-    wwid,
+    wwid: newWwid(index),
     alias,
     volumeGroup: firstUnclaimed(index, LUN_VOLUME_GROUP, (more) =>
       more === 0 ? `vg_${alias}` : `vg_${alias}_${more + 1}`,

@@ -39,7 +39,9 @@ test('a LUN on a server is mapped over every switch and mounted', () => {
   expect(editor.all('mount')).toMatchObject([{ path: '/srv/data0', standbyIds: [] }]);
   editor.link('bob', 'LUN 0');
   expect(editor.all('mount')).toMatchObject([{ path: '/srv/data0', standbyIds: [editor.find('bob').id] }]);
-  expect(editor.whyNotMove('LUN 0', 'bob')).toBe('LUN 0 can already fail over to bob.');
+  expect(editor.whyNotMove('LUN 0', 'bob')).toBe(
+    'bob already mounts LUN 0 after a failover. To prefer bob, drag the mount /srv/data0 there.',
+  );
 });
 
 test('a LUN with a cluster filesystem is mounted on each server', () => {

@@ -6,6 +6,7 @@ import { SanPath } from '../model/elements.ts';
 import { actions } from './actions.ts';
 import { connectPair, linkAdvice, represents } from './connect.ts';
 import { dropMoved, dropNew } from './drop.ts';
+import { fitCopies } from './fitCopies.ts';
 import { followNewNodes } from './followNewNodes.ts';
 import { followTransport } from './followTransport.ts';
 import { hostCells } from './hostCells.ts';
@@ -23,4 +24,5 @@ export const edits = editsOf({
   line: (element) => (isA(SanPath, element) ? elementLine(element) : undefined),
   actions,
   hostCells,
+  fitCopies,
 });

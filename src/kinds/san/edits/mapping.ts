@@ -24,7 +24,7 @@ import { INITIATOR_NAME } from '../model/claims.ts';
 import { Initiator, Lun, SanArray, SanPath, type SanController, type SanSwitch } from '../model/elements.ts';
 import { isWwpn } from '../model/isWwpn.ts';
 import { pathsTo } from '../model/sanPaths.ts';
-import { wwpnSuffix } from './arrays.ts';
+import { newAdapterWwpn } from './arrays.ts';
 import { controllersBehind, switchesFor } from './fabrics.ts';
 
 /** Maps a LUN to a server, adding initiators, a path through every switch and an address in every fabric. */
@@ -60,11 +60,9 @@ function addInitiator(builder: EditBuilder, array: SanArray, serverId: ElementId
       .find(Server, serverId)
       ?.hostName.toLowerCase()
       .replaceAll(/[^a-z0-9.-]/g, '-') ?? 'server';
-  const wwn = firstUnclaimed(builder.index, INITIATOR_NAME, (at) =>
-    array.transport === 'fc'
-      ? `21:00:00:24:ff:00:${wwpnSuffix(at + 1)}`
-      : `iqn.2024-05.org.example:${host}${at === 0 ? '' : `-${at + 1}`}`,
-  );
+  const iqnAt = (at: number): string => `iqn.2024-05.org.example:${host}${at === 0 ? '' : `-${at + 1}`}`;
+  const wwn =
+    array.transport === 'fc' ? newAdapterWwpn(builder.index) : firstUnclaimed(builder.index, INITIATOR_NAME, iqnAt);
   return builder.add(Initiator, wwn, { serverId, wwn, ...(switchId !== undefined && { switchId }) });
 }
 
@@ -153,8 +151,11 @@ export function mountLun(lun: Lun, server: Server, index: DesignIndex): Verdict 
   const there = mounts.find((mount) => mount.serverId === server.id || mount.standbyIds.includes(server.id));
   if (there) {
     if (!isMapped(index, lun, server.id)) return mapVerdict(lun, server, index);
-    const words = there.serverId === server.id ? 'is already mounted on' : 'can already fail over to';
-    return refuse(`${lun.name} ${words} ${server.name}.`);
+    return refuse(
+      there.serverId === server.id
+        ? `${lun.name} is already mounted on ${server.name}.`
+        : `${server.name} already mounts ${lun.name} after a failover. To prefer ${server.name}, drag the mount ${there.name} there.`,
+    );
   }
   const refusal =
     refuseOtherCluster(server.id, mounts.flatMap(candidateServersOf), index) ?? refuseSameName(lun, [server.id], index);

@@ -2,7 +2,7 @@ import { isUnclaimed } from '#core/claims/allocate.ts';
 import { inSequence, putElements, type Edit } from '#core/edits/edit.ts';
 import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
 import { nextFreeValue } from '#core/edits/nextValue.ts';
-import { nextName } from '#core/edits/unused.ts';
+import { namesOf, nextName } from '#core/edits/unused.ts';
 import { allow, choiceOf, mapEdit, type Verdict } from '#core/edits/verdict.ts';
 import { changedElements } from '#core/model/changedElements.ts';
 import { bySiblingOrder, type DesignIndex } from '#core/model/designIndex.ts';
@@ -38,7 +38,7 @@ export function addMemberLike(model: Member, context: EditContext): Verdict {
       const current = builder.index.get(model.id) as Member;
       const copy = isA(Service, current)
         ? copyService(builder, current, copyIds)
-        : builder.add(Box, nextName(builder.index.all(Box), current.name), ownFields(current));
+        : builder.add(Box, nextName(namesOf(builder.index.all(Box)), current.name), ownFields(current));
       joinTier(builder, tiersOf(model, builder.index)[0]?.id ?? '', copy);
     })(design, newId);
     return fitCopies(copyIds, context.at(added))(added, newId);
@@ -60,7 +60,8 @@ function copyService(builder: EditBuilder, model: Service, copyIds: Set<ElementI
     nextFreeValue(host?.hostName ?? '', (text) => isUnclaimed(index, SERVER_NAME, text));
   const server = addServer(builder, { siteId: host?.siteId, ...(hostName !== undefined && { hostName }) });
   const serverId = server.id;
-  if (host && host.name !== host.hostName) builder.patch(server, { name: nextName(index.all(Server), host.name) });
+  if (host && host.name !== host.hostName)
+    builder.patch(server, { name: nextName(namesOf(index.all(Server)), host.name) });
   if (host?.domainIds) builder.patch(server, { domainIds: host.domainIds });
   for (const { networkId } of index.by(Address, 'serverId', model.serverId))
     assignAddress(builder, serverId, networkId);
@@ -102,7 +103,7 @@ function copyDisks(builder: EditBuilder, modelId: ElementId, serverId: ElementId
 
 /** "nginx #2", because "nginx 2" would read as a version. A number in the name is continued. */
 function instanceName({ name }: Service, index: DesignIndex): string {
-  return nextName(index.all(Service), /(?<![A-Z\d.])\d+$/.test(name) ? name : `${name.slice(0, 200)} #2`);
+  return nextName(namesOf(index.all(Service)), /(?<![A-Z\d.])\d+$/.test(name) ? name : `${name.slice(0, 200)} #2`);
 }
 
 /** The numbered copies of a service follow its name. */

@@ -18,6 +18,7 @@ import {
   ensureFilesystem,
   isClusterFilesystem,
   locatedPartsOf,
+  openNetworks,
   Address,
   type Located,
 } from '#kinds/common/index.ts';
@@ -105,7 +106,7 @@ function replaceStorage(builder: Builder, sets: readonly DataSet[], type: Storag
     isA(Disk, one) ||
     isA(Address, one) ||
     isA(Server, one) ||
-    (isA(Network, one) && before.referrers(one.id).every(({ element }) => element.type !== 'san-switch'));
+    (isA(Network, one) && openNetworks(before).includes(one));
   for (const { id } of sets.flatMap(({ mounts }) => mounts)) builder.patch({ [id]: { sourceId: undefined } });
   builder.apply((design) => removeReleased(before, design, isReusable));
   let deviceId: ElementId | undefined;

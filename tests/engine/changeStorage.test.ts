@@ -5,7 +5,10 @@ import { patchElement } from '#core/edits/edit.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { engine } from '#engine/engine.ts';
+import { drbdCluster } from '#templates/wizards/drbdCluster.ts';
 import { storageTypes } from '#templates/wizards/index.ts';
+import { nasClients } from '#templates/wizards/nasClients.ts';
+import { wizardVerdict } from '#templates/wizards/wizard.ts';
 import { elementsOf } from '../import/findingsOf.ts';
 import { bundleFiles } from '../integration/offline/validateBundle.ts';
 import { change, draw, extend } from '../rules/designs.ts';
@@ -434,3 +437,28 @@ describe('a drawn design', () => {
     ]);
   });
 });
+
+test.each(['nas', 'glusterfs', 'drbd-single-primary'])(
+  'a cluster beside a SAN keeps out of its fabrics on %s',
+  (to) => {
+    const san = designOf('san');
+    const inserted = wizardVerdict(engine, san, {
+      wizard: to.startsWith('drbd') ? nasClients : drbdCluster,
+      values: {},
+    });
+    const before = inserted.edit(san, sequentialIds(san.elements));
+    const change = {
+      elementId: elementsOf(before, 'cluster').at(-1).id,
+      type: storageTypes.find(({ id }) => id === to),
+    };
+    const { value: after } = changeStorage(engine, before, change, sequentialIds(before.elements));
+    const usersOfFabrics = (design) =>
+      elementsOf(san, 'san-switch').flatMap(({ networkId }) =>
+        engine
+          .analyze(design)
+          .index.referrers(networkId)
+          .map(({ element }) => element.id),
+      );
+    expect(usersOfFabrics(after)).toEqual(usersOfFabrics(san));
+  },
+);

@@ -194,11 +194,13 @@ export {
 } from './edits/hostTable/hostTableParts.ts';
 export {
   addNetwork,
+  openNetworks,
   realNetworks,
   sharedNetworks,
   assignAddress,
   hasAddress,
   isDefaultAddress,
+  isDefaultSubnet,
   joinNetwork,
   nextFreeAddress,
   nextFreeHostName,
@@ -267,7 +269,7 @@ export { SAME_SETTINGS } from './generate/runbook/serviceData/runningDataSteps.t
 export { volumeOf } from './model/storage/volumeOf.ts';
 export { boundDirectories, namesItsData } from './model/services/dataBinds.ts';
 export { type Located, locatedPartsOf } from './edits/servers/sites.ts';
-export { clusterPeersOf } from './edits/servers/failoverServers.ts';
+export { clusterPeersOf, isExclusiveMount } from './edits/servers/failoverServers.ts';
 export { serversAt, mountOnAnyServer, provideStorage, dropSharedStorage } from './edits/services/provideStorage.ts';
 export { addedLine } from './edits/sketch/line.ts';
 export { addableColumns } from './edits/hostTable/hostCells.ts';

@@ -1,8 +1,12 @@
 import { field } from '#core/model/field.ts';
+import type { Normalized } from '#core/model/valueFormat.ts';
 import { z } from '#core/schema.ts';
+import { hostNameFormat, Network, Server, subnetFormat } from '#kinds/common/index.ts';
 
-/** A hostname without dots (RFC 1123, 2.1), as used for cluster node names. */
-const HOST_NAME = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/i;
+/** A text with the schema and the notation of an element's field. The rules check its content, in `wizardVerdict`. */
+function textLike(schema: z.ZodType | undefined, format: (text: string) => Normalized): z.ZodString {
+  return (schema as z.ZodString).overwrite((text) => format(text.trim()).text);
+}
 
 /** The wizard parameter for the number of servers, from `least` to `most`. */
 export function serverCount(least: number, most: number, usual = least) {
@@ -10,27 +14,14 @@ export function serverCount(least: number, most: number, usual = least) {
 }
 
 /** The wizard parameter for the names of the first servers. The others get generated names. */
-export const hostNames = field(
-  z
-    .array(z.string().regex(HOST_NAME, 'A hostname can contain only letters, digits and hyphens'))
-    .refine(
-      (names) => new Set(names.map((name) => name.toLowerCase())).size === names.length,
-      'Hostnames must be unique',
-    )
-    .default([]),
-  {
-    label: 'Hostnames',
-    help: 'Names for the first servers. The remaining servers continue the numbering or are named automatically.',
-  },
-);
-
-function isSubnet(text: string): boolean {
-  return z.cidrv4().safeParse(text).success;
-}
+export const hostNames = field(z.array(textLike(Server.fields['hostName'], hostNameFormat).min(1)).default([]), {
+  label: 'Hostnames',
+  help: 'Names for the first servers. The remaining servers continue the numbering or are named automatically.',
+});
 
 /** The wizard parameter for the subnet of a network that the design does not have yet. */
 export function subnet(label: string, cidr: string) {
-  return field(z.string().refine(isSubnet, 'Enter a subnet such as 10.1.1.0/24').default(cidr), {
+  return field(textLike(Network.fields['cidr'], subnetFormat).default(cidr), {
     label,
     help: 'Used only if the design does not have such a network yet.',
   });
@@ -40,8 +31,7 @@ export function subnet(label: string, cidr: string) {
 export const diskSize = field(
   z
     .int()
-    .min(1024 ** 3)
-    .max(2 ** 50)
+    .min(1)
     .default(500 * 1024 ** 3),
   { label: 'Data disk size', unit: 'bytes' },
 );

@@ -1,10 +1,10 @@
 import { claimTable } from '#core/claims/claimTable.ts';
 import { nextFreeValue } from '#core/edits/nextValue.ts';
-import { bySiblingOrder } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { countFreeHosts } from '#core/network/addressAllocation.ts';
-import { IP_ADDRESSES } from '#kinds/common/index.ts';
+import { parseSubnet } from '#core/network/subnet.ts';
+import { IP_ADDRESSES, isDefaultSubnet, Network, openNetworks } from '#kinds/common/index.ts';
 import { BuildError, type Builder } from '../builder.ts';
 
 /** The purpose and the name of the network for each subnet parameter. */
@@ -21,23 +21,24 @@ const NETWORKS = {
  */
 export function ensureNetwork(builder: Builder, parameter: keyof typeof NETWORKS, cidr: string, hosts: number): void {
   const { purpose, name } = NETWORKS[parameter];
-  const elements = elementsOf(builder);
-  const networks = elements.filter(({ type }) => type === 'network').sort(bySiblingOrder);
-  const known = networks.find((network) => fieldValue(network, 'purpose') === purpose);
+  const known = openNetworks(builder.index).find((network) => network.purpose === purpose);
   if (known) {
     const taken = [...claimTable(builder.index, IP_ADDRESSES).byElement.values()].flat().map(({ text }) => text);
-    const free = countFreeHosts(String(fieldValue(known, 'cidr')), taken);
+    const free = countFreeHosts(known.cidr, taken);
     if (free >= hosts) return;
     // No parameter can fix this: the design's existing network is used, whatever subnet was entered.
     throw new BuildError(
       `${hosts} addresses are required, but ${known.name} has only ${free} free. Enlarge its subnet first.`,
     );
   }
-  const taken = networks.find((network) => fieldValue(network, 'cidr') === cidr);
+  const taken = builder.index.all(Network).find((network) => network.cidr === cidr);
+  // The proposed subnet can be that of a SAN fabric. The edits that follow then choose a free one.
+  if (taken && isDefaultSubnet(cidr) && !openNetworks(builder.index).includes(taken)) return;
   if (taken)
     throw new BuildError(`The subnet ${cidr} is already used by ${taken.name}. Choose another subnet.`, parameter);
   const room = countFreeHosts(cidr);
-  if (room < hosts)
+  // A rule reports a malformed subnet.
+  if (parseSubnet(cidr) && room < hosts)
     throw new BuildError(`${hosts} addresses are required, but ${cidr} has only ${room} for hosts.`, parameter);
   const id = builder.drop('network');
   builder.set(id, 'purpose', purpose);

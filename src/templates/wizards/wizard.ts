@@ -1,9 +1,15 @@
-import { putElements, type NewId } from '#core/edits/edit.ts';
+import { putElements, type Edit } from '#core/edits/edit.ts';
+import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import { withExamples } from '#core/edits/valueOrigins.ts';
 import { allow, refuse, type Verdict } from '#core/edits/verdict.ts';
 import { changedElements } from '#core/model/changedElements.ts';
 import type { Design } from '#core/model/design.ts';
+import { metadataOf } from '#core/model/field.ts';
+import { fieldShape } from '#core/model/fieldShape.ts';
+import { fieldValue } from '#core/model/fieldValue.ts';
 import { isSameValue } from '#core/model/isSameValue.ts';
+import type { Finding } from '#core/rules/rule.ts';
+import { isBlocking } from '#core/rules/runRules.ts';
 import type { z } from '#core/schema.ts';
 import { BuildError, createBuilder, type Builder, type DesignEditor } from '../builder.ts';
 
@@ -26,36 +32,73 @@ export function defineWizard<S extends z.ZodObject>(wizard: Wizard<S>): Wizard {
 /** A verdict whose refusal may name the parameter that has to change. */
 export type WizardVerdict = Verdict & { readonly parameter?: string | undefined };
 
-/** The edit that applies a wizard to a design, or why it cannot be applied. `values` are validated here. */
-export function wizardVerdict(editor: DesignEditor, design: Design, { wizard, values }: WizardRequest): WizardVerdict {
+/** An editor that also runs the rules. */
+export interface CheckingEditor extends DesignEditor {
+  analyze(design: Design): { readonly findings: readonly Finding[] };
+}
+
+/**
+ * The edit that applies a wizard to a design, or why it cannot be applied. `values` are validated here. A typed text or size is refused with the
+ * error that the inspector would show for it.
+ */
+export function wizardVerdict(
+  editor: CheckingEditor,
+  design: Design,
+  { wizard, values }: WizardRequest,
+): WizardVerdict {
   const read = wizard.parameters.safeParse(values);
   if (!read.success) {
     const [issue] = read.error.issues;
     return refuse(`${issue?.path.join(', ') ?? 'Value'}: ${issue?.message ?? 'invalid value'}.`);
   }
   const defaults = wizard.parameters.parse({});
-  const typed = new Set(
-    Object.entries(read.data).flatMap(([name, value]) => (isSameValue(value, defaults[name]) ? [] : value)),
-  );
-  const build = (start: Design, newId: NewId): Design => {
-    const builder = createBuilder(editor, start, newId);
-    wizard.build(builder, read.data);
-    const added = changedElements(start.elements, builder.design.elements).added.filter(
-      ({ id }) => !start.elements[id],
-    );
-    return putElements(
-      builder.design,
-      added.map((element) => withExamples(editor.catalog, element, (value) => !typed.has(value))),
-    );
+  const typed = Object.keys(read.data).filter((name) => !isSameValue(read.data[name], defaults[name]));
+  const typedValues = new Set(typed.flatMap((name) => read.data[name]));
+  const editWith =
+    (chosen: WizardRequest['values']): Edit =>
+    (start, newId) => {
+      const builder = createBuilder(editor, start, newId);
+      wizard.build(builder, chosen);
+      const added = changedElements(start.elements, builder.design.elements).added.filter(
+        ({ id }) => !start.elements[id],
+      );
+      return putElements(
+        builder.design,
+        added.map((element) => withExamples(editor.catalog, element, (value) => !typedValues.has(value))),
+      );
+    };
+  const tryWith = (chosen: WizardRequest['values']): Design | BuildError => {
+    try {
+      return editWith(chosen)(design, sequentialIds(design.elements));
+    } catch (error) {
+      if (error instanceof BuildError) return error;
+      throw error;
+    }
   };
-  try {
-    let count = 0;
-    build(design, (type) => `${type}-trial-${(count += 1)}`);
-  } catch (error) {
-    if (error instanceof BuildError) return { ...refuse(error.message), parameter: error.parameter };
-    throw error;
+  const built = tryWith(read.data);
+  if (built instanceof BuildError) return { ...refuse(built.message), parameter: built.parameter };
+  const errorsIn = (one: Design): readonly Finding[] => editor.analyze(one).findings.filter(isBlocking);
+  for (const parameter of typed.filter((name) => isFreeInput(wizard.parameters.shape[name]))) {
+    const errors = errorsIn(built).filter(({ elementId }) => !Object.hasOwn(design.elements, elementId));
+    if (errors.length === 0) break;
+    // A parameter causes the errors that its default avoids.
+    const usual = tryWith({ ...read.data, [parameter]: defaults[parameter] });
+    const keyOf = ({ ruleId, elementId }: Finding): string => `${ruleId} ${elementId}`;
+    const others = new Set(usual instanceof BuildError ? [] : errorsIn(usual).map(keyOf));
+    const caused = errors.filter((error) => !others.has(keyOf(error)));
+    const typedIn = ({ elementId, field = '' }: Finding): unknown =>
+      built.elements[elementId] && fieldValue(built.elements[elementId], field);
+    const error =
+      caused.find((one) => [read.data[parameter]].flat().includes(typedIn(one))) ??
+      (usual instanceof BuildError ? undefined : caused[0]);
+    if (error) return { ...refuse(error.message), parameter };
   }
-  return allow(`Insert ${wizard.title}`, build);
+  return allow(`Insert ${wizard.title}`, editWith(read.data));
+}
+
+/** True for a parameter that is typed rather than chosen or counted. */
+function isFreeInput(schema: z.ZodType): boolean {
+  return fieldShape(schema)?.kind.startsWith('text') === true || metadataOf(schema)?.unit === 'bytes';
 }
 
 /** A wizard and its parameter values. */

@@ -1,4 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { sequentialIds } from '#core/edits/sequentialIds.ts';
+import { metadataOf } from '#core/model/field.ts';
+import { normalizeValue } from '#core/model/valueFormat.ts';
 import type { Design, TargetOs } from '#core/model/design.ts';
 import { engine } from '#engine/engine.ts';
 import { Resource } from '#kinds/drbd/index.ts';
@@ -144,9 +147,9 @@ test('clients of a NAS mount each export', () => {
 
 test.each([
   [drbdCluster, { servers: 9 }, 'servers'],
-  [drbdCluster, { hostNames: ['a b'] }, 'A hostname can contain only letters, digits and hyphens'],
-  [drbdCluster, { hostNames: ['mail', 'MAIL'] }, 'Hostnames must be unique'],
-  [drbdCluster, { clientSubnet: 'x"; rm -rf /' }, 'Enter a subnet such as'],
+  [drbdCluster, { hostNames: ['a b'] }, 'which is invalid (expected dot-separated labels'],
+  [drbdCluster, { hostNames: ['mail', 'MAIL'] }, 'A server named MAIL already exists'],
+  [drbdCluster, { clientSubnet: 'x"; rm -rf /' }, 'expected CIDR notation'],
   [
     drbdCluster,
     { clientSubnet: '10.1.1.0/24' },
@@ -155,6 +158,51 @@ test.each([
   [glusterVolume, { form: '__proto__' }, 'form'],
 ])('%# is refused with the reason', (wizard, values, why) => {
   expect(whyNot(wizard, values)).toContain(why);
+});
+
+describe.each(wizards)('$id has the checks of the inspector', (wizard) => {
+  const usual = insert(wizard, {});
+  const fieldsOf = (name: string): readonly [type: string, field: string, texts: readonly string[]] =>
+    name === 'hostNames'
+      ? ['server', 'hostName', ['db1.example.com', 'db1.example.com.', 'DB1', 'db_1', '-db', '17', 'a'.repeat(64)]]
+      : ['network', 'cidr', ['10.9.1.5/24', '127.0.0.0/24', '239.1.1.0/24', '10.9.0.0/255.255.0.0', '10.9.1.0', '']];
+  const names = Object.keys(wizard.parameters.shape).filter((name) => /^hostNames$|Subnet$/.test(name));
+
+  test.each(names)('in %s', (name) => {
+    const [type, field, texts] = fieldsOf(name);
+    const { index } = engine.analyze(usual);
+    const element = index.elements.find(
+      (one) => one.type === type && (type === 'server' || one['cidr'] === wizard.parameters.parse({})[name]),
+    )!;
+    const { format } = metadataOf(engine.catalog.get(type)!.fields[field]!)!;
+    for (const text of texts) {
+      const typed = engine.fieldVerdict(
+        usual,
+        element.id,
+        field,
+        normalizeValue(text, format, { element, index }).text,
+      );
+      const { findings } = engine.analyze(typed.ok ? typed.edit(usual, sequentialIds(usual.elements)) : usual);
+      const error = findings.find((one) => one.severity === 'error' && one.elementId === element.id);
+      const verdict = wizardVerdict(engine, empty, { wizard, values: { [name]: type === 'server' ? [text] : text } });
+      expect(verdict, text).toMatchObject(error ? { why: error.message, parameter: name } : { ok: true });
+    }
+  });
+});
+
+test('the parameter with the fault is named, also beside others that were typed', () => {
+  const values = { hostNames: ['db1.example.com'], clientSubnet: '10.9.0.0/24', ringSubnet: '127.0.0.0/24' };
+  expect(wizardVerdict(engine, empty, { wizard: drbdCluster, values })).toMatchObject({ parameter: 'ringSubnet' });
+  expect(whyNot(drbdCluster, { hostNames: ['db1', 'db1.example.com'] })).toContain('differs only in its domain');
+  const plan = { clientSubnet: 'fd00:1::/64', replicationSubnet: 'fd00:2::/64', ringSubnet: 'fd00:3::/64' };
+  expect(errorsOf(insert(drbdCluster, plan))).toEqual([]);
+});
+
+test.each([nasClients, glusterVolume])('$id stays out of the fabrics of a SAN', (wizard) => {
+  const before = insert(sanCluster, {});
+  const after = insert(wizard, { storageSubnet: '10.77.0.0/24' }, before);
+  const device = Object.values(after.elements).find(({ type }) => /^(filer|gluster-pool)$/.test(type))!;
+  expect(after.elements[device['networkId']]).toMatchObject({ name: 'storage', cidr: '10.77.0.0/24' });
 });
 
 test('more names than servers are refused, not dropped', () => {

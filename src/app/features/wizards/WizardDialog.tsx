@@ -1,6 +1,6 @@
 import { CircleAlert, Plus } from 'lucide-react';
 import { useMemo, useRef, useState, type FormEvent } from 'react';
-import { engine } from '#engine/editorEngine.ts';
+import { engine } from '#engine/engine.ts';
 import { newId } from '#platform/newId.ts';
 import { wizards } from '#templates/wizards/index.ts';
 import { wizardVerdict, type Wizard, type WizardRequest } from '#templates/wizards/wizard.ts';

@@ -84,15 +84,22 @@ const SUBSTITUTES: Readonly<Record<Purpose, readonly Purpose[]>> = {
   cluster: ['cluster', 'replication', 'client', 'storage'],
 };
 
+/** The networks that an edit may choose. The network of a SAN switch is a fabric, which carries only iSCSI. */
+export function openNetworks(index: DesignIndex): readonly Network[] {
+  return index
+    .all(Network)
+    .filter(({ id }) => index.referrers(id).every(({ element }) => element.type !== 'san-switch'));
+}
+
 /** The networks in which all these servers have addresses, and which can serve a purpose, best first. */
 export function sharedNetworks(
   index: DesignIndex,
   purpose: Purpose,
   serverIds: readonly ElementId[],
 ): readonly Network[] {
-  const shared = index
-    .all(Network)
-    .filter(({ id }) => serverIds.length > 0 && serverIds.every((serverId) => hasAddress(index, serverId, id)));
+  const shared = openNetworks(index).filter(
+    ({ id }) => serverIds.length > 0 && serverIds.every((serverId) => hasAddress(index, serverId, id)),
+  );
   return SUBSTITUTES[purpose].flatMap((wanted) => shared.filter((network) => network.purpose === wanted));
 }
 
@@ -105,7 +112,7 @@ export function realNetworks(
   purpose: Purpose,
   serverIds: readonly ElementId[],
 ): readonly Network[] {
-  const isLacking = index.all(Network).every((network) => network.purpose !== purpose);
+  const isLacking = openNetworks(index).every((network) => network.purpose !== purpose);
   const ids = new Set(serverIds.length === 0 && isLacking ? index.all(Address).map((one) => one.serverId) : serverIds);
   return sharedNetworks(index, purpose, [...ids]).filter((network) => {
     const isGiven = (element: Network | Address, field: string, value: string): boolean => {
@@ -120,11 +127,6 @@ export function realNetworks(
   });
 }
 
-/** The first network with this purpose, or else a new one. */
-export function findOrAddNetwork(builder: EditBuilder, purpose: Purpose): Network {
-  return builder.index.all(Network).find((network) => network.purpose === purpose) ?? addNetwork(builder, purpose);
-}
-
 /**
  * Returns a network for a purpose, and gives each server an address in it. Servers that share a real network get no made-up one, even if it has
  * another purpose. The checks then report what sharing it costs.
@@ -134,7 +136,8 @@ export function joinNetwork(builder: EditBuilder, purpose: Purpose, serverIds: r
   const network =
     sharedNetworks(index, purpose, serverIds).find((one) => one.purpose === purpose) ??
     realNetworks(index, purpose, serverIds)[0] ??
-    findOrAddNetwork(builder, purpose);
+    openNetworks(index).find((one) => one.purpose === purpose) ??
+    addNetwork(builder, purpose);
   for (const serverId of serverIds) assignAddress(builder, serverId, network.id);
   return network;
 }

@@ -12,6 +12,11 @@ ruleCases(rule, {
       design: change('drbd-single-primary', { 'network-replication': { cidr: '10.1.1.31/24' } }),
       reports: ['network-replication'],
     },
+    loopback: {
+      design: change('drbd-single-primary', { 'network-replication': { cidr: '127.0.0.0/24' } }),
+      reports: ['network-replication'],
+      message: /reserved for loopback/,
+    },
   },
   good: {
     IPv4: template('drbd-single-primary'),

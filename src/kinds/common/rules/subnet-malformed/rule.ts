@@ -1,8 +1,16 @@
-import { parseSubnet } from '#core/network/subnet.ts';
+import { isInSubnet, parseSubnet } from '#core/network/subnet.ts';
 import { reportMalformed } from '#core/rules/reportMalformed.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Network } from '../../model/elements/index.ts';
 import { Subnet } from '#kinds/common/model/elements/index.ts';
+
+/** The ranges whose addresses no interface between hosts can have (RFC 6890, RFC 5771, RFC 4291). */
+const RESERVED = [
+  ['127.0.0.0/8', 'loopback'],
+  ['::1/128', 'loopback'],
+  ['224.0.0.0/4', 'multicast'],
+  ['ff00::/8', 'multicast'],
+] as const;
 
 export const rule = defineRule<Network | Subnet>({
   id: 'common/subnet-malformed',
@@ -13,6 +21,12 @@ export const rule = defineRule<Network | Subnet>({
   appliesTo: [Network, Subnet],
   originFields: ['network.cidr'],
   check(network, { index }) {
+    const [start = ''] = parseSubnet(network.cidr) ? network.cidr.split('/') : [];
+    const reserved = RESERVED.find(([range]) => isInSubnet(start, range));
+    if (reserved) {
+      const message = `The subnet of ${network.name} is ${network.cidr}, which is reserved for ${reserved[1]} and cannot connect servers.`;
+      return [{ message, field: 'cidr' }];
+    }
     return reportMalformed({
       owner: network,
       index,

@@ -2,6 +2,7 @@ import { describe, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
 import { converted, CONVERSIONS } from '../support/converted.ts';
 import { designOf } from '../support/designOf.ts';
+import { startEditor } from '../support/editor.ts';
 import { isFull, everyNth, sample } from '../support/full.ts';
 import { variants } from '../variants/index.ts';
 import { variantBundle } from '../variants/variantBundle.ts';
@@ -39,6 +40,19 @@ describe.skipIf(!hasTools(...tools))('every applicable validator accepts', () =>
   test.concurrent.for(cases)('$title', async (variant, { expect }) => {
     expect(await validateFiles(variantBundle(variant), variant.judges)).toEqual([]);
   });
+
+  const withDrbd = ['drbd-single-primary', 'drbd-recovery-site', 'drbd-dual-primary', 'drbd-tie-breaker', 'drbd-iscsi'];
+
+  test.concurrent.for(sample(withDrbd, everyNth(5)))(
+    '%s with a further volume, and its copy',
+    async (id, { expect }) => {
+      const editor = startEditor(designOf(id));
+      editor.drop('disk-data', editor.all('drbd-resource')[0].id);
+      editor.duplicate(editor.all('cluster')[0].id);
+      expect(editor.all('drbd-volume').filter(({ name }) => name.endsWith('/1'))).toHaveLength(2);
+      expect(await validateFiles(bundleFiles(editor.design), isFull ? offlineValidators : fastValidators)).toEqual([]);
+    },
+  );
 
   test.concurrent.for(sample(CONVERSIONS, everyNth(11)))('%s, changed to %s', async ([from, to], { expect }) => {
     expect(

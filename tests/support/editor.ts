@@ -44,6 +44,7 @@ export function startEditor(design: Design = engine.newDesign('By hand')): TestE
     const isCalled = (element: ElementBase): boolean =>
       element.name === short || (element as unknown as Record<string, unknown>)['device'] === `/dev/${short}`;
     const found =
+      elements.find((element) => element.id === name) ??
       elements.find((element) => element.name === name && !['member', 'gluster-peer'].includes(element.type)) ??
       elements.find((element) => isCalled(element) && onServer(element));
     if (!found) throw new Error(`There is no "${name}".`);

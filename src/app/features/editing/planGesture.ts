@@ -8,6 +8,7 @@ import type { Rect } from '#diagram/layout/layout.ts';
 import { siblingsOf } from '#diagram/placement/siblings.ts';
 import { markerOf, moveToSlot, slotAt } from '#diagram/placement/slots.ts';
 import { boxesAround, boxesOf, findBox, nodeIdOf, type Box } from '#diagram/tiles/boxes.ts';
+import { DROP_NOT_SUPPORTED } from '#engine/createGestures.ts';
 import { engine } from '#engine/editorEngine.ts';
 import type { LineRef } from '#kinds/contract/line.ts';
 import { newId } from '#platform/newId.ts';
@@ -84,6 +85,8 @@ export function planMove(pointer: Pointer, box: Box, along: readonly ElementId[]
     return refusal(`This is a standby. To move ${nameOf(design, box.id)}, drag it from where it runs.`);
   // What moves along is no target.
   const isOverSelection = hitBoxes(drawing, point).some(({ id }) => along.includes(id));
+  const onLine = along.length === 0 ? planOnLine(pointer, box) : undefined;
+  if (onLine && (onLine.verdict.ok || !isAmongSiblings(pointer, box))) return onLine;
   if (isPlaceable && (isOverSelection || isAmongSiblings(pointer, box))) return planArrangement(pointer, box, along);
 
   // If a selected box is already at the level of the drop, the selection is being arranged, and no part of it leaves its frame.
@@ -140,6 +143,16 @@ export function planMove(pointer: Pointer, box: Box, along: readonly ElementId[]
   const landed = withLanding(pointer, { targetId, verdict: together }, key);
   const warning = cachedWarning(design, `${targetId} ${key}`, together);
   return warning === '' ? landed : { ...landed, hint: `${landed.hint}. ${warning}` };
+}
+
+/** Plans the drop of a disk on a line that is all there is of its element, such as a DRBD resource. A box at the end of the line comes first. */
+function planOnLine({ design, drawing, point }: Pointer, { id }: Box): GesturePlan | undefined {
+  if (design.elements[id]?.type !== 'disk') return undefined;
+  const [tree, targetId] = [engine.nesting(design), hitArrow(drawing, point)];
+  const isOnLeaf = tree.node(hitBoxes(drawing, point, id)[0]?.id)?.form === 'leaf';
+  if (targetId === undefined || tree.node(targetId) || isOnLeaf) return undefined;
+  const verdict = engine.dropVerdict(design, { move: id }, targetId);
+  return verdict.ok || verdict.why !== DROP_NOT_SUPPORTED ? withHint({ targetId, verdict }) : undefined;
 }
 
 /**

@@ -3,15 +3,16 @@ import type { Action } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
 import type { ResourceManager } from '#core/resources/managedResource.ts';
-import { actionOf, addServer, Disk, formatActions, freeDataDisks, MAX_TARGETS, Server } from '#kinds/common/index.ts';
+import { actionOf, addServer, Disk, formatActions, MAX_TARGETS, Server } from '#kinds/common/index.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
 import { diskfulReplicas } from '../model/diskfulReplicas.ts';
 import { Replica, Resource, Volume } from '../model/elements.ts';
+import { addVolumeTo } from './addVolumeTo.ts';
 import { volumeOf } from './drop.ts';
 import { mountVolume } from './mountVolume.ts';
 import { replicateToServer } from './replicate.ts';
 import { replicaActions, replicateServerActions } from './replicateServer.ts';
-import { addTieBreaker, addVolume, replicasOf, resourceOn, versionSuffix } from './resources.ts';
+import { addTieBreaker, replicasOf, resourceOn, versionSuffix } from './resources.ts';
 import { modeAction, primaryAction } from './roles.ts';
 import { remoteCopiesOf } from '../model/remoteCopies.ts';
 
@@ -40,7 +41,7 @@ function resourceActions(resource: Resource, index: DesignIndex): Action[] {
       .flatMap((volume) => volumeActions(volume, index)),
     ...tieBreakerActions(resource, index),
     ...replicaActions(resource, index),
-    ...volumeAction(resource, index),
+    ...actionOf('add-volume', addVolumeTo(resource, index)),
   ];
 }
 
@@ -76,22 +77,6 @@ function tieBreakerActions(resource: Resource, index: DesignIndex, isNamed = fal
   return [...others.slice(0, MAX_TARGETS).map(offer), offer(undefined)];
 }
 
-/** The action that adds a volume, if every diskful server has a free data disk. */
-function volumeAction(resource: Resource, index: DesignIndex): Action[] {
-  const shares = diskfulReplicas(resource.id, index).map((replica) => ({
-    replica,
-    disk: freeDataDisks(index, replica.serverId)[0],
-  }));
-  if (shares.length < 2 || shares.some(({ disk }) => disk === undefined)) return [];
-  const edit = buildEdit(index.catalog, (builder) => {
-    const volume = addVolume(builder, resource);
-    for (const { replica, disk } of shares) {
-      if (disk) builder.patch(replica, { disks: [...replica.disks, { volumeId: volume.id, backingId: disk.id }] });
-    }
-  });
-  return [{ id: 'add-volume', label: `Add a volume to ${resource.resourceName} on free data disks`, edit }];
-}
-
 function diskActions(disk: Disk, index: DesignIndex): Action[] {
   const resource = resourceOn(index, disk.id);
   if (!resource) {
@@ -112,5 +97,6 @@ function diskActions(disk: Disk, index: DesignIndex): Action[] {
     ...(own ? primaryAction(own, resource, index) : []),
     ...(found ? volumeActions(found.volume, index) : []),
     ...modeAction(resource, index),
+    ...actionOf('add-volume', addVolumeTo(resource, index)),
   ];
 }

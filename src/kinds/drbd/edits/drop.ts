@@ -18,7 +18,8 @@ import {
 } from '#kinds/common/index.ts';
 import { addingMissing, afterAdding } from '#kinds/contract/composeGestures.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
-import { Replica, Resource, Volume } from '../model/elements.ts';
+import { RemoteCopy, Replica, Resource, Volume } from '../model/elements.ts';
+import { addVolumeTo } from './addVolumeTo.ts';
 import { mountVolume } from './mountVolume.ts';
 import { replicateToServer, whyNotSource } from './replicate.ts';
 import { addResource, resourceOn } from './resources.ts';
@@ -27,6 +28,8 @@ import { addResource, resourceOn } from './resources.ts';
 export function dropNew(item: string, target: ElementBase | undefined, context: EditContext): Verdict | undefined {
   const { index } = context;
   if (item === 'mount') return target && mountDropped(target, index);
+  const resource = resourceOfLine(target, index);
+  if (resource && item === 'disk-data') return addVolumeTo(resource, index);
   if (item !== 'drbd-resource') return undefined;
   if (isA(Disk, target)) return replicateSomewhere(target, context);
   if (isA(Server, target)) {
@@ -41,6 +44,11 @@ export function dropNew(item: string, target: ElementBase | undefined, context: 
   return !target || isCluster || isA(Site, target) || (isA(Tier, target) && serversAt(target, context).length > 0)
     ? pairIn(target, context)
     : undefined;
+}
+
+/** The resource that a replication line stands for. */
+function resourceOfLine(target: ElementBase | undefined, index: DesignIndex): Resource | undefined {
+  return index.find(Resource, isA(RemoteCopy, target) ? target.resourceId : target?.id);
 }
 
 function mountDropped(target: ElementBase, index: DesignIndex): Verdict | undefined {
@@ -127,7 +135,7 @@ function pairIn(into: ElementBase | undefined, context: EditContext): Verdict {
   );
 }
 
-/** The edit for dropping an existing element. A disk that is dropped on another server's disk is linked to it. */
+/** The edit for dropping an existing element. A disk that is dropped on another server's disk is linked to it, and one on a replication line becomes a volume. */
 export function dropMoved(
   moved: ElementBase,
   target: ElementBase | undefined,
@@ -136,6 +144,8 @@ export function dropMoved(
   const { index } = context;
   if (isA(Disk, moved) && isA(Disk, target) && moved.serverId !== target.serverId)
     return context.link(moved.id, target.id);
+  const resource = resourceOfLine(target, index);
+  if (isA(Disk, moved) && resource) return addVolumeTo(resource, index, moved);
   if ((isA(Resource, moved) || isA(Volume, moved)) && isA(Server, target)) {
     const found = volumeOf(moved, index);
     return found && mountVolume(found.volume, found.resource, index, target.id);

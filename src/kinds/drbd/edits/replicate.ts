@@ -57,7 +57,7 @@ function refuseTarget(source: Disk, server: Server | undefined, index: DesignInd
   );
 }
 
-function filesystemOn(disk: Disk, index: DesignIndex): Filesystem | undefined {
+export function filesystemOn(disk: Disk, index: DesignIndex): Filesystem | undefined {
   return disk.purpose === 'os' ? undefined : index.by(Filesystem, 'backingId', disk.id)[0];
 }
 

@@ -30,6 +30,7 @@ export function settle(before: ManagerInfo, after: ManagerInfo): Edit {
     followFencing(before, after),
     followMode(before.index, after.index),
     followLostParts(before.index, after.index),
+    followVolumeNames(before.index, after.index),
     followPreferredServer(before.index, after.index),
   ];
   return inSequence(edits);
@@ -65,6 +66,19 @@ function followLostParts(before: DesignIndex, after: DesignIndex): Edit {
       if (builder.index.children(resource.id).every(({ type }) => type !== part.type)) builder.remove([resource.id]);
       else if (isA(Replica, part) && part.role === 'primary') assignRoles(builder, resource);
     }
+  });
+}
+
+/** A volume that is named after its resource and number, such as r0/1, follows a change of either. */
+function followVolumeNames(before: DesignIndex, after: DesignIndex): Edit {
+  const nameOf = ({ resourceId, number }: Volume, index: DesignIndex): string =>
+    `${index.find(Resource, resourceId)?.resourceName}/${number}`;
+  const stale = after.all(Volume).filter((volume) => {
+    const old = before.find(Volume, volume.id);
+    return old && old !== volume && volume.name === nameOf(old, before) && volume.name !== nameOf(volume, after);
+  });
+  return buildEdit(after.catalog, (builder) => {
+    for (const volume of stale) builder.patch(volume, { name: nameOf(volume, after) });
   });
 }
 

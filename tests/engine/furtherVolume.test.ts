@@ -1,0 +1,95 @@
+import { describe, expect, test } from 'vitest';
+import { engine } from '#engine/engine.ts';
+import { Disk } from '#kinds/common/index.ts';
+import { Resource, Volume } from '#kinds/drbd/index.ts';
+import { productionExamples } from '#templates/production/index.ts';
+import { designOf } from '../support/designOf.ts';
+import { startEditor, type TestEditor } from '../support/editor.ts';
+import { sequentialIds } from '#core/edits/sequentialIds.ts';
+import type { Payload } from '#core/edits/verdict.ts';
+import type { Design } from '#core/model/design.ts';
+
+const RESOURCES = [...engine.templates, ...productionExamples].flatMap(({ id }) => {
+  const design = designOf(id);
+  return engine
+    .analyze(design)
+    .index.all(Resource)
+    .map((resource) => ({ id, design, resource }));
+});
+
+function drop(design: Design, payload: Payload, targetId: string): Design {
+  const verdict = engine.dropVerdict(design, payload, targetId);
+  if (!verdict.ok) throw new Error(verdict.why);
+  return verdict.edit(design, sequentialIds(design.elements));
+}
+
+describe.each(RESOURCES)('a disk on the line of $resource.name in $id', ({ design, resource }) => {
+  const holdersIn = (one: Design) =>
+    engine
+      .analyze(one)
+      .index.children(resource.id)
+      .filter((part) => part['disks']?.length > 0);
+  const expectVolume = (after: Design): Disk[] => {
+    const { index } = engine.analyze(after);
+    const volumes = index.by(Volume, 'resourceId', resource.id);
+    expect(volumes.map(({ name }) => name)).toEqual(volumes.map((_, at) => `${resource.resourceName}/${at}`));
+    const disks = holdersIn(after).map((holder) => {
+      expect(holder['disks'].map(({ volumeId }) => volumeId)).toEqual(volumes.map(({ id }) => id));
+      return index.find(Disk, holder['disks'].at(-1).backingId)!;
+    });
+    expect(disks.filter(({ id }) => design.elements[id])).toEqual([]);
+    expect(new Set(disks.map(({ size }) => size)).size).toBe(1);
+    expect(startEditor(after).errors()).toEqual(startEditor(design).errors());
+    return disks;
+  };
+
+  test('becomes a volume, if it is from the palette', () => {
+    expectVolume(drop(design, { new: 'disk-data' }, resource.id));
+  });
+
+  test('becomes a volume, if any of its servers has it', () => {
+    for (const holder of holdersIn(design)) {
+      const before = drop(design, { new: 'disk-data' }, holder['serverId']);
+      const id = Object.keys(before.elements).find((one) => !design.elements[one])!;
+      expect(expectVolume(drop(before, { move: id }, resource.id))).toContainEqual(before.elements[id]);
+    }
+  });
+});
+
+function withDiskOn(server: string): TestEditor {
+  const editor = startEditor(designOf('drbd-cross-link'));
+  if (server === 'charlie') editor.drop('server');
+  editor.drop('disk-data', server);
+  return editor;
+}
+
+test('a mounted disk of the primary keeps its filesystem, which can then fail over', () => {
+  const editor = withDiskOn('bob');
+  editor.drop('mount', 'vdb on bob');
+  editor.move('vdb on bob', 'imap');
+  expect(editor.all('filesystem').at(-1)).toMatchObject({ backingId: editor.find('imap/1').id });
+  expect(editor.all('mount').at(-1)).toMatchObject({ standbyIds: [editor.find('alice').id] });
+  expect(editor.errors()).toEqual([]);
+});
+
+test('a disk that cannot become a volume is refused with what works instead', () => {
+  const editor = withDiskOn('charlie');
+  const instead = 'Drop a data disk from the palette onto the line instead.';
+  expect(editor.whyNotMove('vdb on charlie', 'imap')).toBe(
+    `imap is stored on bob and alice, not on charlie. ${instead}`,
+  );
+  expect(editor.whyNotMove('Data Disk on bob', 'imap')).toMatch(/is already replicated by \w+\. Drop a data disk/);
+  expect(editor.whyNotMove('OS Disk on bob', 'imap')).toContain('contains the operating system');
+});
+
+test('a volume that gets another number or resource is named after them', () => {
+  const editor = withDiskOn('alice');
+  editor.fill('imap/0', 'number', 1);
+  editor.fill('imap/1', 'resourceId', editor.all('drbd-resource').find(({ name }) => name === 'ldap')!.id);
+  expect(
+    editor
+      .all('drbd-volume')
+      .map(({ name }) => name)
+      .sort(),
+  ).toEqual(['ldap/0', 'ldap/1']);
+});

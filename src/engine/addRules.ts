@@ -17,6 +17,7 @@ import { drawPart } from './drawPart.ts';
 import { findBreach } from './findBreach.ts';
 import { offerGestures } from './offerGestures.ts';
 import { addedOutages, applySafeFixes } from './safeFixes.ts';
+import { withDistinctNames } from './withDistinctNames.ts';
 
 export interface CheckedAnalysis extends Analysis {
   /** The findings of the design without events, computed on first use. They do not depend on the scenario. */
@@ -47,8 +48,9 @@ export interface Engine extends EditorEngine {
 
 /** Extends an editor engine with findings. `analyses` add those that no rule can compute. */
 export function addRules(editor: EditorEngine, rules: readonly Rule[], analyses: readonly FurtherCheck[] = []): Engine {
-  const hideSecrets = ({ design }: Analysis): Analysis => editor.analyze(withoutSecrets(design, editor.catalog));
-  const checker = createChecker(rules, analyses, hideSecrets);
+  const asRulesSee = ({ design }: Analysis): Analysis =>
+    editor.analyze(withDistinctNames(editor.analyze(withoutSecrets(design, editor.catalog)).index));
+  const checker = createChecker(rules, analyses, asRulesSee);
   const checkInSteps = memoizeSteps(function* (design: Design): Steps<readonly Finding[]> {
     const findings = yield* checker(editor.analyze(design));
     return findings.map((finding) => offerGestures(editor, design, finding));
@@ -58,7 +60,7 @@ export function addRules(editor: EditorEngine, rules: readonly Rule[], analyses:
   const checkDefects = createChecker(
     rules.filter(({ severity, effect }) => severity === 'error' || effect),
     [],
-    hideSecrets,
+    asRulesSee,
   );
   const findDefects = memoizeSteps(function* (design: Design): Steps<readonly Defect[]> {
     return defectsIn(yield* checkDefects(editor.analyze(design)));

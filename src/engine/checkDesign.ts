@@ -17,13 +17,13 @@ export type Checker = (healthy: Analysis) => Steps<readonly Finding[]>;
 export type FurtherCheck = (healthy: Analysis, findings: readonly Finding[]) => Steps<readonly Finding[]>;
 
 /**
- * Creates a checker that caches the findings of each group and of each design. `analyses` add findings that no rule can compute. `hideSecrets` gives
+ * Creates a checker that caches the findings of each group and of each design. `analyses` add findings that no rule can compute. `asRulesSee` gives
  * the analysis that the rules see.
  */
 export function createChecker(
   rules: readonly Rule[],
   analyses: readonly FurtherCheck[] = [],
-  hideSecrets = (given: Analysis): Analysis => given,
+  asRulesSee = (given: Analysis): Analysis => given,
 ): Checker {
   const localRulesOf = rulesByType(rules.filter(({ scope, seesSecrets }) => scope !== 'design' && !seesSecrets));
   const designRulesOf = rulesByType(rules.filter(({ scope }) => scope === 'design'));
@@ -35,7 +35,7 @@ export function createChecker(
     return yield* check(members, localRulesOf, contextOf(group));
   });
   return memoizeSteps(function* (given: Analysis): Steps<readonly Finding[]> {
-    const healthy = hideSecrets(given);
+    const healthy = asRulesSee(given);
     const whole = contextOf(healthy);
     const parts: (readonly Finding[])[] = [];
     for (const group of healthy.groups) parts.push(yield* checkGroup(group));

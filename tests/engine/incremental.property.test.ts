@@ -11,6 +11,7 @@ import { addRules, type CheckedAnalysis } from '../../src/engine/addRules.ts';
 import { createEngine } from '../../src/engine/createEngine.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeGroup } from '../../src/engine/groupAnalysis.ts';
+import { withDistinctNames } from '../../src/engine/withDistinctNames.ts';
 import { changedDesign } from '../arbitraries/nearDesign.ts';
 import { designOf } from '../support/designOf.ts';
 import { sampleRuns } from '../support/full.ts';
@@ -102,10 +103,11 @@ describe('the groups together behave as the design does when it is not split', (
     // Without the split, resources with the same id would be confused. A rule reports such names as errors.
     fc.pre(!analysis.findings.some(({ ruleId }) => /(resource-name|volume-group)-duplicate/.test(ruleId)));
     const whole = analyzeGroup({ kinds, catalog, layers, behaviors }, design);
+    const named = analyzeGroup({ kinds, catalog, layers, behaviors }, withDistinctNames(whole.index));
     const after = events.reduce((state, event, at) => state.after(event, at), whole);
     expect(summary(analysis.simulation)).toEqual(summary(after.simulation));
     expect(withoutFixes(analysis.findings)).toEqual(
-      withoutFixes(runRules(engine.rules, contextOf(whole)).map((one) => offerGestures(engine, design, one))),
+      withoutFixes(runRules(engine.rules, contextOf(named)).map((one) => offerGestures(engine, design, one))),
     );
   }
 

@@ -3,7 +3,7 @@ import { findConflicts, type Conflict } from '../claims/findConflicts.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase } from '../model/element.ts';
 import { groupBy } from '../model/groupBy.ts';
-import { byName, formatNames, formatQualifiedName, joinNames } from './formatNames.ts';
+import { apartFrom, byName, formatNames, formatQualifiedName, joinNames } from './formatNames.ts';
 import type { Fix, Rule } from './rule.ts';
 
 /** The conflicts of an element, prepared for a message. */
@@ -43,7 +43,9 @@ export function defineConflictRule<T extends ElementBase>(definition: ConflictRu
       const alike = groupBy(found, ({ own, overlap }) => `${own.type.field === undefined ? '' : own.key} ${overlap}`);
       return [...alike.values()].map((all) => {
         const others = byName([...new Set(all.map(({ other }) => other.element))]).filter((one) => one !== element);
-        const names = formatNames(others.map((other) => ownerOf(other, index))) || `another part of ${element.name}`;
+        const names =
+          formatNames(others.map((other) => apartFrom(element, ownerOf(other, index), index))) ||
+          `another part of ${element.name}`;
         const related = others.map(({ id }) => id);
         const { field } = all[0].own.type;
         return {

@@ -68,6 +68,13 @@ export function formatTypedName(element: ElementBase, index: DesignIndex): strin
   return place ? `${typed} ${place.type === 'server' ? 'on' : 'in'} ${place.name}` : typed;
 }
 
+/** The other element of a message about `element`, named so that the two cannot be confused. */
+export function apartFrom(element: ElementBase, other: ElementBase, index: DesignIndex): ElementBase {
+  if (other.name !== element.name) return other;
+  const name = formatTypedName(other, index);
+  return { ...other, name: name === formatTypedName(element, index) ? `another ${name}` : name };
+}
+
 /** The parent of an element, unless an import left it unknown, like the server of a mount that prefers none. */
 function knownParentOf(element: ElementBase, index: DesignIndex): ElementBase | undefined {
   const fields = element.imported?.unknown ? (index.catalog.get(element.type)?.parents ?? []) : [];

@@ -1,5 +1,5 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { MAX_LISTED, formatNames } from '#core/rules/formatNames.ts';
+import { MAX_LISTED, apartFrom, formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { candidateServersOf, Mount, groupOf } from '#kinds/common/index.ts';
 import { NfsServer } from '../../model/elements.ts';
@@ -31,7 +31,7 @@ export const rule = defineRule({
     const places = shared.map(({ id }) => id);
     return [
       {
-        message: `${server.name} can run together with ${formatNames(others)} on ${formatNames(places.map((id) => index.get(id)))}, but a node runs only one NFS daemon, and they cannot share it.`,
+        message: `${server.name} can run together with ${formatNames(others.map((other) => apartFrom(server, other, index)))} on ${formatNames(places.map((id) => index.get(id)))}, but a node runs only one NFS daemon, and they cannot share it.`,
         related: [...others.map(({ id }) => id), ...places],
       },
     ];

@@ -1,4 +1,4 @@
-import { MAX_LISTED, formatNames } from '#core/rules/formatNames.ts';
+import { MAX_LISTED, apartFrom, formatNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { NfsServer } from '../../model/elements.ts';
 import { sharedDaemonOf } from '../../model/sharedDaemon.ts';
@@ -24,7 +24,7 @@ export const rule = defineRule({
     if (others.length === 0) return [];
     return [
       {
-        message: `${server.name} shares a cloned NFS daemon with ${formatNames(others)}. Lock state stays on each node, so clients lose their locks when the exports move.`,
+        message: `${server.name} shares a cloned NFS daemon with ${formatNames(others.map((other) => apartFrom(server, other, index)))}. Lock state stays on each node, so clients lose their locks when the exports move.`,
         related: others.map(({ id }) => id).sort(),
       },
     ];

@@ -16,10 +16,12 @@ export const rule = defineConflictRule({
   originFields: ['san-controller.port'],
   scope: 'design',
   message(controller, { others, index }) {
+    const own = formatQualifiedName(controller, index);
     const names = others
       .map((other) => formatQualifiedName(other, index))
+      .map((name) => (name === own ? `another ${name}` : name))
       .sort()
       .slice(0, 5);
-    return `${formatQualifiedName(controller, index)} has the port ${controller.port}, which is also used by ${names.join(', ')}.`;
+    return `${own} has the port ${controller.port}, which is also used by ${names.join(', ')}.`;
   },
 });

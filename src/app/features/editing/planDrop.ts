@@ -1,8 +1,10 @@
 import { orderSiblings, putBefore } from '#core/edits/reorder.ts';
 import { allow, mapEdit, refuse, type Payload, type Verdict } from '#core/edits/verdict.ts';
+import { memoize, memoizeText } from '#core/lazy.ts';
 import type { Design } from '#core/model/design.ts';
-import type { ElementId } from '#core/model/element.ts';
+import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { containersOf, type Nesting } from '#core/model/nesting.ts';
+import { formatName, formatTypedName } from '#core/rules/formatNames.ts';
 import { DROP_NOT_SUPPORTED } from '#engine/createGestures.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { leavesContainer } from '../../state/leavesContainer.ts';
@@ -55,8 +57,28 @@ export function planDrop(design: Design, at: DropRequest): DropPlan {
     if (verdict.why !== DROP_NOT_SUPPORTED && !isSibling) return { targetId, verdict };
     firstRefusal ??= { targetId, verdict };
   }
-  return firstRefusal ?? { targetId: undefined, verdict: engine.dropVerdict(design, at.payload, undefined) };
+  if (firstRefusal?.verdict.ok === false && firstRefusal.verdict.why !== DROP_NOT_SUPPORTED) return firstRefusal;
+  const why = movedId === undefined ? DROP_NOT_SUPPORTED : advisePlaces(design)(movedId);
+  return { targetId: firstRefusal?.targetId, verdict: refuse(why) };
 }
+
+/** Names the boxes of its group that take an element, for a drop that means nothing. Cached, because each pointer move asks. */
+const advisePlaces = memoize((design: Design) =>
+  memoizeText((id) => {
+    const [tree, { index }] = [engine.nesting(design), engine.analyze(design).groupOf(id)];
+    const [name, home] = [formatName(index, id), tree.containerOf(id)];
+    const takes = ({ id: other }: ElementBase): boolean =>
+      other !== id &&
+      other !== home &&
+      tree.node(other) !== undefined &&
+      engine.dropVerdict(design, { move: id }, other).ok;
+    const names = [...new Set(index.elements.filter(takes).map((one) => formatTypedName(one, index)))].slice(0, 2);
+    if (names.length > 0) return `${name} cannot be placed here. Drop it onto ${names.join(' or ')}.`;
+    return home === undefined
+      ? `${name} cannot be placed in another element.`
+      : `${name} stays in ${formatName(index, home)}.`;
+  }),
+);
 
 function reorderPlan(design: Design, movedId: ElementId, at: DropRequest): DropPlan {
   const tree = engine.nesting(design);

@@ -121,7 +121,7 @@ function addPairIn(site: Site, { index }: EditContext): Verdict {
 function inAnyCluster(what: string, { index }: EditContext, add: (cluster: Cluster) => Verdict): Verdict {
   return (
     choiceOf(index.all(Cluster).slice(0, MAX_TARGETS).map(add)) ??
-    refuse(`${what} must belong to a cluster, and the design has none.`)
+    refuse(`${what} must belong to a cluster, and the design has none. Add a cluster first.`)
   );
 }
 

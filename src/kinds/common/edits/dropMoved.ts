@@ -9,6 +9,7 @@ import { presetOf } from '../model/presets/servicePresets.ts';
 import { describeUser, nameWithServer, userOf } from './storage/disks.ts';
 import { addDomainDependency, canDependOnDomain, moveDomain } from './servers/failureDomains.ts';
 import { servicesOf, setPreferredServer, refuseTakenPath } from './storage/mounts.ts';
+import { refuseAccess } from './services/linkStandby.ts';
 import { refuseSecondService } from './services/refuseSecondService.ts';
 import { moveMembersTo } from './servers/sites.ts';
 import { moveServiceOnto, storageBehind, storeInMount } from './services/storeData.ts';
@@ -64,15 +65,18 @@ function isInside(site: Site, outerId: ElementId, { index }: EditContext): boole
   return false;
 }
 
-function moveDisk(disk: Disk, target: ElementBase | undefined, { index }: EditContext): Verdict | undefined {
-  if (!target) return refuse('A disk must belong to a server. Drop it onto a server.');
-  if (!isA(Server, target)) return undefined;
-  if (target.id === disk.serverId) return refuse(`${disk.name} is already in ${target.name}.`);
+function moveDisk(disk: Disk, target: ElementBase | undefined, { index, link }: EditContext): Verdict | undefined {
+  if (target && !isA(Server, target)) return undefined;
+  if (target?.id === disk.serverId) return refuse(`${disk.name} is already in ${target.name}.`);
   const user = userOf(index, disk.id);
-  if (user)
-    return refuse(
-      `${nameWithServer(index, disk)} is in use by ${describeUser(index, user)}. Delete that element first.`,
-    );
+  if (user) {
+    const linking = target && link(disk.id, target.id);
+    const advice = linking?.ok
+      ? `To use it on ${target?.name} too, link it to that server.`
+      : 'To move the disk, delete that element first.';
+    return refuse(`${nameWithServer(index, disk)} is in use by ${describeUser(index, user)}. ${advice}`);
+  }
+  if (!target) return refuse('A disk must belong to a server. Drop it onto a server.');
   return allow(
     `Move ${disk.name} to ${target.name}`,
     buildEdit(index.catalog, (builder) => {
@@ -95,23 +99,15 @@ function nextFree(device: string, taken: readonly string[]): string {
 }
 
 function moveMount(mount: Mount, target: ElementBase | undefined, context: EditContext): Verdict | undefined {
-  const { index, paths } = context;
+  const { index } = context;
   if (!target) return refuse('A mount must belong to a server. Drop it onto a server.');
   if (!isA(Server, target)) {
     const isSource = mount.sourceId === undefined && storageBehind(target, context).length > 0;
     return isSource ? context.link(mount.id, target.id) : undefined;
   }
   if (target.id === mount.serverId) return refuse(`${mount.name} is already on ${target.name}.`);
-  const reach = mount.sourceId === undefined ? [] : paths.reaches(mount.sourceId);
-  if (reach.length > 0 && !reach.includes(target.id)) {
-    const source = index.get(mount.sourceId)?.name ?? 'its source';
-    const advice =
-      reach.length > 1
-        ? `Link the mount to ${target.name} first.`
-        : 'Put the mount on replicated or shared storage first.';
-    return refuse(`${target.name} cannot access ${source}, the source of ${mount.name}. ${advice}`);
-  }
   return (
+    refuseAccess(mount, target, context) ??
     refuseTakenPath(mount, target, index) ??
     allow(
       `Move ${mount.name} to ${target.name}`,
@@ -147,7 +143,10 @@ function moveService(service: Service, target: ElementBase | undefined, context:
     }
     return (
       choiceOf(index.by(Mount, 'serverId', target.id).map((mount) => storeInMount(service, mount, context))) ??
-      refuse(`${target.name} cannot access the data of ${service.name}. Drop it onto storage that ${target.name} uses.`)
+      refuseAccess(holder, target, context) ??
+      refuse(
+        `${holder.name} contains the data of ${service.name}, and cannot fail over to ${target.name}. Link the mount to ${target.name} first.`,
+      )
     );
   }
   const second = refuseSecondService(service, [target.id], index);

@@ -52,7 +52,7 @@ function dropSite(item: 'site' | 'rack', target: ElementBase | undefined, { inde
   }
   const scale = item === 'rack' ? 'rack' : target ? 'room' : 'site';
   if (target?.scale === 'rack' && scale !== 'rack')
-    return refuse('A rack can contain only servers. Add racks to a room or a site.');
+    return refuse('A rack cannot contain a site or a room. Drop it onto a site or the background.');
   // A rack dropped on a rack goes next to it.
   const around = target?.scale === 'rack' ? index.find(Site, target.siteId) : target;
   return allow(

@@ -71,7 +71,7 @@ describe('refusals give a reason', () => {
         editor.drop('mount', 'vdb on alice');
         return editor.whyNotMove('vdb on alice', 'bob');
       },
-      'Data Disk on alice is in use by the filesystem "XFS". Delete that element first.',
+      'Data Disk on alice is in use by the filesystem "XFS". To use it on bob too, link it to that server.',
     ],
     [
       'a mount leaves its disk',
@@ -79,7 +79,7 @@ describe('refusals give a reason', () => {
         editor.drop('mount', 'vdb on alice');
         return editor.whyNotMove('/srv/vdb', 'bob');
       },
-      'bob cannot access XFS, the source of /srv/vdb. Put the mount on replicated or shared storage first.',
+      'bob cannot access Data Disk on alice, which stores /srv/vdb. Link that disk to bob first.',
     ],
     [
       'a site goes into itself',

@@ -114,11 +114,11 @@ test('dual-primary is mounted on both servers with GFS2', () => {
 
 test('a second volume takes free disks of all replicas', () => {
   const editor = replicated();
-  expect(editor.actionIds('r0')).not.toContain('add-volume');
   editor.drop('disk-data', 'alice');
   editor.drop('disk-data', 'bob');
   editor.act('r0', 'add-volume');
   expect(editor.all<{ disks: unknown[] }>('drbd-replica').map((replica) => replica.disks.length)).toEqual([2, 2]);
+  expect(editor.all('disk').filter(({ device }) => device === '/dev/vdd')).toEqual([]);
 });
 
 test('a further replica has disks as large as the others, for each volume', () => {
@@ -238,7 +238,7 @@ describe('refusals give a reason', () => {
     [
       'the disk of a replica moved',
       (editor) => editor.whyNotMove('vdb on alice', 'charlie'),
-      'Data Disk on alice is in use by the DRBD replica "r0 on alice" of r0. Delete that element first.',
+      'Data Disk on alice is in use by the DRBD replica "r0 on alice" of r0. To use it on charlie too, link it to that server.',
     ],
     [
       'a mount on the secondary of a resource that is in use',

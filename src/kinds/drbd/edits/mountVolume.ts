@@ -2,6 +2,7 @@ import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
 import { allow, refuse, type Verdict } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
+import { formatName } from '#core/rules/formatNames.ts';
 import {
   addMount,
   Filesystem,
@@ -15,6 +16,7 @@ import {
 } from '#kinds/common/index.ts';
 import { diskfulReplicas } from '../model/diskfulReplicas.ts';
 import { Volume, type Resource } from '../model/elements.ts';
+import { remoteCopiesOf } from '../model/remoteCopies.ts';
 import { replicaOn } from '../model/replicaOn.ts';
 import { swapPrimary } from './roles.ts';
 
@@ -28,7 +30,7 @@ export function mountVolume(volume: Volume, resource: Resource, index: DesignInd
   const homes = candidateServersOf(volume, resource, index);
   const wanted = wantedId === undefined ? undefined : index.find(Server, wantedId);
   if (wanted && !diskfulReplicas(resource.id, index).some((replica) => replica.serverId === wanted.id)) {
-    return refuse(`${wanted.name} has no replica of ${resource.resourceName}. Replicate to one of its disks first.`);
+    return refuseWithoutCopy(wanted.id, resource, index);
   }
   const mounts = mountsOf(index, volume.id);
   if (wanted) {
@@ -152,7 +154,7 @@ export function linkMount(mount: Mount, volume: Volume, resource: Resource, inde
     return refuse(`${mount.name} already mounts ${resource.resourceName}.`);
   }
   const own = replicas.find((replica) => replica.serverId === mount.serverId);
-  if (!own) return refuse(`${server} has no replica of ${resource.resourceName}. Replicate to one of its disks first.`);
+  if (!own) return refuseWithoutCopy(mount.serverId, resource, index);
   const [other] = mountsOf(index, volume.id);
   if (other && !isShared(volume, index))
     return refuse(`${resource.resourceName} is already mounted at ${other.path}. Use other storage for ${mount.name}.`);
@@ -168,4 +170,16 @@ export function linkMount(mount: Mount, volume: Volume, resource: Resource, inde
     (host && promoteUnused(resource, host, index, link)) ??
     refuse(`${server} is secondary for ${resource.resourceName} and cannot open it. Make it the primary first.`)
   );
+}
+
+/** Refuses a mount on a server that has no replica with a disk. */
+function refuseWithoutCopy(serverId: ElementId, { id, resourceName }: Resource, index: DesignIndex): Verdict {
+  const server = formatName(index, serverId);
+  if (replicaOn(serverId, id, index))
+    return refuse(
+      `${server} is the tiebreaker of ${resourceName}, and has no data. To store it there, delete the tiebreaker first.`,
+    );
+  if (remoteCopiesOf(id, index).some((copy) => copy.serverId === serverId))
+    return refuse(`${server} has the remote copy of ${resourceName}, which is mounted only after a takeover.`);
+  return refuse(`${server} has no replica of ${resourceName}. Link one of the replicated disks to ${server} first.`);
 }

@@ -107,7 +107,8 @@ function moveServer(
   const brick = own && index.by(Brick, 'serverId', server.id)[0];
   const volume = brick && index.find(GlusterVolume, brick.volumeId);
   const isLeaving = own !== undefined && (isA(Pool, target) || (!target && containerOf(server.id) === own.id));
-  if (isLeaving && volume) return refuse(`${server.name} has a brick of ${volume.name}. Delete the brick first.`);
+  if (isLeaving && volume)
+    return refuse(`${server.name} has a brick of ${volume.name}. To take it out of the pool, delete the brick first.`);
   if (isA(Pool, target)) return takeIn(server, target, index);
   if (!isLeaving) return undefined;
   return allow(

@@ -71,7 +71,7 @@ describe('refusals give a reason', () => {
     [
       'a peer with a brick leaves',
       (editor) => editor.whyNotMove('gluster1'),
-      'gluster1 has a brick of gv0. Delete the brick first.',
+      'gluster1 has a brick of gv0. To take it out of the pool, delete the brick first.',
     ],
     [
       'a second brick of the set on one server',

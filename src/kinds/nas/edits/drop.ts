@@ -105,7 +105,9 @@ export function dropMoved(
     if (isNfsHost(target)) return moveExport(moved, target, index);
     return target
       ? undefined
-      : refuse('An export must belong to a NAS filer or an NFS server. Drop it onto one, or onto a server.');
+      : refuse(
+          'An export must belong to a NAS filer or an NFS server. Drop it onto another one to move it, or onto a server to mount it.',
+        );
   }
   if (isA(Server, moved) && isA(Export, target)) {
     // A node that can serve the export is being arranged among its peers.

@@ -41,7 +41,7 @@ test('an NFS server needs a mount that moves', () => {
   const nas = startEditor(templateDesign('nas'));
   expect(nas.actionIds('NFS Mount')).not.toContain('add-nfs-server');
   expect(nas.whyNotDrop('nfs-server', 'NFS Mount')).toBe(
-    'NFS Mount cannot fail over. Add a standby server to it first.',
+    'An NFS server requires a filesystem that one server mounts at a time, which NFS Mount is not. Use another replicated disk or LUN.',
   );
 });
 

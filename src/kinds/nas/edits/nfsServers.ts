@@ -2,7 +2,15 @@ import { buildEdit, type EditBuilder } from '#core/edits/editBuilder.ts';
 import { unusedName } from '#core/edits/unused.ts';
 import { allow, refuse, choiceOf, type Verdict } from '#core/edits/verdict.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { isFloating, Mount, Server, nextFreeHostName, groupOf, candidateServersOf } from '#kinds/common/index.ts';
+import {
+  isExclusiveMount,
+  isFloating,
+  Mount,
+  Server,
+  nextFreeHostName,
+  groupOf,
+  candidateServersOf,
+} from '#kinds/common/index.ts';
 import { NfsServer, type Export } from '../model/elements.ts';
 import { exportRootOf } from '../model/exportRoot.ts';
 import { nfsServersOn } from '../model/nfsServersOn.ts';
@@ -32,7 +40,11 @@ export function addNfsService(server: Server | undefined, index: DesignIndex): V
 }
 
 function whyNotServed(mount: Mount, index: DesignIndex): string | undefined {
-  if (!isFloating(mount)) return `${mount.name} cannot fail over. Add a standby server to it first.`;
+  if (!isFloating(mount)) {
+    return isExclusiveMount(mount, index)
+      ? `${mount.name} cannot fail over. Link it to a standby server first.`
+      : `An NFS server requires a filesystem that one server mounts at a time, which ${mount.name} is not. Use another replicated disk or LUN.`;
+  }
   for (const serverId of [mount.serverId, ...mount.standbyIds]) {
     // Kernel NFS servers of different resource groups share one daemon.
     const other = nfsServersOn(serverId, index).find(

@@ -77,7 +77,10 @@ export function dropMoved(
   if (isA(Lun, moved) && isA(Server, target)) return mountLun(moved, target, index);
   if (isA(Server, moved) && isA(Lun, target)) return mountLun(target, moved, index);
   if (isA(Lun, moved) && isA(SanArray, target)) return moveLun(moved, target, context);
-  if (isA(Lun, moved) && !target) return refuse('A LUN must belong to a SAN array. Drop it onto an array or a server.');
+  if (isA(Lun, moved) && !target)
+    return refuse(
+      'A LUN must belong to a SAN array. Drop it onto another array to move it, or onto a server to mount it.',
+    );
   if (!isA(SanArray, moved) && !isA(SanSwitch, moved)) return undefined;
   if (isA(Site, target) && moved.siteId !== target.id) {
     return allow(

@@ -1,13 +1,15 @@
 import { inSequence } from '#core/edits/edit.ts';
 import { buildEdit } from '#core/edits/editBuilder.ts';
 import { allow, refuse, type Verdict } from '#core/edits/verdict.ts';
+import { isA } from '#core/model/element.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import type { EditContext } from '#kinds/contract/kind.ts';
 import { candidateServersOf, dataMountOf, isFloating } from '../../model/storage/dataMount.ts';
-import { Filesystem, Mount, type Server, type Service } from '../../model/elements/index.ts';
+import { Disk, Filesystem, Mount, type Server, type Service } from '../../model/elements/index.ts';
 import { rawStorageOf } from '../../model/storage/rawVolumes.ts';
 import { isStateless } from '../../model/presets/workload.ts';
 import { clusterPeersOf, isExclusiveMount } from '../servers/failoverServers.ts';
+import { nameWithServer } from '../storage/disks.ts';
 import { addMountStandby } from '../storage/mounts.ts';
 import { refuseOtherCluster } from '../servers/refuseOtherCluster.ts';
 import { refuseSecondService } from './refuseSecondService.ts';
@@ -29,17 +31,34 @@ export function linkMountToServer(mount: Mount, server: Server, context: EditCon
   return context.drop({ move: storageId }, server.id);
 }
 
-export function addStandbyToMount(mount: Mount, server: Server, { index, paths }: EditContext): Verdict {
+/** Refuses a server that cannot access the storage of a mount, with the step that gives it access or the reason why none does. */
+export function refuseAccess(mount: Mount, server: Server, context: EditContext): Verdict | undefined {
+  const { index, paths, managers, link } = context;
+  const reach = mount.sourceId === undefined ? [] : paths.reaches(mount.sourceId);
+  const storage = index.get(index.find(Filesystem, mount.sourceId)?.backingId ?? mount.sourceId);
+  if (!storage || reach.length === 0 || reach.includes(server.id)) return undefined;
+  const name = isA(Disk, storage) ? nameWithServer(index, storage) : storage.name;
+  const access = link(storage.id, server.id);
+  const peerIds = clusterPeersOf(mount.serverId, managers);
+  const adviseStep = (): string => {
+    if (isA(Disk, storage)) return `Link that disk to ${server.name} first.`;
+    if (!isExclusiveMount(mount, index) && !isFloating(mount))
+      return `To mount it there too, link the mount to ${server.name}.`;
+    return peerIds.length > 0 && !peerIds.includes(server.id)
+      ? `Choose a node of the cluster of ${formatName(index, mount.serverId)}.`
+      : `Link the mount to ${server.name} first.`;
+  };
+  return refuse(
+    `${server.name} cannot access ${name}, which stores ${mount.name}. ${access.ok ? adviseStep() : access.why}`,
+  );
+}
+
+export function addStandbyToMount(mount: Mount, server: Server, context: EditContext): Verdict {
+  const { index } = context;
   if (mount.serverId === server.id) return refuse(`${server.name} is already the preferred server of ${mount.name}.`);
   if (mount.standbyIds.includes(server.id)) return refuse(`${mount.name} can already fail over to ${server.name}.`);
-  const reach = mount.sourceId === undefined ? [] : paths.reaches(mount.sourceId);
-  if (reach.length > 0 && !reach.includes(server.id)) {
-    const source = index.get(mount.sourceId)?.name ?? 'its source';
-    return refuse(
-      `${server.name} cannot access ${source}, the source of ${mount.name}. Put the mount on replicated or shared storage first.`,
-    );
-  }
   return (
+    refuseAccess(mount, server, context) ??
     refuseOtherCluster(server.id, candidateServersOf(mount), index) ??
     refuseStandby([mount], server, index) ??
     allow(
@@ -75,12 +94,13 @@ export function addStandbyToService(service: Service, server: Server, context: E
     );
   }
   if (holder?.sourceId === undefined) {
-    const reachesAll = rawStorageOf(service).every((id) => paths.reaches(id).includes(server.id));
-    return isStateless(service) && reachesAll
-      ? allow(label, add)
-      : refuse(
-          `${server.name} cannot access the data of ${service.name}. Link it to replicated or shared storage first.`,
-        );
+    const apart = rawStorageOf(service).find((id) => !paths.reaches(id).includes(server.id));
+    if (apart === undefined && isStateless(service)) return allow(label, add);
+    const step =
+      apart === undefined
+        ? `${service.name} to replicated or shared storage`
+        : `${formatName(index, apart)} to ${server.name}`;
+    return refuse(`${server.name} cannot access the data of ${service.name}. Link ${step} first.`);
   }
   const twins = index.by(Mount, 'sourceId', holder.sourceId);
   if (twins.some((twin) => twin.path === holder.path && twin.serverId === server.id)) return allow(label, add);

@@ -100,8 +100,11 @@ export function addSharedMount(
 
 /** Refuses to put a mount on a server that has another one at the same path. Otherwise undefined. */
 export function refuseTakenPath(mount: Mount, server: Server, index: DesignIndex): Verdict | undefined {
-  const isTaken = mountsOn(index, server.id).some(({ id, path }) => id !== mount.id && path === mount.path);
-  return isTaken
-    ? refuse(`${server.name} already has a mount at ${mount.path}. Change one of the paths first.`)
-    : undefined;
+  const other = mountsOn(index, server.id).find(({ id, path }) => id !== mount.id && path === mount.path);
+  if (!other) return undefined;
+  return refuse(
+    other.sourceId !== undefined && other.sourceId === mount.sourceId
+      ? `${server.name} already mounts the same storage at ${mount.path}.`
+      : `${server.name} already has a mount at ${mount.path}. Change one of the paths first.`,
+  );
 }

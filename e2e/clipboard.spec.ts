@@ -44,6 +44,20 @@ test('Ctrl+D duplicates, Ctrl+X moves to another place, and one undo step takes 
   await expect(workbench.box(/^Data Disk 2, Disk in alice/)).toBeVisible();
 });
 
+test('both servers of a pair are pasted as a cluster of their own', async ({ workbench, page }) => {
+  await workbench.startAsNewUser('DRBD, single-primary');
+  await row(workbench, /^alice, Server/).click();
+  await row(workbench, /^bob, Server/).click({ modifiers: ['ControlOrMeta'] });
+  await page.keyboard.press('Control+c');
+  await page.keyboard.press('Control+v');
+  await expect(workbench.part(testIds.status)).toContainText('Also added: the cluster kolab2, 2 fence devices');
+  await expect(workbench.box(/, Server in kolab2/)).toHaveCount(2);
+  await expect(workbench.drawn(/^One-Way Replication/)).toHaveCount(2);
+  await expect(workbench.selectedBoxes()).toHaveCount(2);
+  await page.keyboard.press('Control+z');
+  await workbench.expectUnedited();
+});
+
 test('a pair is pasted into another tab, with what is replicated between its servers @full', async ({
   workbench,
   page,

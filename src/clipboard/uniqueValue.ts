@@ -8,9 +8,9 @@ import { memoize } from '#core/lazy.ts';
 import { indexDesign, type DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
-import { translateAddress, narrowestSubnet, nextAddress } from '#core/network/addressAllocation.ts';
+import { defaultSubnet, translateAddress, narrowestSubnet, nextAddress } from '#core/network/addressAllocation.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
-import { parseSubnet } from '#core/network/subnet.ts';
+import { parseIp, parseSubnet } from '#core/network/subnet.ts';
 
 /** Whether a value is free for a copy. */
 interface Availability {
@@ -29,6 +29,7 @@ export function createValueAssigner(
   const whole = indexDesign(putElements(there.design, copies), there.catalog);
   const assigned = memoize(createClaimTable);
   const subnets = [...subnetsOf(there.elements)];
+  const searchOf = memoize((_type: ClaimType) => createSearch(subnets));
   const assign = (copy: ElementBase, type: ClaimType): ElementBase => {
     const { field, namespace } = type;
     if (field === undefined) return copy;
@@ -46,7 +47,11 @@ export function createValueAssigner(
       const next =
         typeof old === 'number'
           ? ownNumber(old, available)
-          : ownText(claim.text, available, { renamed, subnets, isGlobal });
+          : ownText(claim.text, available, {
+              renamed,
+              isGlobal,
+              search: isGlobal ? searchOf(type) : createSearch(subnets),
+            });
       const text = String(next);
       if (text === claim.text) return current;
       assigned(namespace).add({ ...claim, text, key: keyOf(namespace, text) ?? '' });
@@ -67,21 +72,35 @@ function ownNumber(value: number, { canKeep, isFree }: Availability): number {
   return next;
 }
 
+type Search = (wanted: string, isFree: Availability['isFree']) => string | undefined;
+
+/** Finds the next free value. It skips the addresses that the last search of a subnet found taken, or many copies would take quadratic time. */
+function createSearch(subnets: readonly string[]): Search {
+  const runs = new Map<string | undefined, readonly [first: string, last: string]>();
+  const numberOf = (address: string): bigint => parseIp(address)?.value ?? 0n;
+  return (wanted, isFree) => {
+    if (!isIpAddress(wanted)) return nextFreeValue(wanted, isFree, subnets);
+    const subnet = narrowestSubnet(wanted, subnets) ?? defaultSubnet(wanted);
+    const run = runs.get(subnet);
+    const isInRun = run && numberOf(run[0]) <= numberOf(wanted) && numberOf(wanted) <= numberOf(run[1]);
+    const [first, from] = isInRun ? run : [wanted, wanted];
+    const next = nextFreeValue(from, isFree, subnets);
+    if (next !== undefined) runs.set(subnet, [first, next]);
+    return next;
+  };
+}
+
 interface TextContext {
   readonly renamed: Map<string, string>;
-  readonly subnets: readonly string[];
+  readonly search: Search;
   /** True if the value must be unique in the whole design. */
   readonly isGlobal: boolean;
 }
 
-function ownText(
-  value: string,
-  { canKeep, isFree }: Availability,
-  { renamed, subnets, isGlobal }: TextContext,
-): string {
+function ownText(value: string, { canKeep, isFree }: Availability, { renamed, search, isGlobal }: TextContext): string {
   // A value without a conflict in its new place, such as a path on another server, is kept because others refer to it.
   const wanted = !isGlobal && canKeep(value) ? value : (movedAddress(value, renamed) ?? reword(value, renamed));
-  const next = canKeep(wanted) ? wanted : (nextFreeValue(wanted, isFree, subnets) ?? '');
+  const next = canKeep(wanted) ? wanted : (search(wanted, isFree) ?? '');
   // Record unchanged values too, so that no word inside a name derived from them is replaced by mistake.
   if (next !== '' && (next !== value || !renamed.has(value))) renamed.set(value, next);
   return next;
@@ -107,7 +126,10 @@ export function movedSubnets(
 /** The address with the same host number in the replacement subnet, if that subnet is large enough. */
 function movedAddress(value: string, renamed: RenameMap): string | undefined {
   if (!isIpAddress(value)) return undefined;
-  const old = narrowestSubnet(value, renamed.keys());
+  const old = narrowestSubnet(
+    value,
+    [...renamed.keys()].filter((text) => text.includes('/')),
+  );
   const next = old === undefined ? undefined : renamed.get(old);
   if (old === undefined || next === undefined) return undefined;
   return translateAddress(next, value, old) ?? nextAddress(next, () => true);

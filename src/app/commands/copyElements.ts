@@ -100,10 +100,8 @@ function selectCopies(before: Design['elements'], chosen: readonly ElementBase[]
   const types = new Set(chosen.map(({ type }) => type));
   const { elements } = currentDesign();
   const tree = engine.nesting(currentDesign());
-  const isNew = (id: string | undefined): boolean => id !== undefined && !before[id];
-  const roots = Object.values(elements).filter(
-    ({ id, type }) => isNew(id) && types.has(type) && !isNew(tree.containerOf(id)),
-  );
+  const isCopy = (id = ''): boolean => !before[id] && types.has(elements[id]?.type ?? '');
+  const roots = Object.values(elements).filter(({ id }) => isCopy(id) && !isCopy(tree.containerOf(id)));
   if (roots.length === 0) return;
   select(roots.slice(0, chosen.length).map(({ id }) => id));
   const { activeElement } = document;

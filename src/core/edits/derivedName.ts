@@ -17,7 +17,8 @@ export function derivedName(name: string, renamed: RenameMap, machineNames: Rena
 
 function machineNameAfter(name: string, renamed: RenameMap): string {
   const [, front = '', middle = '', count = ''] = DERIVED_IDENTIFIER.exec(name) ?? [];
-  const old = [...renamed.keys()].find((text) => text !== '' && hostNameToIdentifier(text) === middle);
+  if (middle === '') return name;
+  const old = renamed.has(middle) ? middle : [...renamed.keys()].find((text) => hostNameToIdentifier(text) === middle);
   return old === undefined ? name : `${front}${hostNameToIdentifier(renamed.get(old) ?? old)}${count}`;
 }
 

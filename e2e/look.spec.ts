@@ -22,7 +22,7 @@ test('a look from a DOT file is kept for new designs, and the command writes the
   const chooser = page.waitForEvent('filechooser');
   await dialog.getByRole('button', { name: /^Take from/ }).click();
   await (await chooser).setFiles(file('company.dot', COMPANY));
-  await expect(dialog.getByRole('status')).toContainText(/Taken from company.dot.*Font: Verdana.*Not taken.*penwidth/);
+  await expect(dialog.getByRole('status').first()).toContainText(/Taken from company.dot.*Font: Verdana.*Not taken.*penwidth/);
   await workbench.expectAccessibleInAllLooks('dialog');
   await dialog.getByLabel('Use for new designs too').check();
   const saved = await workbench.download(() => dialog.getByRole('button', { name: 'Save look file' }).click());
@@ -67,7 +67,7 @@ test('the preview follows each setting, a bad value or file is explained, and on
   await fill.fill('DDEEFF');
   await expect.poll(preview).not.toBe(before);
   await workbench.part(testIds.lookInput).setInputFiles(file('look.json', '{\n"base": "retro"\n}'));
-  await expect(dialog.getByRole('status')).toContainText('base: Expected one of modern, kolab.line 2');
+  await expect(dialog.getByRole('status').first()).toContainText('base: Expected one of modern, kolab.line 2');
   await dialog.getByText('Wording').click();
   await dialog.getByLabel('Slave').fill('Secondary');
   await dialog.getByRole('button', { name: 'Apply' }).click();

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { dragTo, restOf, titleOf } from './support/gestures.ts';
-import { expect, exportButton, test } from './support/workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 const CLUSTER = /^kolab, Cluster/;
 const CHARLIE = /^charlie, Server/;
@@ -191,7 +191,7 @@ test('frames and boxes land beside their siblings against their arrows, in both 
   await dragTo(page, { x: address.x + 10, y: address.y + 6 }, { x: address.x - 50, y: address.y + 6 });
   await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Move Users');
 
-  await exportButton(page).click();
+  await workbench.openExport();
   await page.getByRole('dialog').getByLabel('Page width').selectOption('A4 or Letter (170 mm)');
   await expect(page.getByText(/Smallest text: 4\.\d pt, too small/)).toBeVisible();
   await page.getByRole('button', { name: 'Use compact servers' }).click();

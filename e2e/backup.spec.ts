@@ -5,7 +5,7 @@ const NAME = 'Design name';
 
 async function restore(workbench: Workbench, bytes: Buffer): Promise<void> {
   await workbench
-    .part(testIds.backupInput)
+    .part(testIds.fileInput)
     .setInputFiles({ name: 'backup<b>.json', mimeType: 'application/json', buffer: bytes });
 }
 

@@ -46,7 +46,7 @@ const DOORS: Record<'file' | 'paste' | 'Ctrl+V' | 'drop', (workbench: Workbench,
       .part(testIds.fileInput)
       .setInputFiles({ name: '<b data-marker=1>.gv', mimeType: 'text/plain', buffer: Buffer.from(text) }),
   paste: async (workbench, text) => {
-    await workbench.page.getByRole('button', { name: /^Paste text/ }).click();
+    await workbench.page.getByRole('button', { name: 'Open or import…' }).click();
     await workbench.page.getByRole('dialog').getByRole('textbox').fill(text);
     await workbench.page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
   },

@@ -76,7 +76,7 @@ for (const { name, folder, read } of releasesWith('backup.json')) {
     });
 
     test('a backup @full', async ({ workbench }) => {
-      await workbench.part(testIds.backupInput).setInputFiles(join(folder, 'backup.json'));
+      await workbench.part(testIds.fileInput).setInputFiles(join(folder, 'backup.json'));
       await expectSaved(workbench, saved);
     });
 

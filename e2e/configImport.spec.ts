@@ -5,7 +5,7 @@ import { FORMAT_SAMPLES } from '../tests/import/formatSamples.ts';
 import { CARRIERS, MARK } from '../tests/import/plantedSecrets.ts';
 import { editedFiles } from '../tests/import/editedFiles.ts';
 import { dropFile, dropFiles } from './support/dropFile.ts';
-import { expect, exportButton, test } from './support/workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 const FILES = {
   'r0.res': FORMAT_SAMPLES.drbd,
@@ -125,7 +125,7 @@ test('the export dialog shows the secrets that an earlier release imported, and 
   page,
 }) => {
   // A file opens in the background, so its design can arrive after the dialog.
-  await exportButton(page).click();
+  await workbench.openExport();
   await expect(page.getByRole('dialog')).toBeVisible();
   await workbench
     .part(testIds.fileInput)
@@ -140,7 +140,7 @@ test('the export dialog shows the secrets that an earlier release imported, and 
   await expect(page.getByRole('dialog').getByText('Removed the source lines.')).toBeFocused();
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+z');
-  await exportButton(page).click();
+  await workbench.openExport();
   await expect(suspects).toHaveCount(7);
 });
 
@@ -165,12 +165,13 @@ test('an archive, a paste and a folder give a preview', async ({ workbench, page
   await dropFile(workbench.part(testIds.start), 'files.zip', Buffer.from(archive));
   await expectPreview('Import files.zip');
 
-  await page.getByRole('button', { name: /^Paste text/ }).click();
+  await page.getByRole('button', { name: 'Open or import…' }).click();
   await page.getByRole('dialog').getByRole('textbox').fill(Object.values(FILES).join('[root@oak ~]# cat next\n'));
   await page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true }).click();
   await expectPreview('Import the pasted text');
 
-  await page.getByRole('button', { name: 'Import a cluster' }).click();
+  await page.getByRole('button', { name: 'Open or import…' }).click();
+  await page.getByText('Collect the files of a running cluster').click();
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download the script' }).click();
   expect((await download).suggestedFilename()).toBe('quorate-collect.sh');

@@ -1,6 +1,6 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { tabTo } from './support/gestures.ts';
-import { expect, exportButton, test } from './support/workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 test.use({ hasTouch: true, permissions: ['clipboard-read', 'clipboard-write'] });
 
@@ -16,7 +16,7 @@ test('an author chooses what the diagram shows, and copies it for any text: by m
   await layers.getByLabel('Virtual IP addresses').tap();
   await expect(workbench.drawn(/^IPMI fencing, .*in alice/).first()).toBeVisible();
 
-  await exportButton(page).click();
+  await workbench.openExport();
   const dialog = page.getByRole('dialog', { name: 'Export' });
   await dialog.getByLabel('Diagram background').selectOption('Dark background');
   const copied = async (what: string): Promise<string> => {

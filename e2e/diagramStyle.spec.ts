@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { example, inWorkbench } from './support/examples.ts';
 import { restOf } from './support/gestures.ts';
-import { expect, exportButton, test } from './support/workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 /** The ground of the figure in light colours. */
 const PAPER = '#ffffff';
@@ -35,7 +35,7 @@ test('the line and frame styles are saved with the design and apply to exports',
   await expect.poll(() => workbench.bow()).toBeLessThan(0.1);
   await workbench.part(testIds.inspector).getByLabel('Frame style').selectOption('Outlined');
   await expect(frame).toHaveAttribute('fill', PAPER);
-  await exportButton(page).click();
+  await workbench.openExport();
   await page.getByRole('dialog').getByLabel('Diagram style').selectOption('Graphviz');
   const { bytes } = await workbench.exportAs('DOT');
   expect(bytes.toString()).toContain('splines=line');

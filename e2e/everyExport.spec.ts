@@ -1,6 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { everyNth, sample } from '../tests/support/full.ts';
-import { expect, exportButton, test } from './support/workbench.ts';
+import { expect, test } from './support/workbench.ts';
 
 test.use({ hasTouch: true, permissions: ['clipboard-read', 'clipboard-write'] });
 
@@ -36,7 +36,7 @@ const HANDS: Readonly<Record<string, (button: Locator) => Promise<void>>> = {
 test('every export works by click, by key and by tap', async ({ workbench, page }) => {
   test.slow();
   await workbench.startAsNewUser('NAS');
-  await exportButton(page).click();
+  await workbench.openExport();
   const dialog = page.getByRole('dialog', { name: 'Export' });
   const button = (name: string): Locator => dialog.getByRole('button', { name, exact: true });
   await expect(button('Copy SVG')).toBeEnabled();

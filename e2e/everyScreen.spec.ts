@@ -3,7 +3,7 @@ import { isFull } from '../tests/support/full.ts';
 import { corruptSavedDesign } from './support/browserStore.ts';
 import { example } from './support/examples.ts';
 import { BROKEN, openFindings } from './support/findings.ts';
-import { at, expect, exportButton, test, Workbench } from './support/workbench.ts';
+import { at, expect, test, Workbench } from './support/workbench.ts';
 
 test('axe reports no violation on any screen, in any theme @fresh @full', async ({ workbench, page, context }) => {
   test.slow();
@@ -41,7 +41,7 @@ test('axe reports no violation on any screen, in any theme @fresh @full', async 
   await expect(workbench.part(testIds.fileText)).toContainText('#');
   await workbench.expectAccessibleInAllLooks(at(testIds.files));
 
-  await exportButton(page).click();
+  await workbench.openExport();
   await dialog.getByLabel('Open read-only').check();
   await dialog.getByRole('button', { name: 'Copy link' }).click();
   await expect(dialog.getByRole('status')).toContainText('to the clipboard');

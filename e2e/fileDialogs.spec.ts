@@ -18,7 +18,10 @@ test('designs and backups are chosen in the dialog of the browser: by a click, b
   // Other browsers have no such dialog; the one of Chromium is played in the stories of files that are saved.
   await page.evaluate(() => Object.defineProperty(window, 'showOpenFilePicker', { value: undefined }));
   const name = page.getByLabel('Design name');
-  await choose(example('nas'), () => page.getByRole('button', { name: 'Open a file' }).click());
+  const open = page.getByRole('button', { name: 'Open or import…' });
+  const chooseFiles = page.getByRole('button', { name: 'Choose files' });
+  await open.click();
+  await choose(example('nas'), () => chooseFiles.click());
   await expect(workbench.drawn(/^NFS Mount,/)).toHaveCount(2);
   await choose(example('san'), () => page.keyboard.press('Control+o'));
   await expect(name).toHaveValue(/^SAN/);
@@ -29,15 +32,15 @@ test('designs and backups are chosen in the dialog of the browser: by a click, b
   await expect(name).toHaveValue(/^GlusterFS/);
 
   await page.getByRole('button', { name: 'Designs' }).click();
-  const restore = page.getByRole('button', { name: 'Restore a backup' });
   const titles = workbench.part(testIds.keptDesigns).getByRole('heading', { level: 4 });
   for (const [title, act] of [
-    ['Clicked', () => restore.click()],
-    ['Pressed', () => restore.press('Enter')],
-    ['Tapped', () => restore.tap()],
+    ['Clicked', () => chooseFiles.click()],
+    ['Pressed', () => chooseFiles.press('Enter')],
+    ['Tapped', () => chooseFiles.tap()],
   ] as const) {
     const text = JSON.stringify({ ...example('nas'), title });
     const designs = [{ title, text, at: Date.now(), versions: [] }];
+    await open.click();
     await choose({ format: 'quorate-backup', version: 1, designs }, act);
     await expect(titles.filter({ hasText: title })).toBeVisible();
   }

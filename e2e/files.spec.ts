@@ -11,27 +11,27 @@ test('an engineer saves repeatedly to one file, and sees when there are unsaved 
   await page.evaluate(CHOOSE, 'kolab.json' as const);
   await page.keyboard.press('Control+s');
   const mark = workbench.part(testIds.fileState);
-  await expect(mark).toHaveText('kolab.json');
+  await expect(mark).toHaveText('Saved in kolab.json');
   await expect(page.getByRole('status').filter({ hasText: 'Saved to kolab.json.' })).toBeAttached();
   expect(await page.title()).not.toContain('•');
 
   await page.getByLabel('Design name').fill('Mail');
-  await expect(mark).toContainText('modified');
+  await expect(mark).toContainText('Changes not in');
   expect(await page.title()).toBe('• Mail – Quorate');
 
   await page.evaluate(CHOOSE, 'refuse' as const);
   await page.keyboard.press('Control+s');
-  await expect(mark).toHaveText('kolab.json');
+  await expect(mark).toHaveText('Saved in kolab.json');
   expect(await page.evaluate(READ, 'kolab.json')).toMatchObject({ title: 'Mail' });
 
   // Saved as another file, the design belongs to that one from then on.
   await page.evaluate(CHOOSE, 'copy.json' as const);
   await page.keyboard.press('Control+Shift+s');
-  await expect(mark).toHaveText('copy.json');
+  await expect(mark).toHaveText('Saved in copy.json');
   expect(await page.evaluate(READ, 'copy.json')).toMatchObject({ title: 'Mail' });
   await page.getByLabel('Design name').fill('Mail, second site');
   await page.keyboard.press('Control+s');
-  await expect(mark).toHaveText('copy.json');
+  await expect(mark).toHaveText('Saved in copy.json');
   expect(await page.evaluate(READ, 'copy.json')).toMatchObject({ title: 'Mail, second site' });
 
   await workbench.switchToTemplate('SAN');
@@ -61,7 +61,7 @@ test('a file that was opened is saved into, and is found again among the recent 
   await workbench.startFrom('NAS');
   await page.evaluate(CHOOSE, 'kolab.json' as const);
   await page.keyboard.press('Control+s');
-  await expect(workbench.part(testIds.fileState)).toHaveText('kolab.json');
+  await expect(workbench.part(testIds.fileState)).toHaveText('Saved in kolab.json');
   await workbench.switchToTemplate('SAN');
   await page.evaluate(PICK);
   await page.keyboard.press('Control+o');
@@ -98,14 +98,14 @@ test('saving to a file that has changed on disk asks first', async ({ workbench,
   const titleIn = async (file: string) => (await page.evaluate(READ, file)).title;
   const save = async (title: string, answer?: string): Promise<void> => {
     await name.fill(title);
-    await expect(mark).toContainText('modified');
+    await expect(mark).toContainText('Changes not in');
     await page.keyboard.press('Control+s');
     if (answer) await question.getByRole('button', { name: answer }).click();
   };
   await pull('Opened');
   await page.evaluate(PICK);
   await page.keyboard.press('Control+o');
-  await expect(mark).toHaveText('kolab.json');
+  await expect(mark).toHaveText('Saved in kolab.json');
 
   await pull('Pulled');
   await save('Mine');
@@ -115,22 +115,22 @@ test('saving to a file that has changed on disk asks first', async ({ workbench,
   expect(await titleIn('kolab.json')).toBe('Pulled');
   await save('Mine', 'Open the file');
   await expect(name).toHaveValue('Pulled');
-  await expect(mark).toHaveText('kolab.json');
+  await expect(mark).toHaveText('Saved in kolab.json');
 
   // A file that was only written again with the same content has not changed.
   await pull('Pulled');
   await save('Saved');
-  await expect(mark).toHaveText('kolab.json');
+  await expect(mark).toHaveText('Saved in kolab.json');
 
   await pull('Pulled again');
   await save('Overwritten', 'Overwrite');
-  await expect(mark).toHaveText('kolab.json');
+  await expect(mark).toHaveText('Saved in kolab.json');
   expect(await titleIn('kolab.json')).toBe('Overwritten');
 
   await pull('Theirs');
   await page.evaluate(CHOOSE, 'copy.json' as const);
   await save('Aside', 'Save as');
-  await expect(mark).toHaveText('copy.json');
+  await expect(mark).toHaveText('Saved in copy.json');
   expect([await titleIn('kolab.json'), await titleIn('copy.json')]).toEqual(['Theirs', 'Aside']);
   await page.getByRole('button', { name: 'Designs' }).click();
   await expect(workbench.part(testIds.keptDesigns).getByRole('heading', { level: 4 })).toHaveText(['Aside', 'Mine']);

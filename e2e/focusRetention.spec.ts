@@ -263,7 +263,7 @@ test('leaving the rename box for another field or menu commits the name and keep
   await expect(workbench.box(/^ruth, Server/)).toBeVisible();
 });
 
-test('a notice moves out of the way of the focused element', async ({ workbench, page }) => {
+test('a notice does not cover the focused element', async ({ workbench, page }) => {
   await workbench.startFrom('Three nodes');
   const rack = workbench.box(/^Rack 1, /);
   await restOf(rack);
@@ -275,7 +275,7 @@ test('a notice moves out of the way of the focused element', async ({ workbench,
   const rackBox = (await rack.boundingBox())!;
   expect((await restOf(notice)).top, 'it is below the rack').toBeGreaterThan(rackBox.y + rackBox.height);
 
-  // On a phone, the notice covers the status bar.
+  // On a phone, the notice takes the place of the status bar, except for the part that has the focus.
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(page.getByRole('tablist', { name: 'Panels' })).toBeVisible();
   await restOf(rack);
@@ -283,7 +283,9 @@ test('a notice moves out of the way of the focused element', async ({ workbench,
   await expect(notice).toBeVisible();
   const count = workbench.part(testIds.findingsCount);
   await count.focus();
-  expect((await restOf(notice)).y, 'it moves away from the focus').toBeLessThan((await restOf(count)).top - 100);
+  await expect(count).toBeInViewport({ ratio: 1 });
+  const { x, width } = (await count.boundingBox())!;
+  expect((await notice.boundingBox())!.x, 'it makes room for the focus').toBeGreaterThan(x + width);
 });
 
 test('a cut moves the focus to a neighbor, and the diagram has the same shortcuts', async ({ workbench, page }) => {

@@ -5,7 +5,7 @@ import { isFull } from '../tests/support/full.ts';
 import { template, templateIds } from './support/examples.ts';
 import { dragTo, emptyCorner, restOf } from './support/gestures.ts';
 import { sketcher } from './support/sketcher.ts';
-import { expect, exportButton, test, Workbench } from './support/workbench.ts';
+import { expect, test, Workbench } from './support/workbench.ts';
 
 /** The ellipses of an SVG that Graphviz wrote or that Quorate exported, relative to the first, in reading order. */
 function ellipsesIn(svg) {
@@ -174,7 +174,7 @@ test('a template opens in Graphviz, which is loaded ahead, keeps its look throug
   await expect(workbench.figure().getByText('One-Way Replication')).toHaveCSS('font-family', 'Times, serif');
 
   await workbench.editorLoaded();
-  await exportButton(page).click();
+  await workbench.openExport();
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.getByLabel('Open read-only').check();
   await page.getByRole('button', { name: 'Copy link' }).click();

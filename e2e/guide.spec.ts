@@ -9,6 +9,7 @@ import { sketcher } from './support/sketcher.ts';
 import { expect, test } from './support/workbench.ts';
 
 test.use({ actionTimeout: 30_000 });
+test.beforeEach(({ workbench }) => workbench.rememberFolds('closed'));
 
 const press = (scope, name) => scope.getByRole('button', { name, exact: true }).first().click();
 
@@ -33,6 +34,7 @@ test('editing.md and dependencies.md @full', async ({ workbench, page }) => {
     await drop('disk-data', `${host}, Server`);
   }
   await move('Data Disk, Disk in alice', 'Data Disk, Disk in bob');
+  await press(page, 'More services');
   await drop('service-postgresql', 'Data Disk, Disk in alice');
   await expect(workbench.drawn(/^PostgreSQL, .*standby.* in bob/)).toBeVisible();
   await press(workbench.part(testIds.inspector), /^Add a virtual IP address/);
@@ -41,6 +43,7 @@ test('editing.md and dependencies.md @full', async ({ workbench, page }) => {
   await drop('service-nginx');
   await drop('tier', 'nginx, Service');
   await drop('server', 'nginx tier, Tier');
+  await press(page, 'Boxes and frames');
   await drop('box-users');
   await link('Users, Box', 'nginx tier, Tier');
   await link('nginx tier, Tier', 'PostgreSQL, Service');
@@ -90,6 +93,7 @@ test('arranging.md and views.md @full', async ({ workbench, page }) => {
   const xOf = async (name) => (await restOf(workbench.box(name))).x;
   await expect.poll(async () => (await xOf(/^alice, Server/)) - (await xOf(/^bob, Server/))).toBeGreaterThan(0);
   await page.keyboard.press('Escape');
+  await page.getByText('Design settings').click();
   await workbench.part(testIds.inspector).getByLabel('Page width', { exact: true }).scrollIntoViewIfNeeded();
   await screenshot(workbench, 'arranging');
 

@@ -161,7 +161,7 @@ test('a writer chooses the theme, opens a recent file and takes over the design 
   await expect.poll(height).toBeGreaterThan(dense + 4);
   await page.evaluate(CHOOSE, 'kolab.json' as const);
   await entry('File', 'save');
-  await expect(workbench.part(testIds.fileState)).toHaveText('kolab.json');
+  await expect(workbench.part(testIds.fileState)).toHaveText('Saved in kolab.json');
   await entry('Templates', 'san');
   await expect(page.getByLabel('Design name')).toHaveValue(/^SAN/);
   await entry('File', 'kolab.json');

@@ -1,5 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
-import { expect, exportButton, test, Workbench } from './support/workbench.ts';
+import { expect, test, Workbench } from './support/workbench.ts';
 import { everyNth, sample } from '../tests/support/full.ts';
 
 const NAME = 'Design name';
@@ -12,7 +12,7 @@ test('an architect sends a link, and a colleague opens it beside her own design'
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await workbench.startFrom('DRBD, cross-link');
   await page.getByLabel(NAME).fill('Mail </script> for Köln');
-  await exportButton(page).click();
+  await workbench.openExport();
   const exporting = page.getByRole('dialog', { name: 'Export' });
   await expect(exporting).toContainText(/[\d,.]+ characters/);
   await exporting.getByRole('button', { name: 'Copy link' }).click();
@@ -47,7 +47,7 @@ test('S-30: a dismissed link changes nothing, and is not offered again', async (
   await page.getByLabel(NAME).fill('My own');
   await workbench.waitUntilSaved();
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
-  await exportButton(page).click();
+  await workbench.openExport();
   await page.getByRole('button', { name: 'Copy link' }).click();
   await expect(page.getByRole('dialog').getByRole('status')).toContainText('to the clipboard');
   await page.keyboard.press('Escape');
@@ -86,7 +86,7 @@ test.describe('S-25: a link that cannot be opened says why and what to do', () =
 
 test('a link opens in a browser with no saved designs @fresh @full', async ({ workbench, page, browser }) => {
   await workbench.startFrom('SAN');
-  await exportButton(page).click();
+  await workbench.openExport();
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.getByRole('button', { name: 'Copy link' }).click();
   await expect(page.getByRole('dialog').getByRole('status')).toContainText('to the clipboard');

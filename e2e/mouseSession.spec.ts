@@ -108,11 +108,11 @@ test('a reader resizes panes, chooses the diagram layers and exports the diagram
   };
   await page.evaluate(CHOOSE, 'kolab.json' as const);
   await save('Save Ctrl+S');
-  await expect(workbench.part(testIds.fileState)).toHaveText('kolab.json');
+  await expect(workbench.part(testIds.fileState)).toHaveText('Saved in kolab.json');
   await page.getByLabel('Design name').fill('Mail');
   await page.evaluate(CHOOSE, 'copy.json' as const);
   await save('Save as…');
-  await expect(workbench.part(testIds.fileState)).toHaveText('copy.json');
+  await expect(workbench.part(testIds.fileState)).toHaveText('Saved in copy.json');
   expect(await page.evaluate(READ, 'copy.json')).toMatchObject({ title: 'Mail' });
   expect(await page.evaluate(READ, 'kolab.json')).toMatchObject({ title: 'DRBD, single-primary' });
 });

@@ -83,7 +83,7 @@ async function expectWebApp(folder: Folder, page: Page) {
     expect(headers['content-security-policy']).toMatch(/^default-src 'none'.*frame-ancestors 'none'$/);
     expect(headers).toMatchObject({ 'x-content-type-options': 'nosniff', 'referrer-policy': 'no-referrer' });
     const workbench = new Workbench(page);
-    await expect(page.getByRole('button', { name: 'Import a cluster' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Open or import…' })).toBeVisible();
     const assets = (root) => readdirSync(`${root}/dist/assets`);
     expect(assets(folder.path('node_modules/quorate'))).toEqual(assets(PROJECT));
     if (isFull) {

@@ -7,7 +7,7 @@ test('a design survives the reload @fresh @core', async ({ workbench, page }) =>
   await workbench.startFrom('GlusterFS');
   await page.getByLabel('Design name').fill('Mail for Example Ltd');
   await page.getByLabel('Design name').press('Enter');
-  await expect(workbench.part(testIds.saveState)).toHaveText(/saved \d{1,2}:\d{2}/);
+  await expect(workbench.part(testIds.saveState)).toHaveText(/Saved in this browser at \d{1,2}:\d{2}/);
   await page.reload();
   await expect(page.getByLabel('Design name')).toHaveValue('Mail for Example Ltd');
   await expect(workbench.drawn(/^GFS Mount,/)).toHaveCount(2);
@@ -25,7 +25,7 @@ test('undo goes all the way back to the empty page', async ({ workbench, page })
 });
 
 test('pasted text that cannot be opened is there again, to be corrected', async ({ workbench, page }) => {
-  const paste = page.getByRole('button', { name: /^Paste text/ });
+  const paste = page.getByRole('button', { name: 'Open or import…' });
   const text = page.getByRole('dialog').getByRole('textbox');
   await paste.click();
   await text.fill('digraph { a -> b; half written');

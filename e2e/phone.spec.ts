@@ -71,6 +71,7 @@ test('a failure is simulated and the image is saved by taps @full', async ({ wor
   await expect(workbench.drawn(/^(alice|bob), failed/)).toBeVisible();
   await expectToFit(workbench);
   await exportButton(page).tap();
+  await page.getByText('More formats and options').tap();
   const exporting = page.getByRole('dialog', { name: 'Export' });
   const { name, bytes } = await workbench.download(() => exporting.getByRole('button', { name: 'Download PNG' }).tap());
   expect(name).toBe('drbd-single-primary.png');

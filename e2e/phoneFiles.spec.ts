@@ -49,6 +49,7 @@ test('a read-only link is looked at on a phone: a server fails by a tap @fresh @
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await startFrom(workbench, 'DRBD, single-primary');
   await exportButton(page).tap();
+  await page.getByText('More formats and options').tap();
   await page.getByRole('dialog', { name: 'Export' }).getByLabel('Open read-only').tap();
   await page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Copy link' }).tap();
   await expect(page.getByRole('dialog').getByRole('status')).toContainText('to the clipboard');

@@ -5,7 +5,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './support/workbench.ts';
 
 const NAME = 'Design name';
-const WARNING = 'Only a file is safe.';
+const OFFER = 'Save to a file';
 
 /** Reloads the page in a browser that gives this answer to a request for persistent storage, and counts the requests. */
 async function answerPersist(page: Page, answer: boolean | 'never'): Promise<() => Promise<number>> {
@@ -33,14 +33,14 @@ for (const [answer, tag] of [
     const bar = page.getByRole('contentinfo');
     await workbench.startEmpty();
     expect(await asked()).toBe(0);
-    await expect(bar).not.toContainText(WARNING);
+    await expect(bar).not.toContainText(OFFER);
     await workbench.palette('server').click();
-    await expect(bar).toContainText(WARNING);
+    await expect(bar).toContainText(OFFER);
     await page.reload();
-    const file = await workbench.download(() => bar.getByRole('button', { name: 'Save to disk' }).click());
+    const file = await workbench.download(() => bar.getByRole('button', { name: OFFER }).click());
     expect(file.bytes.toString()).toContain('"alice"');
     await page.getByRole('button', { name: 'Designs' }).click();
-    await expect(workbench.part(testIds.keptDesigns)).toContainText(WARNING);
+    await expect(workbench.part(testIds.keptDesigns)).toContainText('The browser may delete them.');
     expect(await asked()).toBe(1);
   });
 }
@@ -49,7 +49,7 @@ test('persistent storage needs no warning @full', async ({ workbench, page }) =>
   const asked = await answerPersist(page, true);
   await workbench.startFrom('NAS');
   await expect.poll(asked).toBe(1);
-  await expect(page.getByRole('contentinfo')).not.toContainText(WARNING);
+  await expect(page.getByRole('contentinfo')).not.toContainText(OFFER);
 });
 
 test('on plain HTTP, a file is offered and copying an image asks for HTTPS @full', async ({ workbench, page }) => {
@@ -58,7 +58,7 @@ test('on plain HTTP, a file is offered and copying an image asks for HTTPS @full
     for (const name of ['storage', 'clipboard']) Reflect.deleteProperty(Navigator.prototype, name);
   });
   await workbench.startFrom('NAS');
-  await expect(page.getByRole('contentinfo')).toContainText(WARNING);
+  await expect(page.getByRole('contentinfo')).toContainText(OFFER);
   await page.keyboard.press('Alt+Shift+C');
   await expect(workbench.part(testIds.status)).toContainText('Copying an image requires HTTPS.');
 });

@@ -32,6 +32,7 @@ test('the animation of the README @full', async ({ workbench, page }) => {
   };
   const button = (name) => page.getByRole('button', { name, exact: true });
 
+  await workbench.rememberFolds('closed');
   await workbench.startEmpty();
   await workbench.chooseStyle('Graphviz');
   await drop('cluster');
@@ -41,7 +42,7 @@ test('the animation of the README @full', async ({ workbench, page }) => {
   await drag(workbench.palette('server'), 'Cluster 1, Cluster');
   await drag(workbench.palette('disk-data'), 'bob, Server');
   await drag(box('Data Disk, Disk in alice'), 'Data Disk, Disk in bob');
-  await drag(workbench.palette('service-web'), 'Data Disk, Disk in alice');
+  await drag(workbench.palette('service-database'), 'Data Disk, Disk in alice');
 
   await click(workbench.figure().getByText('One-Way Replication'));
   const mode = page.getByLabel('Mode', { exact: true });
@@ -64,7 +65,7 @@ test('the animation of the README @full', async ({ workbench, page }) => {
   await click(page.getByRole('tab', { name: 'Simulation' }));
   await page.getByLabel('Element to fail').selectOption({ label: 'alice' });
   await click(workbench.part(testIds.failure).locator(button('Simulate failure')));
-  await expect(workbench.failureSteps().filter({ hasText: 'Web starts on bob' })).toHaveCount(1);
+  await expect(workbench.failureSteps().filter({ hasText: 'Database starts on bob' })).toHaveCount(1);
   await show(2.5);
 
   await click(page.getByRole('banner').locator(button('Export')));

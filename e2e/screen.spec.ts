@@ -24,7 +24,7 @@ test('the diagram has half of a small window, and the drawer opens on demand', a
   await expect.poll(area).toBeLessThan(0.4);
   await page.getByRole('button', { name: 'Close panel' }).press('Enter');
   await expect(panel).toHaveCount(0);
-  await expect(page.getByRole('button', { name: 'Open panel' })).toBeFocused();
+  await expect(page.getByRole('tab', { name: 'Simulation' })).toBeFocused();
   await expect.poll(area).toBeGreaterThanOrEqual(0.5);
 
   await workbench.part(testIds.findingsCount).click();
@@ -33,22 +33,22 @@ test('the diagram has half of a small window, and the drawer opens on demand', a
   await expect(panel).toHaveCount(0);
 });
 
-test('the palette shows half of its items at once and can be searched', async ({ workbench, page }) => {
+test('the search of the palette finds items in folded groups', async ({ workbench, page }) => {
+  await workbench.forgetPreferences();
   await workbench.startEmpty();
   const items = workbench.part(testIds.palette).getByRole('button');
   const total = await items.count();
-  await expect(items.nth(Math.ceil(total / 2) - 1)).toBeInViewport({ ratio: 1 });
   await workbench.palette('server').press('ArrowUp');
   const search = page.getByRole('searchbox', { name: 'Search the palette' });
   await expect(search).toBeFocused();
   await page.keyboard.type('gluster');
   await expect(items).toHaveText(['GlusterFS volume']);
-  await search.fill('no such thing');
+  await search.fill('xyzzy');
   await expect(workbench.part(testIds.palette)).toContainText('No matching elements.');
   await workbench.expectAccessible(testIds.palette);
-  await search.fill('filer');
+  await search.fill('rack');
   await page.keyboard.press('Enter');
-  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/filer/);
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName(/rack/);
   await page.keyboard.press('Escape');
   await expect(items).toHaveCount(total);
 });

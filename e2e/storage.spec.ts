@@ -13,7 +13,7 @@ for (const name of sample(['QuotaExceededError', 'NS_ERROR_DOM_QUOTA_REACHED'], 
     await page.getByLabel(NAME).fill('Too much');
     const banners = workbench.part(testIds.banners);
     await expect(banners).toContainText('Browser storage is full');
-    await expect(workbench.part(testIds.saveState)).toHaveText(/not saved in this browser/);
+    await expect(workbench.part(testIds.saveState)).toHaveText(/Not saved in this browser/);
     await workbench.expectAccessible(testIds.banners);
     const file = await workbench.download(() => banners.getByRole('button', { name: 'Save design file' }).click());
     expect(file.name).toBe('too-much.quorate.json');

@@ -14,7 +14,7 @@ test('S-33: a second tab follows read-only, takes over, and nothing is lost @fre
   const second = new Workbench(await context.newPage());
   await second.open();
   await expect(second.part(testIds.banners)).toContainText('being edited in another tab');
-  await expect(second.part(testIds.saveState)).toHaveText('read-only');
+  await expect(second.part(testIds.saveState)).toHaveText('Read-only');
   await second.clickCard(/^Kolab Server 1/);
   await second.page.keyboard.press('Delete');
   await expect(second.part(testIds.status)).toContainText('Select “Edit in this tab”');
@@ -36,7 +36,7 @@ test('S-33: a second tab follows read-only, takes over, and nothing is lost @fre
     .part(testIds.keptDesigns)
     .getByRole('button', { name: /^Open Seen/ })
     .click();
-  await expect(second.part(testIds.saveState)).toHaveText('read-only');
+  await expect(second.part(testIds.saveState)).toHaveText('Read-only');
 
   // Not yet written when the other tab takes over.
   await page.getByLabel(NAME).fill('Typed last');
@@ -81,7 +81,7 @@ test('an unresponsive tab is overridden, and keeps its edits as a separate desig
   await second.page.getByRole('button', { name: 'Edit in this tab' }).click();
   await expect(second.part(testIds.banners)).toBeEmpty();
   await second.page.getByLabel(NAME).fill('By the second');
-  await expect(second.part(testIds.saveState)).toHaveText(/saved \d/);
+  await expect(second.part(testIds.saveState)).toHaveText(/Saved in this browser at \d/);
   await request.fulfill({ body: '' });
   await expect(page.getByLabel(NAME)).toHaveValue('Typed before the sleep (this tab)');
   await expect(second.page.getByLabel(NAME)).toHaveValue('By the second');

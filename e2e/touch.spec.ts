@@ -329,6 +329,7 @@ test('what is tapped is 44 pixels high and wide: on a tablet and on a phone, in 
     expect(await smallTargets(page)).toEqual([]);
     await page.keyboard.press('Escape');
     await exportButton(page).tap();
+    await page.getByText('More formats and options').tap();
     const exporting = page.getByRole('dialog', { name: 'Export' });
     await expect(exporting).toBeVisible();
     expect(await smallTargets(page)).toEqual([]);

@@ -81,6 +81,7 @@ test.describe('on a phone @full', () => {
       .tap({ position: { x: 10, y: 10 } });
 
     await exportButton(page).tap();
+    await page.getByText('More formats and options').tap();
     const dialog = page.getByRole('dialog', { name: 'Export' });
     const saved = async (): Promise<string[]> => {
       const { bytes } = await workbench.download(() => dialog.getByRole('button', { name: 'Download SVG' }).tap());
@@ -112,7 +113,7 @@ test.describe('on a phone @full', () => {
     await page.evaluate(CHOOSE, 'copy.json' as const);
     await page.getByRole('button', { name: 'File', exact: true }).tap();
     await page.getByRole('menuitem', { name: 'Save as…' }).tap();
-    await expect(workbench.part(testIds.fileState)).toHaveText('copy.json');
+    await expect(workbench.part(testIds.fileState)).toHaveText('Saved in copy.json');
     await workbench.waitUntilSaved();
     const link = await page.evaluate(() => navigator.clipboard.readText());
     await page.goto('about:blank');

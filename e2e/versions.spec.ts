@@ -131,7 +131,7 @@ test('the state that was saved to a file is a version', async ({ workbench, page
   await page.evaluate(CHOOSE, 'kolab.json' as const);
   await page.getByLabel(NAME).fill('In the file');
   await page.keyboard.press('Control+s');
-  await expect(workbench.part(testIds.fileState)).toHaveText('kolab.json');
+  await expect(workbench.part(testIds.fileState)).toHaveText('Saved in kolab.json');
   await page.getByLabel(NAME).fill('Later');
   await page.getByRole('button', { name: 'File', exact: true }).click();
   await page.getByRole('menuitem', { name: 'Version history' }).click();

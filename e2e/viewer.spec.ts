@@ -4,14 +4,14 @@ import { inflateRawSync } from 'node:zlib';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { example } from './support/examples.ts';
 import { restOf } from './support/gestures.ts';
-import { expect, exportButton, test, Workbench } from './support/workbench.ts';
+import { expect, test, Workbench } from './support/workbench.ts';
 import { isFull } from '../tests/support/full.ts';
 
 /** What the export dialog puts on the clipboard under this name. A link is the read-only one. */
 async function copyFromExport(workbench: Workbench, name: string): Promise<string> {
   const { page } = workbench;
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-  await exportButton(page).click();
+  await workbench.openExport();
   const dialog = page.getByRole('dialog', { name: 'Export' });
   await dialog.getByLabel('Open read-only').check();
   await dialog.getByRole('button', { name: `Copy ${name}` }).click();

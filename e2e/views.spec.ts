@@ -3,7 +3,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import type { Folder } from '../tests/support/folder.ts';
 import { isFull } from '../tests/support/full.ts';
 import { template } from './support/examples.ts';
-import { expect, exportButton, test, Workbench } from './support/workbench.ts';
+import { expect, test, Workbench } from './support/workbench.ts';
 
 const tabsOf = ({ page }: Workbench) => page.getByRole('tablist', { name: 'Views' }).getByRole('tab');
 const tab = (workbench: Workbench, name: string) => tabsOf(workbench).filter({ hasText: name });
@@ -149,7 +149,7 @@ test('a view keeps its selection, reports a deletion, and is edited with undo', 
 
 test('the design document and the viewer show the views of an example', async ({ workbench, page, context }) => {
   await workbench.openDesign(JSON.parse(template('groupware')));
-  await exportButton(page).click();
+  await workbench.openExport();
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.getByLabel('Open read-only').check();
   await page.getByRole('button', { name: 'Copy link' }).click();
@@ -184,7 +184,7 @@ test.describe('the open view', () => {
     await page.reload();
     await expect(page.getByRole('tab', { name: 'Failover', selected: true })).toBeVisible();
     await workbench.editorLoaded();
-    await exportButton(page).click();
+    await workbench.openExport();
     await page.getByLabel('Open read-only').check();
     await page.getByRole('button', { name: 'Copy link' }).click();
     await expect(page.getByRole('dialog').getByRole('status')).toContainText('to the clipboard');

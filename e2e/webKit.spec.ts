@@ -59,7 +59,7 @@ test('WebKit draws a DRBD pair, checks it, exports it and has it after a reload 
     expect(strFromU8(files['untitled-design/hosts/alice/etc/drbd.d/r0.res']!)).toContain('resource r0 {');
     expect(strFromU8(files['untitled-design/diagram/design.png']!, true)).toMatch(/^\x89PNG/);
     await browser.press(KEYS.escape);
-    await browser.find(at(testIds.saveState), /^saved/);
+    await browser.find(at(testIds.saveState), /^Saved/);
     expect(await browser.evaluate(() => window.errors)).toEqual([]);
 
     await browser.send('/refresh', {});

@@ -79,13 +79,27 @@ export class Workbench {
     await this.page.evaluate(() => localStorage.setItem('quorate-style', 'workbench'));
   }
 
+  /** The editor then starts with the groups of the palette and the design's settings unfolded, or folded as on a first visit. */
+  async rememberFolds(state: 'open' | 'closed'): Promise<void> {
+    const keys = ['storage', 'services', 'network', 'boxes', 'settings'].map((name) => `quorate-fold-${name}`);
+    await this.page.evaluate(([all, value]) => all.forEach((key) => localStorage.setItem(key, value)), [
+      keys,
+      state,
+    ] as const);
+  }
+
   /** New designs then open in Graphviz. */
   async forgetStyle(): Promise<void> {
     await this.page.evaluate(() => localStorage.removeItem('quorate-style'));
   }
 
-  async startAsNewUser(title: string): Promise<void> {
+  async forgetPreferences(): Promise<void> {
     await this.forgetStyle();
+    await this.rememberFolds('closed');
+  }
+
+  async startAsNewUser(title: string): Promise<void> {
+    await this.forgetPreferences();
     await this.startFromCard(title);
   }
 
@@ -261,17 +275,24 @@ export class Workbench {
     return this.part(testIds.failureStep);
   }
 
-  /** Opens the export dialog, clicks a download button and gives the file's name and bytes. */
-  async exportAs(button: string): Promise<{ name: string; bytes: Buffer }> {
+  /** Opens the Export dialog unless it is open, and by default its further formats and options. */
+  async openExport(formats: 'main' | 'all' = 'all'): Promise<Locator> {
     const dialog = this.page.getByRole('dialog', { name: 'Export' });
     if (!(await dialog.isVisible())) await exportButton(this.page).click();
+    const fold = dialog.locator('details', { hasText: 'More formats' });
+    if (formats === 'all' && (await fold.getAttribute('open')) === null) await fold.locator('summary').click();
+    return dialog;
+  }
+
+  /** Opens the export dialog, clicks a download button and gives the file's name and bytes. */
+  async exportAs(button: string): Promise<{ name: string; bytes: Buffer }> {
+    const dialog = await this.openExport(['SVG', 'DOT'].includes(button) ? 'main' : 'all');
     return this.download(() => dialog.getByRole('button', { name: `Download ${button}`, exact: true }).click());
   }
 
   /** Downloads an SVG or PNG with the design in it. */
   async exportWithDesign(format: 'SVG' | 'PNG'): Promise<{ name: string; bytes: Buffer }> {
-    const dialog = this.page.getByRole('dialog', { name: 'Export' });
-    if (!(await dialog.isVisible())) await exportButton(this.page).click();
+    const dialog = await this.openExport();
     await dialog.getByLabel('Embed design').check();
     return this.exportAs(format);
   }
@@ -332,7 +353,7 @@ export class Workbench {
 
   /** Waits until the status bar says that the design is stored. */
   async waitUntilSaved(): Promise<void> {
-    await expect(this.part(testIds.saveState)).toHaveText(/saved/);
+    await expect(this.part(testIds.saveState)).toHaveAttribute('data-phase', 'saved');
   }
 
   /** Fails when axe finds anything against WCAG 2.2 A and AA or best practice, on the page or in one part of it. */
@@ -434,7 +455,7 @@ async function watch(context: BrowserContext): Promise<void> {
 }
 
 /**
- * `workbench` is the app on its start page, for a user who has chosen the Workbench style before. An error or warning in any tab fails a test that uses it.
+ * `workbench` is the app on its start page, for a user who has chosen the Workbench style and opened all folds before. An error or warning in any tab fails a test that uses it.
  * A test gets a browser context of its own if it is tagged `@fresh` or sets `isFresh`, and in the full run.
  */
 export const test = base.extend<{
@@ -478,6 +499,7 @@ export const test = base.extend<{
       await workbench.open();
     }
     await workbench.preferWorkbench();
+    await workbench.rememberFolds('open');
     await use(workbench);
     expect(troubles.get(context)!.splice(0)).toEqual([]);
   },

@@ -7,7 +7,7 @@ declare global {
   interface Window {
     /** Only in some browsers, and in pages from a secure origin (WICG, File System Access). */
     readonly showSaveFilePicker?: (options: PickerOptions) => Promise<FileSystemFileHandle>;
-    readonly showOpenFilePicker?: () => Promise<readonly FileSystemFileHandle[]>;
+    readonly showOpenFilePicker?: (options: { readonly multiple: boolean }) => Promise<readonly FileSystemFileHandle[]>;
   }
   interface FileSystemHandle {
     requestPermission?(wanted: { readonly mode: 'read' }): Promise<PermissionState>;
@@ -37,10 +37,9 @@ export function canOpenFiles(): boolean {
   return window.showOpenFilePicker !== undefined;
 }
 
-/** Asks the user for a file to open. Undefined if the dialog was canceled. */
-export async function chooseFileToOpen(): Promise<FileSystemFileHandle | undefined> {
-  const chosen = await unlessPutAside(async () => window.showOpenFilePicker?.());
-  return chosen?.[0];
+/** Asks the user for files to open. Empty if the dialog was canceled. */
+export async function chooseFilesToOpen(): Promise<readonly FileSystemFileHandle[]> {
+  return (await unlessPutAside(async () => window.showOpenFilePicker?.({ multiple: true }))) ?? [];
 }
 
 /**

@@ -1,6 +1,6 @@
 import { screen, waitFor } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
-import { PasteDialog } from '#app/features/import/PasteDialog.tsx';
+import { OpenDialog } from '#app/features/import/OpenDialog.tsx';
 import { WizardDialog } from '#app/features/wizards/WizardDialog.tsx';
 import { CommandList } from '#app/shell/commands/CommandList.tsx';
 import { HelpSheet } from '#app/shell/commands/HelpSheet.tsx';
@@ -83,7 +83,7 @@ test('each type of the wizard keeps its values while another is chosen, also rej
 
 test.each([
   ['the wizard', <WizardDialog key="" target="new design" onClose={vi.fn()} />, '[id$="hostNames"]', 'closerequest'],
-  ['pasted text', <PasteDialog key="" onClose={vi.fn()} />, 'textarea', 'closerequest'],
+  ['pasted text', <OpenDialog purpose="paste" key="" onClose={vi.fn()} />, 'textarea', 'closerequest'],
   ['the search for a command', <CommandList key="" onClose={vi.fn()} />, 'input', 'any'],
 ])('a click beside a dialog loses no input, except a search: %s', async (_, dialog, selector, closedBy) => {
   await renderEditor('nas', dialog);

@@ -104,7 +104,7 @@ test('a next step that is clicked before its trial is refused with the conflict'
 test('a next step that would put two services on one port is withdrawn', async () => {
   const steps = await showUnsafeStep();
   await waitFor(() => expect(steps.textContent).not.toContain('Replicate'));
-  expect(steps.textContent).toContain('power feed');
+  expect(steps.textContent).toContain('Change the filesystem');
 });
 
 test('a step that is also an action of the element is offered once', async () => {

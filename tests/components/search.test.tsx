@@ -1,8 +1,10 @@
 import { screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import { Palette } from '#app/features/palette/Palette.tsx';
+import { paletteGroups } from '#app/features/palette/paletteGroups.ts';
 import { CommandList } from '#app/shell/commands/CommandList.tsx';
 import { currentDesign } from '#app/state/store.ts';
+import { engine } from '#engine/editorEngine.ts';
 import { field, fill, renderEditor, user } from './renderEditor.tsx';
 
 const textsOf = (elements: HTMLElement[]) => elements.map(({ textContent }) => textContent);
@@ -20,7 +22,25 @@ test('the palette finds items by the words that administrators use, best match f
   expect(await find('GFS')).toEqual(['GlusterFS volume']);
   expect(await find('VIP')).toEqual(['Virtual IP address']);
   expect(await find('STONITH')).toEqual(['Fence device']);
-  expect(await find('node xyzzy')).toEqual([]);
+  expect((await find('node xyzzy'))[0]).toBe('Server');
+  expect(screen.getByRole('status').textContent).toBe('Results without “xyzzy”.');
+  expect(await find('xyzzy')).toEqual([]);
+  for (const [search, found] of [
+    ['filesystem', 'Mount'],
+    ['xfs', 'MountFilesystem: Type'],
+    ['gfs2', 'MountFilesystem: Type'],
+    ['lvm', 'DRBD resourceDRBD volume: Volume group'],
+    ['raid', 'Data diskRAID level'],
+    ['sbd', 'Fence deviceFence agent'],
+  ])
+    expect(await find(search), search).toContain(found);
+});
+
+test('each palette item is in exactly one group', () => {
+  const groups = paletteGroups(engine.palette);
+  const idsOf = (items) => items.map(({ id }) => id).toSorted();
+  expect(idsOf(groups.flatMap(({ items }) => items))).toEqual(idsOf(engine.palette));
+  expect(groups.filter(({ fold }) => !fold).map(({ items }) => items.length)).toEqual([6, 6]);
 });
 
 test('Enter in the search of the palette adds the best match', async () => {
@@ -49,4 +69,11 @@ test('the list of commands has the same synonyms', async () => {
   expect(await find('Graphviz')).toEqual(
     expect.arrayContaining(['Show DOT', 'Export…', 'Open a file…', 'Paste text…']),
   );
+  expect((await find('compare'))[0]).toBe('Compare designs…');
+  expect((await find('mount point'))[0]).toMatch(/^Mount point of /);
+  expect(await find('sbd')).toContain('Add Fence device');
+  expect((await find('please add server'))[0]).toBe('Add Server');
+  expect(await find('delete')).toContain('Delete');
+  expect(await find('delete xyzzy')).not.toContain('Delete');
+  expect((await find('')).join()).not.toContain('Mount point of');
 });

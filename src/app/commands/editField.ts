@@ -23,6 +23,12 @@ export function editAppearance(): void {
   focusInInspector(() => document.querySelector<HTMLElement>('section[aria-label="Appearance"] input'));
 }
 
+/** Clears the selection, and moves the focus to the settings of the design in the inspector. */
+export function editDesignSettings(): void {
+  select([]);
+  focusInInspector(() => document.getElementById('design-title'));
+}
+
 function focusInInspector(find: () => HTMLElement | null | undefined): void {
   showTab('inspector');
   showCurrentState();

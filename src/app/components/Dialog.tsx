@@ -76,8 +76,8 @@ export function Dialog({
         >
           {children}
         </div>
+        <Notices place="dialog" />
       </div>
-      <Notices place="dialog" />
     </dialog>
   );
 }

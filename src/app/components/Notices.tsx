@@ -1,5 +1,5 @@
 import { CircleAlert, CircleCheck, Undo2, X } from 'lucide-react';
-import { useEffect, useRef, useState, type RefObject } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import { useShownEditor } from '../state/shownEditor.ts';
 import { undoStep, type Notice } from '../state/store.ts';
 import { Button } from '../ui/Button.tsx';
@@ -8,7 +8,6 @@ import { IconButton } from '../ui/IconButton.tsx';
 import { useOpenDialogs } from '../ui/openDialogs.ts';
 import { testIds } from '../ui/testIds.ts';
 import { toPastTense } from '../ui/toPastTense.ts';
-import { useCoversFocus } from '../ui/useCoversFocus.ts';
 import { useFullScreen } from '../ui/useFullScreen.ts';
 import { createStore } from '../ui/createStore.ts';
 
@@ -23,6 +22,15 @@ const useGone = createStore<{ readonly serial: number }>(() => ({ serial: 0 }));
 /** Where notices are shown: in the free part of the status bar, at the bottom of a page, in a dialog, or over the full-screen diagram. */
 type Place = 'status bar' | 'page' | 'dialog' | 'figure';
 
+/** A notice has at most two lines, and these places have room for them without covering a control. */
+const POSITIONS: Readonly<Record<Place, string>> = {
+  'status bar': 'flex-1 self-stretch',
+  page: '',
+  dialog: 'inset-x-0 bottom-0 [@media(min-height:40rem)]:fixed',
+  // The current finding occupies the bottom edge.
+  figure: 'absolute inset-x-3 top-3',
+};
+
 /**
  * Shows the latest notice briefly and announces it to screen readers. Dialogs and the full-screen diagram make the page inert, so they show notices
  * themselves.
@@ -32,17 +40,13 @@ export function Notices({ place = 'page' }: { readonly place?: Place }) {
   const gone = useGone((state) => state.serial);
   const isReady = useIsReady(place);
   const shown = isReady && notice !== undefined && gone !== notice.serial ? notice : undefined;
-  const card = useRef<HTMLDivElement>(null);
-  const coversFocus = useCoversFocus(card, shown?.serial);
-  // In full screen, the current finding occupies the bottom edge.
-  const isAtTop = coversFocus || place === 'figure';
-  const position = isAtTop ? 'top-14' : place === 'status bar' ? 'bottom-0 lg:absolute lg:px-0' : 'bottom-0';
   return (
     <div
       data-test={testIds.status}
-      className={`pointer-events-none fixed inset-x-0 z-40 flex justify-center px-3 whitespace-normal text-ink max-sm:px-0 ${position}`}
+      data-notice={shown && ''}
+      className={`pointer-events-none z-40 flex min-w-0 justify-center whitespace-normal text-ink ${POSITIONS[place]}`}
     >
-      <NoticeCard card={card} notice={shown} isInDialog={place === 'dialog'} isAtTop={isAtTop} />
+      <NoticeCard notice={shown} place={place} />
     </div>
   );
 }
@@ -68,17 +72,15 @@ function useIsReady(place: Place): boolean {
  * A notice. It stays while its list is open or its buttons are hovered or focused, then restores the focus. Clicks on its text pass through, except in a dialog, which
  * they would close.
  */
-function NoticeCard({
-  card,
-  notice,
-  isInDialog,
-  isAtTop,
-}: {
-  readonly card: RefObject<HTMLDivElement | null>;
-  readonly notice: Notice | undefined;
-  readonly isInDialog: boolean;
-  readonly isAtTop: boolean;
-}) {
+function NoticeCard({ notice, place }: { readonly notice: Notice | undefined; readonly place: Place }) {
+  const isInDialog = place === 'dialog';
+  const card = useRef<HTMLDivElement>(null);
+  const [isCut, setCut] = useState(false);
+  const measure = useCallback((text: HTMLElement) => {
+    const observer = new ResizeObserver(() => setCut(text.scrollHeight > text.clientHeight + 2));
+    observer.observe(text);
+    return () => observer.disconnect();
+  }, []);
   // A flag would not change if the pointer enters and leaves between two renders.
   const [pointerExits, setPointerExits] = useState(0);
   const [hasFocus, setHasFocus] = useState(false);
@@ -89,7 +91,7 @@ function NoticeCard({
     return !readOnly && last !== undefined && notice?.text.startsWith(toPastTense(last.label)) === true;
   });
   const { serial, mood = 'good' } = notice ?? {};
-  const details = notice?.details ?? [];
+  const details = notice ? [...(isCut ? [notice.text] : []), ...(notice.details ?? [])] : [];
   const isExpanded = serial !== undefined && serial === expandedSerial;
   const duration = Math.max(SHOWN[mood], (notice?.text.length ?? 0) * PER_CHARACTER);
   useEffect(() => {
@@ -99,7 +101,7 @@ function NoticeCard({
       if (!card.current?.matches(':hover, :focus-within')) useGone.setState({ serial });
     }, duration);
     return () => clearTimeout(timer);
-  }, [card, serial, duration, isExpanded, pointerExits, hasFocus]);
+  }, [serial, duration, isExpanded, pointerExits, hasFocus]);
   /** Restores the focus, because the clicked button is about to be removed. */
   const leave = (act: () => void) => () => {
     if (hasFocus && before.current) returnFocus(before.current);
@@ -118,7 +120,7 @@ function NoticeCard({
       onBlur={() => setHasFocus(false)}
       className={
         notice
-          ? `relative flex max-w-3xl items-center gap-2 rounded-md border border-line-strong bg-raised pr-1 pl-3 text-sm max-sm:w-full max-sm:rounded-none max-sm:border-x-0 max-sm:border-b-0 [&_button]:pointer-events-auto ${isInDialog ? 'pointer-events-auto' : ''}`
+          ? `relative flex max-w-3xl items-center gap-1.5 pr-1 pl-2.5 text-xs leading-[0.8125rem] max-sm:w-full [&_button]:pointer-events-auto [&_button]:shrink-0 ${place === 'status bar' ? (mood === 'bad' ? 'bg-bad-soft' : 'bg-sunken') : 'rounded-md border border-line-strong bg-raised py-0.5'} ${isInDialog ? 'pointer-events-auto' : ''}`
           : ''
       }
     >
@@ -126,12 +128,16 @@ function NoticeCard({
         <Icon aria-hidden="true" size={16} className={`shrink-0 ${mood === 'bad' ? 'text-bad' : 'text-good'}`} />
       )}
       <div role="status" className="min-w-0 flex-1 break-words">
-        {notice && <span key={serial}>{notice.text}</span>}
+        {notice && (
+          <span key={serial} ref={measure} className="line-clamp-2">
+            {notice.text}
+          </span>
+        )}
       </div>
       {details.length > 0 && (
         <Button
           look="word"
-          className="shrink-0 lg:min-h-6 lg:py-0"
+          size="small"
           aria-expanded={isExpanded}
           onClick={() => setExpandedSerial(isExpanded ? undefined : serial)}
         >
@@ -140,10 +146,10 @@ function NoticeCard({
       )}
       {isExpanded && (
         <ul
-          aria-label="All changes"
+          aria-label={notice?.details?.length ? 'All changes' : 'Whole message'}
           // A scrollable region must be reachable by keyboard.
           tabIndex={0}
-          className={`pointer-events-auto absolute inset-x-0 max-h-[50vh] overflow-y-auto rounded-md border border-line-strong bg-raised px-3 py-2 break-words shadow-raised ${isAtTop ? 'top-full mt-1' : 'bottom-full mb-1'}`}
+          className={`pointer-events-auto absolute inset-x-0 max-h-[50vh] overflow-y-auto rounded-md border border-line-strong bg-raised px-3 py-2 break-words shadow-raised text-sm leading-snug ${place === 'figure' ? 'top-full mt-1' : 'bottom-full mb-1'}`}
         >
           {details.map((line, at) => (
             <li key={`${at} ${line}`}>{line}</li>
@@ -151,12 +157,12 @@ function NoticeCard({
         </ul>
       )}
       {notice && !isInDialog && isLastStep && (
-        <Button look="word" className="lg:min-h-6 lg:py-0" onClick={leave(undoStep)}>
+        <Button look="word" size="small" onClick={leave(undoStep)}>
           <Undo2 aria-hidden="true" size={14} /> Undo
         </Button>
       )}
       {notice?.action && (
-        <Button look="word" className="shrink-0 lg:min-h-6 lg:py-0" onClick={leave(notice.action.run)}>
+        <Button look="word" size="small" onClick={leave(notice.action.run)}>
           {notice.action.label}
         </Button>
       )}

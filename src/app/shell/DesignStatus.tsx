@@ -6,9 +6,8 @@ import { openDialog, showTab } from '../state/shellState.ts';
 import { useShownEditor } from '../state/shownEditor.ts';
 import { SEVERITIES, SEVERITY } from '../ui/severity.ts';
 import { testIds } from '../ui/testIds.ts';
-import { StorageLimit } from './StorageLimit.tsx';
 
-/** The design's part of the status bar: its findings, the change plan of an import, a simulated failure, and the offer of a file. */
+/** The design's part of the status bar: its findings, the change plan of an import, and a simulated failure. */
 export function DesignStatus() {
   const events = useShownEditor((state) => state.events);
   const isImported = useShownEditor(
@@ -35,7 +34,6 @@ export function DesignStatus() {
           <Zap aria-hidden="true" size={13} /> Failure scenario
         </button>
       )}
-      <StorageLimit />
     </>
   );
 }

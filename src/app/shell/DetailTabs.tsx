@@ -1,6 +1,6 @@
-import { ChevronDown, ChevronUp, Maximize2, Minimize2 } from 'lucide-react';
+import { ChevronDown, Maximize2, Minimize2 } from 'lucide-react';
 import { Inspector } from '../features/inspector/Inspector.tsx';
-import { toggleDrawerMaximized, toggleDrawer, useShell } from '../state/shellState.ts';
+import { setDrawer, toggleDrawerMaximized, useShell } from '../state/shellState.ts';
 import { IconButton } from '../ui/IconButton.tsx';
 import { Details, type DetailPanel } from './Details.tsx';
 import { DotPanel, FailurePanel, FilesPanel, FindingsPanel, ResiliencePanel } from './lazyPanels.tsx';
@@ -31,17 +31,21 @@ export function Drawer() {
   return (
     <Details panels={DRAWER_PANELS} tab={isClosed ? undefined : tab}>
       {!isClosed && (
-        <IconButton
-          icon={isMaximized ? Minimize2 : Maximize2}
-          label={isMaximized ? 'Restore panel' : 'Maximize panel'}
-          onClick={toggleDrawerMaximized}
-        />
+        <>
+          <IconButton
+            icon={isMaximized ? Minimize2 : Maximize2}
+            label={isMaximized ? 'Restore panel' : 'Maximize panel'}
+            onClick={toggleDrawerMaximized}
+          />
+          <IconButton icon={ChevronDown} label="Close panel" onClick={closeDrawer} />
+        </>
       )}
-      <IconButton
-        icon={isClosed ? ChevronUp : ChevronDown}
-        label={isClosed ? 'Open panel' : 'Close panel'}
-        onClick={toggleDrawer}
-      />
     </Details>
   );
+}
+
+/** Closes the drawer, and leaves the focus on the tab that opens it again. */
+function closeDrawer(): void {
+  document.querySelector<HTMLElement>('[role="tablist"][aria-label="Details"] [aria-selected="true"]')?.focus();
+  setDrawer('closed');
 }

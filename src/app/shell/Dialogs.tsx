@@ -7,11 +7,8 @@ const ImportDialog = lazyWithPreload(() =>
 const CorruptDesignDialog = lazyWithPreload(() =>
   import('../features/import/CorruptDesignDialog.tsx').then((module) => module.CorruptDesignDialog),
 );
-const PasteDialog = lazyWithPreload(() =>
-  import('../features/import/PasteDialog.tsx').then((module) => module.PasteDialog),
-);
-const ImportConfigDialog = lazyWithPreload(() =>
-  import('../features/import/ImportConfigDialog.tsx').then((module) => module.ImportConfigDialog),
+const OpenDialog = lazyWithPreload(() =>
+  import('../features/import/OpenDialog.tsx').then((module) => module.OpenDialog),
 );
 const ConfigPreviewDialog = lazyWithPreload(() =>
   import('../features/import/ConfigPreviewDialog.tsx').then((module) => module.ConfigPreviewDialog),
@@ -91,10 +88,10 @@ export function Dialogs() {
       return <ViewDialog isNew={dialog.isNew} onClose={closeDialog} />;
     case 'look':
       return <LookDialog given={dialog.given} onClose={closeDialog} />;
+    case 'open':
     case 'paste':
-      return <PasteDialog onClose={closeDialog} />;
     case 'import-config':
-      return <ImportConfigDialog onClose={closeDialog} />;
+      return <OpenDialog purpose={dialog.name} onClose={closeDialog} />;
     case 'config-preview':
       return <ConfigPreviewDialog source={dialog.source} result={dialog.result} onClose={closeDialog} />;
     case 'diff':

@@ -51,7 +51,7 @@ export function NarrowWorkspace() {
 
 /** The palette as one horizontally scrolling row. Swiping up drags an item to the diagram. */
 const PALETTE_ROW =
-  'max-sm:flex-1 max-sm:overflow-x-auto max-sm:[&_[role=toolbar]]:w-max max-sm:[&_[role=toolbar]]:flex-row max-sm:[&_[role=toolbar]]:gap-1 max-sm:[&_[role=toolbar]]:p-1.5 max-sm:[&_button]:[touch-action:pan-x] max-sm:[&_button]:px-2.5 max-sm:[&_button]:whitespace-nowrap max-sm:[&_h2]:hidden max-sm:[&_ul]:flex-nowrap';
+  'max-sm:flex-1 max-sm:overflow-x-auto max-sm:[&_[role=toolbar]]:w-max max-sm:[&_[role=toolbar]]:flex-row max-sm:[&_[role=toolbar]]:gap-1 max-sm:[&_[role=toolbar]]:p-1.5 max-sm:[&_button]:[touch-action:pan-x] max-sm:[&_button]:px-2.5 max-sm:[&_button]:whitespace-nowrap';
 
 /** The palette and the outline: a column beside the diagram or, on a phone, a row below it with a collapsible outline. */
 function BuildTools() {

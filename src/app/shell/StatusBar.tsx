@@ -12,19 +12,30 @@ import { testIds } from '../ui/testIds.ts';
 
 const DesignStatus = lazyWithPreload(() => import('./DesignStatus.tsx').then((module) => module.DesignStatus));
 
-/** The line at the bottom: findings, scenario and save state, always in view. */
+const StorageLimit = lazyWithPreload(() => import('./StorageLimit.tsx').then((module) => module.StorageLimit), <></>);
+
+/** A phone has room for either a notice or the rest of the bar. What has the focus stays. */
+const MAKES_ROOM = 'max-sm:group-has-data-notice/bar:not-focus-within:sr-only';
+
+/** What the bar shows only while it has room. */
+const SPARE = 'max-md:hidden group-has-data-notice/bar:hidden';
+
+/** The line at the bottom: findings, scenario, the latest notice, and where the design is saved. */
 export function StatusBar() {
   const size = useShownEditor((state) => elementCount(state.history.present));
   return (
-    <footer className="flex min-h-7 items-center gap-3 border-t border-line bg-surface px-3 text-xs whitespace-nowrap text-muted max-lg:min-h-9">
-      {size === 0 ? <EmptyDesignStatus /> : <DesignStatus />}
-      <div className="relative flex-1 self-stretch">
-        <Notices place="status bar" />
+    <footer className="group/bar flex min-h-7 items-center gap-3 border-t border-line bg-surface px-3 text-xs whitespace-nowrap text-muted max-lg:min-h-9.25 max-sm:has-data-notice:px-0">
+      <div className={`flex items-center gap-3 ${MAKES_ROOM}`}>
+        {size === 0 ? <EmptyDesignStatus /> : <DesignStatus />}
       </div>
-      <span className="max-sm:hidden">{size === 1 ? '1 element' : `${size} elements`}</span>
-      <OfflineIndicator />
-      <FileState />
-      <SaveState />
+      <Notices place="status bar" />
+      <div className={`flex min-w-0 items-center gap-3 ${MAKES_ROOM}`}>
+        <span className={SPARE}>{size === 1 ? '1 element' : `${size} elements`}</span>
+        <OfflineIndicator />
+        <FileState />
+        <SaveState />
+        {size > 0 && <StorageLimit />}
+      </div>
     </footer>
   );
 }
@@ -49,8 +60,8 @@ function FileState() {
       title="The file that the design is saved to"
     >
       <Icon aria-hidden="true" size={13} className={`shrink-0 ${file.isBehind ? 'text-warn' : 'text-good'}`} />
+      <span className="max-lg:sr-only">{file.isBehind ? 'Changes not in' : 'Saved in'}</span>{' '}
       <bdi className="max-w-48 truncate max-sm:max-w-24">{file.name}</bdi>
-      {file.isBehind && <span className="max-sm:sr-only">· modified</span>}
     </span>
   );
 }
@@ -63,32 +74,29 @@ function SaveState() {
     word,
     text,
   } = readOnly
-    ? { icon: Eye, word: 'read-only', text: '' }
+    ? { icon: Eye, word: 'Read-only', text: '' }
     : {
-        restoring: { icon: LoaderCircle, word: 'opening', text: '' },
-        pending: { icon: LoaderCircle, word: 'saving', text: '' },
-        saved: { icon: Check, word: 'saved', text: 'text-good' },
-        failed: { icon: CloudOff, word: 'not saved in this browser', text: 'text-bad' },
+        restoring: { icon: LoaderCircle, word: 'Opening…', text: '' },
+        pending: { icon: LoaderCircle, word: 'Saving in this browser', text: '' },
+        saved: {
+          icon: Check,
+          word: at === undefined ? 'Designs are saved in this browser' : 'Saved in this browser',
+          text: 'text-good',
+        },
+        failed: { icon: CloudOff, word: 'Not saved in this browser', text: 'text-bad' },
       }[phase];
   return (
-    <span
-      data-test={testIds.saveState}
-      data-phase={phase}
-      className="flex items-center gap-1"
-      title="Saved in this browser"
-    >
+    <span data-test={testIds.saveState} data-phase={phase} className="flex items-center gap-1">
       <Icon aria-hidden="true" size={13} className={text} /> {word}
-      {word === 'saved' && at !== undefined && <span className="max-sm:hidden"> {timeOf(at)}</span>}
+      {phase === 'saved' && !readOnly && at !== undefined && (
+        <span className={SPARE}> at {timeFormat().format(at)}</span>
+      )}
     </span>
   );
 }
 
 /** The time of day in the user's locale: "12:03". */
 const timeFormat = once(() => new Intl.DateTimeFormat(undefined, { hour: '2-digit', minute: '2-digit' }));
-
-function timeOf(at: number): string {
-  return timeFormat().format(at);
-}
 
 /** Indicates that the browser is offline. Editing does not need a network. */
 function OfflineIndicator() {

@@ -12,18 +12,13 @@ export function StorageLimit() {
   const hasFile = useFileStatus() !== undefined;
   if (!useIsEvictable(isSaved && isEditable) || hasFile) return null;
   return (
-    <span
-      className="order-last flex items-center gap-1"
+    <button
+      type="button"
       title="This browser may delete saved designs when disk space is low, or after a week without a visit."
+      onClick={() => void saveInPlace()}
+      className="-mr-1 flex min-h-6 min-w-6 items-center justify-center gap-1 rounded px-1 font-medium text-accent hover:bg-hover"
     >
-      <span className="max-md:sr-only">Only a file is safe.</span>
-      <button
-        type="button"
-        onClick={() => void saveInPlace()}
-        className="-mr-1 flex min-h-6 min-w-6 items-center justify-center gap-1 rounded px-1 font-medium text-accent hover:bg-hover"
-      >
-        <FileDown aria-hidden="true" size={13} /> <span className="max-md:sr-only">Save to disk</span>
-      </button>
-    </span>
+      <FileDown aria-hidden="true" size={13} /> <span className="max-md:sr-only">Save to a file</span>
+    </button>
   );
 }

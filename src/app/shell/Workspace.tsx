@@ -39,7 +39,7 @@ function measure(): DrawerState {
 function resizeTo(state: DrawerState): void {
   if (state === measure()) return;
   // In a low window, the diagram gets the larger part.
-  const share = openHeight ?? (isLowWindow() ? 40 : 50);
+  const share = openHeight ?? (isLowWindow() ? 45 : 50);
   if (state === 'closed') panes.drawer.current?.collapse();
   // The library does not shrink a panel whose only neighbor is collapsed, so the neighbor is resized.
   else panes.diagram.current?.resize(`${state === 'open' ? 100 - share : 0}%`);
@@ -63,8 +63,8 @@ export function Workspace() {
           groupResizeBehavior="preserve-pixel-size"
         >
           <div className="flex h-full min-h-0 flex-col bg-surface">
-            <PaletteArea className="min-h-0 flex-2 overflow-y-auto pane-layer" />
-            <OutlineArea className="min-h-0 flex-1 overflow-y-auto border-t border-line pane-layer" />
+            <PaletteArea className="min-h-0 flex-[0_1_26rem] overflow-y-auto has-aria-expanded:grow-2 pane-layer" />
+            <OutlineArea className="min-h-32 flex-1 overflow-y-auto border-t border-line pane-layer" />
           </div>
         </Panel>
         <Divider label="Palette width" />

@@ -233,14 +233,14 @@ test('a backup has what is stored now, and restores a named version, also to a d
   await tab.act('nameVersion', id, first, 'Deployed');
   await editElsewhere();
   await tab.act('backUpEverything');
-  const file = new File([downloads.at(-1)], 'backup.json');
+  const file = downloads.at(-1);
   await tab.act('nameVersion', id, first, '');
-  await tab.act('restoreBackup', file);
+  await tab.act('restoreBackup', file, 'backup.json');
   expect(await tab.versions(id)).toEqual(['Deployed']);
 
   openPage = startBrowser({ hasLocks: true });
   const empty = await openTab();
-  await empty.act('restoreBackup', file);
+  await empty.act('restoreBackup', file, 'backup.json');
   const list = await empty.list();
   expect([contents(list), await empty.versions(list.listed[0].id)]).toEqual([['Mail: second'], ['Deployed']]);
 });

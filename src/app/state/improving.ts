@@ -1,14 +1,19 @@
 import { showTab } from './shellState.ts';
 import { createStore } from '../ui/createStore.ts';
 
-/** True from the command "Find improvements" until its dialog, which belongs to the Resilience tab, is closed. */
-export const useImprovementsWanted = createStore<boolean>(() => false);
+/** The open dialog of the Resilience tab, which a command can ask for before the tab has loaded. */
+export const useResilienceDialog = createStore<{ readonly name?: 'improve' | 'compare' }>(() => ({}));
 
 export function findImprovements(): void {
   showTab('resilience');
-  useImprovementsWanted.setState(true, true);
+  useResilienceDialog.setState({ name: 'improve' });
 }
 
-export function stopImproving(): void {
-  useImprovementsWanted.setState(false, true);
+export function compareDesigns(): void {
+  showTab('resilience');
+  useResilienceDialog.setState({ name: 'compare' });
+}
+
+export function closeResilienceDialog(): void {
+  useResilienceDialog.setState({}, true);
 }

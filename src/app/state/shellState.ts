@@ -20,13 +20,12 @@ export type OpenDialog =
   | { readonly name: 'words' }
   /** `typed` holds the keys pressed while the command list was loading, and `isEntered` whether Enter followed. */
   | { readonly name: 'commands'; readonly typed?: string; readonly isEntered?: boolean }
-  | { readonly name: 'export'; readonly at?: 'link' }
+  | { readonly name: 'export'; readonly at?: 'link' | 'more' }
   | { readonly name: 'document'; readonly prints?: boolean }
   | { readonly name: 'view'; readonly isNew: boolean }
   /** `given`: the look of a file that was opened. */
   | { readonly name: 'look'; readonly given?: LookChoice }
-  | { readonly name: 'paste' }
-  | { readonly name: 'import-config' }
+  | { readonly name: 'open' | 'paste' | 'import-config' }
   | { readonly name: 'diff' }
   | { readonly name: 'config-preview'; readonly source: string; readonly result: ConfigImport }
   | { readonly name: 'wizard'; readonly target: 'new design' | 'open design' }

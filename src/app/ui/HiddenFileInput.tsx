@@ -6,11 +6,12 @@ interface Properties {
   readonly mark: string;
   /** The comma-separated extensions and MIME types that the file dialog offers. By default, all files. */
   readonly accept?: string;
-  readonly onFile: (file: File) => void;
+  readonly multiple?: boolean;
+  readonly onFile: (file: File, ...others: File[]) => void;
 }
 
 /** An invisible input that opens the browser's file dialog when it is clicked. */
-export function HiddenFileInput({ box, label, mark, accept, onFile }: Properties) {
+export function HiddenFileInput({ box, label, mark, accept, multiple, onFile }: Properties) {
   return (
     <input
       ref={box}
@@ -19,11 +20,12 @@ export function HiddenFileInput({ box, label, mark, accept, onFile }: Properties
       aria-label={label}
       data-test={mark}
       accept={accept}
+      multiple={multiple}
       onChange={(event) => {
-        const file = event.target.files?.[0];
+        const [file, ...others] = event.target.files ?? [];
         // The same file may be opened again after a change on disk.
         event.target.value = '';
-        if (file) onFile(file);
+        if (file) onFile(file, ...others);
       }}
     />
   );

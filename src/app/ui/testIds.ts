@@ -43,7 +43,6 @@ export const testIds = {
   insert: 'insert',
   keptDesigns: 'kept-designs',
   lookInput: 'look-input',
-  backupInput: 'backup-input',
   start: 'start',
   status: 'status',
   tour: 'tour',

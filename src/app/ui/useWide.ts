@@ -24,5 +24,5 @@ export function isWide(): boolean {
 
 /** True for a window that has too little height for both a whole diagram and a panel. */
 export function isLowWindow(): boolean {
-  return isWide() && innerHeight < 700;
+  return isWide() && innerHeight < 800;
 }

@@ -27,7 +27,7 @@ export function Viewer({ isDiagramOnly }: { readonly isDiagramOnly: boolean }) {
   const contrast = useContrast();
   const tab = useShell((state) => state.detailTab);
   return (
-    <div className="grid h-full grid-cols-[minmax(0,1fr)] grid-rows-[auto_minmax(0,1fr)]">
+    <div className="grid h-full grid-cols-[minmax(0,1fr)] grid-rows-[auto_minmax(0,1fr)_auto]">
       <ViewerHead />
       <main
         className={`grid min-h-0 ${isDiagramOnly ? '' : 'max-lg:grid-rows-[minmax(0,1fr)_minmax(0,1fr)] lg:grid-cols-[minmax(0,1fr)_26rem]'}`}

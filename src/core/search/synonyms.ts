@@ -32,6 +32,7 @@ const SYNONYMS: readonly Synonyms[] = [
   { terms: ['datacenter', 'datacentre'], alsoFinds: ['site'] },
   { terms: ['mysql', 'mariadb'], alsoFinds: ['database'] },
   { terms: ['ups', 'pdu'], alsoFinds: ['power feed'] },
+  { terms: ['lvm'], alsoFinds: ['volume group', 'logical volume', 'thin pool'] },
   { terms: ['jbod'], alsoFinds: ['enclosure'] },
   { terms: ['picture', 'figure', 'image'], alsoFinds: ['diagram'] },
   { terms: ['kill', 'crash'], alsoFinds: ['failure'] },

@@ -1,5 +1,6 @@
 import { useEffect, useId, useState } from 'react';
 import type { Design } from '#core/model/design.ts';
+import type { ElementId } from '#core/model/element.ts';
 import type { Result } from '#core/result.ts';
 import type { SvgImage } from '#diagram/image/printImage.ts';
 import { engine } from '#engine/engine.ts';
@@ -8,19 +9,25 @@ import { useTheme } from '../../state/theme.ts';
 import { Skeleton } from '../../ui/Skeleton.tsx';
 import { svgOf } from './svgOf.ts';
 
-/** A static diagram of a design that is not open, in the style in which it will open. */
-export function DiagramPreview({ design }: { readonly design: Design }) {
+/** A static diagram of a design that is not open, in the style in which it will open. `only` restricts it to these elements. */
+export function DiagramPreview({
+  design,
+  only,
+}: {
+  readonly design: Design;
+  readonly only?: readonly ElementId[] | undefined;
+}) {
   const [theme, asker] = [useTheme(), useId()];
   const [image, setImage] = useState<Result<SvgImage, string>>();
   useEffect(() => {
     let isWanted = true;
-    void svgOf(engine.analyze(design), { style: chosenStyle(), theme }, asker).then((result) => {
+    void svgOf(engine.analyze(design), { style: chosenStyle(), theme, only }, asker).then((result) => {
       if (isWanted) setImage(result);
     });
     return () => {
       isWanted = false;
     };
-  }, [design, theme, asker]);
+  }, [design, only, theme, asker]);
   return (
     <div className="grid h-72 shrink-0 grid-rows-1 rounded-lg border border-line p-1">
       {image === undefined && <Skeleton label="Drawing the diagram" />}

@@ -46,7 +46,7 @@ export const DrawnItem = memo(
         data-kind={item.kind}
         data-line={lineOf(item)?.key}
         data-owners={lineOf(item)?.elementIds.join(' ')}
-        className="group cursor-pointer outline-none"
+        className="group cursor-pointer outline-none focus-visible:outline-offset-3 focus-visible:outline-ink focus-visible:outline-dashed"
         pointerEvents={item.kind === 'arrow' ? undefined : 'all'}
       >
         {description !== undefined && <desc>{description}</desc>}
@@ -69,7 +69,7 @@ export const DrawnItem = memo(
 /** An item that only moves keeps its local shapes. */
 const LocalShapes = memo(Shapes, (a, b) => a.examples === b.examples && sameShapes(a.shapes, b.shapes));
 
-/** The highlight of a selected, hovered or focused element: a ring around a box, or a band along an arrow. */
+/** The highlight of a selected or hovered element: a frame around a box, or a band along an arrow. The focus adds a dashed ring. */
 function ItemFrame({ item, isSelected }: { readonly item: DrawingItem; readonly isSelected: boolean }) {
   const line = item.kind === 'arrow' ? localShapes(item).find((shape) => shape.tag === 'path') : undefined;
   if (line?.tag === 'path') {
@@ -88,9 +88,7 @@ function ItemFrame({ item, isSelected }: { readonly item: DrawingItem; readonly 
   }
   if (!item.frame) return null;
   const { width, height } = item.frame;
-  const look = isSelected
-    ? 'stroke-accent'
-    : 'stroke-transparent group-hover:stroke-accent/40 group-focus-visible:stroke-accent group-focus-visible:[stroke-dasharray:3_3]';
+  const look = isSelected ? 'stroke-accent' : 'stroke-transparent group-hover:stroke-accent/40';
   return (
     <rect
       x={-3}

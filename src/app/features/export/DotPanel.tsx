@@ -8,12 +8,15 @@ import { engine } from '#engine/engine.ts';
 import { downloadStem } from '#platform/downloadName.ts';
 import { downloadFile } from '#platform/files.ts';
 import { copyAndNotify } from '../../commands/copyAndNotify.ts';
+import { useDiagramStyle } from '../../state/diagramStyle.ts';
 import { elementCount } from '../../state/elementCount.ts';
 import { useCheckedAnalysis } from '../../state/findings/checkedAnalysis.ts';
+import { useShell } from '../../state/shellState.ts';
 import { currentDesign, notify, useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
 import { Skeleton } from '../../ui/Skeleton.tsx';
+import { useWide } from '../../ui/useWide.ts';
 import { dotSourceOf } from '../diagram/useGraphviz.ts';
 import { useDiagramOptions } from './diagramOptions.ts';
 import { dotOf, useDot } from './dotOf.ts';
@@ -65,9 +68,12 @@ interface SourceProps {
   readonly theme: DrawingTheme;
 }
 
-/** The DOT of the Graphviz style beside its picture. */
+/** The DOT of the Graphviz style, and its picture unless the diagram shows that already. */
 function EditableDot({ analysis, view, theme }: SourceProps) {
   const source = useMemo(() => dotSourceOf(analysis, view, theme), [analysis, view, theme]);
+  const isGraphviz = useDiagramStyle(({ style }) => style === 'docs');
+  const isMaximized = useShell(({ drawer }) => drawer === 'maximized');
+  if (useWide() && isGraphviz && !isMaximized) return <DotText source={source} />;
   return (
     <div className="grid min-h-0 flex-1 grid-rows-2 @lg:grid-cols-2 @lg:grid-rows-1">
       <DotText source={source} />

@@ -21,14 +21,14 @@ export function PageFit({
 }: {
   readonly view: View;
   readonly style: DrawingStyle;
-  readonly image: SvgImage;
+  readonly image: SvgImage | undefined;
 }) {
-  const misfit = misfitOf(image, view.pageWidth);
-  const size = [image.width, image.height].map((pixels) => Math.round(pixels / PIXELS_PER_MM)).join(' × ');
+  const misfit = image && misfitOf(image, view.pageWidth);
+  const size = image && [image.width, image.height].map((pixels) => Math.round(pixels / PIXELS_PER_MM)).join(' × ');
   return (
     <div className="flex flex-wrap items-end gap-x-3 gap-y-1 pb-2">
       <PageWidthField />
-      {view.pageWidth !== undefined && Number.isFinite(image.textSize) && (
+      {image && view.pageWidth !== undefined && Number.isFinite(image.textSize) && (
         <>
           <p className={`py-1.5 text-sm ${misfit ? 'text-bad' : 'text-muted'}`}>
             {size} mm{misfit === 'too tall' && ', taller than the page'}. Smallest text: {image.textSize.toFixed(1)} pt

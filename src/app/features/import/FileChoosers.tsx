@@ -3,7 +3,16 @@ import { useRef, type ChangeEvent } from 'react';
 import { Button } from '../../ui/Button.tsx';
 
 /** Buttons that let the user choose several files, or a folder. */
-export function FileChoosers({ onChoose }: { readonly onChoose: (files: readonly File[]) => void }) {
+export function FileChoosers({
+  hasFocus = true,
+  onChoose,
+  onPickFiles,
+}: {
+  readonly hasFocus?: boolean;
+  readonly onChoose: (files: readonly File[]) => void;
+  /** Replaces the file dialog of the first button. */
+  readonly onPickFiles?: (() => void) | undefined;
+}) {
   const [files, folder] = [useRef<HTMLInputElement>(null), useRef<HTMLInputElement>(null)];
   const onChange = ({ target }: ChangeEvent<HTMLInputElement>): void => {
     const chosen = [...(target.files ?? [])];
@@ -13,7 +22,11 @@ export function FileChoosers({ onChoose }: { readonly onChoose: (files: readonly
   };
   return (
     <div className="flex flex-wrap gap-2">
-      <Button look="accent" data-autofocus onClick={() => files.current?.click()}>
+      <Button
+        look="accent"
+        data-autofocus={hasFocus || undefined}
+        onClick={onPickFiles ?? (() => files.current?.click())}
+      >
         <FileUp aria-hidden="true" size={15} /> Choose files
       </Button>
       <Button onClick={() => folder.current?.click()}>

@@ -1,7 +1,6 @@
 import { HiddenFileInput } from '../../ui/HiddenFileInput.tsx';
 import { testIds } from '../../ui/testIds.ts';
-import { registerFileInput } from './filePicker.ts';
-import { openFileLazily } from './openFileLazily.ts';
+import { openFiles, registerFileInput } from './filePicker.ts';
 
 /** The hidden file input for "Open a file". */
 export function FileInput() {
@@ -10,7 +9,8 @@ export function FileInput() {
       box={registerFileInput}
       label="Design or DOT file"
       mark={testIds.fileInput}
-      onFile={openFileLazily}
+      multiple
+      onFile={(...files) => openFiles(files)}
     />
   );
 }

@@ -1,4 +1,5 @@
-import { canOpenFiles, chooseFileToOpen } from '#platform/fileHandles.ts';
+import { canOpenFiles, chooseFilesToOpen } from '#platform/fileHandles.ts';
+import { openConfigFiles } from './openConfigFiles.ts';
 import { openFileLazily } from './openFileLazily.ts';
 
 /** The page's hidden file input, which is needed to open the browser's file dialog. */
@@ -13,8 +14,14 @@ export function registerFileInput(element: HTMLInputElement | null): void {
 export function openFilePicker(): void {
   if (!canOpenFiles()) box?.click();
   else
-    chooseFileToOpen().then(
-      async (handle) => handle && openFileLazily(await handle.getFile(), handle),
+    chooseFilesToOpen().then(
+      async (handles) => openFiles(await Promise.all(handles.map((handle) => handle.getFile())), handles[0]),
       () => box?.click(),
     );
+}
+
+/** Opens one file by its content, and several as the configuration of a cluster. `handle` belongs to the first. */
+export function openFiles(files: readonly File[], handle?: FileSystemFileHandle): void {
+  if (files.length > 1) void openConfigFiles(files);
+  else if (files[0]) openFileLazily(files[0], handle);
 }

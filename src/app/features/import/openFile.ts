@@ -10,8 +10,10 @@ import { openDialog } from '../../state/shellState.ts';
 import { currentDesign, useEditor } from '../../state/store.ts';
 import { openConfigFiles } from './openConfigFiles.ts';
 
+const BACKUP = /^\s*\{\s*"format"\s*:\s*"quorate-backup"/;
+
 /**
- * Opens a chosen or dropped file. On an error, it shows the reason and keeps the open design. A design file with a handle becomes
+ * Opens a chosen or dropped file, or restores it if it is a backup. On an error, it shows the reason and keeps the open design. A design file with a handle becomes
  * the save target and is added to the recent files.
  */
 export async function openFile(file: File, handle?: FileSystemFileHandle): Promise<void> {
@@ -28,6 +30,8 @@ export async function openFile(file: File, handle?: FileSystemFileHandle): Promi
     });
     return;
   }
+  if (BACKUP.test(decoded.value.text))
+    return (await import('../saved-designs/backUp.ts')).restoreBackup(decoded.value.text, file.name);
   const opened = await openText(decoded.value.text, file.name);
   if (!handle || opened === undefined) return;
   // An image can embed a design, but must not become the save target: saving would overwrite the image.

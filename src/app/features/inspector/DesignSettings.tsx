@@ -36,11 +36,7 @@ export function DesignSettings({ design }: { readonly design: Design }) {
   const view = useShownView();
   const isDocs = useDiagramStyle(({ style }) => style === 'docs');
   return (
-    <div className="flex flex-col gap-4">
-      <header>
-        <h2 className="text-sm font-semibold">Design</h2>
-        <p className="text-xs text-muted">Select an element to edit its properties.</p>
-      </header>
+    <>
       <div className="flex flex-col gap-2.5">
         <FieldRow id="design-title" label="Title" note={undefined}>
           <TextBox
@@ -147,7 +143,7 @@ export function DesignSettings({ design }: { readonly design: Design }) {
         <LayerChoice hidden={hidden} />
         <HiddenList design={design} />
       </section>
-    </div>
+    </>
   );
 }
 

@@ -1,4 +1,4 @@
-import { memo, type ComponentProps } from 'react';
+import { memo, type ComponentProps, type ReactNode } from 'react';
 import { designBeforeEdit } from '#core/edits/history.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isShown } from '#core/model/isShown.ts';
@@ -11,7 +11,7 @@ import { engine } from '#engine/editorEngine.ts';
 import { reportRename } from '../../state/editedText.ts';
 import { afterPause, commit, useEditor } from '../../state/store.ts';
 import { isLabel, validateName } from '../../state/validateName.ts';
-import { AdvancedFields } from './AdvancedFields.tsx';
+import { Fold } from '../../ui/Fold.tsx';
 import { isOffered } from './FieldEditor.tsx';
 import { FieldRow } from './FieldRow.tsx';
 import { SchemaField, type NamedField } from './SchemaField.tsx';
@@ -23,12 +23,15 @@ export function ElementForm({
   type,
   index,
   isSettled,
+  children,
 }: {
   readonly element: ElementBase;
   readonly type: ElementType;
   readonly index: DesignIndex;
   /** False until the rest of the page has followed an edit. Until then, only the fields whose values have changed are updated. */
   readonly isSettled: boolean;
+  /** Shown between the main fields and the collapsed ones. */
+  readonly children?: ReactNode;
 }) {
   const shown = Object.entries(type.fields)
     .map(([name, schema]): NamedField => ({ name, schema, note: metadataOf(schema) }))
@@ -43,7 +46,8 @@ export function ElementForm({
     <div className="flex flex-col gap-2.5">
       <NameField element={element} />
       {shown.filter((field) => !isRare(field)).map(row)}
-      {rare.length > 0 && <AdvancedFields>{rare.map(row)}</AdvancedFields>}
+      {children}
+      {rare.length > 0 && <Fold title="Advanced">{rare.map(row)}</Fold>}
       {element.imported && (
         <p className="text-xs text-muted">
           Imported from <SourceLineText origin={element.imported} />

@@ -31,6 +31,8 @@ import { Relations } from './Relations.tsx';
 import { useSafeSteps } from './useSafeSteps.ts';
 import { WaivedFindings } from './WaivedFindings.tsx';
 
+const ACTION = 'justify-start! py-0.5 text-left';
+
 const OPTIONS = { row: 'Side by side', column: 'Stacked' } as const;
 
 /** How the members of a cluster or pool are arranged in the diagram; nothing for other elements. */
@@ -82,10 +84,10 @@ export function ElementPage(props: Props) {
 const Sections = memo(function Sections({ element, analysis, later }: Props & { readonly later: Analysis }) {
   const type = engine.catalog.get(element.type);
   const { id } = element;
-  const { above, below } = useMemo(() => surroundingsOf(id, later), [id, later]);
+  const below = useMemo(() => sectionsBelow(id, later), [id, later]);
   if (!type) return null;
   return (
-    <div className="flex flex-col gap-4">
+    <div className="flex grow flex-col gap-4 [&>:not([data-actions])_:is(input,select,textarea,button,summary)]:scroll-mb-44">
       <header data-actions>
         {/* Delete has one place for all elements, so that no other button moves it under the pointer. */}
         <div className="flex items-start justify-between gap-2">
@@ -97,8 +99,9 @@ const Sections = memo(function Sections({ element, analysis, later }: Props & { 
         </div>
         <p className="text-xs text-muted">{type.summary}</p>
       </header>
-      {above}
-      <ElementForm element={element} type={type} index={analysis.index} isSettled={later.design === analysis.design} />
+      <ElementForm element={element} type={type} index={analysis.index} isSettled={later.design === analysis.design}>
+        <ElementFindings elementId={id} />
+      </ElementForm>
       <div className="flex flex-col gap-2.5">
         <MemberLayoutField design={analysis.design} element={element} />
         <NoteField element={element} note={element.note} />
@@ -108,46 +111,27 @@ const Sections = memo(function Sections({ element, analysis, later }: Props & { 
   );
 });
 
-function surroundingsOf(
-  id: ElementId,
-  { design, index }: Analysis,
-): { readonly above?: ReactNode; readonly below?: ReactNode } {
+function sectionsBelow(id: ElementId, { design, index }: Analysis): ReactNode {
   const element = index.get(id);
-  if (!element) return {};
-  const next = findNextSteps(design, id);
-  const canFail = engine.catalog.get(element.type)?.canFail === true;
-  return {
-    above: (
-      <>
-        <div data-actions className="-mt-1.5 flex flex-col gap-1 empty:hidden">
-          {canFail && <FailureButton elementId={id} />}
-          {canChangeStorage(design, id) && (
-            <Button size="small" onClick={() => openStorageChange(id)}>
-              Change storage to…
-            </Button>
-          )}
-        </div>
-        <NextStepButtons design={design} elementId={id} {...next} />
-        <ElementFindings elementId={id} />
-      </>
-    ),
-    below: (
-      <>
-        <AppearanceFields element={element} />
-        <Relations element={element} index={index} />
-      </>
-    ),
-  };
+  if (!element) return undefined;
+  return (
+    <>
+      <AppearanceFields element={element} />
+      <Relations element={element} index={index} />
+      <ElementActions design={design} element={element} {...findNextSteps(design, id)} />
+    </>
+  );
 }
 
-const MOST_CHANGES = 3;
+const MOST_SUGGESTIONS = 2;
 
-function NextStepButtons({
+/** What can be done with an element. It stays at the bottom of the pane, however long the form is. */
+function ElementActions({
   design,
-  elementId,
+  element: { id: elementId, type },
   steps: candidates,
   hasMoreItems,
-}: NextSteps & { readonly design: Design; readonly elementId: ElementId }) {
+}: NextSteps & { readonly design: Design; readonly element: ElementBase }) {
   const steps = useSafeSteps(design, candidates);
   const actions = useMemo(
     () =>
@@ -156,38 +140,48 @@ function NextStepButtons({
         .filter(({ id, label }) => candidates.every((step) => step.id !== id && step.label !== label)),
     [design, elementId, candidates],
   );
-  // A few changes, such as formatting a volume, are in sight. Those of a container move it or take it apart, and are not.
+  // A change, such as formatting a volume, can be suggested. Those of a container move it or take it apart, and are not.
   const isContainer = engine.nesting(design).node(elementId)?.form === 'container';
-  const changes = actions.filter((action) => !isContainer && !isAddition(action)).slice(0, MOST_CHANGES);
-  const others = actions.filter((action) => !changes.includes(action));
-  if (steps.length + actions.length === 0 && !hasMoreItems) return null;
+  const changes = actions.filter((action) => !isContainer && !isAddition(action));
+  const suggested = [...steps, ...changes].slice(0, MOST_SUGGESTIONS);
+  const others = [...steps, ...actions].filter((action) => !suggested.includes(action));
+  const apply = (action: Action): void => (steps.includes(action) ? applyNextStep(action) : applyAction(action));
+  const hasMenu = hasMoreItems || others.length > 0;
   return (
-    <section data-actions aria-label="Next steps" className="-mt-1.5 flex flex-wrap gap-1">
-      {steps.map((step) => (
-        <Button key={step.id} size="small" className="py-0.5 text-left" onClick={() => applyNextStep(step)}>
-          {step.label}
-        </Button>
-      ))}
-      {changes.map((action) => (
-        <Button key={action.id} size="small" className="py-0.5 text-left" onClick={() => applyAction(action)}>
-          {action.label}
-        </Button>
-      ))}
-      {(hasMoreItems || others.length > 0) && (
-        <Menu
-          trigger={
-            <Button size="small">
-              More actions <ChevronDown aria-hidden="true" size={12} />
+    <div
+      data-actions
+      className="sticky bottom-0 -mx-3 mt-auto -mb-3 flex flex-col gap-1 border-t border-line bg-surface px-3 py-2 empty:hidden [@media(max-height:36rem)]:static"
+    >
+      {(suggested.length > 0 || hasMenu) && (
+        <section aria-label="Next steps" className="flex flex-col gap-1">
+          {suggested.map((action) => (
+            <Button key={action.id} size="small" className={ACTION} onClick={() => apply(action)}>
+              {action.label}
             </Button>
-          }
-        >
-          {hasMoreItems && <MenuItem label="Add element…" onSelect={() => openTargets(elementId, 'add')} />}
-          {others.map((action) => (
-            <MenuItem key={action.id} label={action.label} onSelect={() => applyAction(action)} />
           ))}
-        </Menu>
+          {hasMenu && (
+            <Menu
+              trigger={
+                <Button size="small" className={ACTION}>
+                  <span className="grow">More actions</span> <ChevronDown aria-hidden="true" size={12} />
+                </Button>
+              }
+            >
+              {hasMoreItems && <MenuItem label="Add element…" onSelect={() => openTargets(elementId, 'add')} />}
+              {others.map((action) => (
+                <MenuItem key={action.id} label={action.label} onSelect={() => apply(action)} />
+              ))}
+            </Menu>
+          )}
+        </section>
       )}
-    </section>
+      {canChangeStorage(design, elementId) && (
+        <Button size="small" className={ACTION} onClick={() => openStorageChange(elementId)}>
+          Change storage to…
+        </Button>
+      )}
+      {engine.catalog.get(type)?.canFail === true && <FailureButton elementId={elementId} />}
+    </div>
   );
 }
 
@@ -231,7 +225,7 @@ function ElementFindings({ elementId }: { readonly elementId: ElementId }) {
 function FailureButton({ elementId }: { readonly elementId: ElementId }) {
   const broken = useShownEditor((state) => isFailed(state.events, elementId));
   return (
-    <Button size="small" onClick={() => toggleFailure(elementId)}>
+    <Button size="small" className={ACTION} onClick={() => toggleFailure(elementId)}>
       {broken ? <HeartPulse aria-hidden="true" size={14} /> : <Zap aria-hidden="true" size={14} />}
       {broken ? 'Recover' : 'Simulate failure'}
     </Button>

@@ -3,7 +3,7 @@ import { selectedLine } from '../../state/selectedLine.ts';
 import { useEditor } from '../../state/store.ts';
 import { showCurrentState, useShownState, type ShownState } from '../../state/useShownState.ts';
 import { testIds } from '../../ui/testIds.ts';
-import { DesignSettings } from './DesignSettings.tsx';
+import { DesignPage } from './DesignPage.tsx';
 import { ElementPage } from './ElementPage.tsx';
 import { LinePage } from './LinePage.tsx';
 import { MultiSelection } from './MultiSelection.tsx';
@@ -29,7 +29,7 @@ export function Inspector() {
       data-test={testIds.inspector}
       // Safari does not focus a clicked checkbox, which would show its old value until the inspector follows.
       onChange={({ target }) => target === document.activeElement || showCurrentState()}
-      className="@container max-w-4xl p-3"
+      className="@container flex min-h-full max-w-4xl flex-col p-3"
     >
       <InspectorPage {...shown} />
     </div>
@@ -41,7 +41,7 @@ const InspectorPage = memo(function InspectorPage({ analysis, selection }: Shown
   const [only] = elements;
   const line = useEditor(selectedLine);
   if (only === undefined && line) return <LinePage design={analysis.design} line={line} />;
-  if (only === undefined) return <DesignSettings design={analysis.design} />;
+  if (only === undefined) return <DesignPage index={analysis.index} />;
   if (elements.length === 1) return <ElementPage key={only.id} element={only} analysis={analysis} />;
   return <MultiSelection elements={elements} index={analysis.index} />;
 });

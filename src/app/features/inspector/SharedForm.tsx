@@ -7,7 +7,7 @@ import { fieldValue } from '#core/model/fieldValue.ts';
 import { isShown } from '#core/model/isShown.ts';
 import type { z } from '#core/schema.ts';
 import { engine } from '#engine/editorEngine.ts';
-import { AdvancedFields } from './AdvancedFields.tsx';
+import { Fold } from '../../ui/Fold.tsx';
 import { FieldEditor, isOffered } from './FieldEditor.tsx';
 import { FieldRow } from './FieldRow.tsx';
 import { storeFieldOfAll } from './storeField.ts';
@@ -62,7 +62,7 @@ export function SharedForm({
       className="flex flex-col gap-2.5 border-t border-line pt-3"
     >
       {fields.filter((field) => !isRare(field)).map(row)}
-      {rare.length > 0 && <AdvancedFields>{rare.map(row)}</AdvancedFields>}
+      {rare.length > 0 && <Fold title="Advanced">{rare.map(row)}</Fold>}
     </section>
   );
 }

@@ -35,6 +35,8 @@ export function findNextSteps(design: Design, id: ElementId): NextSteps {
     contained.has(item.icon) ? engine.palette.length - engine.palette.indexOf(item) : 0;
   const additions = allowed
     .filter(({ item }) => !isCrowded(item) && !WRAPPERS.includes(item.id))
+    // Only the user knows what shares a hypervisor, a switch or a power feed.
+    .filter(({ item }) => item.section !== 'Failure domains')
     .toSorted((a, b) => sectionOf(a.item) - sectionOf(b.item) || rankOf(a.item) - rankOf(b.item))
     .filter(({ step }, at, all) => all.findIndex((other) => other.step.label === step.label) === at)
     .slice(0, MAX_PER_SOURCE)
@@ -44,7 +46,9 @@ export function findNextSteps(design: Design, id: ElementId): NextSteps {
     .actions(design, id)
     .filter((action) => isAddition(action) && !allowed.some(({ step }) => step.id === action.id));
   const others = [...actions, ...findLinks(design, id)].filter(({ label }) => !known.has(label) && known.add(label));
-  return { steps: [...additions, ...others.slice(0, MAX_PER_SOURCE)], hasMoreItems: allowed.length > additions.length };
+  // The best of each source comes first, because the inspector shows only the first two.
+  const steps = [additions[0], others[0], additions[1], others[1]].filter((step) => step !== undefined);
+  return { steps, hasMoreItems: allowed.length > additions.length };
 }
 
 /** These items fit around almost anything, so they are not suggested. */

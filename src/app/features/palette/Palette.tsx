@@ -1,28 +1,45 @@
 import { Tooltip } from 'radix-ui';
 import { startTransition, useRef, useState, type FocusEvent, type KeyboardEvent } from 'react';
-import { createPortal } from 'react-dom';
-import type { PaletteItem } from '#core/edits/verdict.ts';
+import { createPortal, flushSync } from 'react-dom';
+import { describeIgnored, findLeniently } from '#core/search/findLeniently.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { applyAddition } from '../../commands/applyAddition.ts';
 import { focusDropped } from '../../commands/focusNewElement.ts';
 import { currentDesign, useEditor } from '../../state/store.ts';
 import { ElementIcon } from '../../ui/ElementIcon.tsx';
+import { FoldMark, useOpenFolds } from '../../ui/Fold.tsx';
 import { useOpenDialogs } from '../../ui/openDialogs.ts';
 import { paletteTestId } from '../../ui/testIds.ts';
 import { useRovingFocus, type RovingFocus } from '../../ui/useRovingFocus.ts';
 import { useGesture } from '../editing/gesture.ts';
 import { defaultDropTarget } from './defaultDropTarget.ts';
-import { searchPalette } from './searchPalette.ts';
+import { FOLDS, paletteGroups } from './paletteGroups.ts';
+import { searchPalette, type FoundItem } from './searchPalette.ts';
 import { useGhost, usePaletteDrag } from './usePaletteDrag.ts';
 
-/** These items are told apart by their icons, so a wide page shows them without labels to save room. */
-const SHOWN_AS_ICONS: PaletteItem['section'] = 'Boxes and frames';
+const GROUPS = paletteGroups(engine.palette);
 
 /** Everything that can be added: drag an item onto the diagram, or click it to add it at the default location. One tab stop. */
 export function Palette() {
   const [search, setSearch] = useState('');
-  const items = searchPalette(engine.palette, search);
-  const roving = useRovingFocus(items.map((item) => item.id));
+  const [open, setOpen] = useOpenFolds(FOLDS);
+  const found = search.trim() === '' ? undefined : findLeniently(search, (text) => searchPalette(engine.palette, text));
+  const groups = GROUPS.map((group) =>
+    group.fold === undefined || open.includes(group.fold) ? group : { ...group, items: [] },
+  );
+  const roving = useRovingFocus(
+    found?.matches.map(({ id }) => id) ??
+      groups.flatMap(({ title, fold, items }) => [...(fold ? [title] : []), ...items.map(({ id }) => id)]),
+  );
+  const list = (items: readonly FoundItem[]) => (
+    <ul className={`grid gap-1 empty:hidden max-sm:flex ${found ? '' : 'grid-cols-2'}`}>
+      {items.map((item) => (
+        <li key={item.id} className="min-w-0">
+          <PaletteButton item={item} roving={roving.item(item.id)} />
+        </li>
+      ))}
+    </ul>
+  );
   const input = useRef<HTMLInputElement>(null);
   const toolbar = useRef<HTMLDivElement>(null);
   const onSearchKey = (event: KeyboardEvent): void => {
@@ -55,34 +72,49 @@ export function Palette() {
           className="h-7 w-full rounded-md border border-line-strong bg-surface px-2 text-xs text-ink placeholder:text-faint"
         />
       </div>
-      {items.length === 0 && <output className="block px-3 py-1 text-xs text-muted">No matching elements.</output>}
+      {found && (
+        <output className="block px-2.5 pb-1.5 text-xs text-muted empty:hidden">
+          {found.matches.length === 0 ? 'No matching elements.' : describeIgnored(found)}
+        </output>
+      )}
       <div
         ref={toolbar}
         role="toolbar"
         aria-label="Available elements"
         aria-orientation="vertical"
-        className="flex flex-col gap-1.5 px-1.5 pb-2"
+        className="flex flex-col px-1.5 pb-1"
         tabIndex={-1}
         onFocus={roving.group.onFocus}
         onKeyDown={onItemKey}
       >
-        {[...new Set(items.map((item) => item.section))].map((section) => (
-          <section key={section} aria-label={section}>
-            <h2 className="px-0.5 text-[0.6875rem] font-semibold text-muted">{section}</h2>
-            <ul className="flex flex-wrap gap-0.5">
-              {items
-                .filter((item) => item.section === section)
-                .map((item) => {
-                  const isIcon = section === SHOWN_AS_ICONS && search === '';
-                  return (
-                    <li key={item.id} className={isIcon ? 'relative grow lg:basis-1/6' : 'grow'}>
-                      <PaletteButton item={item} isIcon={isIcon} roving={roving.item(item.id)} />
-                    </li>
-                  );
-                })}
-            </ul>
-          </section>
-        ))}
+        {found
+          ? list(found.matches)
+          : groups.map(({ title, fold, items }) => (
+              <section
+                key={title}
+                aria-label={title}
+                className="scroll-mt-10 gap-1 has-[li]:pb-1.5 max-sm:flex max-sm:pb-0!"
+              >
+                {fold === undefined ? (
+                  <h2 className="px-0.5 pb-0.5 text-[0.6875rem] font-semibold text-muted max-sm:hidden">{title}</h2>
+                ) : (
+                  <button
+                    type="button"
+                    aria-expanded={items.length > 0}
+                    onClick={({ currentTarget }) => {
+                      flushSync(() => setOpen(fold, items.length === 0));
+                      currentTarget.parentElement?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+                    }}
+                    {...roving.item(title)}
+                    className="flex min-h-6 w-full scroll-mt-14 items-center gap-0.5 rounded text-left text-[0.6875rem] font-semibold text-muted hover:text-ink"
+                  >
+                    <FoldMark className={items.length > 0 ? 'rotate-90' : ''} />
+                    {title}
+                  </button>
+                )}
+                {list(items)}
+              </section>
+            ))}
       </div>
       <DragGhost />
     </Tooltip.Provider>
@@ -91,11 +123,9 @@ export function Palette() {
 
 function PaletteButton({
   item,
-  isIcon,
   roving,
 }: {
-  readonly item: PaletteItem;
-  readonly isIcon: boolean;
+  readonly item: FoundItem;
   readonly roving: ReturnType<RovingFocus['item']>;
 }) {
   const [isOpen, setOpen] = useState(false);
@@ -120,10 +150,13 @@ function PaletteButton({
           onClick={add}
           {...drag.handlers}
           {...roving}
-          className="flex min-h-6 w-full scroll-mt-14 touch-pan-y items-center gap-1 rounded-md border border-line bg-surface px-1 text-left text-xs leading-tight lg:text-[0.6875rem] text-ink transition-colors select-none hover:border-line-strong hover:bg-hover active:cursor-grabbing max-lg:min-h-11"
+          className="flex h-full min-h-8.5 w-full scroll-mt-14 touch-pan-y items-center gap-1 rounded-md border border-line bg-surface pr-0.5 pl-1 text-left text-xs leading-tight lg:text-[0.6875rem] text-ink transition-colors select-none hover:border-line-strong hover:bg-hover active:cursor-grabbing max-lg:min-h-11"
         >
-          <ElementIcon name={item.icon} className={isIcon ? 'text-accent lg:mx-auto' : 'text-accent'} />
-          <span className={isIcon ? 'min-w-0 lg:sr-only' : 'min-w-0'}>{item.label}</span>
+          <ElementIcon name={item.icon} className="text-accent" />
+          <span className="min-w-0">
+            {item.label}
+            {item.field !== undefined && <span className="block text-muted">{item.field}</span>}
+          </span>
         </button>
       </Tooltip.Trigger>
       <Tooltip.Portal>
@@ -133,7 +166,6 @@ function PaletteButton({
           collisionPadding={8}
           className={`${isDragging ? 'hidden' : ''} z-50 max-w-[min(16rem,var(--radix-tooltip-content-available-width))] rounded-md border border-line bg-raised px-2.5 py-1.5 text-xs text-ink shadow-raised`}
         >
-          {isIcon && <strong className="block">{item.label}</strong>}
           {item.hint}
         </Tooltip.Content>
       </Tooltip.Portal>

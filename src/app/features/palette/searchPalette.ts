@@ -1,18 +1,21 @@
 import type { PaletteItem } from '#core/edits/verdict.ts';
-import { groupBy } from '#core/model/groupBy.ts';
 import { matchWords, rankEntry } from '#core/search/matchWords.ts';
+import { BY_FIELD, findFieldOfItem } from '../../commands/searchFields.ts';
 
-/**
- * The items whose label matches the search. If there are none, sections, hints and search terms are searched too. The best match
- * comes first, and the items of a section stay together.
- */
-export function searchPalette(items: readonly PaletteItem[], search: string): readonly PaletteItem[] {
-  if (search.trim() === '') return items;
+export interface FoundItem extends PaletteItem {
+  /** The label of the field by which the item was found. */
+  readonly field?: string | undefined;
+}
+
+/** The items whose label matches the search, best first. If there are none, sections, hints, search terms and fields are searched too. */
+export function searchPalette(items: readonly PaletteItem[], search: string): readonly FoundItem[] {
   const byLabel = items.filter(({ label }) => matchWords(label, search) > 0);
-  const ranked = (byLabel.length > 0 ? byLabel : items)
-    .map((item) => ({ item, rank: rankEntry([item.label, item.section, item.hint, item.words ?? ''], search) }))
+  return (byLabel.length > 0 ? byLabel : items)
+    .map((item) => {
+      const rank = rankEntry([item.label, item.section, item.hint, item.words ?? ''], search);
+      const field = rank > 0 ? undefined : findFieldOfItem(item.id, search);
+      return { ...item, field, rank: field === undefined ? rank : BY_FIELD };
+    })
     .filter(({ rank }) => rank > 0)
-    .toSorted((a, b) => b.rank - a.rank)
-    .map(({ item }) => item);
-  return [...groupBy(ranked, ({ section }) => section).values()].flat();
+    .toSorted((a, b) => b.rank - a.rank);
 }

@@ -9,7 +9,7 @@ import { createNameLookup, createRemarkLookup } from '#formats/resilience/figure
 import { capacitySections, ESTIMATE_NOTE, siteNotes } from '#formats/resilience/reportSections.ts';
 import { siteSections } from '#formats/resilience/siteSections.ts';
 import { DocumentSections } from '../../components/DocumentSections.tsx';
-import { findImprovements, stopImproving, useImprovementsWanted } from '../../state/improving.ts';
+import { closeResilienceDialog, compareDesigns, findImprovements, useResilienceDialog } from '../../state/improving.ts';
 import { useSinglePoints } from '../../state/singlePoints.ts';
 import { useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -36,12 +36,11 @@ export function ResiliencePanel() {
 function Analysis() {
   const design = useEditor((state) => state.history.present);
   const [order, setOrder] = useState<Order>(2);
-  const [isComparing, setComparing] = useState(false);
   const live = useReport(design, order);
   const { report } = live;
   const isCurrent = live.phase === 'ready';
   const isMissed = design.goal && report && findShortfalls(design.goal, report).length > 0;
-  const isImproving = useImprovementsWanted();
+  const dialog = useResilienceDialog(({ name }) => name);
   useEffect(() => {
     if (!isCurrent || !report) return undefined;
     useSinglePoints.setState({
@@ -61,7 +60,7 @@ function Analysis() {
           <option value={2}>Up to 2 failures</option>
           <option value={3}>Up to 3 failures</option>
         </select>
-        <Button disabled={!isCurrent} onClick={() => setComparing(true)}>
+        <Button disabled={!isCurrent} onClick={compareDesigns}>
           <Columns2 aria-hidden="true" size={14} /> Compare…
         </Button>
         <Button look={isMissed ? 'accent' : 'plain'} onClick={findImprovements}>
@@ -70,8 +69,10 @@ function Analysis() {
         <ReportProgress live={live} />
       </div>
       {report && <Results report={report} isCurrent={isCurrent} />}
-      {isImproving && <FindImprovements onClose={stopImproving} />}
-      {isComparing && report && <CompareDialog report={report} order={order} onClose={() => setComparing(false)} />}
+      {dialog === 'improve' && <FindImprovements onClose={closeResilienceDialog} />}
+      {dialog === 'compare' && report && (
+        <CompareDialog report={report} order={order} onClose={closeResilienceDialog} />
+      )}
     </div>
   );
 }

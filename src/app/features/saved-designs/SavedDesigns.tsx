@@ -24,7 +24,7 @@ export function SavedDesigns() {
       <div className="flex flex-wrap items-center gap-3">
         <div className="flex-1">
           <h3 className="text-sm font-semibold">Designs saved in this browser</h3>
-          {isEvictable && <p className="text-xs text-muted">The browser may delete them. Only a file is safe.</p>}
+          {isEvictable && <p className="text-xs text-muted">The browser may delete them. Back them up to keep them.</p>}
         </div>
         <Button onClick={() => void backUpEverything()}>
           <Archive aria-hidden="true" size={14} /> Back up all designs

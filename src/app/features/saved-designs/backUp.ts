@@ -3,15 +3,14 @@ import type { LoadProblem } from '#core/model/integrity.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { MAX_FILE_BYTES } from '#import/limits.ts';
-import { decodeBlob } from '#platform/decodeFile.ts';
 import { downloadFile } from '#platform/files.ts';
 import { newId } from '#platform/newId.ts';
 import { writeSaved } from '#platform/persistence/savedStore.ts';
 import { listVersions, mergeVersions } from '#platform/persistence/versions.ts';
 import { readDesigns, refreshDesignList } from '../../state/designList.ts';
 import { pendingWrites } from '../../state/pendingWrites.ts';
-import { openDialog } from '../../state/shellState.ts';
-import { notify } from '../../state/store.ts';
+import { openDialog, showStart } from '../../state/shellState.ts';
+import { currentDesign, notify } from '../../state/store.ts';
 import { serializeBackup, readBackup, type BackupEntry } from './backupFile.ts';
 
 /** Downloads all designs outside the trash, with their earlier versions, as one file. */
@@ -42,11 +41,10 @@ export async function backUpEverything(): Promise<void> {
 }
 
 /** Adds the designs of a backup to the saved ones, without overwriting any. One that is already there gets the named versions that it lacks. */
-export async function restoreBackup(file: File): Promise<void> {
+export async function restoreBackup(backup: string, source: string): Promise<void> {
   const refuse = (problems: readonly LoadProblem[]): void =>
-    openDialog({ name: 'problems', title: `Cannot restore ${file.name}`, problems });
-  const decoded = await decodeBlob(file);
-  const read = decoded.ok ? readBackup(decoded.value.text) : decoded;
+    openDialog({ name: 'problems', title: `Cannot restore ${source}`, problems });
+  const read = readBackup(backup);
   if (!read.ok) {
     refuse([{ place: '', message: read.error }]);
     return;
@@ -66,6 +64,7 @@ export async function restoreBackup(file: File): Promise<void> {
         );
     }
     await refreshDesignList();
+    showStart(currentDesign().elements);
     notify(`Restored: ${countOf(good.length)}. Already present: ${read.value.length - wanted.length}.`);
     if (broken.length > 0) {
       refuse(broken.map(({ title }) => ({ place: title, message: 'This design is damaged and was skipped.' })));

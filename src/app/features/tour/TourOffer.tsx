@@ -10,20 +10,14 @@ export function TourOffer() {
   const hasDesign = useShell((state) => state.startOver !== undefined);
   if (!isOffered || hasDesign) return null;
   return (
-    <section
-      aria-label="Tour"
-      className="mx-auto flex flex-wrap items-center justify-center gap-x-3 gap-y-1.5 rounded-xl border border-line bg-surface px-4 py-2 text-sm"
-    >
-      <Compass aria-hidden="true" size={16} className="text-accent" />
-      <span>New to Quorate? Take a one-minute tour in six steps.</span>
-      <span className="flex gap-1.5">
-        <Button look="accent" onClick={() => void startTour()}>
-          Take the tour
-        </Button>
-        <Button look="quiet" onClick={endTour}>
-          Not now
-        </Button>
-      </span>
+    <section aria-label="Tour" className="flex flex-wrap items-center justify-center gap-x-1 text-sm text-muted">
+      New to Quorate?
+      <Button look="word" onClick={() => void startTour()}>
+        <Compass aria-hidden="true" size={15} /> Take the tour
+      </Button>
+      <Button look="quiet" className="font-normal text-muted!" onClick={endTour}>
+        Not now
+      </Button>
     </section>
   );
 }

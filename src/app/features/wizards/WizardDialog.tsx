@@ -12,7 +12,8 @@ import { replaceInChosenStyle } from '../../state/diagramStyle.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { testIds } from '../../ui/testIds.ts';
-import { usePreview, type Preview } from './usePreview.ts';
+import { DiagramPreview } from '../diagram/DiagramPreview.tsx';
+import { usePreview, type Picture, type Preview } from './usePreview.ts';
 import { WizardChoice } from './WizardChoice.tsx';
 import { parameterId, WizardFields } from './WizardFields.tsx';
 
@@ -23,7 +24,7 @@ const TARGETS = {
 
 const BLANK = blankAppDesign();
 
-/** Builds a deployment from a few parameters, with a preview of what it adds. */
+/** Builds a deployment from a few parameters, with a picture of what it adds. */
 export function WizardDialog({
   target,
   onClose,
@@ -43,6 +44,9 @@ export function WizardDialog({
   const [values, setValues] = useState<Readonly<Record<string, WizardRequest['values']>>>({});
   const wanted = useMemo((): WizardRequest => ({ wizard, values: values[wizard.id] ?? {} }), [wizard, values]);
   const preview = usePreview(design, wanted);
+  // While a value is invalid, the last picture stays.
+  const [picture, setPicture] = useState<Picture>();
+  if (preview.ok && preview.picture !== picture) setPicture(preview.picture);
   const fields = useRef<HTMLDivElement>(null);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
@@ -58,9 +62,9 @@ export function WizardDialog({
     }
   };
   return (
-    <Dialog title={title} wide isSteady onClose={onClose}>
+    <Dialog title={title} wide="table" isSteady onClose={onClose}>
       <form onSubmit={submit} data-test={testIds.insert} className="@container flex flex-col gap-4">
-        <div className="grid gap-4 @xl:grid-cols-[15rem_minmax(0,1fr)]">
+        <div className="grid gap-4 @xl:grid-cols-[15rem_minmax(0,1fr)] @4xl:grid-cols-[14rem_minmax(0,1fr)_minmax(0,0.7fr)]">
           <fieldset className="flex flex-col gap-1">
             <legend className="sr-only">Deployment type</legend>
             {wizards.map((each) => (
@@ -74,7 +78,12 @@ export function WizardDialog({
             ))}
           </fieldset>
           {[...visited].map((each) => (
-            <div key={each.id} ref={each === wizard ? fields : undefined} hidden={each !== wizard}>
+            <div
+              key={each.id}
+              ref={each === wizard ? fields : undefined}
+              hidden={each !== wizard}
+              className="@container"
+            >
               <WizardFields
                 wanted={{ wizard: each, values: values[each.id] ?? {} }}
                 preview={preview}
@@ -84,8 +93,11 @@ export function WizardDialog({
               />
             </div>
           ))}
+          <div className="flex flex-col gap-2 self-start @xl:max-@4xl:col-span-2 @4xl:sticky @4xl:top-0">
+            {picture && <DiagramPreview {...picture} />}
+            <WizardPreview preview={preview} />
+          </div>
         </div>
-        <WizardPreview preview={preview} />
         <DialogActions>
           <Button onClick={onClose}>Cancel</Button>
           <Button type="submit" look="accent">

@@ -1,5 +1,6 @@
 import { useDeferredValue, useMemo } from 'react';
 import type { Design } from '#core/model/design.ts';
+import type { ElementId } from '#core/model/element.ts';
 import { diffFindings } from '#core/rules/diffFindings.ts';
 import { engine } from '#engine/engine.ts';
 import { newId } from '#platform/newId.ts';
@@ -8,9 +9,15 @@ import { countFindings } from '../../state/findings/countFindings.ts';
 import { formatTypes } from '../../ui/formatTypes.ts';
 import { SEVERITIES, SEVERITY } from '../../ui/severity.ts';
 
+/** The design after a wizard. `only` has the added elements, if there are others. */
+export interface Picture {
+  readonly design: Design;
+  readonly only: readonly ElementId[] | undefined;
+}
+
 /** A summary of what a wizard would add to the open design, or why it fails and which parameter is the cause. */
 export type Preview =
-  | { readonly ok: true; readonly text: string; readonly findings: string }
+  | { readonly ok: true; readonly text: string; readonly findings: string; readonly picture: Picture }
   | { readonly ok: false; readonly text: string; readonly parameter: string | undefined };
 
 /** Tries the wizard on a design. While the user types, the result may lag behind. */
@@ -33,6 +40,7 @@ function previewOf(design: Design, wanted: WizardRequest): Preview {
   });
   return {
     ok: true,
+    picture: { design: after, only: Object.keys(design.elements).length > 0 ? added.map(({ id }) => id) : undefined },
     text: `Adds ${formatTypes(added)}.`,
     findings: words.length === 0 ? 'Introduces no new findings.' : `Introduces ${words.join(', ')}.`,
   };

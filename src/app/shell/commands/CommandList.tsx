@@ -1,9 +1,10 @@
 import { Command as List } from 'cmdk';
 import { useEffect, useEffectEvent, useState } from 'react';
+import { describeIgnored } from '#core/search/findLeniently.ts';
 import { focusIfLost, focusNewElement, focusedViewOf } from '../../commands/focusNewElement.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { useEditor } from '../../state/store.ts';
-import { findEntries, type EntryGroup } from './findEntries.ts';
+import { searchEntries, type EntryGroup } from './findEntries.ts';
 import { useListEntries } from './useListEntries.ts';
 
 const GROUP =
@@ -26,7 +27,8 @@ export function CommandList({
   // `typed` and `isEntered` can still change between the first render and the opening of the dialog.
   const [edited, setEdited] = useState<string>();
   const search = edited ?? typed;
-  const groups = findEntries(entries, search);
+  const found = searchEntries(entries, search);
+  const groups = found.matches;
   const [marked, setMarked] = useState<string>();
   const pick = (run: () => void): void => {
     onClose();
@@ -40,7 +42,7 @@ export function CommandList({
   };
   const takeFirst = useEffectEvent(() => {
     const first = groups[0]?.entries[0];
-    if (first) pick(first.run);
+    if (first && found.ignored.length === 0) pick(first.run);
   });
   useEffect(() => {
     if (isEntered) takeFirst();
@@ -57,7 +59,7 @@ export function CommandList({
           value={search}
           onValueChange={(next) => {
             setEdited(next);
-            setMarked(firstOf(findEntries(entries, next)));
+            setMarked(firstOf(searchEntries(entries, next).matches));
           }}
         />
         <List.List className="mt-2 max-h-[50vh] overflow-y-auto">
@@ -67,6 +69,7 @@ export function CommandList({
         </List.List>
         <p role="status" className="px-2 text-center text-sm text-muted">
           {groups.length === 0 && <span className="block py-5">No matching commands or elements.</span>}
+          {found.ignored.length > 0 && <span className="block pt-2">{describeIgnored(found)}</span>}
         </p>
       </List>
     </Dialog>

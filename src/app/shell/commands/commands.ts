@@ -1,16 +1,44 @@
 import type { Command } from '../../commands/command.ts';
+import { editDesignSettings } from '../../commands/editField.ts';
 import { elementCommands } from '../../commands/elementCommands.ts';
+import { compareDesigns } from '../../state/improving.ts';
 import { setScenario } from '../../state/store.ts';
 import { addCommands, editCommands } from './editCommands.ts';
 import { pageCommands } from './pageCommands.ts';
 import { viewCommands } from './viewCommands.ts';
 
+const SETTINGS: readonly Command[] = [
+  {
+    id: 'design-settings',
+    group: 'Edit',
+    label: 'Design settings',
+    words:
+      'title target OS operating system profile lab production failure domain level note page width direction line frame style identical clients preset layers hidden',
+    keys: [],
+    run: editDesignSettings,
+  },
+];
+
 const FAILURE: readonly Command[] = [
+  {
+    id: 'compare',
+    group: 'Simulation',
+    label: 'Compare designs…',
+    words: 'comparison alternatives options resilience availability downtime',
+    keys: [],
+    run: compareDesigns,
+  },
   { id: 'heal', group: 'Simulation', label: 'Reset simulation', keys: [], run: () => setScenario([]) },
 ];
 
 /** The commands for the open design, whose shortcuts work everywhere. */
-export const designCommands: readonly Command[] = [...editCommands, ...addCommands, ...viewCommands, ...FAILURE];
+export const designCommands: readonly Command[] = [
+  ...editCommands,
+  ...SETTINGS,
+  ...addCommands,
+  ...viewCommands,
+  ...FAILURE,
+];
 
 const GROUPS: readonly Command['group'][] = [
   'Edit',

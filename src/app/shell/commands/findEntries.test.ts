@@ -36,7 +36,7 @@ test('the best entry is the first of all, whatever its heading', () => {
 
 test('a command that replaces the open design ranks below one that acts on it', () => {
   const entries = [
-    { ...entry('Start from', 'DRBD, single-primary'), isReplacing: true },
+    { ...entry('Start from', 'DRBD, single-primary'), isMinor: true },
     entry('Add', 'Add DRBD resource', 'Replication'),
   ];
   expect(findEntries(entries, 'drbd').map(({ heading }) => heading)).toEqual(['Add', 'Start from']);

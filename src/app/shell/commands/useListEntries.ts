@@ -1,9 +1,15 @@
 import { labelShortcut } from '../../ui/keyLabels.ts';
 import { type ElementActionList, offeredActions } from './offeredActions.ts';
 import { useMemo } from 'react';
+import type { DesignIndex } from '#core/model/designIndex.ts';
+import type { ElementId } from '#core/model/element.ts';
+import { groupBy } from '#core/model/groupBy.ts';
+import { isShown } from '#core/model/isShown.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { applyAddition } from '../../commands/applyAddition.ts';
+import { editField } from '../../commands/editField.ts';
 import { jumpToElement } from '../../commands/jumpToElement.ts';
+import { fieldsOfType } from '../../commands/searchFields.ts';
 import { openRecent, useRecentFiles } from '../../features/import/recent.ts';
 import { formatDateTime } from '../../features/saved-designs/formatDateTime.ts';
 import { qualifiedName } from '../../state/referenceTargets.ts';
@@ -15,13 +21,14 @@ import type { ListEntry } from './findEntries.ts';
 /** The commands that open this list, and so are not listed in it. */
 const OPENS_THIS = new Set(['commands', 'search']);
 
-/** All entries of the command list: element actions, commands, recent files and elements. */
+/** All entries of the command list: element actions, commands, recent files, elements and fields. */
 export function useListEntries(): readonly ListEntry[] {
   const { index, design } = useAnalysis();
   const [selected] = useEditor((state) => state.selection);
   const recent = useRecentFiles();
   const hasElements = index.elements.length > 0;
   const offered = useMemo(() => offeredActions(design, selected), [design, selected]);
+  const fields = useMemo(() => fieldEntries(index, selected), [index, selected]);
   const entriesOf = ({ element, actions }: ElementActionList): ListEntry[] =>
     actions.map(({ id, label, edit }) => ({
       group:
@@ -41,7 +48,8 @@ export function useListEntries(): readonly ListEntry[] {
         words,
         isDestructive,
         detail: labelShortcut(keys),
-        isReplacing: hasElements && group === 'Start from',
+        isMinor: hasElements && group === 'Start from',
+        itemId: group === 'Add' ? id.replace('add-', '') : undefined,
         run,
       })),
     ...offered.filter(({ element }) => element.id !== selected).flatMap(entriesOf),
@@ -60,5 +68,27 @@ export function useListEntries(): readonly ListEntry[] {
       detail: engine.catalog.get(element.type)?.label,
       run: () => jumpToElement(element.id),
     })),
+    ...fields,
   ];
+}
+
+/** An entry for each field of each type, which leads to the selected element or else to the first one that shows the field. */
+function fieldEntries(index: DesignIndex, selected: ElementId | undefined): readonly ListEntry[] {
+  const candidates = [...index.elements.filter(({ id }) => id === selected), ...index.elements];
+  return [...groupBy(candidates, ({ type }) => engine.catalog.get(type))].flatMap(([type, elements]) =>
+    (type ? fieldsOfType(type) : []).flatMap(({ name, note, words }) => {
+      const element = elements.find((one) => isShown(note, one));
+      if (!element) return [];
+      return {
+        group: 'Fields',
+        id: `field-${element.id}-${name}`,
+        label: `${note.label} of ${qualifiedName(index, element)}`,
+        detail: type?.label,
+        words,
+        isMinor: true,
+        needsSearch: true,
+        run: () => editField(element.id, name),
+      };
+    }),
+  );
 }

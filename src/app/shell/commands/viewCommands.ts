@@ -240,6 +240,7 @@ function inspectSelected(): void {
     const [first] = [':is(input, select, textarea):enabled', 'button:enabled'].flatMap((selector) =>
       [...(inspector?.querySelectorAll<HTMLElement>(selector) ?? [])].filter((one) => !isDestructive(one)),
     );
+    first?.closest('details')?.setAttribute('open', '');
     if (first) first.focus();
     else focusTab();
   });

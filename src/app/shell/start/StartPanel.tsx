@@ -1,21 +1,11 @@
-import {
-  ArrowLeft,
-  ClipboardPaste,
-  FolderOpen,
-  Import,
-  Server as ServerIcon,
-  SquareDashed,
-  WandSparkles,
-} from 'lucide-react';
+import { ArrowLeft, FolderOpen, Server as ServerIcon, SquareDashed, WandSparkles } from 'lucide-react';
 import { useEffect } from 'react';
 import { shownTitle } from '#core/model/design.ts';
 import { onFirstInteraction } from '#platform/onFirstInteraction.ts';
 import { templateList } from '#templates/basic/info.ts';
 import { productionExampleList } from '#templates/production/info.ts';
 import { startFromExample, startFromTemplate, startOver } from '../../commands/startFrom.ts';
-import { openFilePicker } from '../../features/import/filePicker.ts';
 import { LazySavedDesigns } from '../../features/saved-designs/LazySavedDesigns.tsx';
-import { RestoreButton } from '../../features/saved-designs/RestoreButton.tsx';
 import { TourOffer } from '../../features/tour/TourOffer.tsx';
 import { loadEditor } from '../../state/editorLoader.ts';
 import { isBlank } from '../../state/isBlank.ts';
@@ -36,11 +26,10 @@ export function StartPanel() {
         <header className="text-center">
           <h2 className="text-2xl font-semibold tracking-tight text-balance">Design highly available storage</h2>
           <p className="mt-1.5 text-sm text-balance text-muted">
-            Use the wizard, or adapt a template. The diagram, findings and configuration update as you edit.
+            Draw it, check it, and export the diagram and the configuration. No data leaves your browser.
           </p>
         </header>
         <OtherWays />
-        <TourOffer />
         <LazySavedDesigns />
         <h3 className="-mb-2 text-sm font-semibold">Templates</h3>
         <ul aria-label="Templates" className="grid gap-3.5 sm:grid-cols-2 lg:grid-cols-3">
@@ -85,28 +74,18 @@ function BackButton() {
 function OtherWays() {
   return (
     <div className="flex flex-col gap-2">
-      <div className="flex flex-wrap justify-center gap-2">
+      <div className="flex flex-wrap justify-center gap-2 *:min-h-9 *:px-4">
         <Button look="accent" onClick={() => openDialog({ name: 'wizard', target: 'new design' })}>
           <WandSparkles aria-hidden="true" size={15} /> Create with the wizard
         </Button>
         <Button onClick={startOver}>
           <SquareDashed aria-hidden="true" size={15} /> Start with an empty design
         </Button>
-        <Button onClick={() => openDialog({ name: 'import-config' })}>
-          <Import aria-hidden="true" size={15} /> Import a cluster
+        <Button onClick={() => openDialog({ name: 'open' })}>
+          <FolderOpen aria-hidden="true" size={15} /> Open or import…
         </Button>
-        <Button onClick={openFilePicker}>
-          <FolderOpen aria-hidden="true" size={15} /> Open a file
-        </Button>
-        <Button onClick={() => openDialog({ name: 'paste' })}>
-          <ClipboardPaste aria-hidden="true" size={15} /> Paste text
-        </Button>
-        <RestoreButton />
       </div>
-      <p className="text-center text-xs text-faint">
-        You can also drop a design, configuration files or a DOT graph anywhere on this page. No data leaves your
-        browser.
-      </p>
+      <TourOffer />
     </div>
   );
 }

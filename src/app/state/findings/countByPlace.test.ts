@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Finding, Severity } from '#core/rules/rule.ts';
 import { countByPlace } from './countByPlace.ts';
+import { countFindings } from './countFindings.ts';
 
 function finding(severity: Severity, elementId: string, waived?: string): Finding {
   return {
@@ -34,4 +35,13 @@ test('an element counts at each of its places, with the worst first; waived find
       { count: 3, bySeverity: { error: 0, warning: 1, info: 2 }, worst: 'warning', elementIds: ['disk', 'server'] },
     ],
   ]);
+});
+
+test('findings with one cause count once at a place, as in the status bar', () => {
+  const findings = ['disk', 'mount'].map((id) => ({ ...finding('warning', id), cause: 'same' }));
+  expect(countByPlace(findings, (id) => [id, 'server']).get('server')).toMatchObject({
+    bySeverity: countFindings(findings),
+    count: 1,
+    elementIds: ['disk', 'mount'],
+  });
 });

@@ -75,6 +75,7 @@ export const palette: readonly PaletteItem[] = [
     icon: 'mount',
     section: 'Servers and disks',
     hint: 'A path where storage is mounted. Drop it onto the storage to mount, or onto a server.',
+    words: 'filesystem file system',
   },
   ...[...SERVICE_ITEMS].map(([id, role]): PaletteItem => ({
     id,

@@ -3,6 +3,7 @@ import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { printDesign } from '#core/model/printDesign.ts';
 import type { Result } from '#core/result.ts';
 import { printDrawio, printPlacedDot, type SvgImage } from '#diagram/image/printImage.ts';
+import { misfitOf } from '#diagram/model/page.ts';
 import type { DiagramAppearance } from '#diagram/model/theme.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/engine.ts';
@@ -35,16 +36,16 @@ const EMBEDDED =
   'SVG and PNG files contain the whole design, including fence (IPMI) addresses, notes and all that is hidden. Anyone who has the file can read it.';
 const NOT_EMBEDDED = 'The files hold only what the picture shows. To edit the design later, keep its design file.';
 
-export function ImageRows({
-  scope: { analysis, view, only },
-  choice,
-  children,
-}: {
-  readonly scope: DiagramScope;
-  readonly choice: DiagramAppearance;
-  /** The row of the DOT, which is in sight with those of the images. */
-  readonly children: ReactNode;
-}) {
+/** The parts of the Export dialog that show or depend on the image. */
+interface ImageExport {
+  readonly preview: ReactNode;
+  readonly svgRow: ReactNode;
+  readonly options: ReactNode;
+  readonly otherRows: ReactNode;
+}
+
+/** Renders the image with the options that the user chooses. */
+export function useImageExport({ analysis, view, only }: DiagramScope, choice: DiagramAppearance): ImageExport {
   const [scale, setScale] = useState(2);
   const [isTransparent, setTransparent] = useState(false);
   const [hasTitle, setTitle] = useState(false);
@@ -81,85 +82,88 @@ export function ImageRows({
   };
   const surface = (isTransparent ? SQUARES : PAPER)[choice.theme];
   const isWorkbench = choice.style === 'workbench';
-  return (
-    <>
-      <div className="grid gap-x-4 md:grid-cols-2">
-        <div className="min-w-0">
-          <div className={`mb-2 h-52 rounded-md border border-line p-2 ${svgImage ? surface : ''}`}>
-            {svgImage && <SvgPreview svg={svgImage.text} alt="Preview of the exported diagram" />}
-            {!latest && <p className="text-sm text-muted">Rendering the image…</p>}
-            {latest?.drawn.ok === false && <p className="text-sm text-bad">{latest.drawn.error}</p>}
-          </div>
-          {svgImage && <PageFit view={view} style={choice.style} image={svgImage} />}
-        </div>
-        <div className="min-w-0 max-md:order-first">
-          {svgImage && (
-            <>
-              <Row
-                label="SVG"
-                hint={`Vector image, ${formatKilobytes(svg)}${held ? '; can be reopened in Quorate' : ''}`}
-              >
-                <CopyButton name="SVG" disabled={isOld} text={svg} />
-                <DownloadButton
-                  name="SVG"
-                  disabled={isOld}
-                  onClick={() => downloadFile(`${name}.svg`, svg, 'image/svg+xml')}
-                />
-              </Row>
-              <Row
-                label="PNG"
-                hint={`${Math.ceil(svgImage.width * scale)} × ${Math.ceil(svgImage.height * scale)} pixels${held ? '; can be reopened' : ''}`}
-              >
-                <select
-                  aria-label="PNG size"
-                  className={`${INPUT_CLASSES} max-w-20`}
-                  value={scale}
-                  onChange={(event) => setScale(Number(event.target.value))}
-                >
-                  {PNG_SCALES.map((factor) => (
-                    <option key={factor} value={factor}>
-                      {factor}×
-                    </option>
-                  ))}
-                </select>
-                <Button
-                  aria-label="Copy PNG"
-                  disabled={isOld}
-                  onClick={() => void copyAsPng(() => pngOf(svgImage, undefined, scale))}
-                >
-                  <Copy aria-hidden="true" size={14} /> Copy
-                </Button>
-                <DownloadButton name="PNG" disabled={isOld} onClick={() => void savePng(svgImage)} />
-              </Row>
-            </>
-          )}
-          {children}
-          <Row label="draw.io" hint="Editable shapes and connectors">
-            <DownloadButton
-              name="draw.io file"
-              onClick={() => void saveAs('drawio', 'application/vnd.jgraph.mxfile', printDrawio)}
-            />
-          </Row>
-          <div className="flex flex-wrap gap-x-4 border-t border-line pt-2 pb-1">
-            <Tick label="Title" checked={hasTitle} onChange={setTitle} />
-            <Tick label="Legend" checked={hasLegend} onChange={setLegend} />
-            <Tick label="Transparent background" checked={isTransparent} onChange={setTransparent} />
-            {isWorkbench && (
-              <Tick
-                label="Finding badges"
-                checked={hasBadges}
-                onChange={(checked) => useImageContent.setState({ hasBadges: checked })}
-              />
-            )}
-            {isWhole && <Tick label="Embed design" checked={embedsDesign} onChange={setEmbedsDesign} />}
-          </div>
-          <p aria-live="polite" className="pb-2 text-xs text-muted">
-            {held ? EMBEDDED : NOT_EMBEDDED}
-          </p>
-        </div>
+  const isMissing = !svgImage || isOld;
+  const misfit = svgImage && misfitOf(svgImage, view.pageWidth);
+  const reopens = held ? '; can be reopened in Quorate' : '';
+  const preview = (
+    <div className={`h-56 rounded-md border border-line p-2 ${svgImage ? surface : ''}`}>
+      {svgImage && <SvgPreview svg={svgImage.text} alt="Preview of the exported diagram" />}
+      {!latest && <p className="text-sm text-muted">Rendering the image…</p>}
+      {latest?.drawn.ok === false && <p className="text-sm text-bad">{latest.drawn.error}</p>}
+    </div>
+  );
+  const svgRow = (
+    <Row
+      label="SVG"
+      hint={
+        <>
+          Vector image{svgImage && `, ${formatKilobytes(svg)}`}
+          {reopens}
+          {misfit && <span className="block text-warn">Does not fit the page width. See the options below.</span>}
+        </>
+      }
+    >
+      <DownloadButton
+        name="SVG"
+        disabled={isMissing}
+        onClick={() => downloadFile(`${name}.svg`, svg, 'image/svg+xml')}
+      />
+    </Row>
+  );
+  const options = (
+    <div>
+      <PageFit view={view} style={choice.style} image={svgImage} />
+      <div className="flex flex-wrap gap-x-4 pb-1">
+        <Tick label="Title" checked={hasTitle} onChange={setTitle} />
+        <Tick label="Legend" checked={hasLegend} onChange={setLegend} />
+        <Tick label="Transparent background" checked={isTransparent} onChange={setTransparent} />
+        {isWorkbench && (
+          <Tick
+            label="Finding badges"
+            checked={hasBadges}
+            onChange={(checked) => useImageContent.setState({ hasBadges: checked })}
+          />
+        )}
+        {isWhole && <Tick label="Embed design" checked={embedsDesign} onChange={setEmbedsDesign} />}
       </div>
+      <p aria-live="polite" className="text-xs text-muted">
+        {held ? EMBEDDED : NOT_EMBEDDED}
+      </p>
+    </div>
+  );
+  const pixels = svgImage && `${Math.ceil(svgImage.width * scale)} × ${Math.ceil(svgImage.height * scale)} pixels`;
+  const otherRows = (
+    <>
+      <Row label="PNG" hint={`${pixels ?? 'Pixel image'}${reopens}`}>
+        <select
+          aria-label="PNG size"
+          className={`${INPUT_CLASSES} max-w-20`}
+          value={scale}
+          onChange={(event) => setScale(Number(event.target.value))}
+        >
+          {PNG_SCALES.map((factor) => (
+            <option key={factor} value={factor}>
+              {factor}×
+            </option>
+          ))}
+        </select>
+        <Button
+          aria-label="Copy PNG"
+          disabled={isMissing}
+          onClick={() => svgImage && void copyAsPng(() => pngOf(svgImage, undefined, scale))}
+        >
+          <Copy aria-hidden="true" size={14} /> Copy
+        </Button>
+        <DownloadButton name="PNG" disabled={isMissing} onClick={() => svgImage && void savePng(svgImage)} />
+      </Row>
+      <Row label="draw.io" hint="Editable shapes and connectors">
+        <DownloadButton
+          name="draw.io file"
+          onClick={() => void saveAs('drawio', 'application/vnd.jgraph.mxfile', printDrawio)}
+        />
+      </Row>
       <Row label="Embed code" hint="HTML that shows this picture in your own page, and holds nothing else">
-        <CopyButton name="embed code" disabled={!svgImage || isOld} text={embedCode} />
+        <CopyButton name="embed code" disabled={isMissing} text={embedCode} />
       </Row>
       {!isWorkbench && (
         <Row label="Placed DOT" hint="With fixed positions, so that any Graphviz version draws it as in the preview">
@@ -174,8 +178,12 @@ export function ImageRows({
           <Download aria-hidden="true" size={14} /> Export all figures
         </Button>
       </Row>
+      <Row label="SVG source" hint="The text of the SVG file">
+        <CopyButton name="SVG" disabled={isMissing} text={svg} />
+      </Row>
     </>
   );
+  return { preview, svgRow, options, otherRows };
 }
 
 /** The size of a text as a UTF-8 file, in kilobytes of 1000 bytes. */

@@ -1,7 +1,7 @@
 import { act, cleanup, configure, render, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import type { ReactNode } from 'react';
-import { onTestFinished } from 'vitest';
+import { onTestFinished, vi } from 'vitest';
 import { commands } from '#app/shell/commands/commands.ts';
 import { useShortcuts } from '#app/shell/commands/useShortcuts.ts';
 import { withAppDefaults } from '#app/state/appDefaults.ts';
@@ -12,6 +12,8 @@ import { currentDesign, openDesign, select } from '#app/state/store.ts';
 import { showCurrentState } from '#app/state/useShownState.ts';
 import { resetState } from '#app/ui/createStore.ts';
 import type { Design } from '#core/model/design.ts';
+import { fail } from '#core/result.ts';
+import { layoutService } from '#platform/layout/layoutService.ts';
 import { templateNamed } from '../diagrams/drawingOf.ts';
 
 // The time limit only ends tests that hang. There are no styles, so nothing is gained by computing what is hidden.
@@ -30,7 +32,10 @@ export async function renderEditor(design: Design | string, parts: ReactNode) {
   connectEngine();
   reportFirstDiagram();
   const stopChecking = startChecking();
+  // There are no workers to draw a picture.
+  const drawing = (['draw', 'rank'] as const).map((name) => vi.spyOn(layoutService, name).mockResolvedValue(fail('')));
   onTestFinished(() => {
+    for (const stub of drawing) stub.mockRestore();
     cleanup();
     stopChecking();
     resetState();

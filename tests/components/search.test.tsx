@@ -73,7 +73,7 @@ test('the list of commands has the same synonyms', async () => {
   expect((await find('mount point'))[0]).toMatch(/^Mount point of /);
   expect(await find('sbd')).toContain('Add Fence device');
   expect((await find('please add server'))[0]).toBe('Add Server');
-  expect(await find('delete')).toContain('Delete');
-  expect(await find('delete xyzzy')).not.toContain('Delete');
+  expect(await find('delete')).toContain('Delete selection');
+  expect(await find('delete xyzzy')).not.toContain('Delete selection');
   expect((await find('')).join()).not.toContain('Mount point of');
 });

@@ -86,7 +86,7 @@ test.describe('a design with a recovery site', () => {
     await restOf(workbench.drawn(/^node1/).first());
     expect((await workbench.view()).zoom).toBeGreaterThanOrEqual(0.6);
     await exportButton(page).click();
-    for (const format of ['SVG', 'PNG', 'DOT'])
-      await expect(page.getByRole('button', { name: `Download ${format}`, exact: true })).toBeInViewport({ ratio: 1 });
+    for (const name of ['Download SVG', 'Download DOT', 'Create document…', 'Download bundle…'])
+      await expect(page.getByRole('dialog').getByRole('button', { name, exact: true })).toBeInViewport({ ratio: 1 });
   });
 });

@@ -46,7 +46,7 @@ test('a hostile or damaged backup is refused with a reason, and its valid design
   workbench,
   page,
 }) => {
-  await restore(workbench, Buffer.from('<img src=x onerror="document.title=1">'));
+  await restore(workbench, Buffer.from('{"format":"quorate-backup",<img src=x onerror="document.title=1">'));
   const dialog = page.getByRole('dialog', { name: /Cannot restore/ });
   await expect(dialog).toContainText('not a Quorate backup');
   await page.keyboard.press('Escape');

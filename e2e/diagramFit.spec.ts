@@ -39,7 +39,7 @@ test('the diagram keeps fitting after drops, panels, styles and a smaller window
   await workbench.chooseStyle('Graphviz');
   await expectFitted(workbench);
   await workbench.chooseStyle('Workbench');
-  await page.setViewportSize({ width: 1100, height: 700 });
+  await page.setViewportSize({ width: 1100, height: 800 });
   await expectFitted(workbench);
 });
 

@@ -24,7 +24,7 @@ test('an architect exports the diagram as DOT, SVG and PNG', async ({ workbench,
   expect(root.texts.filter((text) => text === 'Data Disk')).toHaveLength(4);
   expect(root.texts.filter((text) => text === 'protocol C')).toHaveLength(2);
 
-  const dialog = page.getByRole('dialog', { name: 'Export' });
+  const dialog = await workbench.openExport();
   const preview = dialog.getByRole('img', { name: 'Preview of the exported diagram' });
   const shown = await preview.evaluate(async (image: HTMLImageElement) => {
     await image.decode();

@@ -18,7 +18,7 @@ test('an author exports one server, with or without the failure, with a title an
   const failing = await text('SVG');
   expect(failing).toMatch(/>Scenario: alice fails\.</);
   expect(failing).not.toContain('>active server</text>');
-  const dialog = page.getByRole('dialog', { name: 'Export' });
+  const dialog = await workbench.openExport();
   await dialog.getByLabel('Title', { exact: true }).check();
   await dialog.getByLabel('Legend').check();
   await expect(dialog.getByRole('button', { name: 'Download SVG' })).toBeEnabled();
@@ -52,7 +52,7 @@ test('finding badges are off at first, and the design is embedded only while the
   await workbench.openDesign(example('drbd-single-primary', { 'drbd-kolab': { protocol: 'A' } }));
   const svg = async (): Promise<string> => (await workbench.exportAs('SVG')).bytes.toString('utf8');
   const finding = /has (an error|a warning)/;
-  const dialog = page.getByRole('dialog', { name: 'Export' });
+  const dialog = await workbench.openExport();
   expect(await svg()).not.toMatch(finding);
   await dialog.getByLabel('Finding badges').check();
   expect(await svg()).toMatch(finding);

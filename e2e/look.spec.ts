@@ -22,7 +22,9 @@ test('a look from a DOT file is kept for new designs, and the command writes the
   const chooser = page.waitForEvent('filechooser');
   await dialog.getByRole('button', { name: /^Take from/ }).click();
   await (await chooser).setFiles(file('company.dot', COMPANY));
-  await expect(dialog.getByRole('status').first()).toContainText(/Taken from company.dot.*Font: Verdana.*Not taken.*penwidth/);
+  await expect(dialog.getByRole('status').first()).toContainText(
+    /Taken from company.dot.*Font: Verdana.*Not taken.*penwidth/,
+  );
   await workbench.expectAccessibleInAllLooks('dialog');
   await dialog.getByLabel('Use for new designs too').check();
   const saved = await workbench.download(() => dialog.getByRole('button', { name: 'Save look file' }).click());

@@ -84,43 +84,51 @@ export function ElementPage(props: Props) {
 const Sections = memo(function Sections({ element, analysis, later }: Props & { readonly later: Analysis }) {
   const type = engine.catalog.get(element.type);
   const { id } = element;
-  const below = useMemo(() => sectionsBelow(id, later), [id, later]);
+  const { below, actions } = useMemo(() => sectionsBelow(id, later), [id, later]);
   if (!type) return null;
   return (
-    <div className="flex grow flex-col gap-4 [&>:not([data-actions])_:is(input,select,textarea,button,summary)]:scroll-mb-44">
-      <header data-actions>
-        {/* Delete has one place for all elements, so that no other button moves it under the pointer. */}
-        <div className="flex items-start justify-between gap-2">
-          <h2 className="text-sm font-semibold">{type.label}</h2>
-          <Button size="small" look="danger" onClick={deleteSelected}>
-            <Trash2 aria-hidden="true" size={14} />
-            Delete
-          </Button>
+    <div data-split className="-m-3 flex min-h-0 grow flex-col">
+      <div className="relative flex min-h-0 grow flex-col gap-4 overflow-y-auto p-3">
+        <header data-actions>
+          {/* Delete has one place for all elements, so that no other button moves it under the pointer. */}
+          <div className="flex items-start justify-between gap-2">
+            <h2 className="text-sm font-semibold">{type.label}</h2>
+            <Button size="small" look="danger" onClick={deleteSelected}>
+              <Trash2 aria-hidden="true" size={14} />
+              Delete
+            </Button>
+          </div>
+          <p className="text-xs text-muted">{type.summary}</p>
+        </header>
+        <ElementForm element={element} type={type} index={analysis.index} isSettled={later.design === analysis.design}>
+          <ElementFindings elementId={id} />
+        </ElementForm>
+        <div className="flex flex-col gap-2.5">
+          <MemberLayoutField design={analysis.design} element={element} />
+          <NoteField element={element} note={element.note} />
         </div>
-        <p className="text-xs text-muted">{type.summary}</p>
-      </header>
-      <ElementForm element={element} type={type} index={analysis.index} isSettled={later.design === analysis.design}>
-        <ElementFindings elementId={id} />
-      </ElementForm>
-      <div className="flex flex-col gap-2.5">
-        <MemberLayoutField design={analysis.design} element={element} />
-        <NoteField element={element} note={element.note} />
+        {below}
       </div>
-      {below}
+      {actions}
     </div>
   );
 });
 
-function sectionsBelow(id: ElementId, { design, index }: Analysis): ReactNode {
+function sectionsBelow(
+  id: ElementId,
+  { design, index }: Analysis,
+): { readonly below?: ReactNode; readonly actions?: ReactNode } {
   const element = index.get(id);
-  if (!element) return undefined;
-  return (
-    <>
-      <AppearanceFields element={element} />
-      <Relations element={element} index={index} />
-      <ElementActions design={design} element={element} {...findNextSteps(design, id)} />
-    </>
-  );
+  if (!element) return {};
+  return {
+    below: (
+      <>
+        <AppearanceFields element={element} />
+        <Relations element={element} index={index} />
+      </>
+    ),
+    actions: <ElementActions design={design} element={element} {...findNextSteps(design, id)} />,
+  };
 }
 
 const MOST_SUGGESTIONS = 2;
@@ -143,15 +151,12 @@ function ElementActions({
   // A change, such as formatting a volume, can be suggested. Those of a container move it or take it apart, and are not.
   const isContainer = engine.nesting(design).node(elementId)?.form === 'container';
   const changes = actions.filter((action) => !isContainer && !isAddition(action));
-  const suggested = [...steps, ...changes].slice(0, MOST_SUGGESTIONS);
+  const suggested = [...steps.slice(0, 1), ...changes, ...steps.slice(1)].slice(0, MOST_SUGGESTIONS);
   const others = [...steps, ...actions].filter((action) => !suggested.includes(action));
   const apply = (action: Action): void => (steps.includes(action) ? applyNextStep(action) : applyAction(action));
   const hasMenu = hasMoreItems || others.length > 0;
   return (
-    <div
-      data-actions
-      className="sticky bottom-0 -mx-3 mt-auto -mb-3 flex flex-col gap-1 border-t border-line bg-surface px-3 py-2 empty:hidden [@media(max-height:36rem)]:static"
-    >
+    <div data-actions className="flex flex-col gap-1 border-t border-line px-3 py-2 empty:hidden">
       {(suggested.length > 0 || hasMenu) && (
         <section aria-label="Next steps" className="flex flex-col gap-1">
           {suggested.map((action) => (

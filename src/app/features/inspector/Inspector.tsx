@@ -29,7 +29,8 @@ export function Inspector() {
       data-test={testIds.inspector}
       // Safari does not focus a clicked checkbox, which would show its old value until the inspector follows.
       onChange={({ target }) => target === document.activeElement || showCurrentState()}
-      className="@container flex min-h-full max-w-4xl flex-col p-3"
+      // A page with `data-split` scrolls its form above its actions, if the window has room for both.
+      className="@container flex max-w-4xl flex-col p-3 [@media(min-height:36rem)]:has-data-split:h-full"
     >
       <InspectorPage {...shown} />
     </div>

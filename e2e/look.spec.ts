@@ -38,7 +38,7 @@ test('a look from a DOT file is kept for new designs, and the command writes the
     execFileSync(process.execPath, ['dist/cli/quorate.js', ...args], { input }).toString();
   writeFileSync(info.outputPath('look.json'), saved.bytes);
   const written = quorate(['render', '-', '--look', info.outputPath('look.json')], quorate(['new', 'drbd-cross-link']));
-  expect((await workbench.exportAs('Download DOT')).bytes.toString()).toBe(written);
+  expect((await workbench.exportAs('DOT')).bytes.toString()).toBe(written);
   await page.keyboard.press('Escape');
 
   await workbench.chooseStyle('Workbench');

@@ -122,6 +122,8 @@ test.describe('on a laptop', () => {
     await expectAllInView(workbench.part(testIds.palette).locator(CONTROLS));
     await expectAllInView(inspector.locator('dd, summary'));
     await expectAllInView(workbench.figure().locator('[data-element]'));
+    const toolbar = page.getByRole('radiogroup', { name: 'Diagram style' }).locator('..');
+    expect((await toolbar.boundingBox())!.height).toBeLessThan(48);
 
     await workbench.clickCard(/^alice/);
     await expectAllInView(inspector.getByLabel(/^(Name|Hostname)$/));

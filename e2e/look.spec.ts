@@ -62,6 +62,7 @@ test('the preview follows each setting, a bad value or file is explained, and on
   await page.getByRole('button', { name: 'Look…' }).click();
   await expect(dialog.getByAltText('Preview of the look')).toHaveAttribute('src', /^blob:/);
   const before = await preview();
+  await dialog.getByText('Colors', { exact: true }).click();
   const fill = dialog.getByRole('textbox', { name: 'Passive copy, fill', exact: true });
   await fill.fill('blue');
   await expect(fill).toHaveAccessibleDescription(/Expected a color/);

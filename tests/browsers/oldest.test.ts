@@ -25,7 +25,7 @@ const IN_SCRIPTS = {
   'smol-toml uses it only on request': ['Temporal'],
 };
 const IN_STYLES = {
-  'One of several alternatives': [':open', ':popover-open', 'font-family: ui-monospace', 'text-decoration: dotted'],
+  'One of several alternatives': ['font-family: ui-monospace', 'text-decoration: dotted'],
   'Only saves time': ['contain-intrinsic-height', 'content-visibility'],
   'Turns off what those browsers do not do': ['forced-color-adjust', 'overflow-anchor'],
   'Only changes the look': ['field-sizing', 'scrollbar-color', 'scrollbar-width', 'text-wrap'],

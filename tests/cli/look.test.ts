@@ -31,7 +31,7 @@ test.for(['render pair.json', 'document pair.json -o pair.html'])(
       ['look.json', 'look.json: line 3: textColor: Expected a color'],
       ['notes.txt', 'neither a look file nor a DOT graph'],
       ['pair.json', 'pair.json: line 2: This is no look'],
-      ['retro', 'retro: '],
+      ['retro', '"retro" is neither a file nor one of modern, kolab.'],
     ])
       expect(await quorate(`${command} --look ${file}`)).toEqual({
         status: 2,

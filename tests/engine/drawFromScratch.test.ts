@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
+import { listExamples } from '../../src/engine/listExamples.ts';
 import { groupware } from '../../src/templates/production/groupware.ts';
 import { startEditor, type TestEditor } from '../support/editor.ts';
 
@@ -368,8 +369,14 @@ test.each(['iscsi', 'fc'])('the copy of a node on a SAN over %s is another stand
   editor.drop('service-database', 'LUN 0');
   editor.duplicate('bob');
   expect(serversOf(editor, 'Database')).toEqual(['alice', 'bob', 'bob2']);
-  // The WWPNs of new hardware cannot be derived.
-  expect(new Set(errorsOf(editor))).toEqual(new Set(transport === 'fc' ? ['Initiator has no IQN or WWPN.'] : []));
+  expect(errorsOf(editor)).toEqual([]);
+  // The port names of new hardware cannot be derived, so they are examples that the user must replace.
+  const examples = listExamples(engine, editor.design).filter(({ field }) => field === 'wwn');
+  const initiators = Object.values(editor.design.elements).filter(
+    ({ type, serverId }) => type === 'san-initiator' && serverId === editor.find('bob2').id,
+  );
+  expect(initiators).toHaveLength(transport === 'fc' ? 2 : 1);
+  expect(examples.map(({ elementId }) => elementId)).toEqual(expect.arrayContaining(initiators.map(({ id }) => id)));
 });
 
 test('a server that replaces a peer of a 2 × 2 volume takes its place in the first set', () => {

@@ -38,13 +38,14 @@ export function stateOf(
   const group = analysis.groupOf(element.id);
   const mark = contentOf(group).status.get(element.id);
   const look = lookChoiceOf(analysis.design);
-  const drawn = titles === 'roles' && baseOf(look) === 'kolab' ? mark?.roleTitle : mark?.roleName;
+  const hasRoleTitles = style === 'docs' && titles === 'roles' && baseOf(look) === 'kolab';
+  const drawn = style === 'docs' ? mark?.[hasRoleTitles ? 'roleTitle' : 'roleName'] : undefined;
   return {
     // A healthy secondary is a standby, and must not look like a failure.
     access: mark?.isSecondary === true ? undefined : mark?.access,
     failed: group.simulation.failed.has(element.id),
     fenced: group.simulation.fenced.has(element.id),
-    role: style === 'docs' && drawn !== undefined ? roleNameIn(look, drawn) : roleOf(group, element, mark),
+    role: drawn === undefined ? (hasRoleTitles ? undefined : roleOf(group, element, mark)) : roleNameIn(look, drawn),
     runsOn: runningPlace(group, element),
   };
 }

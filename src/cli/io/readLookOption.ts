@@ -1,7 +1,9 @@
+import { existsSync } from 'node:fs';
 import type { Design } from '#core/model/design.ts';
 import { baseOf, LOOK_NAMES, lookChoiceOf, type LookChoice } from '#core/model/look.ts';
 import { readLookText } from '#import/look/readLookText.ts';
 import { readDot } from '#platform/layout/readDot.ts';
+import { UsageError } from '../arguments.ts';
 import { printError } from '../command.ts';
 import { decodeText, formatProblem, readFileBytes, unreadableFileError } from './input.ts';
 
@@ -9,6 +11,8 @@ import { decodeText, formatProblem, readFileBytes, unreadableFileError } from '.
 export async function readLookOption(given: string | undefined, design: Design): Promise<LookChoice | undefined> {
   const name = LOOK_NAMES.find((one) => one === given?.toLowerCase());
   if (given === undefined || name) return name;
+  if (!existsSync(given) && given !== '-')
+    throw new UsageError(`--look: "${given}" is neither a file nor one of ${LOOK_NAMES.join(', ')}.`);
   const { text } = decodeText(given, await readFileBytes(given));
   const read = await readLookText(text, baseOf(lookChoiceOf(design)), readDot);
   if (!read.ok) throw unreadableFileError(given, read.error);

@@ -1,8 +1,10 @@
+import { groupBy } from '#core/model/groupBy.ts';
 import type { LoadProblem } from '#core/model/integrity.ts';
-import { listLookSettings, type LookChoice, type LookName } from '#core/model/look.ts';
+import { asOwnLook, baseOf, listLookSettings, type LookChoice, type LookName } from '#core/model/look.ts';
 import { loadLook } from '#core/model/loadLook.ts';
 import { failAt } from '#core/model/readElements.ts';
 import { succeed, type Result } from '#core/result.ts';
+import { LOOKS } from '#diagram/model/docsLook.ts';
 import { findGraphs } from '../findGraphs.ts';
 import { parseGraphs, type DotReader } from '../importGraphs.ts';
 import { listNotTaken } from './listNotTaken.ts';
@@ -11,7 +13,7 @@ import { takeLook } from './takeLook.ts';
 
 export interface ReadLook {
   readonly look: LookChoice;
-  /** What differs from the built-in look: "Font: Arial". */
+  /** The font, and what differs from the built-in look: "Font: Arial". Settings with one value share a line. */
   readonly taken: readonly string[];
   readonly notTaken: readonly string[];
 }
@@ -39,5 +41,9 @@ export async function readLookText(
 }
 
 function described(look: LookChoice, notTaken: readonly string[]): ReadLook {
-  return { look, taken: listLookSettings(look).map(([title, value]) => `${title}: ${value}`), notTaken };
+  const settings = listLookSettings({ font: LOOKS[baseOf(look)].font.name, ...asOwnLook(look) });
+  const taken = [...groupBy(settings, ([, value]) => value)].map(
+    ([value, alike]) => `${alike.map(([title]) => title).join(', ')}: ${value}`,
+  );
+  return { look, taken, notTaken };
 }

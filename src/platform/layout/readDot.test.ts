@@ -61,7 +61,7 @@ describe('other graphs are not taken for deployments', () => {
 test('no attribute of a foreign graph comes out again', async () => {
   const graph = await readDot(`digraph drbd {
     fontname="x\\" onmouseover=\\"marker"; stylesheet="//evil.example/x.css"; URL="javascript:marker";
-    subgraph cluster_a { label="alice"; URL="javascript:marker"; "Data 0" [label="Data Disk", URL="javascript:marker", fontname="marker"]; }
+    subgraph cluster_a { label="alice"; URL="javascript:marker"; "Data 0" [label="Data Disk", URL="javascript:marker", fontname="<marker>"]; }
     subgraph cluster_b { label="bob"; "Data 1" [label=<<TABLE HREF="javascript:marker"><TR><TD>x</TD></TR></TABLE>>, tooltip="marker"]; }
     "Data 0" -> "Data 1" [label="Replication", edgeURL="javascript:marker"];
   }`);

@@ -28,7 +28,9 @@ function LayersMenu() {
   const trigger = (
     <Button look="quiet" className="shrink-0 whitespace-nowrap">
       <Layers aria-hidden="true" size={15} />
-      <span className="max-sm:sr-only">Layers{count > 0 && ` (${count} hidden)`}</span>
+      <span className="max-sm:sr-only">
+        Layers{count > 0 && <span className="@max-[54rem]:sr-only"> ({count} hidden)</span>}
+      </span>
     </Button>
   );
   return (

@@ -151,7 +151,7 @@ function ElementActions({
   // A change, such as formatting a volume, can be suggested. Those of a container move it or take it apart, and are not.
   const isContainer = engine.nesting(design).node(elementId)?.form === 'container';
   const changes = actions.filter((action) => !isContainer && !isAddition(action));
-  const suggested = [...steps.slice(0, 1), ...changes, ...steps.slice(1)].slice(0, MOST_SUGGESTIONS);
+  const suggested = [...steps, ...changes].slice(0, MOST_SUGGESTIONS);
   const others = [...steps, ...actions].filter((action) => !suggested.includes(action));
   const apply = (action: Action): void => (steps.includes(action) ? applyNextStep(action) : applyAction(action));
   const hasMenu = hasMoreItems || others.length > 0;

@@ -139,10 +139,7 @@ function FileReport({ name, read }: OpenedFile) {
     );
   }
   const { taken, notTaken } = read.value;
-  const lists = {
-    [`Taken from ${name}`]: taken.length > 0 ? taken : ['Nothing differs from the built-in look.'],
-    'Not taken': notTaken,
-  };
+  const lists = { [`Taken from ${name}`]: taken, 'Not taken': notTaken };
   return (
     <div
       role="region"

@@ -25,6 +25,7 @@ interface Props {
 }
 
 const FAILURES: readonly Role[] = ['read-only', 'outdated', 'unavailable', 'failed', 'down', 'interrupted'];
+const COLOR_ROW = 'grid grid-cols-2 items-start gap-x-2 text-sm text-muted @sm:grid-cols-[1fr_8.25rem_8.25rem]';
 const OTHER_FONT = 'Another font…';
 const SIZES = Array.from({ length: FONT_SIZES.most - FONT_SIZES.least + 1 }, (_, at) => FONT_SIZES.least + at);
 
@@ -42,17 +43,15 @@ export function LookFields({ draft, errors, onChange }: Props) {
     onChange: (value) => set(path, value),
   });
   const colorRows = (roles: readonly Role[]): ReactNode => (
-    <div className="grid grid-cols-2 items-start gap-x-2 gap-y-1 text-sm text-muted @sm:grid-cols-[1fr_8.25rem_8.25rem]">
-      <span aria-hidden="true" className="text-xs @sm:col-start-2">
-        Line
-      </span>
-      <span aria-hidden="true" className="text-xs">
-        Fill
-      </span>
+    <div className="flex flex-col gap-1">
+      <div aria-hidden="true" className={COLOR_ROW}>
+        <span className="text-xs @sm:col-start-2">Line</span>
+        <span className="text-xs">Fill</span>
+      </div>
       {roles.map((role) => {
         const [title, { line, fill = base.light.paper }] = [ROLE_TITLES[role], base.light.pens[role]];
         return (
-          <div key={role} className="col-span-full grid grid-cols-subgrid">
+          <div key={role} className={COLOR_ROW}>
             <span className="pt-1 @max-sm:col-span-full">{title}</span>
             <ColorBox label={`${title}, line`} usual={hexOf(line)} {...fieldAt('colors', role, 'line')} />
             {!(role in LINE_ROLES) && (
@@ -88,8 +87,8 @@ export function LookFields({ draft, errors, onChange }: Props) {
         options={Object.fromEntries([...SIZES, fontSize].map((size) => [`${size} pt`, `${size} pt`]))}
         onChoose={(size) => set(['fontSize'], Number.parseFloat(size), base.textSize)}
       />
-      <Section title="Colors" isOpen>
-        <div className="grid grid-cols-2 gap-x-2 text-sm text-muted @sm:grid-cols-[1fr_8.25rem_8.25rem]">
+      <Section title="Colors">
+        <div className={COLOR_ROW}>
           <span className="pt-1 @max-sm:col-span-full">Text</span>
           <ColorBox label="Text color" usual={base.light.ink} {...fieldAt('textColor')} />
         </div>
@@ -127,17 +126,9 @@ function withValue(owner: unknown, [key, ...rest]: readonly string[], value: unk
   return key === undefined ? value : { ...Object(owner), [key]: withValue(Object(owner)[key], rest, value) };
 }
 
-function Section({
-  title,
-  isOpen,
-  children,
-}: {
-  readonly title: string;
-  readonly isOpen?: boolean;
-  readonly children: ReactNode;
-}) {
+function Section({ title, children }: { readonly title: string; readonly children: ReactNode }) {
   return (
-    <details open={isOpen} className="border-t border-line pt-2">
+    <details className="border-t border-line pt-2">
       <summary className="min-h-6 cursor-pointer text-sm font-semibold max-lg:min-h-9">{title}</summary>
       <div className="mt-2 flex flex-col gap-2">{children}</div>
     </details>

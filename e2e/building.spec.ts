@@ -42,7 +42,7 @@ test('a refused drop shows the reason during the drag and on release, and change
     [
       await restOf(workbench.box(/^Data Disk, Disk in alice/)),
       { x: bob.x, y: bob.top + 8 },
-      /Delete that element first/,
+      /To move the disk, delete that element first/,
     ],
     [await restOf(workbench.palette('mount')), { x: free.x, y: free.top + 4 }, /Drop it onto a server/],
   ] as const;
@@ -117,7 +117,10 @@ test('two disks are linked by clicks; dual-primary with ext4 is an error there, 
 
   await workbench.drawn(/^DRBD \w+, protocol/).click();
   const inspector = workbench.part(testIds.inspector);
-  const act = (name: string | RegExp) => inspector.getByRole('button', { name }).click();
+  const act = async (name: string): Promise<void> => {
+    await inspector.getByRole('button', { name: 'More actions' }).click();
+    await page.getByRole('menuitem', { name }).click();
+  };
   await workbench
     .part(testIds.outline)
     .getByRole('treeitem', { name: /r0\/0|Volume/ })

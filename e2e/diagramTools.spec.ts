@@ -245,7 +245,7 @@ test('Esc cancels the drag of a box, a link or a palette item', async ({ workben
   const handle = await handleOf(disk);
   const target = await restOf(workbench.box(/^Data Disk, Disk in alice/));
   const drags = [
-    [await restOf(disk), { x: alice.x, y: alice.top + 8 }, 'Delete that element first'],
+    [await restOf(disk), { x: alice.x, y: alice.top + 8 }, 'To move the disk, delete that element first'],
     [handle, target, 'already replicates these two disks'],
     [await restOf(workbench.palette('disk-data')), { x: alice.x, y: alice.top + 8 }, 'Add a data disk to alice'],
   ] as const;

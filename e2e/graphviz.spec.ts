@@ -226,10 +226,16 @@ test('the DOT tab shows Graphviz’s picture and marks the lines of the selectio
   await workbench.openTab('DOT');
   const picture = page.getByRole('img', { name: 'The DOT source, drawn by Graphviz' });
   const width = () => picture.evaluate((image) => image.naturalWidth);
+  // The picture is there only while the panel hides the diagram.
+  const resize = () => page.getByRole('button', { name: /^(Maximize|Restore) panel/ }).click();
+  await resize();
   await expect.poll(width).toBeGreaterThan(0);
   const before = await width();
+  await resize();
   await sketcher(workbench).drop('server');
+  await resize();
   await expect.poll(width).toBeGreaterThan(before);
+  await resize();
   await workbench
     .drawn(/^NFS Mount,/)
     .first()

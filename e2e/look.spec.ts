@@ -67,6 +67,8 @@ test('the preview follows each setting, a bad value or file is explained, and on
   await fill.fill('blue');
   await expect(fill).toHaveAccessibleDescription(/Expected a color/);
   await expect(dialog.getByRole('button', { name: 'Apply' })).toBeDisabled();
+  await fill.blur();
+  await expect(fill).toHaveValue('#0000ff');
   await fill.fill('DDEEFF');
   await expect.poll(preview).not.toBe(before);
   await workbench.part(testIds.lookInput).setInputFiles(file('look.json', '{\n"base": "retro"\n}'));
@@ -83,4 +85,34 @@ test('the preview follows each setting, a bad value or file is explained, and on
     .part(testIds.fileInput)
     .setInputFiles(file('team.json', '{"format": "quorate-look", "base": "kolab"}'));
   await expect(dialog.getByLabel('Start from')).toHaveValue('kolab');
+});
+
+test('a look that is applied on the start page goes into the next design, and a pasted pair is drawn as simply as the first @fresh', async ({
+  workbench,
+  page,
+}) => {
+  await workbench.forgetPreferences();
+  const look = { format: 'quorate-look', base: 'modern', words: { Slave: 'Follower' } };
+  await workbench.part(testIds.fileInput).setInputFiles(file('team.json', JSON.stringify(look)));
+  await page.getByRole('dialog', { name: 'Look' }).getByRole('button', { name: 'Apply' }).click();
+  await page.getByRole('button', { name: 'Create with the wizard' }).click();
+  await expect(page.getByRole('img', { name: 'Diagram' })).toHaveAttribute('src', /Follower/);
+  await page.keyboard.press('Escape');
+  await workbench.startFromCard('DRBD, single-primary');
+  await expect(workbench.drawn(/^bob, Follower/)).toBeVisible();
+
+  const layers = page.getByRole('button', { name: /^Layers/ });
+  const before = await layers.textContent();
+  const outline = workbench.part(testIds.outline);
+  await outline
+    .getByRole('treeitem', { name: /^alice/ })
+    .first()
+    .click();
+  await outline
+    .getByRole('treeitem', { name: /^bob/ })
+    .first()
+    .click({ modifiers: ['ControlOrMeta'] });
+  await page.keyboard.press('ControlOrMeta+d');
+  await expect(workbench.drawn(/^bob\w*, Follower/)).toHaveCount(2);
+  await expect(layers).toHaveText(before);
 });

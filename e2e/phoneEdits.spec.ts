@@ -111,8 +111,9 @@ test('the palette row scrolls sideways, and an item is dragged up to the diagram
   const fingers = await Fingers.on(page);
   const disk = await restOf(workbench.palette('disk-data'));
   await fingers.drag(disk, { x: disk.x - 220, y: disk.y });
-  const cluster = workbench.palette('cluster');
   await expect.poll(async () => (await restOf(workbench.palette('disk-data'))).x).toBeLessThan(disk.x - 60);
+  const cluster = workbench.palette('cluster');
+  await cluster.scrollIntoViewIfNeeded();
   await fingers.drag(await restOf(cluster), await restOf(workbench.part(testIds.diagram)));
   await expect(workbench.box(/^Cluster 1, Cluster/)).toBeVisible();
 });

@@ -40,7 +40,7 @@ test('one finger selects, moves the view, and drags an element to another place'
   await fingers.tap(replicated);
   await fingers.carry(replicated, { x: bob.x, y: bob.top + 8 });
   await expect(workbench.part(testIds.gesture), 'why not is said before it is let go').toContainText(
-    'Delete that element first',
+    'To move the disk, delete that element first',
   );
   await fingers.lift();
   await expect(workbench.box(/^Data Disk, Disk in alice/)).toBeVisible();

@@ -142,7 +142,7 @@ test('the embed code shows the picture of the view, and holds nothing else', asy
   const view = { ...design.view, appearance: { 'service-imap': { hidden: true } } };
   await workbench.openDesign({ ...design, view });
   const svg = (await workbench.exportAs('SVG')).bytes.toString();
-  const dialog = page.getByRole('dialog', { name: 'Export' });
+  const dialog = await workbench.openExport();
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await dialog.getByLabel('Embed design').check();
   await dialog.getByRole('button', { name: 'Copy embed code' }).click();

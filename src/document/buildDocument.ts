@@ -2,8 +2,6 @@ import { lookChoiceOf } from '#core/model/look.ts';
 import type { OpenPorts } from '#bundle/runbook/deployment.ts';
 import { shownTitle, type Design } from '#core/model/design.ts';
 import { DOCUMENT_SECTIONS, sectionsOf, type DocumentSection } from '#core/model/documentSettings.ts';
-import { isA } from '#core/model/element.ts';
-import { groupBy } from '#core/model/groupBy.ts';
 import { isSameValue } from '#core/model/isSameValue.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
 import { eventsIn, viewsOf } from '#core/model/views.ts';
@@ -16,13 +14,13 @@ import { describeChanges } from '#figures/describeChanges.ts';
 import type { LayOut } from '#figures/layOutFigure.ts';
 import { list, paragraph, textAreaOf, type Block, type Document, type Section } from '#formats/document.ts';
 import { assumptionSection, cutSetSection, matrixSection } from '#formats/resilience/reportSections.ts';
-import { Disk } from '#kinds/common/index.ts';
 import { withoutSecrets } from '#secrets/designSecrets.ts';
 import { createIllustrator, LayoutFailure, type Illustrator } from './drawFigures.ts';
 import { explainDesign } from './explainDesign.ts';
 import type { Facts } from './facts.ts';
 import { failureBlocks, mainFailure, scenarioBlocks } from './failureBlocks.ts';
 import { createExampleMarker, EXAMPLE_MARK } from './markExamples.ts';
+import { withDiskNames, withDiskWords } from './diskNames.ts';
 import { pageLookOf } from './pageLookOf.ts';
 import { portBlocks } from './portBlocks.ts';
 import { hardwareBlocks, hostBlocks } from './requirementBlocks.ts';
@@ -63,11 +61,12 @@ export async function buildDocument(
   layOut: LayOut,
 ): Promise<Result<DesignDocument, string>> {
   const { report, date, onProgress } = input;
-  const design = withoutSecrets(input.design, engine.catalog);
+  const look = lookChoiceOf(input.design);
+  const design = withDiskWords(withoutSecrets(input.design, engine.catalog), look);
   const { paper = 'a4', customer, author, revision } = design.document ?? {};
   const facts: Facts = {
     engine,
-    report: withDistinctNames(report, design),
+    report: withDiskNames(report, input.design, look),
     analysis: engine.analyze(design),
     healthy: engine.simulate(design),
     examples: createExampleMarker(engine, design),
@@ -83,7 +82,7 @@ export async function buildDocument(
     return succeed({
       title: shownTitle(design),
       paper,
-      look: pageLookOf(lookChoiceOf(design)),
+      look: pageLookOf(look),
       cover: { subtitle: 'Design document', customer, author, revision, date },
       sections: withExampleNote(sections),
       warnings: [...illustrator.inWorkbench].map(
@@ -144,23 +143,16 @@ async function sectionsFor(
     .filter(({ blocks }) => blocks.length > 0);
 }
 
-/** Adds the device to the names of a server's disks, if they share a name. */
-function withDistinctNames(report: ResilienceReport, { elements }: Design): ResilienceReport {
-  const namesakes = groupBy(report.components, ({ name }) => name);
-  const components = report.components.map((component) => {
-    const disk = elements[component.id];
-    if (!isA(Disk, disk) || namesakes.get(component.name)?.length === 1) return component;
-    return { ...component, name: `${disk.name} ${disk.device}${component.name.slice(disk.name.length)}` };
-  });
-  return { ...report, components };
-}
-
 async function changeSection(
   { engine, analysis: { design } }: Facts,
   { earlier, downtime }: NonNullable<DocumentInput['changes']>,
   illustrator: Illustrator,
 ): Promise<Section> {
-  const { sentences, figure } = describeChanges(engine, earlier, design);
+  const { sentences, figure } = describeChanges(
+    engine,
+    { ...earlier, design: withDiskWords(earlier.design, lookChoiceOf(design)) },
+    design,
+  );
   const since = earlier.isConfig
     ? 'the configuration of the running system'
     : `the earlier design “${shownTitle(earlier.design)}”`;

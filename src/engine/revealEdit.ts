@@ -23,6 +23,8 @@ export interface EditPlace {
   readonly at: number;
   /** The palette item that was dropped. */
   readonly item?: string | undefined;
+  /** Copies are drawn as simply as their originals, so they show no layer but that of the main one. */
+  readonly isCopy?: boolean;
 }
 
 /** The part of the engine that is needed here. */
@@ -45,7 +47,7 @@ export function revealEdit(
   engine: Engine,
   drawer: Drawer,
   [before, after]: readonly [Design, Design],
-  { style, at, item }: EditPlace,
+  { style, at, item, isCopy }: EditPlace,
 ): Design {
   if (before.elements === after.elements) return after;
   const { selection } = viewAt(after, at);
@@ -92,7 +94,10 @@ export function revealEdit(
 
   const mainIds = main === undefined ? [] : [main];
   const selected = selection ? withSelected(engine, after, [...mainIds, ...shown.filter(isNew)], at) : after;
-  return showLayers(engine.kinds, engine.reveal(selected, mainIds, style, at), new Set(layers), { style, at });
+  return showLayers(engine.kinds, engine.reveal(selected, mainIds, style, at), new Set(isCopy ? [] : layers), {
+    style,
+    at,
+  });
 }
 
 function isLine(part: DiagramPart): part is Line {

@@ -286,6 +286,21 @@ describe('a look applies', () => {
     expect(styles).toMatch(/w:ascii="Verdana"[^]*w:color w:val="113a70"/);
   });
 
+  test('to the words of the document, whose headings take no fill', async () => {
+    const own = {
+      base: 'modern',
+      colors: { writable: { fill: '#ffcc00' } },
+      words: { 'Data Disk': 'Payload Volume', 'copy, no access': 'replica' },
+    };
+    const write = async (design, chosen) =>
+      (await writeDocument(design, { format: 'html', look: chosen, appendix: true }))[0].content;
+    const [plain, worded] = [await write(PAIR, 'modern'), await write(PAIR, own)];
+    expect(plain).toContain('Data Disk of alice');
+    expect(worded).toContain('Payload Volume of alice');
+    expect(worded).not.toMatch(/Data Disk|healthy secondary/);
+    expect(/h2 \{[^}]*\}/.exec(worded)[0]).toBe(/h2 \{[^}]*\}/.exec(plain)[0]);
+  });
+
   test('as a change that a comparison lists', () => {
     const [before, after] = [PAIR, { ...PAIR, look: { base: 'modern', font: 'Arial' } }].map(
       (one) => engine.analyze(one).index,

@@ -7,6 +7,7 @@ import { designOf } from '../support/designOf.ts';
 import { startEditor, type TestEditor } from '../support/editor.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import type { Payload } from '#core/edits/verdict.ts';
+import { describeScenario } from '#core/model/describeScenario.ts';
 import type { Design } from '#core/model/design.ts';
 
 const RESOURCES = [...engine.templates, ...productionExamples].flatMap(({ id }) => {
@@ -92,4 +93,18 @@ test('a volume that gets another number or resource is named after them', () => 
       .map(({ name }) => name)
       .sort(),
   ).toEqual(['ldap/0', 'ldap/1']);
+});
+
+test('a scenario says which of two disks of one name fails', () => {
+  const pair = designOf('drbd-single-primary');
+  const titlesIn = (design) => {
+    const { index } = engine.analyze(design);
+    const disks = index.by(Disk, 'serverId', 'server-alice').filter(({ purpose }) => purpose === 'data');
+    return disks.map(({ id }) => describeScenario([{ type: 'fail', elementId: id }], index)).toSorted();
+  };
+  expect(titlesIn(pair)).toEqual(['Data Disk (alice) fails']);
+  expect(titlesIn(drop(pair, { new: 'disk-data' }, 'drbd-kolab'))).toEqual([
+    'Data Disk /dev/vdb (alice) fails',
+    'Data Disk /dev/vg0/kolab (alice) fails',
+  ]);
 });

@@ -24,7 +24,7 @@ const SPARE = 'max-md:hidden group-has-data-notice/bar:hidden';
 export function StatusBar() {
   const size = useShownEditor((state) => elementCount(state.history.present));
   return (
-    <footer className="group/bar flex min-h-7 items-center gap-3 border-t border-line bg-surface px-3 text-xs whitespace-nowrap text-muted max-lg:min-h-9.25 max-sm:has-data-notice:px-0">
+    <footer className="group/bar flex min-h-7 items-center gap-3 border-t border-line bg-surface px-3 text-xs whitespace-nowrap text-muted max-lg:min-h-9.25">
       <div className={`flex items-center gap-3 ${MAKES_ROOM}`}>
         {size === 0 ? <EmptyDesignStatus /> : <DesignStatus />}
       </div>

@@ -6,7 +6,7 @@ import { setEditHooks, shownPosition } from './store.ts';
 export function connectEngine(): void {
   setEditHooks({
     describe: engine.describeEdit,
-    reveal: (before, after, item) =>
-      engine.revealEdit(before, after, { style: useDiagramStyle.getState().style, at: shownPosition(), item }),
+    reveal: (before, after, origin) =>
+      engine.revealEdit(before, after, { style: useDiagramStyle.getState().style, at: shownPosition(), ...origin }),
   });
 }

@@ -8,6 +8,7 @@ import { NO_EVENTS, type ScenarioEvent } from '#core/model/simulationState.ts';
 import { stripBidiControls } from '#core/model/stripBidiControls.ts';
 import { viewsOf } from '#core/model/views.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
+import type { EditPlace } from '#engine/revealEdit.ts';
 import type { LineRef } from '#kinds/contract/line.ts';
 import { newId } from '#platform/newId.ts';
 import { createStore } from '../ui/createStore.ts';
@@ -76,9 +77,11 @@ export function currentDesign(): Design {
 
 interface EditHooks {
   readonly describe: EditorEngine['describeEdit'];
-  /** Shows what an edit has added or connected. `item` is the palette item that was dropped. */
-  readonly reveal: (before: Design, after: Design, item: string | undefined) => Design;
+  /** Shows what an edit has added or connected. */
+  readonly reveal: (before: Design, after: Design, origin: EditOrigin) => Design;
 }
+
+type EditOrigin = Pick<EditPlace, 'item' | 'isCopy'>;
 
 let hooks: EditHooks | undefined;
 
@@ -120,12 +123,12 @@ export function restoreDesign(label: string, design: Design): void {
 }
 
 /** Returns the design that the edit was applied to, or undefined if nothing has changed. */
-function applyEdit(label: string, edit: Edit, coalesceKey?: string, item?: string): Design | undefined {
+function applyEdit(label: string, edit: Edit, coalesceKey?: string, origin: EditOrigin = {}): Design | undefined {
   if (refuseIfReadOnly()) return undefined;
   const { history, designId } = get();
   const before = designBeforeEdit(history, coalesceKey);
   const after = edit(before, newId);
-  advance(label, hooks?.reveal(before, after, item) ?? after, designId, coalesceKey);
+  advance(label, hooks?.reveal(before, after, origin) ?? after, designId, coalesceKey);
   return currentDesign() === history.present ? undefined : before;
 }
 
@@ -195,7 +198,8 @@ export function applyVerdict(verdict: Verdict, item?: string): boolean {
     return false;
   }
   if (refuseIfReadOnly()) return false;
-  const before = applyEdit(verdict.label, verdict.edit, undefined, item);
+  const isCopy = verdict.subject?.copiedTypes !== undefined;
+  const before = applyEdit(verdict.label, verdict.edit, undefined, { item, isCopy });
   // A drop that changes nothing needs no notice.
   if (!before) return true;
   const added = changedElements(before.elements, currentDesign().elements).added.find(({ id }) => !before.elements[id]);

@@ -25,13 +25,29 @@ export function titleOfEvent(
     const element = index.get(id);
     if (!element) return 'a deleted element';
     if (isHidden(element, index, appearance)) return HIDDEN_NAME;
-    const [name, parent] = [nameIn(appearance, element), index.parentOf(element)];
+    const parent = index.parentOf(element);
+    const name = distinctName(element, parent, index, appearance);
     const hasParent = parent && !isStandby && !isHiddenIn(appearance, parent.id);
     return hasParent ? `${name} (${nameIn(appearance, parent)})` : name;
   };
   const other = 'fromId' in event ? ` ${event.type === 'isolate' ? 'from' : 'to'} ${nameOf(event.fromId)}` : '';
   const words = isStandby && event.type === 'recover' ? 'goes back to standby' : WORDS[event.type];
   return `${nameOf(event.elementId)} ${words}${other}`;
+}
+
+/** Disks of one name in one server are told apart by their devices. */
+function distinctName(
+  element: ElementBase,
+  parent: ElementBase | undefined,
+  index: DesignIndex,
+  appearance: Appearances | undefined,
+): string {
+  const [name, device] = [nameIn(appearance, element), fieldValue(element, 'device')];
+  const isNamesake = ({ element: other }: { readonly element: ElementBase }): boolean =>
+    other !== element && other.type === element.type && nameIn(appearance, other) === name;
+  return typeof device === 'string' && parent && index.referrers(parent.id).some(isNamesake)
+    ? `${name} ${device}`
+    : name;
 }
 
 /** What is in or on a machine is hidden with it. The contents of a location or cluster are not. */

@@ -125,6 +125,11 @@ export function wordIn(look: LookChoice, text: string): string {
   return (Object.hasOwn(words, text) ? words[text as Word] : undefined) ?? text;
 }
 
+/** A disk that still has its usual name takes the word of the look. */
+export function diskNameIn(look: LookChoice, name: string): string {
+  return WORDS.disk.some((usual) => usual === name) ? wordIn(look, name) : name;
+}
+
 /** The role of a server, such as "Master for r0", in the words of a look. */
 export function roleNameIn(look: LookChoice, role: string): string {
   return role.replace(/^\w+/, (word) => wordIn(look, word));

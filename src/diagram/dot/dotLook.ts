@@ -117,7 +117,7 @@ export function dotLook({ look: choice, frames }: Diagram, theme: DrawingTheme):
         ...shaped(shape, tinted(role, tint, type === 'box' ? 0.4 : 0.12)),
         tinted: tint && 'true',
         // The rim would touch the first of three lines.
-        ...(shape === 'cylinder' && spacing({ margin: '0.1,0.09' })),
+        ...((shape === 'cylinder' || shape === 'box3d') && spacing({ margin: '0.1,0.09' })),
         ...(shape === 'point' && { height: 0.05 }),
       };
     },

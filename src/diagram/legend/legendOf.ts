@@ -1,4 +1,4 @@
-import { wordIn, type Role } from '#core/model/look.ts';
+import { wordIn, type Word, type Role } from '#core/model/look.ts';
 import { isCallout } from '#core/model/appearance.ts';
 import type { CardDiagram, Link } from '../model/cardDiagram.ts';
 import type { RowState } from '../model/cardParts.ts';
@@ -67,14 +67,17 @@ const ROLES: readonly (readonly [Role, LegendEntry['sample'], string])[] = [
   ['failed', 'failed', 'failed'],
 ];
 
+const COPY: Word = 'copy, no access';
+
 /** The legend of the docs style, which has no badges. */
 function docsLegend(diagram: Diagram): LegendEntry[] {
   const { groups, boxes, lines } = pictureOf(diagram);
   const roles = new Set<Role>([...groups, ...boxes].map(({ role }) => role));
   const { light, dark } = lookOf(diagram.look);
+  const passive = wordIn(diagram.look, COPY);
   const withPens = (entry: LegendEntry, role: Role): LegendEntry => ({
     ...entry,
-    words: wordIn(diagram.look, entry.words),
+    words: role === 'passive' && passive !== COPY ? passive : wordIn(diagram.look, entry.words),
     pens: { light: light.pens[role], dark: dark.pens[role] },
   });
   const cuts = new Set(

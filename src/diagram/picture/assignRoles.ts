@@ -1,4 +1,4 @@
-import { roleNameIn, wordIn, WORDS, type BoxRole, type LineRole } from '#core/model/look.ts';
+import { diskNameIn, roleNameIn, wordIn, type BoxRole, type LineRole } from '#core/model/look.ts';
 import type { Diagram, DiagramStatus, DrawnArrow, DrawnBox, DrawnGroup } from '../model/diagram.ts';
 import { findInterrupted } from '../model/findInterrupted.ts';
 import { lookOf } from '../model/lookOf.ts';
@@ -35,7 +35,7 @@ export function assignRoles(diagram: Diagram): Omit<Picture, 'peers'> {
     const [role, word = ''] = troubleOf(box, own, status.get(parentId) ?? {}) ?? healthy();
     return {
       ...box,
-      label: shape === 'disk' && WORDS.disk.some((usual) => usual === box.label) ? wordIn(look, box.label) : box.label,
+      label: shape === 'disk' ? diskNameIn(look, box.label) : box.label,
       role,
       word: isBrief && role === 'passive' ? '' : wordIn(look, word),
       members: [],

@@ -13,7 +13,7 @@ type Words = NonNullable<OwnLook['words']>;
 const SYNONYMS: Readonly<Partial<Record<Word, RegExp>>> = {
   Master: /^(master|primary|active|leader|main)( (server|node|host))?$/i,
   Slave: /^(slave|secondary|passive|standby|replica|follower|backup)( (server|node|host))?$/i,
-  'Data Disk': /^(data|replicated|storage) (disk|drive|volume|device)$/i,
+  'Data Disk': /^((data|replicated|storage) (disk|drive|volume|device)|disk|volume)$/i,
   'OS Disk': /^(os|system|boot|root) (disk|drive|volume|device)$/i,
 };
 const GENERAL_WORD =

@@ -33,18 +33,25 @@ export function findNextSteps(design: Design, id: ElementId): NextSteps {
   // as the OS disk first.
   const rankOf = (item: PaletteItem): number =>
     contained.has(item.icon) ? engine.palette.length - engine.palette.indexOf(item) : 0;
+  const ownActions = engine.actions(design, id);
+  // Storage is of no use before it is mounted.
+  const isFirst = (item: PaletteItem): number =>
+    Number(item.id === 'mount' && ownActions.some((one) => one.id === 'mount'));
   const additions = allowed
     .filter(({ item }) => !isCrowded(item) && !WRAPPERS.includes(item.id))
     // Only the user knows what shares a hypervisor, a switch or a power feed.
     .filter(({ item }) => item.section !== 'Failure domains')
-    .toSorted((a, b) => sectionOf(a.item) - sectionOf(b.item) || rankOf(a.item) - rankOf(b.item))
+    .toSorted(
+      (a, b) =>
+        isFirst(b.item) - isFirst(a.item) || sectionOf(a.item) - sectionOf(b.item) || rankOf(a.item) - rankOf(b.item),
+    )
     .filter(({ step }, at, all) => all.findIndex((other) => other.step.label === step.label) === at)
     .slice(0, MAX_PER_SOURCE)
     .map(({ step }) => step);
   const known = new Set(allowed.map(({ step }) => step.label));
-  const actions = engine
-    .actions(design, id)
-    .filter((action) => isAddition(action) && !allowed.some(({ step }) => step.id === action.id));
+  const actions = ownActions.filter(
+    (action) => isAddition(action) && !allowed.some(({ step }) => step.id === action.id),
+  );
   const others = [...actions, ...findLinks(design, id)].filter(({ label }) => !known.has(label) && known.add(label));
   // The best of each source comes first, because the inspector shows only the first two.
   const steps = [additions[0], others[0], additions[1], others[1]].filter((step) => step !== undefined);

@@ -144,7 +144,8 @@ interface FieldProps {
   readonly onChange: (value: string) => void;
 }
 
-function TextInput({ id, label, value, usual, error, onChange }: FieldProps & { readonly id?: string }) {
+function TextInput(props: FieldProps & { readonly id?: string; readonly onBlur?: () => void }) {
+  const { id, label, value, usual, error, onChange, onBlur } = props;
   const errorId = useId();
   return (
     <div className="min-w-0 grow">
@@ -159,6 +160,7 @@ function TextInput({ id, label, value, usual, error, onChange }: FieldProps & { 
         aria-invalid={error !== undefined || undefined}
         aria-describedby={error && errorId}
         onChange={({ target }) => onChange(target.value)}
+        onBlur={onBlur}
       />
       {error !== undefined && (
         <p id={errorId} className="mt-1 text-xs font-medium text-bad">
@@ -178,6 +180,14 @@ function TextRow({ help, ...field }: FieldProps & { readonly help?: string }) {
   );
 }
 
+/** A CSS color such as "navy" or "rgb(0 58 112)" as #rrggbb. Any other text stays. */
+function codeOf(text: string): string {
+  const pen = document.createElement('canvas').getContext('2d');
+  if (!pen || !CSS.supports('color', text)) return text;
+  pen.fillStyle = text;
+  return pen.fillStyle;
+}
+
 /** A color picker, and a text box for the code that a style guide states. */
 function ColorBox(field: FieldProps) {
   const { label, value, usual, error, onChange } = field;
@@ -190,7 +200,11 @@ function ColorBox(field: FieldProps) {
         value={value === '' || error !== undefined ? usual : value}
         onChange={({ target }) => onChange(target.value)}
       />
-      <TextInput {...field} onChange={(text) => onChange(text.trim().replace(/^[\da-f]{6}$/i, '#$&'))} />
+      <TextInput
+        {...field}
+        onChange={(text) => onChange(text.trim().replace(/^[\da-f]{6}$/i, '#$&'))}
+        onBlur={() => error !== undefined && onChange(codeOf(value))}
+      />
     </div>
   );
 }

@@ -22,8 +22,6 @@ const TARGETS = {
   'open design': { title: 'Insert into this design', verb: 'Insert', run: insertWizard },
 } as const;
 
-const BLANK = blankAppDesign();
-
 /** Builds a deployment from a few parameters, with a picture of what it adds. */
 export function WizardDialog({
   target,
@@ -33,7 +31,8 @@ export function WizardDialog({
   readonly onClose: () => void;
 }) {
   const { title, verb, run } = TARGETS[target];
-  const design = useEditor((state) => (target === 'new design' ? BLANK : state.history.present));
+  const [blank] = useState(() => withDefaultLook(blankAppDesign()));
+  const design = useEditor((state) => (target === 'new design' ? blank : state.history.present));
   const [wizard, setWizard] = useState<Wizard>(wizards[0]);
   // The fields of a type stay mounted while another is chosen, so that they also keep text that they have rejected.
   const [visited, setVisited] = useState<ReadonlySet<Wizard>>(new Set([wizard]));

@@ -39,7 +39,7 @@ function forNode(
     resolve: { noExternal: true, mainFields: ['module', 'main'] },
     build: {
       ssr: input,
-      target: 'node20',
+      target: 'node26',
       outDir,
       emptyOutDir: true,
       minify: false,

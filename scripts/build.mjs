@@ -58,7 +58,7 @@ export async function bundleForNode(entry, outDir) {
     publicDir: false,
     logLevel: 'warn',
     ssr: { noExternal: true, external: ['@playwright/test', '@resvg/resvg-wasm', 'vite'], target: 'node' },
-    build: { ssr: entry, outDir, emptyOutDir: true, minify: false, target: 'node20' },
+    build: { ssr: entry, outDir, emptyOutDir: true, minify: false, target: 'node26' },
   });
   return join(outDir, 'main.js');
 }

@@ -55,8 +55,7 @@ function killGroupOnSignal(child) {
 
 /** Runs a tool of the project's packages; `name` is a key of TOOLS. */
 export function runTool(name, args, options) {
-  // A race in the background inliner of Node.js 20 can abort a tool with "Check failed: inlineability".
-  return run(process.execPath, ['--no-turbo-inlining', TOOLS[name], ...args], options);
+  return run(process.execPath, [TOOLS[name], ...args], options);
 }
 
 /** Runs npm, by the same node as this script. */

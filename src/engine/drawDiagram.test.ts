@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Design } from '#core/model/design.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
@@ -117,9 +117,9 @@ describe('layers', () => {
   });
 });
 
-test('the order of elements in the file changes nothing', () => {
+test('the order of elements in the file changes nothing', async () => {
   const ids = engine.templates.map(({ id }) => id);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...ids), fc.integer(), (id, seed) => {
       const design = template(id);
       const shuffled = Object.entries(design.elements).sort(([a], [b]) => hash(a, seed) - hash(b, seed));

@@ -7,15 +7,13 @@ export function escapeMarkdown(text: string): string {
 
 /** Escapes multi-line text as one paragraph with hard line breaks. Lines after the first begin with `indent`. */
 export function escapeMarkdownLines(text: string, indent = ''): string {
-  return (
-    text
-      .split(/\r\n?|\n/)
-      .map((line) => escapeMarkdown(line).trim())
-      .filter((line) => line !== '')
-      // At the start of a line these would begin a list, underline a heading or delimit a table.
-      .map((line) => line.replace(/^[-+=:]/, '\\$&').replace(/^(\d+)([.)])/, '$1\\$2'))
-      .join(`\\\n${indent}`)
-  );
+  return text
+    .split(/\r\n?|\n/)
+    .map((line) => escapeMarkdown(line).trim())
+    .filter((line) => line !== '')
+    // At the start of a line these would begin a list, underline a heading or delimit a table.
+    .map((line) => line.replace(/^[-+=:]/, '\\$&').replace(/^(\d+)([.)])/, '$1\\$2'))
+    .join(`\\\n${indent}`);
 }
 
 /** A Markdown image reference (CommonMark 6.4). `file` must be a plain file name. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { slugOf } from '#core/model/slug.ts';
 import { downloadStem } from './downloadName.ts';
@@ -18,17 +18,17 @@ test.each([
   expect(downloadStem(title)).toBe(stem);
 });
 
-test('an ASCII title has the name of the folder in its archive', () => {
+test('an ASCII title has the name of the folder in its archive', async () => {
   const titles = fc.string({ minLength: 5, maxLength: 90, size: 'max' }).map((rest) => `r0${rest}`);
-  fc.assert(
+  await fc.assert(
     fc.property(titles, (title) => {
       expect(downloadStem(title)).toBe(slugOf(title));
     }),
   );
 });
 
-test('any title gives a short name that Windows and macOS accept', () => {
-  fc.assert(
+test('any title gives a short name that Windows and macOS accept', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary', maxLength: 300, size: 'max' }), (title) => {
       const stem = downloadStem(title);
       expect(stem).toMatch(/^[^\p{C}\s<>:"/\\|?*.]+$/u);

@@ -27,20 +27,18 @@ function promised(id: string): readonly string[] {
     const pattern = path.replace(/[.@]/g, '\\$&').replace(/<[a-z]+>|\*/g, '[^/]+');
     return paths.some((known) => new RegExp(`^${pattern}${path.endsWith('/') ? '' : '(/|$)'}`).test(known));
   };
-  return (
-    texts
-      // Names of rules look like paths.
-      .filter(({ path }) => /\.(md|sh|yml)$/.test(path) && !path.startsWith('report/'))
-      .flatMap(({ path, lines }) =>
-        lines.flatMap(({ text }) => {
-          const whole = [...text.matchAll(NAMED)].map(([, named = '']) => named);
-          const short = [...text.matchAll(NUMBERED)].map(([, named = '']) => `runbook/${named}`);
-          return [...whole, ...short]
-            .filter((named) => !MADE_BY_PEOPLE.has(named) && !exists(named))
-            .map((named) => `${path}: ${named}`);
-        }),
-      )
-  );
+  return texts
+    // Names of rules look like paths.
+    .filter(({ path }) => /\.(md|sh|yml)$/.test(path) && !path.startsWith('report/'))
+    .flatMap(({ path, lines }) =>
+      lines.flatMap(({ text }) => {
+        const whole = [...text.matchAll(NAMED)].map(([, named = '']) => named);
+        const short = [...text.matchAll(NUMBERED)].map(([, named = '']) => `runbook/${named}`);
+        return [...whole, ...short]
+          .filter((named) => !MADE_BY_PEOPLE.has(named) && !exists(named))
+          .map((named) => `${path}: ${named}`);
+      }),
+    );
 }
 
 describe('every file that the bundle refers to is in the bundle', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ConfigProblem } from '../../src/bundle/files/configProblem.ts';
 import { patchElement } from '../../src/core/edits/edit.ts';
@@ -144,7 +144,7 @@ describe('names that no configuration can hold', () => {
     }
   });
 
-  test('whatever a mount path or an address holds, no command is added to the scripts', () => {
+  test('whatever a mount path or an address holds, no command is added to the scripts', async () => {
     const files = ['cluster/pcs-setup.sh', 'cluster/crm-commands.txt', 'cluster/cib.xml'];
     const count = (design: Design): readonly number[] | 'refused' => {
       try {
@@ -154,7 +154,7 @@ describe('names that no configuration can hold', () => {
         throw problem;
       }
     };
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit: 'grapheme', maxLength: 40 }), (text) => {
         const design = patchElement(single, 'mount-alice-srv-kolab', { path: `/srv/kolab${text.replaceAll('/', '')}` });
         const odd = patchElement(design, 'mount-alice-srv-kolab', { options: [text] });

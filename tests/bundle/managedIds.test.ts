@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
@@ -61,8 +61,8 @@ describe('managed ids are unique', () => {
     ]);
   });
 
-  test('in any design whose DRBD resources have names of their own', () => {
-    fc.assert(
+  test('in any design whose DRBD resources have names of their own', async () => {
+    await fc.assert(
       fc.property(arbitraryDesign, (design) => {
         const { index } = engine.analyze(design);
         const names = index.all(Resource).map(({ resourceName }) => resourceName);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { renderDesign } from '../../src/api/renderDesign.ts';
 import { patchElement } from '../../src/core/edits/edit.ts';
@@ -225,7 +225,7 @@ test.each(sample(TEMPLATES, everyNth(2, 1)))('%s has no defect after any two fai
   const { index } = engine.analyze(design);
   const ids = index.elements.flatMap(({ id, type }) => (index.catalog.get(type)?.canFail ? [id] : []));
   await fc.assert(
-    fc.asyncProperty(fc.subarray(ids, { minLength: 1, maxLength: 2 }), async (failed) => {
+    fc.property(fc.subarray(ids, { minLength: 1, maxLength: 2 }), async (failed) => {
       expect(defects(readPicture(writeSvg(published(await drawingOf(design, failed)))))).toEqual([]);
     }),
     { numRuns: sampleRuns(6, 1) },

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { FIXED_VIEW, type Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Address, FailureDomain, Network, Server, Site } from '../../src/kinds/common/index.ts';
@@ -9,6 +9,7 @@ import { glusterVolume } from '../../src/templates/wizards/glusterVolume.ts';
 import { nasClients } from '../../src/templates/wizards/nasClients.ts';
 import { sanCluster } from '../../src/templates/wizards/sanCluster.ts';
 import { wizardVerdict, type Wizard } from '../../src/templates/wizards/wizard.ts';
+import { generate } from '../support/generate.ts';
 
 const between = (min: number, max: number) => fc.nat(max - min).map((n) => n + min);
 const run = (wizard: Wizard, values: Record<string, fc.Arbitrary<unknown>>) =>
@@ -133,7 +134,7 @@ export function generatedDesigns(count: number, seed: number): Design[] {
   // The smallest size is too rare to leave to chance.
   const pair = (design: Design) => fromWizard(drbdCluster, { servers: 2, resources: 3 }, design);
   const designs = [build({ deployments: [pair], clients: 0, racks: 2, hasFeeds: true, hasLongNames: true })];
-  for (const one of fc.sample(recipe, { numRuns: count * 4, seed, unbiased: true })) {
+  for (const one of generate(fc.noBias(recipe), count * 4, seed)) {
     if (designs.length === count) break;
     const design = build(one);
     const servers = indexOf(design).all(Server).length;

@@ -3,6 +3,7 @@ import { patchElement, putElements } from '../../src/core/edits/edit.ts';
 import { patchView } from '../../src/core/edits/patchView.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
+import { generate } from '../support/generate.ts';
 
 const WORDS = ['Web', 'mail', 'Directory', 'of', 'customers', 'proxy', 'DMZ', 'replicated', 'x'];
 const ICONS = ['none', 'none', 'users', 'firewall', 'database'];
@@ -17,7 +18,7 @@ export interface SketchSize {
 
 /** Adds random boxes, nested frames, arrows and dependencies to a design. Arrows end at any element, and frames hold any top-level box. */
 export function withRandomSketch(base: Design, size: SketchSize, seed: number): Design {
-  const numbers = fc.sample(fc.noBias(fc.nat(1_000_000)), { seed, numRuns: 5_000 });
+  const numbers = generate(fc.noBias(fc.nat(1_000_000)), 5_000, seed);
   let drawn = 0;
   const below = (limit: number): number => numbers[(drawn += 1) % numbers.length]! % limit;
   const pick = <T>(list: readonly T[]): T => list[below(list.length)]!;

@@ -1,4 +1,3 @@
-import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { putElements } from '../../src/core/edits/edit.ts';
 import { patchView } from '../../src/core/edits/patchView.ts';
@@ -22,6 +21,7 @@ import { generatedDesigns } from './generatedDesigns.ts';
 import { withRandomSketch } from './generatedSketches.ts';
 import { aspectOf, collisionsOf, countLines, disorderOf, PICTURES, type Graph } from './graphvizGeometry.ts';
 import { exportDot, hiding, importedDot } from './importedDot.ts';
+import { generate } from '../support/generate.ts';
 
 const draw = (design: Design): Diagram => engine.draw(engine.analyze(design), []);
 
@@ -64,8 +64,8 @@ describe('the bundled Graphviz', () => {
   test.each<[string, () => readonly Design[]]>([
     ['three replicas', () => [hiding(threeReplicaDesign(), [])]],
     ['generated designs', () => generatedDesigns(runs, 1).map((one, at) => (at % 2 === 0 ? one : hiding(one, [])))],
-    ['arbitrary designs', () => fc.sample(arbitraryDesign, { seed: 1, numRuns: runs })],
-    ['nearly sound designs', () => fc.sample(nearDesign, { seed: 1, numRuns: runs })],
+    ['arbitrary designs', () => generate(arbitraryDesign, runs, 1)],
+    ['nearly sound designs', () => generate(nearDesign, runs, 1)],
     [
       'random sketches',
       () =>

@@ -130,7 +130,7 @@ const step = fc.tuple(
 test('after any edits and failures, the incremental diagram equals that of the whole design from scratch', async () => {
   let sectioned = 0;
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.tuple(template, template, template),
       fc.boolean(),
       fc.array(step, { minLength: 4, maxLength: 8 }),

@@ -1,5 +1,5 @@
 import type { Graphviz } from '@hpcc-js/wasm/graphviz';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, expect, test } from 'vitest';
 import { cleanText, dotText } from '../../src/formats/dot/dotText.ts';
 import { printDot } from '../../src/formats/dot/printDot.ts';
@@ -36,8 +36,8 @@ function withoutEmptyLines(text: string): string {
     .join('\n');
 }
 
-test('S-18: any label is shown by Graphviz as it was written', () => {
-  fc.assert(
+test('S-18: any label is shown by Graphviz as it was written', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'grapheme', minLength: 1, maxLength: 40 }), (text) => {
       expect(withoutEmptyLines(shownBy(text))).toBe(withoutEmptyLines(cleanText(text)));
     }),

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { unzipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { readLook } from '#api/readLook.ts';
@@ -73,8 +73,8 @@ const anyColors = fc.record({
 });
 
 describe.each(['light', 'dark'])('any colors in the %s theme', (theme) => {
-  test('leave every text and line of the Graphviz picture visible', () => {
-    fc.assert(
+  test('leave every text and line of the Graphviz picture visible', async () => {
+    await fc.assert(
       fc.property(anyColors, (look) => {
         const { paper, ink, pens } = lookOf(look)[theme];
         for (const [role, pen] of Object.entries(pens)) {
@@ -89,8 +89,8 @@ describe.each(['light', 'dark'])('any colors in the %s theme', (theme) => {
     );
   });
 
-  test('leave every text of Workbench readable', () => {
-    fc.assert(
+  test('leave every text of Workbench readable', async () => {
+    await fc.assert(
       fc.property(anyColors, (look) => {
         const { ink, softInk, standby, group, active, good, caution, bad } = paletteFor(
           { style: 'workbench', theme },

@@ -110,7 +110,7 @@ test('the designs have a marker in every text field of every element type', () =
 
 test.each(MARKED)('each marker in a figure of $id is drawn, and none belongs to a hidden element', async (marked) => {
   await fc.assert(
-    fc.asyncProperty(fc.noBias(fc.gen()), async (generate) => {
+    fc.property(fc.noBias(fc.gen()), async (generate) => {
       const { design, hidden } = randomView(marked, generate);
       for (const style of ['docs', 'workbench']) {
         for (const [format, file] of Object.entries(await filesOf(design, style)))

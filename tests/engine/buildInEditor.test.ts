@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Payload } from '../../src/core/edits/verdict.ts';
 import type { Design } from '../../src/core/model/design.ts';
@@ -52,8 +52,8 @@ const steps = fc.array(fc.record({ kind: fc.nat({ max: 6 }), a: fc.nat({ max: 99
   maxLength: 40,
 });
 
-test('no sequence of drops, links, actions and deletions breaks the grammar of the design', () => {
-  fc.assert(
+test('no sequence of drops, links, actions and deletions breaks the grammar of the design', async () => {
+  await fc.assert(
     fc.property(steps, fc.nat({ max: 6 }), (taken, at) => {
       const newId = counting();
       const template = engine.templates[at];

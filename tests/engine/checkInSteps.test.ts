@@ -49,7 +49,9 @@ test.each([1, 5, 40, 120])('a check that pauses after %i steps gives the finding
 
   const design = groupware();
   const resumed = pause(design);
-  void engine.analyze(engine.remove(design, [engine.analyze(design).index.all(Server)[0]!.id])).findings;
+  expect(engine.analyze(engine.remove(design, [engine.analyze(design).index.all(Server)[0]!.id])).findings).not.toEqual(
+    [],
+  );
   expect(messages(runSteps(resumed))).toEqual(expected);
 
   const other = groupware();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Design } from '../../src/core/model/design.ts';
 import { placementOf, type ScenarioEvent } from '../../src/core/model/simulationState.ts';
@@ -49,8 +49,8 @@ function activeOn({ managed, simulation }: Analysis, serverId: string): number {
 describe.each(Object.keys(designs))('%s', (name) => {
   const design = designs[name] ?? templateDesign(name);
 
-  test('the simulation accepts any list of events, and the same list gives the same state', () => {
-    fc.assert(
+  test('the simulation accepts any list of events, and the same list gives the same state', async () => {
+    await fc.assert(
       fc.property(scenario(design, ['fail', 'recover', 'promote']), (events) => {
         const { simulation } = engine.analyze(design, events);
         const again = engine.analyze(design, [...events]).simulation;
@@ -64,8 +64,8 @@ describe.each(Object.keys(designs))('%s', (name) => {
     );
   });
 
-  test('another failure gives a server no new access, unless the cluster starts something there', () => {
-    fc.assert(
+  test('another failure gives a server no new access, unless the cluster starts something there', async () => {
+    await fc.assert(
       fc.property(scenario(design, ['fail']), fc.constantFrom(...Object.keys(design.elements)), (events, elementId) => {
         const before = engine.analyze(design, events);
         const after = engine.analyze(design, [...events, { type: 'fail', elementId }]);
@@ -80,8 +80,8 @@ describe.each(Object.keys(designs))('%s', (name) => {
     );
   });
 
-  test('when everything has come back, everything runs again', () => {
-    fc.assert(
+  test('when everything has come back, everything runs again', async () => {
+    await fc.assert(
       fc.property(scenario(design, ['fail']), (failures) => {
         const returns = failures.map(({ elementId }): ScenarioEvent => ({ type: 'recover', elementId }));
         const broken = engine.analyze(design, [...failures, ...returns]).simulation;
@@ -99,8 +99,8 @@ const singlePrimaryVolumes = ({ index }: Analysis) =>
 
 test.each(Object.entries(designs).filter(([, design]) => singlePrimaryVolumes(engine.analyze(design)).length > 0))(
   '%s: with fencing, a single-primary volume never has two writers',
-  (_, design) => {
-    fc.assert(
+  async (_, design) => {
+    await fc.assert(
       fc.property(scenario(design, ['fail', 'recover']), (events) => {
         const analysis = engine.analyze(design, events);
         const { index, offers } = analysis;

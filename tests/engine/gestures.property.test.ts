@@ -95,7 +95,7 @@ const STARTS = [engine.newDesign('Sketch'), ...engine.templates.map((template) =
 
 test.each(STARTS.map((design, at) => [design.title, design, at] as const))(
   'random gestures on “%s” delete nothing unnamed, and each error has a fix or a field',
-  (_title, start, at) => {
+  async (_title, start, at) => {
     const property = fc.property(fc.noBias(fc.array(step, { minLength: 25, maxLength: 25 })), (steps) => {
       let design = start;
       for (const [kind, which, where] of steps) {
@@ -112,7 +112,7 @@ test.each(STARTS.map((design, at) => [design.title, design, at] as const))(
         design = next;
       }
     });
-    fc.assert(property, {
+    await fc.assert(property, {
       numRuns: at === 0 ? sampleRuns(160, 10) : sampleRuns(32, 1),
       seed: 55 + at,
       endOnFailure: true,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { printDesign } from '../../src/core/model/printDesign.ts';
 import { printPart } from '../../src/clipboard/partText.ts';
@@ -8,11 +8,11 @@ import { sampleRuns } from '../support/full.ts';
 
 test.each(['drbd-two-sites', 'san', 'nas', 'glusterfs'])(
   'S-19, S-34: copied elements of %s with a forged id are refused, or leave a design that opens again',
-  (name) => {
+  async (name) => {
     const design = designOf(name);
     const ids = Object.keys(design.elements);
     const forgery = fc.constantFrom(...ids, '__proto__', 'constructor', 'nowhere');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.subarray(ids, { minLength: 1 }), fc.nat(), forgery, (chosen, nth, forged) => {
         const words = printPart(engine.copy(design, chosen)).split('"');
         const places = words.flatMap((word, at) => (ids.includes(word) ? [at] : []));

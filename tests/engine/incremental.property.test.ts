@@ -73,8 +73,8 @@ function resultsOf(analysis: CheckedAnalysis) {
   };
 }
 
-test('after any sequence of edits and failures, the incremental results equal those computed from scratch', () => {
-  fc.assert(
+test('after any sequence of edits and failures, the incremental results equal those computed from scratch', async () => {
+  await fc.assert(
     fc.property(sessionOf(8), (steps) => {
       for (const { design, events } of steps) {
         const fresh = addRules(createEngine(engine.kinds, []), engine.rules).analyze(structuredClone(design), [
@@ -111,16 +111,16 @@ describe('the groups together behave as the design does when it is not split', (
     );
   }
 
-  test('after edits and failures', () => {
-    fc.assert(
+  test('after edits and failures', async () => {
+    await fc.assert(
       fc.property(sessionOf(6), (steps) => expectSameAsUnsplit(steps.at(-1)!)),
       { numRuns: sampleRuns(400, 15) },
     );
   });
 
-  test.each(['web-application', 'kolab-tiers'])('when dependencies join the clusters of %s', (id) => {
+  test.each(['web-application', 'kolab-tiers'])('when dependencies join the clusters of %s', async (id) => {
     const edited = changedDesign(designOf(id)).map((design): Step => ({ design, events: [] }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.oneof(edited, edited.chain(withEvent)), (step) => expectSameAsUnsplit(step)),
       { numRuns: sampleRuns(40) },
     );

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { resolveOffers } from '../../src/core/storage/resolveOffers.ts';
 import { engine } from '../../src/engine/engine.ts';
@@ -6,9 +6,9 @@ import { Server } from '../../src/kinds/common/index.ts';
 import { arbitraryDesign } from '../arbitraries/design.ts';
 import { sampleRuns } from '../support/full.ts';
 
-test('property: offers do not depend on the order of queries', () => {
-  fc.assert(
-    fc.property(arbitraryDesign, fc.infiniteStream(fc.nat()), (design, numbers) => {
+test('property: offers do not depend on the order of queries', async () => {
+  await fc.assert(
+    fc.property(arbitraryDesign, fc.iterator(fc.nat()), (design, numbers) => {
       const { index, simulation } = engine.analyze(design);
       const questions = index.elements.flatMap((element) =>
         index.all(Server).map((server) => ({ elementId: element.id, serverId: server.id })),
@@ -30,8 +30,8 @@ test('property: offers do not depend on the order of queries', () => {
   );
 });
 
-test('property: storage in a cycle offers nothing', () => {
-  fc.assert(
+test('property: storage in a cycle offers nothing', async () => {
+  await fc.assert(
     fc.property(arbitraryDesign, (design) => {
       const { index, offers } = engine.analyze(design);
       for (const elementId of Object.keys(design.elements).filter((id) => offers.onCycle.has(id))) {

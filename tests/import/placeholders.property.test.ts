@@ -13,6 +13,7 @@ import { describeShared } from '../support/describeShared.ts';
 import { sampleRuns } from '../support/full.ts';
 import { elementsOf } from './findingsOf.ts';
 import { corpusDesigns, partialClusters, SAMPLE_FOLDERS, sampleDesigns, type NamedDesign } from './importedDesigns.ts';
+import { generate } from '../support/generate.ts';
 
 /** Texts and numbers that the engine does not try itself. */
 const FREE_VALUES = {
@@ -91,7 +92,7 @@ function changedFacts(designs: readonly NamedDesign[], runs: number): readonly s
   return designs.flatMap(([name, design]) => {
     const findings = findingsIn(design);
     const facts = [...findings, ...statementsOf(design).filter((one) => !one.endsWith(MARK))];
-    return fc.sample(withOtherPlaceholders(design), runs).flatMap((other) => {
+    return generate(withOtherPlaceholders(design), runs).flatMap((other) => {
       const after = new Set([...findingsIn(other), ...statementsOf(other).map((one) => one.replace(MARK, ''))]);
       return [
         ...facts.flatMap((fact) => (after.has(fact) ? [] : `${name} loses ${fact}`)),

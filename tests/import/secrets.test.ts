@@ -62,9 +62,9 @@ describe('the filter', () => {
 });
 
 describe('planted secrets', () => {
-  test.each(Object.entries(CARRIERS))('in %s are in neither the design nor the report', (_, carry) => {
+  test.each(Object.entries(CARRIERS))('in %s are in neither the design nor the report', async (_, carry) => {
     const others = importFiles(carry([])).secrets.length;
-    fc.assert(
+    await fc.assert(
       fc.property(plantedParameter, (parameter) => {
         const result = importFiles(carry([parameter]));
         const kept = keptValuesOf(result.design);
@@ -83,7 +83,7 @@ describe('planted secrets', () => {
     'in %s and the host files are in no image, link or bundle',
     async (format) => {
       await fc.assert(
-        fc.asyncProperty(allPlantedParameters, plantedHostFiles, async (parameters, hostFiles) => {
+        fc.property(allPlantedParameters, plantedHostFiles, async (parameters, hostFiles) => {
           const result = importFiles({ ...CARRIERS[format](parameters), ...hostFiles });
           const design = completed(result.design);
           const svg = await render(design, { format: 'svg', embed: true });

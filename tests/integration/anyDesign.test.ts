@@ -7,6 +7,7 @@ import { isFull, isInSlice, sampleRuns } from '../support/full.ts';
 import { hasTools } from './hasTools.ts';
 import { fastValidators, offlineValidators } from './offline/index.ts';
 import { bundleFiles, validateFiles } from './offline/validateBundle.ts';
+import { generate } from '../support/generate.ts';
 
 /** Designs without errors that are drawn; `npm run test:random -- --runs N` draws as many as one has time for. */
 const RUNS = Number(process.env['QUORATE_RUNS'] ?? sampleRuns(1_000, 2));
@@ -20,7 +21,7 @@ describe.skipIf(!hasTools(...tools))('any design', () => {
   test('without errors is accepted by every applicable validator', { timeout: RUNS * 30_000 }, async () => {
     const judged = new Map(offlineValidators.map(({ id }) => [id, 0]));
     const { seed = Date.now() } = fc.readConfigureGlobal();
-    const designs = fc.sample(soundDesign, { numRuns: RUNS, seed });
+    const designs = generate(soundDesign, RUNS, seed);
     // Designs with the same title have many files in common, which a slice validates only once.
     const titles = [...new Set(designs.map(({ title }) => title))];
     for (const [at, design] of designs.entries()) {

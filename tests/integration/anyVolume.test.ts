@@ -73,7 +73,7 @@ async function boot(lab: Lab, host: string, read: (path: string) => string, { ad
 describe.skipIf(!hasTools('glusterd', 'mkfs.xfs', 'mkfs.btrfs', 'unshare', 'nsenter'))('any volume', () => {
   test('that has no error is made by a real glusterd', { timeout: RUNS * 120_000 }, async () => {
     await fc.assert(
-      fc.asyncProperty(soundVolume, async (design) => {
+      fc.property(soundVolume, async (design) => {
         const lab = await openLab();
         try {
           expect(await setUp(design, lab)).toBe('');

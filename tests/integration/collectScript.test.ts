@@ -17,6 +17,7 @@ import {
 } from '../import/plantedSecrets.ts';
 import { importFiles } from '../import/runningCluster.ts';
 import { hasTools } from './hasTools.ts';
+import { generate } from '../support/generate.ts';
 
 const SCRIPT = join(import.meta.dirname, '../../src/import/config/collect.sh');
 
@@ -90,8 +91,8 @@ describe.skipIf(!hasTools('mawk', 'gawk')).each(['mawk', 'gawk'])('with %s, the 
     for (const [line, left] of FILTERED_LINES) expect(filtered(line)).toBe(left);
   });
 
-  test('removes planted secrets from every format, exactly as the import does', () => {
-    fc.assert(
+  test('removes planted secrets from every format, exactly as the import does', async () => {
+    await fc.assert(
       fc.property(allPlantedParameters, plantedHostFiles, (parameters, hostFiles) => {
         const files = [hostFiles, ...Object.values(CARRIERS).map((carry) => carry(parameters))];
         const text = files.flatMap((some) => Object.values(some)).join('\n');
@@ -106,7 +107,7 @@ describe.skipIf(!hasTools('mawk', 'gawk')).each(['mawk', 'gawk'])('with %s, the 
   test('treats any mix of names and punctuation as the import does', () => {
     const names = 'password --token key user auth mysql -p -u a 80 shared-secret ocf: <nvpair name value // @ :';
     const piece = fc.constantFrom(...names.split(' '), ...'====    ""\'\',;&%\\{#/'.split(''), '&quot;', '\\"', '/>');
-    const lines = fc.sample(fc.array(piece, { minLength: 4, maxLength: 24, size: 'max' }), 3_000);
+    const lines = generate(fc.array(piece, { minLength: 4, maxLength: 24, size: 'max' }), 3_000);
     const text = lines.map((pieces) => `${pieces.join('')}.\n</>`).join('\n');
     expect(filtered(text).split('\n')).toEqual(removeSecrets(text).text.split('\n'));
   });

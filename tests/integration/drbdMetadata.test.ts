@@ -29,12 +29,12 @@ function leftByDrbdmeta(bytes: number, peers: number | undefined): number {
 }
 
 describe.skipIf(!hasTools('drbdmeta'))('drbdmeta leaves what the program computes', () => {
-  test('for DRBD 9 and any number of peers', () => {
+  test('for DRBD 9 and any number of peers', async () => {
     const size = fc.oneof(
       fc.integer({ min: 2 * 1024 ** 2, max: 1024 ** 3 }),
       fc.integer({ min: 1024 ** 3, max: 8 * 1024 ** 4 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(size, fc.integer({ min: 1, max: 31 }), (bytes, peers) => {
         const sectors = Math.floor(bytes / 512) * 512;
         expect(leftByDrbdmeta(sectors, peers)).toBe(usableSize(sectors, peers, 'internal'));

@@ -73,7 +73,7 @@ describe.skipIf(!hasTools(...judges.flatMap(({ tools }) => tools)))('clusters th
     { timeout: isFull ? 3_600_000 : 300_000 },
     async () => {
       let asked = 0;
-      const property = fc.asyncProperty(designNear(designs), async (design) => {
+      const property = fc.property(designNear(designs), async (design) => {
         const analysis = engine.analyze(design);
         if (analysis.findings.some(isBlocking) || !analysis.managers.some(({ decidesBy }) => decidesBy === 'data'))
           return;

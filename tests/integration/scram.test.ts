@@ -1,7 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
@@ -13,6 +12,7 @@ import { tierDesign, tierModels } from '../support/tierDesigns.ts';
 import { withFolder } from '../support/writeBundle.ts';
 import { hasTools } from './hasTools.ts';
 import { everyNth, sample, sampleRuns } from '../support/full.ts';
+import { generate } from '../support/generate.ts';
 
 const designs = [
   ...[...engine.templates, ...productionExamples].map(({ id }) => [id, () => designOf(id)]),
@@ -73,7 +73,7 @@ function faultTreeOf(model, components) {
 }
 
 test.skipIf(!hasTools('scram'))('SCRAM gives the same probability for tiers as k-of-n gates', () => {
-  for (const model of fc.sample(tierModels, { numRuns: sampleRuns(20, 5), seed: 56 })) {
+  for (const model of generate(tierModels, sampleRuns(20, 5), 56)) {
     const { services, components } = analyzeResilience(engine.analyze(tierDesign(model).design), 3);
     const { staticUnavailability, truncationBound } = services.find(({ role }) => role === 'users');
     const output = withFolder((folder) => {

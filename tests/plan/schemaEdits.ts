@@ -13,6 +13,7 @@ import { FORMAT_SAMPLES } from '../import/formatSamples.ts';
 import { importedCluster } from '../import/runningCluster.ts';
 import { deployedFiles, importDeployed } from '../integration/plan/deployedFiles.ts';
 import { designOf } from '../support/designOf.ts';
+import { generate } from '../support/generate.ts';
 
 const TEMPLATES = [...engine.templates, ...productionExamples].map(({ id }) => id);
 
@@ -120,14 +121,14 @@ export function sampledEdits(design, count, pattern = /./) {
   const edits = editsOf(design);
   if (isWholeSweep) return edits;
   const matching = edits.filter(({ what }) => pattern.test(what));
-  return matching.length === 0 ? [] : fc.sample(fc.noBias(fc.constantFrom(...matching)), count);
+  return matching.length === 0 ? [] : generate(fc.noBias(fc.constantFrom(...matching)), count);
 }
 
 /** A seeded sample of two edits in a row. */
 export function sampledPairs(design, count) {
   const pick = (edits, number) => edits[number % edits.length];
   const edits = editsOf(design);
-  return fc.sample(fc.noBias(fc.tuple(fc.nat(), fc.nat())), count).map(([a, b]) => {
+  return generate(fc.noBias(fc.tuple(fc.nat(), fc.nat())), count).map(([a, b]) => {
     const first = pick(edits, a);
     const second = pick(editsOf(first.make()), b);
     return { what: `${first.what}, then ${second.what}`, make: second.make };

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isOutage, worstOf } from '../../src/core/resilience/serviceStatus.ts';
 import { eventOfComponent, isolationId } from '../../src/core/simulation/isolations.ts';
@@ -65,7 +65,7 @@ function search(design, order) {
   );
 }
 
-test('the pruned search finds the cut sets of brute force', () => {
+test('the pruned search finds the cut sets of brute force', async () => {
   const small = [
     'drbd-single-primary',
     'drbd-dual-primary',
@@ -75,7 +75,7 @@ test('the pruned search finds the cut sets of brute force', () => {
     'san',
     'glusterfs',
   ].map((id) => () => smallerDesign(designOf(id)));
-  fc.assert(
+  await fc.assert(
     fc.property(designNear([() => smallerDesign(unfenced()), ...small]), (design) => {
       expect(search(design, 2)).toEqual(bruteForce(design, 2));
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compareResilience } from '../../src/api/compareResilience.ts';
 import * as api from '../../src/api/index.ts';
@@ -102,13 +102,13 @@ const ADDITIONS: Readonly<Record<string, (design: Design, pick: number) => Desig
   },
 };
 
-test('a redundant switch, bond or witness never raises the estimate, unless the comparison names why', () => {
+test('a redundant switch, bond or witness never raises the estimate, unless the comparison names why', async () => {
   const templates = ['postgresql-drbd', 'drbd-dual-primary', 'drbd-two-sites', 'drbd-tie-breaker', 'nas', 'san'];
   const steps = fc.array(fc.tuple(fc.constantFrom(...Object.keys(ADDITIONS)), fc.nat()), {
     minLength: 1,
     maxLength: 3,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...templates), steps, (template, additions) => {
       let design = designOf(template);
       for (const [name, pick] of additions) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { findShortfalls } from '../../src/core/resilience/shortfalls.ts';
 import { eventOfComponent } from '../../src/core/simulation/isolations.ts';
@@ -107,8 +107,8 @@ test('improve adds a second web server for the users', () => {
   expect(steps.map(({ label }) => label)).toEqual(['Add a second server like nginx, as a tier']);
 });
 
-test('tiers agree with a truth table of their servers and boxes', () => {
-  fc.assert(
+test('tiers agree with a truth table of their servers and boxes', async () => {
+  await fc.assert(
     fc.property(tierModels, (model) => {
       const { design, causes } = tierDesign(model);
       const report = reportOf(design, 3);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
@@ -29,10 +29,15 @@ function expectSameStates(design: Design, all: readonly (readonly number[])[]): 
   }
 }
 
-test('the cache changes no state of a generated design', () => {
-  fc.assert(fc.property(nearDesign, sequences, expectSameStates), { numRuns: sampleRuns(100, 3) });
+test('the cache changes no state of a generated design', async () => {
+  await fc.assert(fc.property(nearDesign, sequences, expectSameStates), { numRuns: sampleRuns(100, 3) });
 });
 
-test.each(sample(productionExamples, everyNth(2, 1)).map(({ id }) => id))('the cache changes no state of %s', (id) => {
-  fc.assert(fc.property(fc.constant(designOf(id)), sequences, expectSameStates), { numRuns: sampleRuns(10, 1) });
-});
+test.each(sample(productionExamples, everyNth(2, 1)).map(({ id }) => id))(
+  'the cache changes no state of %s',
+  async (id) => {
+    await fc.assert(fc.property(fc.constant(designOf(id)), sequences, expectSameStates), {
+      numRuns: sampleRuns(10, 1),
+    });
+  },
+);

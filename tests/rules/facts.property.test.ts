@@ -10,8 +10,8 @@ import { factsOf, rewrittenFacts } from './rewrittenFacts.ts';
 
 const RUNS = { numRuns: sampleRuns(3_000, 50) };
 
-test('a fix never changes a field that describes existing hardware or data', () => {
-  fc.assert(
+test('a fix never changes a field that describes existing hardware or data', async () => {
+  await fc.assert(
     fc.property(nearDesign, (design) => {
       for (const { ruleId, fix } of engine.analyze(deepFreeze(design)).findings) {
         if (!fix) continue;

@@ -27,9 +27,9 @@ function idsFor(design: Design): (type: string) => string {
 
 test(
   'a design without errors has files, whatever was changed',
-  () => {
+  async () => {
     let sound = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(nearDesign, (design) => {
         const analysis = engine.analyze(design);
         if (analysis.findings.some(isBlocking)) return;
@@ -45,8 +45,8 @@ test(
 
 test(
   'every fix clears its finding, adds no error, and changes nothing when applied again',
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(nearDesign, (design) => {
         const { findings } = engine.analyze(deepFreeze(design));
         for (const finding of findings) {
@@ -87,8 +87,8 @@ test('the fix for a service without a mount adds no standby that already runs a 
 
 test(
   'no two rules give the same message for one element',
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(nearDesign, (design) => {
         const said = new Map<string, string>();
         for (const { ruleId, elementId, message } of engine.analyze(design).findings) {

@@ -58,9 +58,9 @@ function countLike(design: Design, like: Pick<Finding, 'ruleId' | 'elementId' | 
 
 test(
   'the designs are valid, and most rules find something in some of them',
-  () => {
+  async () => {
     const found = new Set<string>();
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryDesign, (design) => {
         expect(engine.load(printDesign(design))).toMatchObject({ ok: true });
         for (const { ruleId } of engine.analyze(design).findings) found.add(ruleId);
@@ -74,8 +74,8 @@ test(
 
 test(
   'no rule throws or modifies its input',
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(arbitraryDesign, (design) => {
         const before = JSON.stringify(design);
         for (const { message, remedy } of engine.analyze(deepFreeze(design)).findings) {
@@ -91,8 +91,8 @@ test(
 
 test(
   'every fix gives a valid design, is idempotent, and resolves its finding',
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(arbitraryDesign, (design) => {
         const mendable = engine.analyze(deepFreeze(design)).findings.filter(({ fix }) => fix !== undefined);
         for (const { ruleId, elementId, message, fix } of someOf(mendable)) {
@@ -114,7 +114,7 @@ test(
 
 test(
   'what is found depends neither on sibling order nor on the order in the file',
-  () => {
+  async () => {
     const shuffled = clearDesign.chain((design) =>
       fc
         .shuffledSubarray(Object.keys(design.elements), { minLength: Object.keys(design.elements).length })
@@ -126,7 +126,7 @@ test(
           return [design, { ...design, elements: Object.fromEntries(elements) }];
         }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(shuffled, ([design, other]) => {
         expect(formatFindings(other)).toEqual(formatFindings(design));
       }),
@@ -138,8 +138,8 @@ test(
 
 test(
   'renaming ids changes nothing but ids',
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(arbitraryDesign, fc.nat(), (design, salt) => {
         const ids = Object.keys(design.elements);
         const renamed = new Map(ids.map((id, at) => [id, `x${(at * 7919 + salt) % 100_003}-${at}`]));

@@ -4,6 +4,7 @@ import { allow, withSubject, type Allowed, type Verdict } from '../../src/core/e
 import type { Design } from '../../src/core/model/design.ts';
 import { applyFix, fixesOf } from '../../src/core/rules/fixDesign.ts';
 import { engine } from '../../src/engine/engine.ts';
+import { generate } from './generate.ts';
 
 export const GESTURE_SORTS = ['drop', 'move', 'link', 'action', 'line', 'fix', 'delete', 'paste', 'field'] as const;
 type Sort = (typeof GESTURE_SORTS)[number];
@@ -17,7 +18,7 @@ const TYPED = { cidr: '172.20.5.0/24', hostName: 'typed', path: '/typed' };
  */
 export function offeredGestures(design: Design, sort: Sort, most = Infinity): readonly Allowed[] {
   const attempts = attemptsAt(design, sort);
-  const [keys = []] = fc.sample(
+  const [keys = []] = generate(
     fc.noBias(fc.array(fc.nat(), { minLength: attempts.length, maxLength: attempts.length })),
     1,
   );

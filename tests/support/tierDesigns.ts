@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Box, Server, Service, Tier } from '../../src/kinds/common/index.ts';
 import { emptyBuilder } from './builder.ts';
 

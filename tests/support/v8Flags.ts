@@ -1,11 +1,11 @@
 /**
  * The engine has thousands of warm functions, and V8 optimizes them on a core that other tests need. These flags make it inline less,
- * and optimize only hot code. Later versions of Node.js may reject the last one.
+ * and optimize only hot code.
  */
 export const OPTIMIZE_LESS = [
   '--max-inlined-bytecode-size=60',
   '--max-inlined-bytecode-size-cumulative=100',
-  ...(process.version.startsWith('v20.') ? ['--interrupt-budget=1000000'] : []),
+  '--invocation-count-for-turbofan=30000',
 ];
 
 /** The engine allocates many short-lived objects. Larger generations save most collections. */

@@ -201,7 +201,7 @@ test.each([
   ['without Web Locks', false],
 ])('two tabs %s lose no state, unless an edit replaces it or the user erases it', async (_how, hasLocks) => {
   await fc.assert(
-    fc.asyncProperty(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => play(hasLocks, steps)),
+    fc.property(fc.array(step, { maxLength: 60, size: 'max' }), (steps) => play(hasLocks, steps)),
     { numRuns: sampleRuns(400, 25) },
   );
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { xmlLines } from './xmlLines.ts';
 
@@ -11,8 +11,8 @@ test('one element a line, children deeper, each line with its elements', () => {
   ]);
 });
 
-test('no value leaves its attribute or its line', () => {
-  fc.assert(
+test('no value leaves its attribute or its line', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (value) => {
       const [line] = xmlLines({ tag: 'a', attributes: { b: value } });
       expect(line?.text).toMatch(/^<a b="[^"<>\n\r\t]*"\/>$/);

@@ -10,8 +10,8 @@ const edit = fc.record({
   deleted: fc.array(id, { maxLength: 1 }),
 });
 
-test('the recorded edits give the same difference as a full comparison, on any branch of a long history', () => {
-  fc.assert(
+test('the recorded edits give the same difference as a full comparison, on any branch of a long history', async () => {
+  await fc.assert(
     fc.property(fc.array(edit, { maxLength: 700, size: 'max' }), fc.nat(), (edits, pick) => {
       const versions = [emptyDesign('', {})];
       for (const { back, put, deleted } of edits) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { findJsonError } from './jsonError.ts';
 
@@ -11,16 +11,16 @@ function isJson(text: string): boolean {
   }
 }
 
-test('property: valid JSON has no error', () => {
-  fc.assert(
+test('property: valid JSON has no error', async () => {
+  await fc.assert(
     fc.property(fc.json(), (text) => {
       expect(findJsonError(text)).toBeUndefined();
     }),
   );
 });
 
-test('property: it agrees with the engine on every damaged text', () => {
-  fc.assert(
+test('property: it agrees with the engine on every damaged text', async () => {
+  await fc.assert(
     fc.property(
       fc.json(),
       fc.nat(),
@@ -38,8 +38,8 @@ test('property: it agrees with the engine on every damaged text', () => {
   );
 });
 
-test('property: every proper prefix of an object is reported as truncated', () => {
-  fc.assert(
+test('property: every proper prefix of an object is reported as truncated', async () => {
+  await fc.assert(
     fc.property(fc.dictionary(fc.string(), fc.jsonValue()), fc.nat(), (value, seed) => {
       const text = JSON.stringify(value);
       const error = findJsonError(text.slice(0, seed % text.length));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseSize, printSize } from './size.ts';
 
@@ -64,9 +64,9 @@ test.each([
   expect(printSize(bytes)).toBe(text);
 });
 
-test('what is written is read back to the byte, whatever the decimal mark', () => {
+test('what is written is read back to the byte, whatever the decimal mark', async () => {
   expect(printSize(1.5 * 1024 ** 4, ',')).toBe('1,5 TiB');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: Number.MAX_SAFE_INTEGER }), fc.constantFrom('.', ','), (bytes, mark) => {
       expect(parseSize(printSize(bytes, mark))).toEqual({ ok: true, value: bytes });
     }),

@@ -16,8 +16,8 @@ test.each([
   expect(viewStem(name)).toBe(stem);
 });
 
-test('any name gives a short file name without separators, which names the view too', () => {
-  fc.assert(
+test('any name gives a short file name without separators, which names the view too', async () => {
+  await fc.assert(
     fc.property(
       fc.string({
         unit: fc.oneof(fc.constantFrom(...'./\\ \0İßﬁ'), fc.string({ unit: 'grapheme', maxLength: 1 })),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { solveFaultTree, truncationBound } from './faultTree.ts';
 
@@ -19,8 +19,8 @@ function enumerate(down, holds) {
   return sum;
 }
 
-test('probability and importance equal those from enumeration', () => {
-  fc.assert(
+test('probability and importance equal those from enumeration', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.subarray(IDS, { minLength: 1, maxLength: 3 })), probabilities, (cutSets, down) => {
       const isDown = (failed) => cutSets.some((set) => set.every((id) => failed.includes(id)));
       const tree = solveFaultTree(cutSets, (id) => down[IDS.indexOf(id)]);
@@ -33,8 +33,8 @@ test('probability and importance equal those from enumeration', () => {
   );
 });
 
-test('the truncation bound is the probability of more failures than the order', () => {
-  fc.assert(
+test('the truncation bound is the probability of more failures than the order', async () => {
+  await fc.assert(
     fc.property(probabilities, fc.integer({ min: 1, max: 3 }), (down, order) => {
       expect(truncationBound(down, order)).toBeCloseTo(
         enumerate(down, (failed) => failed.length > order),

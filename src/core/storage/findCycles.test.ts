@@ -29,10 +29,10 @@ test.each<[string, Graph, string[]]>([
   ['something that is missing', { a: ['b'] }, []],
 ])('%s', (_, graph, expected) => expect(cyclesOf(graph)).toEqual(expected));
 
-test('exactly those that reach themselves, wherever the search starts', () => {
+test('exactly those that reach themselves, wherever the search starts', async () => {
   const ids = ['a', 'b', 'c', 'd', 'e', 'f'];
   const arbitraryGraph = fc.record(Object.fromEntries(ids.map((id) => [id, fc.subarray(ids)])));
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryGraph, (graph: Graph) => {
       const reach = (from: string, seen = new Set<string>()): Set<string> => {
         for (const next of graph[from] ?? []) if (!seen.has(next)) reach(next, seen.add(next));

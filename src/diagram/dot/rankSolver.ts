@@ -31,7 +31,9 @@ export function createRankSolver(): RankSolver {
   return {
     rankOf,
     separate,
-    fix: (upper, lower, distance) => void (separate(upper, lower, distance) && separate(lower, upper, -distance)),
+    fix: (upper, lower, distance) => {
+      if (separate(upper, lower, distance)) separate(lower, upper, -distance);
+    },
     tighten: (upper, lower) => {
       let [least, most] = [1, rankOf(lower) - rankOf(upper)];
       if (most < least) return;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Layout } from './layout.ts';
 import { joinLayouts, packParts } from './packLayouts.ts';
@@ -23,8 +23,8 @@ const parts = fc
   })
   .map((sizes) => sizes.map(([width, height], at) => part(`p${at}`, width, height)));
 
-test('parts never overlap, and all their contents are within the bounds', () => {
-  fc.assert(
+test('parts never overlap, and all their contents are within the bounds', async () => {
+  await fc.assert(
     fc.property(parts, (layouts) => {
       const packed = packLayouts(layouts);
       const boxes = [...packed.rects.values()];

@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { cleanText, dotText, isPlainName, quoteDot, readDotText } from './dotText.ts';
 
 const owner = { name: 'n', graph: 'g' };
 
-test('any text is read back from its DOT form', () => {
-  fc.assert(
+test('any text is read back from its DOT form', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => {
       expect(readDotText(dotText(text), owner)).toBe(cleanText(text));
     }),

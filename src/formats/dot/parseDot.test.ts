@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { DotAst, DotAttributes, DotStatement } from './dotAst.ts';
 import { dotGraph } from './dotGraph.ts';
@@ -38,8 +38,8 @@ const { statement } = fc.letrec<{ statement: DotStatement }>((tie) => ({
   ),
 }));
 
-test('what is printed is read again as the same graph', () => {
-  fc.assert(
+test('what is printed is read again as the same graph', async () => {
+  await fc.assert(
     fc.property(word, fc.array(statement, { maxLength: 5 }), (name, statements) => {
       const ast = { name, statements };
       expect(read(printDot(ast))).toEqual(ast);

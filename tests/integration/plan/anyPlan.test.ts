@@ -9,13 +9,16 @@ import { hasTools } from '../hasTools.ts';
 import { CIB, configurationOf, deployedFiles, importDeployed, SECRET } from './deployedFiles.ts';
 import { drawChange, KINDS, SETUPS } from './drawChange.ts';
 import { withRunningHosts } from './runningHosts.ts';
+import { generate } from '../../support/generate.ts';
 
 /** The cases go through the kinds of edits and the setups, whose numbers have no common divisor. */
 const RUNS = Number(process.env['QUORATE_RUNS'] ?? KINDS.length * (isFull ? SETUPS.length : 1));
 
-const drawn = fc
-  .sample(fc.noBias(fc.nat()), RUNS)
-  .map((seed, at) => ({ seed, kind: KINDS[at % KINDS.length], ...SETUPS[at % SETUPS.length] }));
+const drawn = generate(fc.noBias(fc.nat()), RUNS).map((seed, at) => ({
+  seed,
+  kind: KINDS[at % KINDS.length],
+  ...SETUPS[at % SETUPS.length],
+}));
 
 /** The default run has one case with pcs and one with crm. */
 const cases = process.env['QUORATE_RUNS'] ? drawn : sample(drawn, everyNth(24));

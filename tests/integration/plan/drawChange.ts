@@ -9,6 +9,7 @@ import { variants } from '../../variants/index.ts';
 import { deployedFiles, importDeployed } from './deployedFiles.ts';
 import { applyFix, DESIGN_MISTAKES, EDITS, FILE_MISTAKES } from './edits.ts';
 import { groupOf } from '../../../src/kinds/common/index.ts';
+import { generate } from '../../support/generate.ts';
 
 export const KINDS = [...Object.keys(EDITS), 'fix of a design', 'fix of a file', 'several edits'];
 
@@ -38,7 +39,7 @@ function pickerOf(seed) {
   let batch = 0;
   return (items) => {
     assume(items.length > 0);
-    if (numbers.length === 0) numbers = fc.sample(fc.noBias(fc.nat()), { seed: seed + batch++, numRuns: 8_000 });
+    if (numbers.length === 0) numbers = generate(fc.noBias(fc.nat()), 8_000, seed + batch++);
     return items[numbers.pop() % items.length];
   };
 }

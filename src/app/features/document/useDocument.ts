@@ -66,7 +66,9 @@ export function useDocument(
     if (!input) return undefined;
     const controller = new AbortController();
     const { signal } = controller;
-    const onProgress = (now: number): void => void (signal.aborted || setDone(now));
+    const onProgress = (now: number): void => {
+      if (!signal.aborted) setDone(now);
+    };
     void buildDocument(engine, { ...input, onProgress }, layOutUntil(signal)).then((result) => {
       if (signal.aborted) return;
       setBuilt({ input, result });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { renderDesign } from '#api/renderDesign.ts';
 import { setNote } from '#core/edits/setNote.ts';
@@ -19,6 +19,7 @@ import { setShownDrawing } from '../../state/shownDrawing.ts';
 import { applyVerdict, currentDesign, openDesign, select, undoStep, useEditor } from '../../state/store.ts';
 import { planMove } from './planGesture.ts';
 import { planSlide } from './planSlide.ts';
+import { generate } from '#tests/support/generate.ts';
 
 const SEED = Number(process.env['QUORATE_DIAGRAM_SEED'] ?? 105);
 
@@ -85,7 +86,7 @@ async function changeOnce(style, { pick, random }, serial) {
 }
 
 async function expectTidyingToChangeNoHost(plain, style, seed) {
-  const numbers = fc.sample(fc.noBias(fc.nat(9_999)), { seed, numRuns: 20_000 });
+  const numbers = generate(fc.noBias(fc.nat(9_999)), 20_000, seed);
   const random = () => numbers.pop() / 10_000;
   const pick = (list) => list[Math.floor(random() * list.length)];
   const ids = Object.keys(plain.elements);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { patchView } from '#core/edits/patchView.ts';
 import { idsIn, splitsAround } from '#core/model/grid.ts';
@@ -11,6 +11,7 @@ import { pageOf } from '../../../../tests/diagrams/tiledDrawingOf.ts';
 import { DRAWING_NAMES, drawnDesign } from '../../../../tests/support/caseDesigns.ts';
 import { sampleRuns } from '../../../../tests/support/full.ts';
 import { planMove } from './planGesture.ts';
+import { generate } from '#tests/support/generate.ts';
 
 const SEED = Number(process.env['QUORATE_DIAGRAM_SEED'] ?? 79);
 const AXES = { row: ['x', 'width'], column: ['y', 'height'] };
@@ -43,7 +44,7 @@ function offMarker(id, marker, before, after) {
 }
 
 async function expectDropsToLand(start, seed) {
-  const numbers = fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 2_000 });
+  const numbers = generate(fc.noBias(fc.nat(999)), 2_000, seed);
   const random = () => numbers.pop() / 1_000;
   const pick = (list) => list[Math.floor(random() * list.length)];
   let design = patchView(start, {

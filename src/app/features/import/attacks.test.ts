@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { patchElement } from '#core/edits/edit.ts';
 import type { Design } from '#core/model/design.ts';
@@ -19,6 +19,7 @@ import { isFull } from '#tests/support/full.ts';
 import { importChoices } from '../../commands/openText.ts';
 import { dotOf } from '../export/dotOf.ts';
 import { readLink } from '../links/readLink.ts';
+import { generate } from '#tests/support/generate.ts';
 
 type Opened = Result<Design, readonly LoadProblem[]>;
 
@@ -318,7 +319,7 @@ function designNamed(text: string): string {
 
 /** A graph with pseudorandom edges that is the same on every call. */
 function randomGraph(nodes: number, edges: number): string {
-  const ends = fc.sample(fc.noBias(fc.tuple(fc.nat(nodes - 1), fc.nat(nodes - 1))), { seed: 22, numRuns: edges });
+  const ends = generate(fc.noBias(fc.tuple(fc.nat(nodes - 1), fc.nat(nodes - 1))), edges, 22);
   const lines = ends.map(([from, to]) => `n${from} -> n${to}`);
   return `digraph { ${lines.join('; ')} }`;
 }

@@ -85,7 +85,8 @@ export function withRules(run: (engine: Engine) => void, onLoadError?: () => voi
 function check(engine: Engine): CheckedAnalysis {
   const analysis = engine.analyze(currentDesign());
   // Reading `findings` runs the rules. Do it here, so that it does not happen during a render.
-  void analysis.findings;
+  // oxlint-disable-next-line no-unused-expressions
+  analysis.findings;
   if (useCheckedAnalysis.getState().analysis !== analysis) useCheckedAnalysis.setState({ analysis });
   return analysis;
 }

@@ -153,13 +153,11 @@ const failuresIn = memoize((group: GroupState): readonly Failure[] => {
   if (subjects.length === 0) return [];
   const simulate = (causeId: ElementId): readonly Outage[] => {
     const after = group.probe(causeId, 0);
-    return (
-      subjects
-        // A service without a standby server is not expected to survive the failure of its server.
-        .filter(({ serverIds }) => serverIds.length > 1 || !serverIds.some((id) => after.simulation.failed.has(id)))
-        .filter(({ element }) => isDown(element, after))
-        .map(({ element, serverIds }) => ({ service: element, serverIds }))
-    );
+    return subjects
+      // A service without a standby server is not expected to survive the failure of its server.
+      .filter(({ serverIds }) => serverIds.length > 1 || !serverIds.some((id) => after.simulation.failed.has(id)))
+      .filter(({ element }) => isDown(element, after))
+      .map(({ element, serverIds }) => ({ service: element, serverIds }));
   };
   return index.elements
     .filter((element) => isExamined(element, index))

@@ -49,7 +49,7 @@ const common = {
   // At level 0, Bash takes the socket that Node.js gives it for a remote login, and reads ~/.bashrc.
   env: { SHLVL: '1' },
   // Each module is compiled once for all projects and stages.
-  experimental: { fsModuleCache: true },
+  fsModuleCache: true,
   expect: { requireAssertions: true },
   setupFiles: ['tests/support/seed.ts'],
   maxWorkers: Math.min(availableParallelism(), 4),

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, relative, resolve, sep } from 'node:path';
 import type { CompatData, Identifier } from '@mdn/browser-compat-data';
-import { API } from 'typescript/unstable/sync';
+import { API } from 'typescript/sync';
 import { BROWSERS } from '../../vite.browsers.ts';
 
 const { api, css, javascript }: CompatData = createRequire(import.meta.url)('@mdn/browser-compat-data');
@@ -57,7 +57,7 @@ export function findInSource(config: string, isChosen: (path: string) => boolean
   const suspects = new Set([...MISSING].filter((id) => !/Iterator\./.test(id)).map((id) => id.split('.').at(-1)));
   const compiler = new API();
   try {
-    const [{ program, checker }] = compiler.updateSnapshot({ openProjects: [resolve(config)] }).getProjects();
+    const [{ program, checker }] = compiler.createSnapshot({ openProjects: [resolve(config)] }).getProjects();
     const paths = program.getSourceFileNames().map((file) => relative(dirname(config), file).replaceAll(sep, '/'));
     return paths.filter(isChosen).flatMap((path) => {
       const file = resolve(dirname(config), path);

@@ -22,6 +22,7 @@ const IN_SCRIPTS = {
   'Zod and fflate test for them': ['.canParse', 'URL.canParse', '.captureStackTrace', 'Error.captureStackTrace'],
   '@noble/hashes tests for them': ['.toHex', 'Uint8Array.fromHex'],
   'Graphviz tests for it': ['Symbol.dispose'],
+  'diff tests for it': ['JSON.isRawJSON'],
   'smol-toml uses it only on request': ['Temporal'],
 };
 const IN_STYLES = {

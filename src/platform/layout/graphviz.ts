@@ -41,10 +41,20 @@ async function loadListening(): Promise<Graphviz> {
     said.splice(0, said.length - 20);
   };
   try {
-    return await Graphviz.load();
+    return withOwnWidths(await Graphviz.load());
   } finally {
     terminal.error = error;
   }
+}
+
+/**
+ * In a browser, the library measures text with the fonts of that machine, and has no option against it. Graphviz's own widths
+ * give the same picture in every browser and from the command.
+ */
+function withOwnWidths(graphviz: Graphviz): Graphviz {
+  const { CGraphviz } = graphviz['_module'] as { CGraphviz: { setTextMeasurer: (measure: undefined) => void } };
+  CGraphviz.setTextMeasurer(undefined);
+  return graphviz;
 }
 
 /** With more connections among the boxes of one frame, Graphviz can take minutes. */

@@ -119,6 +119,11 @@ test.each(LOOK_NAMES)('one color for all roles hides no state in the %s look', a
 describe('a look file', () => {
   const look = { base: 'kolab', ...FULL };
 
+  test('takes a word with a joiner, as in Persian', () => {
+    const words = { Master: 'گره\u200cاصلی' };
+    expect(loadLook(JSON.stringify({ words })).value.words).toEqual(words);
+  });
+
   test('gives the same look again, also from inside a design', () => {
     expect(loadLook(printLook(look)).value).toEqual(look);
     expect(loadValid(printDesign({ ...PAIR, look })).look).toEqual(look);

@@ -53,6 +53,7 @@ function prepare(folder: Folder): void {
     ...Object.fromEntries(Object.entries(RUNNING_CLUSTER).map(([name, text]) => [`collected/${name}`, text])),
     'etc/drbd.d/r0.res': RUNNING_CLUSTER['r0.res']!,
     'etc/corosync/corosync.conf': RUNNING_CLUSTER['corosync.conf']!,
+    'look.json': '{ "base": "modern", "font": "Arial" }',
     'docs/index.md': '',
   };
   folder.writeAll('.', files);

@@ -22,11 +22,14 @@ const color = z
   .toLowerCase()
   .exactOptional();
 
-// The dot separates the parts of a label.
+// The dot separates the parts of a label. Persian, Indic scripts and emoji need the invisible joiners.
 const word = z
   .string()
   .max(MAX_WORD_LENGTH)
-  .refine((text) => /^[^\p{C}\p{Zl}\p{Zp}·]*$/u.test(text), 'Expected one line of text without “·”')
+  .refine(
+    (text) => /^(?:\p{Join_Control}|[^\p{C}\p{Zl}\p{Zp}·])*$/u.test(text),
+    'Expected one line of text without “·” or control characters',
+  )
   .trim()
   .min(1, 'Expected some text');
 

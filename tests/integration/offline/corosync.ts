@@ -1,9 +1,16 @@
 import { asHost } from './asHost.ts';
-import { hostsWith, textOf, type BundleFile, type Complaint, type OfflineValidator } from './offlineValidator.ts';
+import {
+  disagreements,
+  hostsWith,
+  textOf,
+  type BundleFile,
+  type Complaint,
+  type OfflineValidator,
+} from './offlineValidator.ts';
 
 const CONF = 'etc/corosync/corosync.conf';
 
-/** Each member reads its file; it has to find itself among the nodes. All members have the same file. */
+/** Each member reads its file; it has to find itself among the nodes. All members of a cluster have the same file. */
 export const corosync: OfflineValidator = {
   id: 'corosync',
   title:
@@ -11,11 +18,9 @@ export const corosync: OfflineValidator = {
   tools: ['corosync', 'unshare'],
   appliesTo: (files) => members(files).length > 0,
   judge: async (folder, files) => {
-    const [first = '', ...others] = members(files);
-    const own = (host: string): string => textOf(files, `hosts/${host}/${CONF}`);
-    const differing = others.filter((host) => own(host) !== own(first));
-    const refused = await Promise.all([first, ...others].map((host) => askCorosync(folder, host)));
-    return [...differing.map((host) => ({ where: host, words: `has another file than ${first}` })), ...refused.flat()];
+    const texts = new Map(members(files).map((host) => [host, textOf(files, `hosts/${host}/${CONF}`)]));
+    const refused = await Promise.all(members(files).map((host) => askCorosync(folder, host)));
+    return [...disagreements(texts, /^\s+node \{[^}]*?\sname: (\S+)/gm), ...refused.flat()];
   },
 };
 

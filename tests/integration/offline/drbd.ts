@@ -1,6 +1,13 @@
 import { asHost } from './asHost.ts';
 import { linesIn } from './execute.ts';
-import { hostsWith, textOf, type BundleFile, type Complaint, type OfflineValidator } from './offlineValidator.ts';
+import {
+  disagreements,
+  hostsWith,
+  textOf,
+  type BundleFile,
+  type Complaint,
+  type OfflineValidator,
+} from './offlineValidator.ts';
 
 const READ = ['drbdadm dump', 'drbdadm -d up all', 'drbdadm -d create-md all'];
 
@@ -36,12 +43,8 @@ export const drbd: OfflineValidator = {
         return [{ where: `${commands[at]} on ${host}`, words: `exit ${code}: ${words.join('\n')}` }];
       }),
     );
-    const [first, ...others] = said.map(({ host, outcomes }) => ({ host, text: sameEverywhere(outcomes[0]?.stdout) }));
-    const differing = others.filter(({ text }) => text !== first?.text);
-    return [
-      ...refused,
-      ...differing.map(({ host }) => ({ where: host, words: `reads another configuration than ${first?.host}` })),
-    ];
+    const texts = new Map(said.map(({ host, outcomes }) => [host, sameEverywhere(outcomes[0]?.stdout)]));
+    return [...refused, ...disagreements(texts, /^\s+on "?([^\s"]+)"? \{/gm)];
   },
 };
 

@@ -43,3 +43,12 @@ export function filesLike(files: readonly BundleFile[], pattern: RegExp): readon
 export function textOf(files: readonly BundleFile[], path: string): string {
   return files.find((file) => file.path === path)?.text ?? '';
 }
+
+/** Each host whose text differs from that of a peer that it names. A bundle can hold several clusters. `peer` captures a host's name. */
+export function disagreements(texts: ReadonlyMap<string, string>, peer: RegExp): readonly Complaint[] {
+  return [...texts].flatMap(([host, text]) =>
+    [...new Set([...text.matchAll(peer)].map(([, name]) => name!))]
+      .filter((name) => texts.get(name) !== text)
+      .map((name) => ({ where: host, words: `reads another configuration than ${name}` })),
+  );
+}

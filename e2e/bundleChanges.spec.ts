@@ -64,7 +64,7 @@ test('files added and removed by a rename are listed, and a removed file shows i
   await expect(toggle).toHaveText('0 changed');
   await workbench
     .part(testIds.outline)
-    .getByRole('treeitem', { name: /^ldap, DRBD resource/ })
+    .getByRole('treeitem', { name: /^ldap,.* DRBD resource/ })
     .click();
   const name = workbench.part(testIds.inspector).getByLabel('Resource name', { exact: true });
   await name.fill('directory');
@@ -75,7 +75,7 @@ test('files added and removed by a rename are listed, and a removed file shows i
   const gone = workbench.bundleRow('hosts/bob/etc/drbd.d/ldap.res');
   await expect(gone).toHaveAccessibleName('ldap.res, removed');
   await expect(workbench.bundleRow('hosts/bob/etc/drbd.d/directory.res')).toHaveAccessibleName(
-    /^directory\.res, added/,
+    /^directory\.res, \d+ highlighted lines, added/,
   );
   await gone.click();
   await expect(workbench.part(testIds.fileChanges).locator('[data-kind="removed"]').first()).toContainText(
@@ -92,7 +92,7 @@ test('a design that was opened with errors has no baseline, and a message says s
   await page.getByRole('button', { name: /^Show finding/ }).click();
   await workbench
     .part(testIds.outline)
-    .getByRole('treeitem', { name: /^alice, Server/ })
+    .getByRole('treeitem', { name: /^alice,.* Server/ })
     .click();
   const name = workbench.part(testIds.inspector).getByLabel('Hostname', { exact: true });
   await name.fill('alice');

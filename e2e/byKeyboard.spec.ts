@@ -105,7 +105,7 @@ test('Enter takes the first target, and the menu of a row opens with a right cli
   // The outline follows the diagram, and its new row moves bob's.
   const outline = workbench.part(testIds.outline);
   await expect(outline.getByRole('treeitem', { name: /^Data Disk/, selected: true })).toBeInViewport();
-  await outline.getByRole('treeitem', { name: /^bob, Server/ }).click({ button: 'right' });
+  await outline.getByRole('treeitem', { name: /^bob,.* Server/ }).click({ button: 'right' });
   // The menu stays open after pending focus timers have fired.
   await waitForFrames(page, 12);
   await expect(workbench.part(testIds.menu)).toHaveAccessibleName('Actions for bob');

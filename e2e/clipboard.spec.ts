@@ -13,7 +13,7 @@ test('a server is copied by keyboard: the copy has its own names and addresses, 
   page,
 }) => {
   await workbench.startFrom('DRBD, single-primary');
-  await row(workbench, /^bob, Server/).press('Space');
+  await row(workbench, /^bob,.* Server/).press('Space');
   await page.keyboard.press('Control+c');
   await expect(workbench.part(testIds.status)).toContainText('Copied bob.');
   await page.keyboard.press('Control+v');
@@ -29,7 +29,7 @@ test('Ctrl+D duplicates, Ctrl+X moves to another place, and one undo step takes 
   page,
 }) => {
   await workbench.startFrom('DRBD, single-primary');
-  await row(workbench, /^alice, Server/).press('ArrowRight');
+  await row(workbench, /^alice,.* Server/).press('ArrowRight');
   await page.keyboard.press('Alt+k');
   await page.keyboard.press('Control+d');
   await expect(workbench.box(/^Data Disk 2, Disk in alice/)).toHaveAttribute('aria-pressed', 'true');
@@ -46,8 +46,8 @@ test('Ctrl+D duplicates, Ctrl+X moves to another place, and one undo step takes 
 
 test('both servers of a pair are pasted as a cluster of their own', async ({ workbench, page }) => {
   await workbench.startAsNewUser('DRBD, single-primary');
-  await row(workbench, /^alice, Server/).click();
-  await row(workbench, /^bob, Server/).click({ modifiers: ['ControlOrMeta'] });
+  await row(workbench, /^alice,.* Server/).click();
+  await row(workbench, /^bob,.* Server/).click({ modifiers: ['ControlOrMeta'] });
   await page.keyboard.press('Control+c');
   await page.keyboard.press('Control+v');
   await expect(workbench.part(testIds.status)).toContainText('Also added: the cluster kolab2, 2 fence devices');
@@ -64,8 +64,8 @@ test('a pair is pasted into another tab, with what is replicated between its ser
   context,
 }) => {
   await workbench.startFrom('DRBD, single-primary');
-  await row(workbench, /^alice, Server/).click();
-  await row(workbench, /^bob, Server/).click({ modifiers: ['ControlOrMeta'] });
+  await row(workbench, /^alice,.* Server/).click();
+  await row(workbench, /^bob,.* Server/).click({ modifiers: ['ControlOrMeta'] });
   await page.keyboard.press('Control+c');
   await expect(workbench.part(testIds.status)).toContainText('Copied 2 elements.');
   const second = new Workbench(await context.newPage());
@@ -121,7 +121,7 @@ test('in a text field, copy and paste act on text; pasted text that is not a des
   await name.press('End');
   await page.keyboard.press('Control+v');
   await expect(name).toHaveValue('MailMail');
-  await row(workbench, /^Kolab Server 1, Server/).click();
+  await row(workbench, /^Kolab Server 1,.* Server/).click();
   await page.keyboard.press('Control+v');
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText('Cannot open the clipboard');

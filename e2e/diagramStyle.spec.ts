@@ -132,7 +132,7 @@ test('the wheel pans the diagram, and with Ctrl it zooms at the pointer', async 
   await expect(server).not.toBeInViewport();
   await workbench
     .part(testIds.outline)
-    .getByRole('treeitem', { name: /^Kolab Server 1, Server/ })
+    .getByRole('treeitem', { name: /^Kolab Server 1,.* Server/ })
     .click();
   await expect(server, 'what is selected elsewhere is brought back').toBeInViewport();
 });

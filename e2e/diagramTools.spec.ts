@@ -60,7 +60,7 @@ test('the diagram is copied as a PNG, and links are selected, by their keys', as
   await workbench.startWithAllLayers('DRBD, single-primary');
   await page.keyboard.press('Control+Shift+E');
   await expect(
-    workbench.part(testIds.outline).getByRole('treeitem', { name: /^alice, Server/, selected: true }),
+    workbench.part(testIds.outline).getByRole('treeitem', { name: /^alice,.* Server/, selected: true }),
   ).toHaveCount(0);
   await expect(workbench.figure().locator('[data-kind="arrow"][aria-pressed="true"]')).not.toHaveCount(0);
   await page.keyboard.press('Alt+Shift+C');
@@ -87,7 +87,7 @@ test('a double click on a box or a row, or its menu, asks for a new name in its 
     () =>
       workbench
         .part(testIds.outline)
-        .getByRole('treeitem', { name: /^mail0, Server/ })
+        .getByRole('treeitem', { name: /^mail0,.* Server/ })
         .dblclick(),
     async () => {
       await workbench.box(/^mail1, Server/).click({ button: 'right', position: { x: 40, y: 8 } });
@@ -115,7 +115,7 @@ test('letters add nothing outside of the diagram; in the outline they go to name
   await expect(workbench.part(testIds.undo)).toHaveAccessibleName(undo);
   await rows.first().focus();
   await page.keyboard.press('b');
-  await expect(workbench.part(testIds.outline).getByRole('treeitem', { name: /^bob, Server/ })).toBeFocused();
+  await expect(workbench.part(testIds.outline).getByRole('treeitem', { name: /^bob,.* Server/ })).toBeFocused();
 });
 
 test('a link that is drawn to an empty place offers what could be there', async ({ workbench, page }) => {

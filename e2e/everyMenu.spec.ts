@@ -48,7 +48,7 @@ const OPENINGS: Readonly<Record<string, readonly Opening[]>> = {
     ['menu', 'Actions for bob', keys(bob, 'Alt+m')],
     ['menu', 'Actions for kolab', keys((workbench) => workbench.drawn(/^DRBD kolab, protocol/), 'Alt+m')],
     ['textbox', 'New name for bob', keys(bob, 'F2')],
-    ['textbox', 'New name for bob', keys((workbench) => row(workbench, /^bob, Server/), 'F2')],
+    ['textbox', 'New name for bob', keys((workbench) => row(workbench, /^bob,.* Server/), 'F2')],
     ['dialog', 'Link Data Disk to', keys((workbench) => workbench.box(/^Data Disk, Disk in bob/), 'Alt+l')],
     ['dialog', 'Move bob to', keys(bob, 'Alt+Shift+M')],
     ['dialog', 'Add to bob', keys(bob, 'Insert')],

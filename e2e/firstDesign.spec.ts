@@ -165,7 +165,7 @@ test('example values are listed before the download, and lead to cells that are 
   await expect(examples).toContainText('17 example values');
   await page.keyboard.press('Escape');
   await workbench.openTab('Files');
-  await page.getByRole('button', { name: 'Review 17 example values' }).click();
+  await page.getByRole('button', { name: 'Review 17 examples' }).click();
   await expect(examples.getByRole('button', { name: /, Fence address/ })).toHaveText(['10.3.1.32']);
 });
 

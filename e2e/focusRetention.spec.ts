@@ -94,7 +94,7 @@ test('what is chosen from the menu of an element leaves the focus where the elem
   await expect(box).toHaveCount(0);
   await expect(workbench.part(testIds.diagram).locator(':focus')).toHaveCount(1);
 
-  const row = page.getByRole('treeitem', { name: /^Kolab Server 1, Server/ });
+  const row = page.getByRole('treeitem', { name: /^Kolab Server 1,.* Server/ });
   await row.focus();
   await page.keyboard.press('Shift+F10');
   await choose('Delete Del');

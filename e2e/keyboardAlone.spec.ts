@@ -255,7 +255,7 @@ test('the next key acts on what has the focus: a server just added, and what und
   await page.keyboard.press('End');
   await walkTo(row(/^fence_bob, /), 'ArrowUp');
   await page.keyboard.press('Delete');
-  await expect(row(/^bob, Cluster node/)).toBeFocused();
+  await expect(row(/^bob,.* Cluster node/)).toBeFocused();
   await page.keyboard.press('Control+z');
   await expect(row(/^fence_bob, /)).toBeFocused();
   await expect(row(/^fence_bob, /)).toHaveAttribute('aria-selected', 'true');
@@ -275,7 +275,7 @@ test('in the diagram, too, the focus goes to what undo brings back', async ({ wo
 
 test('undoing an addition returns the focus to where it was made', async ({ workbench, page }) => {
   await start(workbench, 'DRBD, single-primary');
-  const bob = workbench.part(testIds.outline).getByRole('treeitem', { name: /^bob, Server/ });
+  const bob = workbench.part(testIds.outline).getByRole('treeitem', { name: /^bob,.* Server/ });
   await reach(workbench.part(testIds.outline).getByRole('treeitem'));
   await walkTo(bob, 'ArrowDown');
   await page.keyboard.press('Insert');

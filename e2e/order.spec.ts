@@ -48,7 +48,7 @@ test('Alt and the arrows change the order, on the diagram and in the outline; at
   await page.keyboard.press('Alt+ArrowDown');
   await expect.poll(() => shown(workbench)).toEqual(['bob', 'alice']);
   await expect(alice).toBeFocused();
-  const row = workbench.part(testIds.outline).getByRole('treeitem', { name: /^alice, Server/ });
+  const row = workbench.part(testIds.outline).getByRole('treeitem', { name: /^alice,.* Server/ });
   await row.focus();
   await page.keyboard.press('Alt+ArrowUp');
   await expect.poll(() => shown(workbench)).toEqual(['alice', 'bob']);

@@ -25,13 +25,13 @@ test('a server is renamed, duplicated and deleted from its menu by taps @full', 
   await choose(workbench, /^alice, Server/, 'Rename');
   await page.getByRole('textbox', { name: 'New name for alice' }).fill('mail1');
   await page.keyboard.press('Enter');
-  await expect(row(workbench, /^mail1, Server/)).toBeVisible();
+  await expect(row(workbench, /^mail1,.* Server/)).toBeVisible();
   await choose(workbench, /^mail1, Server/, 'Duplicate');
-  await expect(row(workbench, /^alice, Server|^mail2, Server/)).toBeVisible();
+  await expect(row(workbench, /^alice,.* Server|^mail2,.* Server/)).toBeVisible();
   await choose(workbench, /^bob, Server/, /^Delete/);
-  await expect(row(workbench, /^bob, Server/)).toHaveCount(0);
+  await expect(row(workbench, /^bob,.* Server/)).toHaveCount(0);
   await page.getByRole('button', { name: /^Undo: Delete bob/ }).tap();
-  await expect(row(workbench, /^bob, Server/)).toBeVisible();
+  await expect(row(workbench, /^bob,.* Server/)).toBeVisible();
 });
 
 test('a server is replicated to its peer by taps @full', async ({ workbench, page }) => {
@@ -41,9 +41,9 @@ test('a server is replicated to its peer by taps @full', async ({ workbench, pag
   await expect(page.getByRole('tooltip')).toHaveCount(0);
   await tapOutline(workbench);
   for (const host of ['alice', 'bob']) {
-    await row(workbench, /^Cluster 1, Cluster/).tap();
+    await row(workbench, /^Cluster 1,.* Cluster/).tap();
     await workbench.palette('server').tap();
-    await expect(row(workbench, new RegExp(`^${host}, Server`))).toBeVisible();
+    await expect(row(workbench, new RegExp(`^${host},.* Server`))).toBeVisible();
     if (host === 'alice') await workbench.palette('disk-data').tap();
   }
   await choose(workbench, /^alice, Server/, 'Replicate alice to bob');
@@ -89,7 +89,7 @@ test('two disks get one size by taps @full', async ({ workbench, page }) => {
 test('an invalid value is refused next to its field on a phone @full', async ({ workbench }) => {
   await startFrom(workbench, 'DRBD, single-primary');
   await tapOutline(workbench);
-  await row(workbench, /^Data Disk, Disk/)
+  await row(workbench, /^Data Disk,.* Disk/)
     .first()
     .tap();
   await show(workbench, 'Details');
@@ -190,7 +190,7 @@ test('DOT is pasted, previewed and imported by taps @full', async ({ workbench, 
   await page.getByRole('button', { name: 'Replace design' }).tap();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await tapOutline(workbench);
-  await expect(row(workbench, /^server-1, Server, active/)).toBeVisible();
+  await expect(row(workbench, /^server-1, active, Server/)).toBeVisible();
 });
 
 test('a read-only tab takes over the design by a tap @full', async ({ workbench, page, context }) => {

@@ -111,11 +111,11 @@ test('the next steps of the inspector build a mounted DRBD pair', async ({ workb
 test('the outline uses the role names of the Kolab look', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   const outline = workbench.part(testIds.outline);
-  await expect(outline.getByRole('treeitem', { name: /^bob, Server, passive/ })).toBeVisible();
+  await expect(outline.getByRole('treeitem', { name: /^bob, passive, Server/ })).toBeVisible();
   await expect(outline).toContainText('Secondary');
   await expect(page.getByRole('main')).not.toContainText(/Master|Slave/);
   await workbench.chooseKolabLook();
   await expect(workbench.figure()).toContainText('Slave');
-  await expect(outline.getByRole('treeitem', { name: /^bob, Server, Slave/ })).toBeVisible();
+  await expect(outline.getByRole('treeitem', { name: /^bob, Slave, Server/ })).toBeVisible();
   await expect(outline).not.toContainText(/active|passive|Primary|Secondary/);
 });

@@ -295,7 +295,7 @@ test('a tap on a row brings its element into view in the diagram', async ({ work
   await expect(place).not.toBeInViewport();
   await workbench
     .part(testIds.outline)
-    .getByRole('treeitem', { name: /^Kolab Server 2, Server/ })
+    .getByRole('treeitem', { name: /^Kolab Server 2,.* Server/ })
     .tap();
   await expect(place).toBeInViewport({ ratio: 1 });
 });
@@ -309,7 +309,7 @@ test('what is tapped is 44 pixels high and wide: on a tablet and on a phone, in 
   const server = await restOf(workbench.box(/^Kolab Server 1, Server/));
   await fingers.tap({ x: server.x, y: server.top + 8 });
   expect(await smallTargets(page)).toEqual([]);
-  const row = workbench.part(testIds.outline).getByRole('treeitem', { name: /^Kolab Server 1, Server/ });
+  const row = workbench.part(testIds.outline).getByRole('treeitem', { name: /^Kolab Server 1,.* Server/ });
   const wasOpen = await row.getAttribute('aria-expanded');
   const fold = await restOf(row.locator('svg').first());
   await fingers.tap({ x: fold.x + 18, y: fold.y + 14 });

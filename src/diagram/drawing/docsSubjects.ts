@@ -29,7 +29,14 @@ export function docsSubjects(diagram: Diagram, findings?: CardDiagram['findings'
     const isStandby = part.part === 'box' && part.isStandby === true;
     const finding = isStandby ? '' : findingOf(elementId);
     const place = parentId === undefined ? '' : `in ${nameOf(parentId)}`;
-    const label = phrase(...texts.filter((text) => text !== word), word, place, finding);
+    // The drawn text comes first, for voice control.
+    const label = phrase(
+      ...texts,
+      texts.includes(word) ? '' : word,
+      part.part === 'box' ? (part.detail ?? '') : '',
+      place,
+      finding,
+    );
     return { key: keyOf(part.elementId), elementId, kind: part.part, label, state: phrase(word, finding), isStandby };
   };
   const boxSubject = (box: PictureBox): BoxSubject => {
@@ -37,8 +44,7 @@ export function docsSubjects(diagram: Diagram, findings?: CardDiagram['findings'
     const linesOf = groupBy(texts, ({ part }) => part);
     const partSubject = (part: DrawnBox): Subject => {
       const word = box.word || accessLabel(part, statusOf(part.of ?? part.elementId));
-      const [name = '', ...further] = linesOf.get(part)?.map(({ text }) => text) ?? [];
-      return subjectOf(part, [name, part.detail ?? '', ...further], word, part.of);
+      return subjectOf(part, linesOf.get(part)?.map(({ text }) => text) ?? [], word, part.of);
     };
     const members = new Map(box.members.map((part) => [part, partSubject(part)]));
     return { ...partSubject(box), texts: texts.map(({ part }) => members.get(part)) };

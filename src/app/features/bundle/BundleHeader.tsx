@@ -26,6 +26,7 @@ export function BundleHeader({
   const progress = state.phase === 'building' ? state.progress : packing;
   const showsChanges = useBundleView((view) => view.showsChanges);
   const { examples } = useHostTable(design);
+  const noun = examples.length === 1 ? 'example' : 'examples';
   return (
     <div className="flex min-h-11 shrink-0 flex-wrap items-center gap-x-2 gap-y-1 border-b border-line px-3 py-1.5">
       {progress ? (
@@ -42,11 +43,11 @@ export function BundleHeader({
       {examples.length > 0 && (
         <Button
           title={`Review ${formatExampleCount(examples)}`}
-          aria-label={`Review ${formatExampleCount(examples)}`}
+          aria-label={`Review ${examples.length} ${noun}`}
           onClick={() => openDialog({ name: 'bundle' })}
         >
           <FlaskConical aria-hidden="true" size={14} className="text-warn" /> {examples.length}
-          <span className="@max-2xl:hidden">{examples.length === 1 ? 'example' : 'examples'}</span>
+          <span className="@max-2xl:hidden">{noun}</span>
         </Button>
       )}
       <Button

@@ -1,16 +1,17 @@
-import { ChevronRight, File, Folder } from 'lucide-react';
+import { ChevronRight, File, Folder, Minus, Pencil, Plus, type LucideIcon } from 'lucide-react';
 import { memo, type KeyboardEvent } from 'react';
 import { testIds } from '../../ui/testIds.ts';
 import type { FileChange } from './fileChanges.ts';
 import type { FileRow } from './fileRows.ts';
 
-/** Each type of change has a letter and a word, so it does not depend on color alone. */
-const CHANGE: Readonly<Record<FileChange, { readonly letter: string; readonly word: string; readonly text: string }>> =
-  {
-    added: { letter: 'A', word: 'added', text: 'text-good' },
-    changed: { letter: 'M', word: 'changed', text: 'text-warn' },
-    removed: { letter: 'D', word: 'removed', text: 'text-bad' },
-  };
+/** Each type of change has an icon and a word, so it does not depend on color alone. */
+const CHANGE: Readonly<
+  Record<FileChange, { readonly icon: LucideIcon; readonly word: string; readonly text: string }>
+> = {
+  added: { icon: Plus, word: 'added', text: 'text-good' },
+  changed: { icon: Pencil, word: 'changed', text: 'text-warn' },
+  removed: { icon: Minus, word: 'removed', text: 'text-bad' },
+};
 
 interface Props {
   readonly row: FileRow;
@@ -30,9 +31,9 @@ export const FileRowView = memo(function FileRowView({ row, isShown, isTabStop, 
   const look = change && CHANGE[change];
   const words = [
     name,
+    ...(marked > 0 ? [marked === 1 ? '1 highlighted line' : `${marked} highlighted lines`] : []),
     ...(isFolder ? [files === 1 ? '1 file' : `${files} files`] : []),
     ...(look ? [isFolder ? 'with changes' : look.word] : []),
-    ...(marked > 0 ? [marked === 1 ? '1 highlighted line' : `${marked} highlighted lines`] : []),
   ];
   return (
     <div
@@ -61,20 +62,17 @@ export const FileRowView = memo(function FileRowView({ row, isShown, isTabStop, 
       <span className={`truncate ${change === 'removed' ? 'line-through' : ''}`}>{name}</span>
       <span className="ml-auto flex shrink-0 items-center gap-1.5 pl-1">
         {marked > 0 && (
-          <span
-            title={words.at(-1)}
-            className="rounded-full bg-accent px-1.5 font-semibold text-accent-ink tabular-nums"
-          >
+          <span title={words[1]} className="rounded-full bg-accent px-1.5 font-semibold text-accent-ink tabular-nums">
             {marked}
           </span>
         )}
         {look && !isFolder && (
-          <span title={look.word} className={`font-mono font-semibold ${look.text}`}>
-            {look.letter}
+          <span title={look.word} className={look.text}>
+            <look.icon aria-hidden="true" size={12} strokeWidth={2.5} />
           </span>
         )}
         {look && isFolder && <span title="with changes" className="size-1.5 rounded-full bg-warn" />}
-        {isFolder && <span className="text-faint tabular-nums">{files}</span>}
+        {isFolder && marked === 0 && <span className="text-faint tabular-nums">{files}</span>}
       </span>
     </div>
   );

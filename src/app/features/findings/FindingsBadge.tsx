@@ -23,6 +23,7 @@ export function FindingsBadge({
   const milder = findings.worst === 'error' ? findings.bySeverity.warning : 0;
   return (
     <span
+      role="button"
       aria-hidden="true"
       data-test={testIds.findingsBadge}
       title={`${formatSeverities({ ...findings.bySeverity, info: 0 })}; click for details`}

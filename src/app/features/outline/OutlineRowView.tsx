@@ -51,11 +51,13 @@ export const OutlineRowView = memo(function OutlineRowView({
   return (
     <div
       role="treeitem"
+      // The visible text comes first, for voice control.
       aria-label={[
         row.name,
+        ...stateLabels(state).filter(isShown),
         type,
         ...(isHidden ? ['hidden in this view'] : []),
-        ...stateLabels(state),
+        ...stateLabels(state).filter((word) => !isShown(word)),
         ...findingLabels(findings?.count),
       ].join(', ')}
       aria-level={row.level}
@@ -118,8 +120,10 @@ function isSameRow(before: Props, after: Props): boolean {
   );
 }
 
+const isShown = (word: string): boolean => word !== 'readable and writable';
+
 function RowState({ state }: { readonly state: ElementState }) {
-  const words = stateLabels(state).filter((word) => word !== 'readable and writable');
+  const words = stateLabels(state).filter(isShown);
   const isBad = state.failed || state.access === 'none';
   return (
     <span aria-hidden="true" className="flex min-w-0 flex-1 items-center justify-end text-xs">

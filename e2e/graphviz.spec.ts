@@ -2,7 +2,7 @@ import { Graphviz } from '@hpcc-js/wasm/graphviz';
 import { strFromU8, unzipSync } from 'fflate';
 import { testIds } from '../src/app/ui/testIds.ts';
 import { isFull } from '../tests/support/full.ts';
-import { template, templateIds } from './support/examples.ts';
+import { manyPairs, template, templateIds } from './support/examples.ts';
 import { dragTo, emptyCorner, restOf } from './support/gestures.ts';
 import { sketcher } from './support/sketcher.ts';
 import { expect, test, Workbench } from './support/workbench.ts';
@@ -271,11 +271,13 @@ test('if Graphviz fails, the last picture is marked as outdated and the edit is 
 });
 
 test('in a large design, Graphviz draws a typed note at the next pause @full', async ({ workbench, page }) => {
-  await workbench.openDesign(JSON.parse(template('groupware')));
+  await workbench.openDesign(manyPairs(3));
   await workbench.chooseStyle('Graphviz');
   await page.clock.install();
-  await page.clock.pauseAt(Date.now() + 1_000);
+  await page.clock.pauseAt(Date.now() + 60_000);
   await workbench.part(testIds.inspector).getByLabel('Note', { exact: true }).pressSequentially('Draft');
+  // The clock does not hold the worker, which would have drawn the note by then.
+  await page.waitForTimeout(1_500);
   await expect(workbench.figure().getByText(/^Dr/)).toHaveCount(0);
   await page.clock.resume();
   await expect(workbench.figure().getByText('Draft')).toBeVisible();

@@ -3,7 +3,7 @@ import { dragTo, restOf } from './support/gestures.ts';
 import { Fingers } from './support/touchInput.ts';
 import { expect, test, type Workbench } from './support/workbench.ts';
 
-const SERVERS = /^(alice|bob), Server/;
+const SERVERS = /^(alice|bob),.* Server/;
 
 /** The servers from the left to the right, as the diagram shows them. */
 async function shown(workbench: Workbench): Promise<string[]> {

@@ -116,13 +116,14 @@ test('an author configures and exports the diagram by keyboard alone @full', asy
   const save = async (what: string): Promise<Buffer> =>
     (await workbench.download(() => dialog.getByRole('button', { name: `Download ${what}` }).press('Enter'))).bytes;
   const dressed = [
-    /"Times,serif"[^>]*>alice/,
+    /<svg [^>]*"Times,serif"[^]*>alice/,
     /<\/desc>\n<rect [^>]*fill="#10151c"/,
     />DRBD, single-primary<\/text>/,
     />active server<\/text>/,
   ];
   const plain = (await save('SVG')).toString();
   expect(dressed.filter((mark) => mark.test(plain))).toEqual([]);
+  await dialog.locator('summary', { hasText: 'More formats' }).press('Enter');
   await pick(dialog.getByLabel('Diagram style'), 'Graphviz');
   await pick(dialog.getByLabel('Diagram background'), 'Dark background');
   await dialog.getByLabel('Title', { exact: true }).press('Space');

@@ -22,13 +22,13 @@ async function choose(workbench: Workbench, name: RegExp, entry: string | RegExp
 test('a server is renamed, duplicated and deleted from its menu by taps @full', async ({ workbench, page }) => {
   await startFrom(workbench, 'DRBD, single-primary');
   await tapOutline(workbench);
-  await choose(workbench, /^alice, Server/, 'Rename');
+  await choose(workbench, /^alice,.* Server/, 'Rename');
   await page.getByRole('textbox', { name: 'New name for alice' }).fill('mail1');
   await page.keyboard.press('Enter');
   await expect(row(workbench, /^mail1,.* Server/)).toBeVisible();
-  await choose(workbench, /^mail1, Server/, 'Duplicate');
+  await choose(workbench, /^mail1,.* Server/, 'Duplicate');
   await expect(row(workbench, /^alice,.* Server|^mail2,.* Server/)).toBeVisible();
-  await choose(workbench, /^bob, Server/, /^Delete/);
+  await choose(workbench, /^bob,.* Server/, /^Delete/);
   await expect(row(workbench, /^bob,.* Server/)).toHaveCount(0);
   await page.getByRole('button', { name: /^Undo: Delete bob/ }).tap();
   await expect(row(workbench, /^bob,.* Server/)).toBeVisible();
@@ -46,7 +46,7 @@ test('a server is replicated to its peer by taps @full', async ({ workbench, pag
     await expect(row(workbench, new RegExp(`^${host},.* Server`))).toBeVisible();
     if (host === 'alice') await workbench.palette('disk-data').tap();
   }
-  await choose(workbench, /^alice, Server/, 'Replicate alice to bob');
+  await choose(workbench, /^alice,.* Server/, 'Replicate alice to bob');
   await expect(workbench.box(/^Data Disk, Disk in bob/)).toBeVisible();
   await expect(row(workbench, /DRBD resource/)).toBeVisible();
 });
@@ -63,7 +63,7 @@ test('a service is cut here and pasted in another tab by taps @full', async ({ w
   await startFrom(second, 'DRBD, single-primary');
   await tapOutline(second);
   await expect(row(second, /^IMAP/)).toHaveCount(1);
-  await choose(second, /^alice, Server/, /^Paste/);
+  await choose(second, /^alice,.* Server/, /^Paste/);
   await expect(row(second, /^IMAP 2, /), 'one of that name was there').toBeVisible();
   await page.bringToFront();
   await page.getByRole('button', { name: /^Undo: Cut IMAP/ }).tap();

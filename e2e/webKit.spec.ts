@@ -40,7 +40,7 @@ test('WebKit draws a DRBD pair, checks it, exports it and has it after a reload 
       await browser.find(ITEM, /^Data Disk.* in alice/),
       await browser.find(ITEM, /^Data Disk.* in bob/),
     );
-    await browser.find(ITEM, /^Data Disk.*DRBD r0, copy, no access, in bob/);
+    await browser.find(ITEM, /^Data Disk.*DRBD r0, copy, no access, .*in bob/);
 
     await browser.click('[role="tab"]', /^Findings/);
     await browser.find(at(testIds.finding), /alice|bob|r0/);
@@ -63,7 +63,7 @@ test('WebKit draws a DRBD pair, checks it, exports it and has it after a reload 
     expect(await browser.evaluate(() => window.errors)).toEqual([]);
 
     await browser.send('/refresh', {});
-    await browser.find(ITEM, /^Data Disk.*DRBD r0, copy, no access, in bob/);
+    await browser.find(ITEM, /^Data Disk.*DRBD r0, copy, no access, .*in bob/);
     // The code that paints the image is not loaded yet.
     await browser.click(ITEM, /^Data Disk.* in bob/);
     await browser.press(KEYS.alt, KEYS.shift, 'C');

@@ -86,8 +86,8 @@ function SaveState() {
         failed: { icon: CloudOff, word: 'Not saved in this browser', text: 'text-bad' },
       }[phase];
   return (
-    <span data-test={testIds.saveState} data-phase={phase} className="flex items-center gap-1">
-      <Icon aria-hidden="true" size={13} className={text} /> {word}
+    <span data-test={testIds.saveState} data-phase={phase} className="flex min-w-0 items-center gap-1">
+      <Icon aria-hidden="true" size={13} className={`shrink-0 ${text}`} /> <span className="truncate">{word}</span>
       {phase === 'saved' && !readOnly && at !== undefined && (
         <span className={SPARE}> at {timeFormat().format(at)}</span>
       )}

@@ -61,9 +61,13 @@ export function pastePart(
     return type !== undefined && acceptsType(spec, type, isStorage);
   };
   const unmatched = new Set<ElementId>();
+  // A design that lacks a network of the copied servers is another system. Its servers only share names with their clients.
+  const isOtherSystem =
+    likes.some(({ needed, like }) => needed.type === 'network' && !like) &&
+    elements.some(({ type }) => type === 'server');
   const targetIn = (id: ElementId, spec: ReferenceSpec): ElementId => {
     const like = likeOf(id);
-    if (like && fits(like.id, spec)) return like.id;
+    if (like && fits(like.id, spec) && !(isOtherSystem && like.type === 'server')) return like.id;
     unmatched.add(id);
     return NOWHERE;
   };

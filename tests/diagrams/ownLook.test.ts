@@ -121,7 +121,7 @@ describe('a look file', () => {
 
   test('takes a word with a joiner, as in Persian', () => {
     const words = { Master: 'گره\u200cاصلی' };
-    expect(loadLook(JSON.stringify({ words })).value.words).toEqual(words);
+    expect(loadLook(JSON.stringify({ base: 'modern', words })).value.words).toEqual(words);
   });
 
   test('gives the same look again, also from inside a design', () => {

@@ -114,3 +114,9 @@ test('a renamed copy gets a label of its own', () => {
   expect(labels(paste(labeled, serverIds, labeled).after)).toEqual(['Mail', 'Mail 2']);
   expect(labels(paste(labeled, serverIds, engine.newDesign('Other')).after)).toEqual(['Mail']);
 });
+
+test('an export admits no server of another system for having the name of a client', () => {
+  const { design, serverIds } = GROUPS.find(({ id }) => id === 'ha-nfs')!;
+  const { added } = paste(design, serverIds, designOf('kolab-tiers'));
+  expect(added.filter(({ type }) => type === 'export')).toMatchObject([{ clientIds: [] }]);
+});

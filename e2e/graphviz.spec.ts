@@ -275,11 +275,20 @@ test('in a large design, Graphviz draws a typed note at the next pause @full', a
   await workbench.chooseStyle('Graphviz');
   await page.clock.install();
   await page.clock.pauseAt(Date.now() + 60_000);
+  const sent = await page.evaluateHandle(() => {
+    const messages: string[] = [];
+    const post = Reflect.get(Worker.prototype, 'postMessage');
+    Worker.prototype.postMessage = function (...args) {
+      messages.push(JSON.stringify(args[0]));
+      post.apply(this, args);
+    };
+    return messages;
+  });
   await workbench.part(testIds.inspector).getByLabel('Note', { exact: true }).pressSequentially('Draft');
-  // The clock does not hold the worker, which would have drawn the note by then.
-  await page.waitForTimeout(1_500);
   await expect(workbench.figure().getByText(/^Dr/)).toHaveCount(0);
   await page.clock.resume();
   await expect(workbench.figure().getByText('Draft')).toBeVisible();
   await workbench.diagramDrawn();
+  const graphs = (await sent.jsonValue()).filter((message) => message.includes('digraph'));
+  expect(graphs).toEqual([expect.stringContaining('Draft')]);
 });

@@ -2,6 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { engine } from '#engine/engine.ts';
 import { Disk } from '#kinds/common/index.ts';
 import { Resource, Volume } from '#kinds/drbd/index.ts';
+import { resilience } from '#kinds/drbd/resilience/index.ts';
+import { volumeFacts } from '#kinds/drbd/simulation/facts.ts';
+import { primariesOf } from '#kinds/drbd/simulation/primaries.ts';
+import { renderDesign } from '#api/renderDesign.ts';
 import { productionExamples } from '#templates/production/index.ts';
 import { designOf } from '../support/designOf.ts';
 import { startEditor, type TestEditor } from '../support/editor.ts';
@@ -107,4 +111,61 @@ test('a scenario says which of two disks of one name fails', () => {
     'Data Disk /dev/vdb (alice) fails',
     'Data Disk /dev/vg0/kolab (alice) fails',
   ]);
+});
+
+describe('a failed disk affects only its own volume', () => {
+  const design = drop(designOf('drbd-single-primary'), { new: 'disk-data' }, 'drbd-kolab');
+  const { index } = engine.analyze(design);
+  const volumes = index.by(Volume, 'resourceId', 'drbd-kolab');
+  const servers = ['server-alice', 'server-bob'];
+  const diskOf = (server, volume) =>
+    index.children('drbd-kolab').find((one) => one['serverId'] === servers[server])['disks'][volume].backingId;
+  const fail = (elementId) => ({ type: 'fail', elementId });
+  const statesIn = ({ simulation }) =>
+    volumes.map(({ id }) => servers.map((server) => volumeFacts(simulation, 'drbd-kolab', id).replicas[server].disk));
+  const dataIn = ({ view, simulation }) =>
+    volumes.map((one) =>
+      resilience.dataStatus(one, view, (id) => (simulation.failed.has(id) ? 'data-lost' : 'available')),
+    );
+
+  test('in the state, the events and both pictures', async () => {
+    const after = engine.analyze(design, [fail(diskOf(1, 0))]);
+    expect(statesIn(after)).toEqual([
+      ['UpToDate', 'Diskless'],
+      ['UpToDate', 'UpToDate'],
+    ]);
+    expect(dataIn(after)).toEqual(['degraded', 'available']);
+    expect(after.simulation.steps.map(({ text }) => text)).toContain('bob has lost its backing disk for kolab/0.');
+    for (const style of ['docs', 'workbench']) {
+      const svg = await renderDesign(design, { format: 'svg', style, fail: [diskOf(1, 0)] });
+      expect(svg).toMatch(/>(Secondary|copy, no access)</);
+    }
+  });
+
+  test('so that disks of two volumes on two servers lose no data, although the agent promotes neither server', () => {
+    const after = engine.analyze(design, [fail(diskOf(0, 0)), fail(diskOf(1, 1))]);
+    expect(statesIn(after)).toEqual([
+      ['Diskless', 'UpToDate'],
+      ['UpToDate', 'Diskless'],
+    ]);
+    expect(dataIn(after)).toEqual(['degraded', 'degraded']);
+    expect(primariesOf(index.get('drbd-kolab'), after.simulation)).toEqual([]);
+  });
+
+  test('and both disks of one volume lose only that', () => {
+    expect(dataIn(engine.analyze(design, [fail(diskOf(0, 1)), fail(diskOf(1, 1))]))).toEqual([
+      'available',
+      'data-lost',
+    ]);
+  });
+
+  test('until it is replaced', () => {
+    const after = engine.analyze(design, [fail(diskOf(0, 1)), { type: 'recover', elementId: diskOf(0, 1) }]);
+    expect(dataIn(after)).toEqual(['available', 'available']);
+  });
+
+  test('and a failed server is told once', () => {
+    const told = (one) => engine.analyze(one, [fail('server-alice')]).simulation.steps.map(({ text }) => text);
+    expect(told(design)).toEqual(told(designOf('drbd-single-primary')));
+  });
 });

@@ -4,7 +4,7 @@ import type { DiagramMark, DiagramPart } from '#diagram/model/diagram.ts';
 import { Disk, mayName, Server } from '#kinds/common/index.ts';
 import type { DrawContext, ViewContext } from '#kinds/contract/kind.ts';
 import { Replica, Resource } from '../model/elements.ts';
-import { resourceFacts } from '../simulation/facts.ts';
+import { volumeFacts } from '../simulation/facts.ts';
 import { isAhead } from '../simulation/isAhead.ts';
 import { primariesOf } from '../simulation/primaries.ts';
 import { findMasters } from './findMasters.ts';
@@ -50,21 +50,21 @@ function markBackings(context: ViewContext, resourceId: ElementId): DiagramPart[
   const { index, simulation } = context;
   const resource = index.find(Resource, resourceId);
   const primaries = resource ? primariesOf(resource, simulation) : [];
-  const facts = resourceFacts(simulation, resourceId)?.replicas ?? {};
-  return replicasWithDisk(context, resourceId).flatMap(({ id, serverId, disks }) => {
-    const { disk, generations = [] } = facts[serverId] ?? {};
-    const isPrimary = primaries.includes(serverId);
-    const isSecondary = !isPrimary && !simulation.failed.has(serverId) && disk === 'UpToDate';
-    const isOutdated = !isPrimary && Object.values(facts).some((other) => isAhead(other.generations, generations));
-    return disks.flatMap(({ volumeId, backingId }) =>
-      [backingId, `${id}~${volumeId}`].map((elementId): DiagramPart => ({
+  return replicasWithDisk(context, resourceId).flatMap(({ id, serverId, disks }) =>
+    disks.flatMap(({ volumeId, backingId }) => {
+      const facts = volumeFacts(simulation, resourceId, volumeId)?.replicas ?? {};
+      const { disk, generations = [] } = facts[serverId] ?? {};
+      const isPrimary = primaries.includes(serverId);
+      const isSecondary = !isPrimary && !simulation.failed.has(serverId) && disk === 'UpToDate';
+      const isOutdated = !isPrimary && Object.values(facts).some((other) => isAhead(other.generations, generations));
+      return [backingId, `${id}~${volumeId}`].map((elementId): DiagramPart => ({
         part: 'mark',
         elementId,
         access: context.offerOf(volumeId, serverId).access,
         fillInDocs: true,
         ...(isSecondary && { isSecondary }),
         ...(isOutdated && { isOutdated }),
-      })),
-    );
-  });
+      }));
+    }),
+  );
 }

@@ -4,7 +4,7 @@ import type { DiagramPart } from '#diagram/model/diagram.ts';
 import { Disk, mayName } from '#kinds/common/index.ts';
 import type { DrawContext, ViewContext } from '#kinds/contract/kind.ts';
 import { RemoteCopy, Replica, Resource, Volume } from '../model/elements.ts';
-import { resourceFacts } from '../simulation/facts.ts';
+import { volumeFacts } from '../simulation/facts.ts';
 import { primariesOf } from '../simulation/primaries.ts';
 import { markRoles } from './markRoles.ts';
 import { isDisconnected, replicationOf } from './replicationOf.ts';
@@ -116,7 +116,7 @@ function stateOf(
 ): RowState {
   if (simulation.failed.has(serverId) || simulation.fenced.has(serverId)) return { word: 'offline', tone: 'bad' };
   if (role === 'tie-breaker') return { word: 'Tiebreaker', tone: 'standby' };
-  const disk = resourceFacts(simulation, resource.id)?.replicas[serverId]?.disk ?? 'UpToDate';
+  const disk = volumeFacts(simulation, resource.id, volume.id)?.replicas[serverId]?.disk ?? 'UpToDate';
   const isPrimary = primariesOf(resource, simulation).includes(serverId);
   if (isPrimary && offerOf(volume.id, serverId).access === 'none') return { word: 'no access', tone: 'bad' };
   if (disk !== 'UpToDate') return { word: disk, tone: 'caution' };

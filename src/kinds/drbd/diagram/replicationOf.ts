@@ -2,7 +2,7 @@ import type { ElementId } from '#core/model/element.ts';
 import type { SimulationState } from '#core/model/simulationState.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { Replica, type Resource, type Volume } from '../model/elements.ts';
-import { pairOf, resourceFacts } from '../simulation/facts.ts';
+import { pairOf, resourceFacts, volumeFacts } from '../simulation/facts.ts';
 import { isAhead } from '../simulation/isAhead.ts';
 import { primariesOf } from '../simulation/primaries.ts';
 
@@ -25,7 +25,7 @@ export function isDisconnected(one: Replica, other: Replica, simulation: Simulat
 
 /** The connections of one volume. Without a primary, they lead from the newest data, and else as the design intends. */
 export function replicationOf(volume: Volume, resource: Resource, { index, simulation }: ViewContext): Replication[] {
-  const facts = resourceFacts(simulation, resource.id);
+  const facts = volumeFacts(simulation, resource.id, volume.id);
   const replicas = index.by(Replica, 'resourceId', resource.id);
   const holders = replicas.filter((replica) => replica.disks.some((disk) => disk.volumeId === volume.id));
   const primaries = primariesOf(resource, simulation);

@@ -13,7 +13,7 @@ import { resyncLimit } from '../model/initialSync.ts';
 import { pairsOf } from '../model/pairs.ts';
 import { slowestLink } from '../model/slowestLink.ts';
 import { storageUnder } from '../model/storageUnder.ts';
-import { resourceFacts, type ResourceFacts } from '../simulation/facts.ts';
+import { factsOfVolumes, resourceFacts, volumeFacts, type ResourceFacts } from '../simulation/facts.ts';
 import { primariesOf } from '../simulation/primaries.ts';
 import { recoveryPhases } from './recoveryPhases.ts';
 import { remedies } from './remedies.ts';
@@ -51,7 +51,7 @@ function volumeStatus(
   { index, simulation }: ViewContext,
   statusOf: (id: ElementId) => DataStatus,
 ): DataStatus {
-  const facts = resourceFacts(simulation, volume.resourceId);
+  const facts = volumeFacts(simulation, volume.resourceId, volume.id);
   if (!facts) return 'available';
   if (remoteCopiesOf(volume.resourceId, index).some((copy) => isServing(copy, { index, simulation })))
     return 'degraded';
@@ -82,7 +82,11 @@ function divergedPairs({ replicas }: ResourceFacts): readonly (readonly [Element
 function describeDivision({ index, simulation }: ViewContext): readonly string[] {
   return index.all(Resource).flatMap(({ id, name }) => {
     const facts = resourceFacts(simulation, id);
-    return (facts ? divergedPairs(facts) : []).flatMap((pair) =>
+    return [
+      ...new Map(
+        (facts ? factsOfVolumes(facts) : []).flatMap(divergedPairs).map((pair) => [pair.join(), pair]),
+      ).values(),
+    ].flatMap((pair) =>
       [pair, pair.toReversed()].map(
         ([kept = '', lost = '']) =>
           `If ${formatName(index, kept)} keeps ${name}, everything written on ${formatName(index, lost)} since the disconnection is lost.`,

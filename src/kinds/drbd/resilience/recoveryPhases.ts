@@ -3,7 +3,7 @@ import type { RecoveryPhase } from '#core/resilience/report.ts';
 import { groupOf } from '#kinds/common/index.ts';
 import type { Recovery } from '#kinds/contract/kindResilience.ts';
 import { Resource, Volume } from '../model/elements.ts';
-import { resourceFacts } from '../simulation/facts.ts';
+import { factsOfVolumes, resourceFacts } from '../simulation/facts.ts';
 import { primariesOf } from '../simulation/primaries.ts';
 
 /** The defaults of `ping-int` and `ping-timeout`, in seconds (drbd.conf(5)). */
@@ -60,7 +60,10 @@ function stallOf(resource: Resource, recovery: Recovery, lacksQuorum: boolean): 
     .filter((pair) => !is.includes(pair))
     .map((pair) => pair.split(' '))
     .filter((pair) => pair.some((id) => primaries.includes(id)))
-    .filter((pair) => pair.every((id) => facts?.replicas[id]?.disk !== 'Diskless'));
+    .filter(
+      (pair) =>
+        !facts || factsOfVolumes(facts).some(({ replicas }) => pair.every((id) => replicas[id]?.disk !== 'Diskless')),
+    );
   const [primaryId] = primaries;
   if (lost.length === 0 || primaryId === undefined) return [];
   const detection = (resource.pingInt ?? PING_INTERVAL) + PING_TIMEOUT;

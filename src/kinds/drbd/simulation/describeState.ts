@@ -1,8 +1,8 @@
 import { groupBy } from '#core/model/groupBy.ts';
 import { formatAllNames, formatName, joinNames } from '#core/rules/formatNames.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
-import { Resource } from '../model/elements.ts';
-import { resourceFacts } from './facts.ts';
+import { Resource, Volume } from '../model/elements.ts';
+import { factsOfVolume, factsOfVolumes, resourceFacts, type ResourceFacts } from './facts.ts';
 import { primariesOf } from './primaries.ts';
 import { activityOf, replicaProblemsOf, type ResourceStatus } from './replicaStatus.ts';
 import { replicasOf } from './resourceContext.ts';
@@ -15,8 +15,18 @@ export function describeState({ index, simulation }: ViewContext): readonly stri
     const facts = resourceFacts(simulation, resource.id);
     if (!facts) return [];
     const now = { facts, index, simulation };
+    const describe = (resourceName: string, own: ResourceFacts): string => {
+      const [named, status] = [
+        { ...resource, resourceName },
+        { ...now, facts: own },
+      ];
+      return `${[...describePrimaries(named, status), ...describeOthers(named, status)].join('; ')}.`;
+    };
+    const alike = [...new Set(factsOfVolumes(facts).map((own) => describe(resource.resourceName, own)))];
     return [
-      `${[...describePrimaries(resource, now), ...describeOthers(resource, now)].join('; ')}.`,
+      ...(alike.length === 1
+        ? alike
+        : index.by(Volume, 'resourceId', resource.id).map(({ id, name }) => describe(name, factsOfVolume(facts, id)))),
       ...describeSplits(resource, now),
     ];
   });

@@ -21,7 +21,10 @@ export interface ReplicaFacts {
 
 /** The simulated state of a resource. */
 export interface ResourceFacts {
+  /** Each replica, in the worst state that one of its volumes has. */
   readonly replicas: Readonly<Record<ElementId, ReplicaFacts>>;
+  /** The replicas of each volume, if there are several. */
+  readonly volumes?: Readonly<Record<ElementId, ResourceFacts['replicas']>>;
   /** Servers whose replicas are connected, as "a b" with the lower id first. */
   readonly connected: readonly string[];
   /** The pairs of servers in split brain. They stay disconnected until a victim is chosen. */
@@ -46,6 +49,26 @@ export interface DrbdFacts {
 /** The simulated state of one resource. Undefined before the start. */
 export function resourceFacts(simulation: SimulationState, resourceId: ElementId): ResourceFacts | undefined {
   return drbdFacts(simulation)?.resources[resourceId];
+}
+
+/** The state of a resource as one of its volumes has it. */
+export function factsOfVolume(facts: ResourceFacts, volumeId: ElementId): ResourceFacts {
+  return { ...facts, replicas: facts.volumes?.[volumeId] ?? facts.replicas };
+}
+
+/** The simulated state of one volume. Undefined before the start. */
+export function volumeFacts(
+  simulation: SimulationState,
+  resourceId: ElementId,
+  volumeId: ElementId,
+): ResourceFacts | undefined {
+  const facts = resourceFacts(simulation, resourceId);
+  return facts && factsOfVolume(facts, volumeId);
+}
+
+/** The state of each volume of a resource. */
+export function factsOfVolumes(facts: ResourceFacts): readonly ResourceFacts[] {
+  return facts.volumes ? Object.keys(facts.volumes).map((id) => factsOfVolume(facts, id)) : [facts];
 }
 
 /** The DRBD state in a simulation. Undefined before the start. */

@@ -6,6 +6,7 @@ import { managedIdOf } from '../model/drbdDevice.ts';
 import { Replica, Resource } from '../model/elements.ts';
 import { connectReplicas } from './connect.ts';
 import { drbdFacts, pairOf, type DrbdFacts, type ReplicaFacts, type ResourceFacts } from './facts.ts';
+import { perVolume } from './perVolume.ts';
 import { isManaged, primariesOf } from './primaries.ts';
 import { promoteManually } from './promoteManually.ts';
 import { countQuorum } from './quorum.ts';
@@ -42,15 +43,17 @@ function joinFacts(facts: readonly DrbdFacts[]): DrbdFacts {
 
 function react(scene: ResourceContext): void {
   const { event } = scene.context;
-  if (event?.type === 'recover' && event.elementId === scene.resource.id) discardVictims(scene);
-  connectReplicas(scene);
-  resyncReplicas(scene);
-  countQuorum(scene);
+  perVolume(scene, (volume) => {
+    if (event?.type === 'recover' && event.elementId === scene.resource.id) discardVictims(volume);
+    connectReplicas(volume);
+    resyncReplicas(volume);
+    countQuorum(volume);
+  });
   promoteManually(scene);
 }
 
 function settle(scene: ResourceContext): void {
-  recordWrites(scene);
+  perVolume(scene, recordWrites);
 }
 
 function play(context: SimulationContext, act: (scene: ResourceContext) => void, started: boolean): Reaction {

@@ -1,5 +1,6 @@
 import { Volume } from '../model/elements.ts';
 import { isConnectedTo, isUp } from './connect.ts';
+import { factsOfVolumes } from './facts.ts';
 import { isManaged } from './primaries.ts';
 import { logEvent, replicaOn, serverName, type ResourceContext } from './resourceContext.ts';
 
@@ -37,10 +38,12 @@ function refusalOf(scene: ResourceContext, serverId: string): string | undefined
   const rival = facts.primaries.find((other) => isConnectedTo(scene, serverId, other));
   if (rival !== undefined && resource.mode !== 'dual-primary') return `${serverName(scene, rival)} is primary.`;
   if (!replicaOn(scene, serverId).quorate) return `${name} has no DRBD quorum.`;
-  const good = scene.replicas.some(
-    (other) =>
-      replicaOn(scene, other.serverId).disk === 'UpToDate' &&
-      (other.serverId === serverId || isConnectedTo(scene, serverId, other.serverId)),
+  const good = factsOfVolumes(facts).every((volume) =>
+    scene.replicas.some(
+      (other) =>
+        replicaOn({ facts: volume }, other.serverId).disk === 'UpToDate' &&
+        (other.serverId === serverId || isConnectedTo(scene, serverId, other.serverId)),
+    ),
   );
   return good ? undefined : `${name} has no access to up-to-date data.`;
 }

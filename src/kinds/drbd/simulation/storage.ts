@@ -13,7 +13,7 @@ import { drbdDevice, promotionNeeds } from '../model/drbdDevice.ts';
 import { Replica, Resource, type Volume } from '../model/elements.ts';
 import { hasFencedTieBreaker } from '../model/fencedTieBreaker.ts';
 import { storageUnder } from '../model/storageUnder.ts';
-import { pairOf, resourceFacts, type ResourceFacts } from './facts.ts';
+import { pairOf, volumeFacts, type ResourceFacts } from './facts.ts';
 import { primariesOf } from './primaries.ts';
 import { remoteCopiesOf } from '../model/remoteCopies.ts';
 import { isServing } from './remoteStates.ts';
@@ -70,7 +70,7 @@ function refusalOf(
   if (!primariesOf(resource, simulation).includes(serverId)) {
     return `${server} is secondary for ${resource.resourceName} and cannot open the device.`;
   }
-  const facts = resourceFacts(simulation, resource.id);
+  const facts = volumeFacts(simulation, resource.id, volume.id);
   if (facts?.replicas[serverId]?.quorate === false) {
     const effect = resource.onNoQuorum === 'suspend-io' ? 'writes are suspended' : 'writes fail with I/O errors';
     return `${server} has lost DRBD quorum for ${resource.resourceName}: ${effect}.`;

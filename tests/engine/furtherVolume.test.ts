@@ -3,6 +3,7 @@ import { engine } from '#engine/engine.ts';
 import { Disk } from '#kinds/common/index.ts';
 import { Resource, Volume } from '#kinds/drbd/index.ts';
 import { resilience } from '#kinds/drbd/resilience/index.ts';
+import { describeState } from '#kinds/drbd/simulation/describeState.ts';
 import { volumeFacts } from '#kinds/drbd/simulation/facts.ts';
 import { primariesOf } from '#kinds/drbd/simulation/primaries.ts';
 import { renderDesign } from '#api/renderDesign.ts';
@@ -159,6 +160,15 @@ describe('a failed disk affects only its own volume', () => {
     ]);
   });
 
+  test('which the new primary then writes alone', () => {
+    const { simulation, view } = engine.analyze(design, [fail(diskOf(0, 0))]);
+    expect(simulation.steps.at(-1).text).toBe('bob writes to kolab/0 without replication.');
+    expect(describeState(view)).toEqual([
+      'bob is primary for kolab/0; alice has lost its disk.',
+      'bob is primary for kolab/1; alice is secondary and cannot read its replica.',
+    ]);
+  });
+
   test('until it is replaced', () => {
     const after = engine.analyze(design, [fail(diskOf(0, 1)), { type: 'recover', elementId: diskOf(0, 1) }]);
     expect(dataIn(after)).toEqual(['available', 'available']);
@@ -169,3 +179,26 @@ describe('a failed disk affects only its own volume', () => {
     expect(told(design)).toEqual(told(designOf('drbd-single-primary')));
   });
 });
+
+test.each(RESOURCES)(
+  'with a further volume, $resource.name in $id survives failed servers and links as before',
+  ({ design, resource }) => {
+    const larger = drop(design, { new: 'disk-data' }, resource.id);
+    const ids = Object.values(design.elements).flatMap(({ id, type }) =>
+      ['server', 'network'].includes(type) ? id : [],
+    );
+    for (const elementId of ids) {
+      const events = [
+        { type: 'fail', elementId },
+        { type: 'recover', elementId },
+      ];
+      for (const scenario of [events.slice(0, 1), events]) {
+        const [before, after] = [design, larger].map((one) => {
+          const { simulation, view } = engine.analyze(one, scenario);
+          return [simulation.steps.map(({ text }) => text), describeState(view)];
+        });
+        expect(after).toEqual(before);
+      }
+    }
+  },
+);

@@ -19,7 +19,7 @@ export function connectReplicas(scene: ResourceContext): void {
   for (const [a, b] of pairs) {
     const key = pairOf(a, b);
     if (connected.includes(key) || !before.includes(key) || !isUp(scene, a) || !isUp(scene, b)) continue;
-    const text = `${serverName(scene, a)} and ${serverName(scene, b)} stop replicating ${scene.resource.resourceName}.`;
+    const text = `${serverName(scene, a)} and ${serverName(scene, b)} stop replicating ${scene.name}.`;
     const isToTieBreaker = scene.replicas.some(
       ({ role, serverId }) => role === 'tie-breaker' && [a, b].includes(serverId),
     );
@@ -65,7 +65,7 @@ function checkDisks(scene: ResourceContext): void {
     const name = serverName(scene, serverId);
     if (!works && disk !== 'Diskless') {
       updateReplica(scene, serverId, { disk: 'Diskless' });
-      const text = `${name} has lost its backing disk for ${scene.resource.resourceName}.`;
+      const text = `${name} has lost its backing disk for ${scene.name}.`;
       logEvent(scene, { text, why: ON_IO_ERROR[scene.resource.onIoError ?? 'detach'], mood: 'bad' }, [serverId]);
     }
     // The kernel refuses to attach data older than what the peers have seen (drbd_nl.c, exposed data generation).

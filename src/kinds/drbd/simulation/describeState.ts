@@ -16,11 +16,8 @@ export function describeState({ index, simulation }: ViewContext): readonly stri
     if (!facts) return [];
     const now = { facts, index, simulation };
     const describe = (resourceName: string, own: ResourceFacts): string => {
-      const [named, status] = [
-        { ...resource, resourceName },
-        { ...now, facts: own },
-      ];
-      return `${[...describePrimaries(named, status), ...describeOthers(named, status)].join('; ')}.`;
+      const status = { ...now, facts: own };
+      return `${[...describePrimaries(resource, resourceName, status), ...describeOthers(resource, status)].join('; ')}.`;
     };
     const alike = [...new Set(factsOfVolumes(facts).map((own) => describe(resource.resourceName, own)))];
     return [
@@ -32,8 +29,7 @@ export function describeState({ index, simulation }: ViewContext): readonly stri
   });
 }
 
-function describePrimaries(resource: Resource, now: ResourceStatus): readonly string[] {
-  const { resourceName } = resource;
+function describePrimaries(resource: Resource, resourceName: string, now: ResourceStatus): readonly string[] {
   const copy = remoteCopiesOf(resource.id, now.index).find((one) => isServing(one, now));
   if (copy) return [`${formatName(now.index, copy.serverId)} is primary for ${resourceName}`];
   const primaries = primariesOf(resource, now.simulation).map((id) => ({

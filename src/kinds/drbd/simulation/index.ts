@@ -62,6 +62,7 @@ function play(context: SimulationContext, act: (scene: ResourceContext) => void,
   const played = context.index.all(Resource).map((resource) => {
     const scene: ResourceContext = {
       resource,
+      name: resource.resourceName,
       replicas: replicasOf(resource, context),
       context,
       facts: before.resources[resource.id] ?? { replicas: {}, connected: [], splitBrain: [], primaries: [] },

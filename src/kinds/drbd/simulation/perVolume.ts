@@ -9,11 +9,11 @@ const WORST_FIRST: readonly DiskState[] = ['Diskless', 'Inconsistent', 'Outdated
 export function perVolume(scene: ResourceContext, act: (scene: ResourceContext) => void): void {
   const volumes = scene.context.index.by(Volume, 'resourceId', scene.resource.id);
   if (volumes.length < 2) return act(scene);
-  const play = ({ id }: Volume, resourceName: string): ResourceContext & { readonly id: ElementId } => {
+  const play = ({ id }: Volume, name: string): ResourceContext & { readonly id: ElementId } => {
     const part = {
       ...scene,
       id,
-      resource: { ...scene.resource, resourceName },
+      name,
       replicas: scene.replicas.map((one) => ({ ...one, disks: one.disks.filter(({ volumeId }) => volumeId === id) })),
       facts: factsOfVolume(scene.facts, id),
       steps: [],
@@ -22,7 +22,7 @@ export function perVolume(scene: ResourceContext, act: (scene: ResourceContext) 
     return part;
   };
   // What happens to all volumes is told once, of the resource. Otherwise each event names its volume.
-  const alike = volumes.map((volume) => play(volume, scene.resource.resourceName));
+  const alike = volumes.map((volume) => play(volume, scene.name));
   const isAlike = new Set(alike.map(({ steps }) => JSON.stringify(steps))).size === 1;
   const parts = isAlike ? alike : volumes.map((volume) => play(volume, volume.name));
   scene.steps.push(...parts.slice(0, isAlike ? 1 : undefined).flatMap(({ steps }) => steps));

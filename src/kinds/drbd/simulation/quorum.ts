@@ -31,7 +31,7 @@ export function countQuorum(scene: ResourceContext): void {
 
 function describeQuorum(scene: ResourceContext, serverId: ElementId, quorate: boolean): void {
   const verb = quorate ? 'has' : 'has lost';
-  const text = `${serverName(scene, serverId)} ${verb} DRBD quorum for ${scene.resource.resourceName}.`;
+  const text = `${serverName(scene, serverId)} ${verb} DRBD quorum for ${scene.name}.`;
   const effect = scene.resource.onNoQuorum === 'suspend-io' ? 'Writes are suspended.' : 'Writes fail with I/O errors.';
   logEvent(scene, { text, why: quorate ? '' : effect, mood: quorate ? 'good' : 'bad' }, [serverId]);
 }
@@ -44,7 +44,7 @@ function waitForHandler(scene: ResourceContext, serverId: ElementId): void {
   const { resource, context } = scene;
   if (replicaOn(scene, serverId).waitedAt === context.at) return;
   updateReplica(scene, serverId, { waitedAt: context.at });
-  const text = `${serverName(scene, serverId)} has no DRBD quorum for ${resource.resourceName} until its fence-peer handler returns.`;
+  const text = `${serverName(scene, serverId)} has no DRBD quorum for ${scene.name} until its fence-peer handler returns.`;
   const why =
     resource.onNoQuorum === 'suspend-io'
       ? 'Writes wait. If Pacemaker happens to check the resource meanwhile, it restarts the services on the same server.'

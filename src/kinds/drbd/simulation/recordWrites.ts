@@ -41,13 +41,13 @@ function beginGeneration(
   for (const id of receivers) updateReplica(scene, id, { generations: [...current, generation] });
   const name = serverName(scene, primary);
   if (missed && ahead.length > 0) {
-    const text = `${name} writes to a stale replica of ${scene.resource.resourceName}.`;
+    const text = `${name} writes to a stale replica of ${scene.name}.`;
     const why = `The latest writes from ${ahead.map((id) => serverName(scene, id)).join(' and ')} are missing on this replica.`;
     logEvent(scene, { text, why, mood: 'bad' }, [primary, ...ahead]);
   } else {
     const missing = behind.map((id) => serverName(scene, id)).join(' and ');
     const how = receivers.length > 1 ? `without replicating to ${missing}` : 'without replication';
-    const text = `${name} writes to ${scene.resource.resourceName} ${how}.`;
+    const text = `${name} writes to ${scene.name} ${how}.`;
     logEvent(scene, { text, why: 'DRBD tracks the changed blocks for a later resync.', mood: 'neutral' }, [primary]);
   }
 }
@@ -81,6 +81,6 @@ function holdBackRival(scene: ResourceContext): void {
 function outdate(scene: ResourceContext, serverId: ElementId): void {
   if (replicaOn(scene, serverId).disk !== 'UpToDate') return;
   updateReplica(scene, serverId, { disk: 'Outdated' });
-  const text = `The replica of ${scene.resource.resourceName} on ${serverName(scene, serverId)} is outdated.`;
+  const text = `The replica of ${scene.name} on ${serverName(scene, serverId)} is outdated.`;
   logEvent(scene, { text, why: 'It cannot be promoted until it has resynced.', mood: 'neutral' }, [serverId]);
 }

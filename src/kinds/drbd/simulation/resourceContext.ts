@@ -6,6 +6,8 @@ import type { ReplicaFacts, ResourceFacts } from './facts.ts';
 /** The mutable state and the event log of one resource, for the duration of one simulation call. */
 export interface ResourceContext {
   readonly resource: Resource;
+  /** What the events call the resource, or the volume that they are about. */
+  readonly name: string;
   readonly replicas: readonly Replica[];
   readonly context: SimulationContext;
   facts: ResourceFacts;

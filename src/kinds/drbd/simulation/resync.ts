@@ -27,7 +27,7 @@ export function discardVictims(scene: ResourceContext): void {
     if (!scene.facts.splitBrain.includes(pairOf(a, b))) continue;
     const [survivor, victim] = primaries.includes(b) && !primaries.includes(a) ? [b, a] : [a, b];
     updateReplica(scene, victim, { generations: [], disk: 'Inconsistent' });
-    const text = `${serverName(scene, victim)} discards its changes to ${scene.resource.resourceName}.`;
+    const text = `${serverName(scene, victim)} discards its changes to ${scene.name}.`;
     const why = `${serverName(scene, survivor)} was selected as the split-brain survivor (discard-my-data).`;
     logEvent(scene, { text, why, mood: 'bad' }, [survivor, victim]);
   }
@@ -57,7 +57,7 @@ function discardSecondary(scene: ResourceContext, a: ElementId, b: ElementId): b
   if (survivor === undefined || other !== undefined || replicaOn(scene, survivor).disk !== 'UpToDate') return false;
   if (splitBrainPolicies(scene.resource)[1] !== 'discard-secondary') return false;
   const victim = survivor === a ? b : a;
-  const text = `${serverName(scene, victim)} discards its changes to ${scene.resource.resourceName}.`;
+  const text = `${serverName(scene, victim)} discards its changes to ${scene.name}.`;
   const why = 'Both servers have written independently, and the split-brain policy is discard-secondary.';
   logEvent(scene, { text, why, mood: 'bad' }, [survivor, victim]);
   return copy(scene, survivor, victim);
@@ -87,7 +87,7 @@ function copy(scene: ResourceContext, source: ElementId, target: ElementId): boo
   const { disk, generations } = replicaOn(scene, source);
   if (disk !== 'UpToDate') return false;
   updateReplica(scene, target, { disk: 'UpToDate', generations, syncedAt: scene.context.at });
-  const text = `${serverName(scene, target)} resyncs ${scene.resource.resourceName} from ${serverName(scene, source)}.`;
+  const text = `${serverName(scene, target)} resyncs ${scene.name} from ${serverName(scene, source)}.`;
   logEvent(scene, { text, why: 'It receives the writes that it missed.', mood: 'good' }, [target, source]);
   return true;
 }
@@ -100,7 +100,7 @@ function part(scene: ResourceContext, a: ElementId, b: ElementId): boolean {
     connected: scene.facts.connected.filter((pair) => pair !== key),
   };
   const names = `${serverName(scene, a)} and ${serverName(scene, b)}`;
-  const text = `Split brain on ${scene.resource.resourceName}: ${names} disconnect.`;
+  const text = `Split brain on ${scene.name}: ${names} disconnect.`;
   const policy = unpredictablePolicy(scene, a, b);
   const automatic =
     policy === undefined ? '' : ` The policy ${policy} may do so automatically, which is not simulated.`;

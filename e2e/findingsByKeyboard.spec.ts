@@ -187,6 +187,28 @@ test('F8 shows the finding over the full-screen diagram', async ({ workbench, pa
   await expect(strip).toHaveCount(0);
 });
 
+test('F8 shows the finding also in the moment when full screen begins, and not on the next time', async ({
+  workbench,
+  page,
+}) => {
+  await workbench.startFrom('DRBD, single-primary');
+  await workbench.box(/^bob, Server/).click({ position: { x: 40, y: 10 } });
+  // The key arrives when the browser is in full screen, but before the app hears of it.
+  await page.evaluate(() => {
+    const press = () => document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'F8', bubbles: true }));
+    window.addEventListener('fullscreenchange', press, { capture: true, once: true });
+  });
+  const strip = workbench.part(testIds.findingStrip);
+  const leave = workbench.part(testIds.diagram).getByRole('button', { name: 'Exit full screen' });
+  await page.keyboard.press('Alt+Shift+F');
+  await expect(strip).toBeInViewport();
+  await leave.click();
+  await expect(leave).toHaveCount(0);
+  await page.keyboard.press('Alt+Shift+F');
+  await expect(leave).toBeVisible();
+  await expect(strip).toHaveCount(0);
+});
+
 test('the menu and the rename box of an element open over the full-screen diagram', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   const isFull = (): Promise<boolean> => page.evaluate(() => document.fullscreenElement !== null);

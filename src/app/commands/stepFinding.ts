@@ -2,7 +2,14 @@ import type { CheckedAnalysis } from '#engine/addRules.ts';
 import type { FindingEntry } from '../state/findings/arrangeFindings.ts';
 import { withFindings } from '../state/findings/checkedAnalysis.ts';
 import { activeEntries, isGroupOpen, nextEntry } from '../state/findings/findingRows.ts';
-import { announceStep, arrangementOf, goToRow, openGroup, useFindingsView } from '../state/findings/findingsView.ts';
+import {
+  announceStep,
+  arrangementOf,
+  goToRow,
+  openGroup,
+  showInStrip,
+  useFindingsView,
+} from '../state/findings/findingsView.ts';
 import { showTab } from '../state/shellState.ts';
 import { currentDesign, notify, select } from '../state/store.ts';
 import { SEVERITY } from '../ui/severity.ts';
@@ -32,7 +39,8 @@ function step(analysis: CheckedAnalysis, direction: 1 | -1): void {
   const isListHidden = document.fullscreenElement !== null;
   const takesFocus = !isListHidden && !isTypingElsewhere();
   // On a narrow screen the tab would replace the diagram.
-  if (!isListHidden) showTab('findings');
+  if (isListHidden) showInStrip(next.key);
+  else showTab('findings');
   if (!isGroupOpen(next.group, view.touched)) openGroup(next.group.key, true);
   selectFinding(next, takesFocus);
   const { finding } = next;

@@ -1,4 +1,3 @@
-import { useState } from 'react';
 import { Notices } from '../../components/Notices.tsx';
 import { useCheckedAnalysis } from '../../state/findings/checkedAnalysis.ts';
 import { activeEntries } from '../../state/findings/findingRows.ts';
@@ -27,9 +26,8 @@ function FindingStrip() {
   const view = useFindingsView();
   const analysis = useCheckedAnalysis((state) => state.analysis);
   const selection = useEditor((state) => state.selection);
-  const [stepsBefore] = useState(view.steps);
-  const entry = analysis && activeEntries(arrangementOf(analysis, view)).find(({ key }) => key === view.current);
-  if (!entry || view.steps === stepsBefore || !selection.includes(entry.finding.elementId)) return null;
+  const entry = analysis && activeEntries(arrangementOf(analysis, view)).find(({ key }) => key === view.inStrip);
+  if (!entry || !selection.includes(entry.finding.elementId)) return null;
   const { title, elementName, message, severity } = entry.finding;
   const { icon: Icon, one, text } = SEVERITY[severity];
   return (

@@ -1,3 +1,4 @@
+import { showInStrip } from '../../state/findings/findingsView.ts';
 import { notify } from '../../state/store.ts';
 import { focusLocation, returnFocus } from '../../ui/focusLocation.ts';
 import { moveFocus } from '../../ui/moveFocus.ts';
@@ -17,6 +18,7 @@ export async function toggleFullScreen(): Promise<void> {
 async function showFull(pane: HTMLElement | null): Promise<void> {
   if (!pane) return;
   const before = focusLocation();
+  showInStrip(undefined);
   await pane.requestFullscreen();
   // Focus the diagram, so that the navigation keys work in it.
   moveFocus(() => pane.querySelector<SVGElement>('[data-element][tabindex="0"]')?.focus());

@@ -24,8 +24,8 @@ interface FindingsView {
   readonly explained: ReadonlySet<string>;
   /** The text in the live region for screen readers. */
   readonly announcement: string;
-  /** How many times the user has stepped to a finding by keyboard. */
-  readonly steps: number;
+  /** The finding that the user has stepped to in full screen, where a strip stands in for the list. */
+  readonly inStrip: string | undefined;
 }
 
 /** The filter that shows everything. */
@@ -46,7 +46,7 @@ export const useFindingsView = createStore<FindingsView>(() => ({
   focusOn: undefined,
   explained: new Set(),
   announcement: '',
-  steps: 0,
+  inStrip: undefined,
 }));
 
 const set = useFindingsView.setState;
@@ -79,13 +79,15 @@ export function openGroup(key: string, open: boolean): void {
   set(({ touched }) => ({ touched: new Map(touched).set(key, open) }));
 }
 
-/** Counts a keyboard step to a finding, and announces a text to screen readers. */
+/** Shows a finding over the full-screen diagram, or none. */
+export function showInStrip(key: string | undefined): void {
+  set({ inStrip: key });
+}
+
+/** Announces a keyboard step to screen readers. */
 export function announceStep(text: string): void {
   // A live region ignores an identical text, so a repeated one is altered.
-  set(({ announcement, steps }) => ({
-    announcement: announcement === text ? `${text}\u00a0` : text,
-    steps: steps + 1,
-  }));
+  set(({ announcement }) => ({ announcement: announcement === text ? `${text}\u00a0` : text }));
 }
 
 /** Makes a row the current one; `takesFocus` moves the keyboard there, too. */

@@ -43,6 +43,11 @@ test('an author exports one server, with or without the failure, with a title an
   expect(png.name).toBe('drbd-single-primary-part.png');
   expect(png.bytes.includes('server-alice')).toBe(false);
   await workbench.expectAccessibleInAllLooks();
+
+  await dialog.getByRole('button', { name: 'Create document…' }).click();
+  const document = page.getByRole('dialog', { name: 'Design document' });
+  await expect(document.getByLabel('What has changed since…')).toBeVisible();
+  await expect(document.getByText('shows the current failure scenario')).toHaveCount(0);
 });
 
 test('finding badges are off at first, and the design is embedded only while the box is checked', async ({

@@ -44,6 +44,15 @@ test('a look from a DOT file is kept for new designs, and the command writes the
   await workbench.chooseStyle('Workbench');
   await expect(workbench.figure().locator('[fill="#e0f2e9"]').first()).toBeVisible();
   await expect(workbench.figure()).toHaveCSS('font-family', /^Verdana/);
+
+  await page.getByRole('button', { name: 'Look…' }).click();
+  await expect(dialog.getByLabel('Use for new designs too')).toBeChecked();
+  await dialog.getByRole('button', { name: /^Reset to/ }).click();
+  await expect(dialog.getByLabel('Use for new designs too')).not.toBeChecked();
+  await dialog.getByRole('button', { name: 'Apply' }).click();
+  await expect(workbench.figure()).not.toHaveCSS('font-family', /^Verdana/);
+  await workbench.switchToTemplate('NAS');
+  await expect(workbench.figure(), 'resetting one design keeps the default').toHaveCSS('font-family', /^Verdana/);
 });
 
 test('the preview follows each setting, a bad value or file is explained, and one Undo takes it all back', async ({

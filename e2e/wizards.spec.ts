@@ -29,3 +29,26 @@ test('a wizard adds a GlusterFS volume to an open design by keyboard, as one und
   await page.keyboard.press('Control+z');
   await expect(workbench.box(/^brick-a, /)).toHaveCount(0);
 });
+
+test('a wizard names the warnings that it would bring, and its refusal ends with the wrong value', async ({
+  workbench,
+  page,
+}) => {
+  await workbench.part(testIds.start).getByRole('button', { name: 'Create with the wizard' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Create a design' });
+  const names = dialog.getByRole('textbox', { name: 'Hostnames' });
+  await dialog.getByLabel('Client subnet').fill('10.0.0.0/8');
+  await expect(dialog.getByText(/^Introduces/)).toContainText(/warnings.*Duplicate subnet/);
+  await names.fill('web1, web1');
+  await dialog.getByRole('button', { name: 'Create', exact: true }).click();
+  await expect(names).toBeFocused();
+  await expect(dialog.getByRole('status').first()).toContainText('already exists');
+  await names.fill('web1, web2');
+  await dialog.getByRole('button', { name: 'Create', exact: true }).click();
+  await expect(workbench.part(testIds.findingsCount)).toContainText('warnings');
+  expect(await page.getByRole('contentinfo').textContent()).not.toContain('already exists');
+
+  await page.getByRole('button', { name: 'Designs', exact: true }).click();
+  await expect(workbench.part(testIds.start)).toBeVisible();
+  await expect(page.getByRole('contentinfo')).not.toContainText('Checking');
+});

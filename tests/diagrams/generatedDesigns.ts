@@ -16,7 +16,12 @@ const run = (wizard: Wizard, values: Record<string, fc.Arbitrary<unknown>>) =>
   fc.record(values).map((chosen) => (design: Design) => fromWizard(wizard, chosen, design));
 
 const deployment = fc.oneof(
-  run(drbdCluster, { servers: between(2, 4), resources: between(1, 3), tieBreaker: fc.boolean() }),
+  fc
+    .record({ servers: between(2, 4), resources: between(1, 3), tieBreaker: fc.boolean() })
+    .map(
+      (chosen) => (design: Design) =>
+        fromWizard(drbdCluster, { ...chosen, tieBreaker: chosen.tieBreaker && chosen.servers === 2 }, design),
+    ),
   run(glusterVolume, { form: fc.constantFrom('make-replica-3', 'add-arbiter', 'make-2-plus-1'), sets: between(1, 3) }),
   run(sanCluster, { servers: between(2, 5), luns: between(1, 4) }),
   run(nasClients, { servers: between(2, 7), exports: between(1, 3), cluster: fc.boolean() }),

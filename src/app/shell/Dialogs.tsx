@@ -83,7 +83,9 @@ export function Dialogs() {
     case 'export':
       return <ExportDialog at={dialog.at} onClose={closeDialog} />;
     case 'document':
-      return <DocumentDialog prints={dialog.prints === true} onClose={closeDialog} />;
+      return (
+        <DocumentDialog prints={dialog.prints === true} isHealthy={dialog.isHealthy === true} onClose={closeDialog} />
+      );
     case 'view':
       return <ViewDialog isNew={dialog.isNew} onClose={closeDialog} />;
     case 'look':

@@ -9,6 +9,7 @@ import { useShownEditor } from '../state/shownEditor.ts';
 import { useEditor } from '../state/store.ts';
 import { useFileStatus } from '../state/useFileStatus.ts';
 import { testIds } from '../ui/testIds.ts';
+import { useIsStartPage } from './useIsStartPage.ts';
 
 const DesignStatus = lazyWithPreload(() => import('./DesignStatus.tsx').then((module) => module.DesignStatus));
 
@@ -23,10 +24,12 @@ const SPARE = 'max-md:hidden group-has-data-notice/bar:hidden';
 /** The line at the bottom: findings, scenario, the latest notice, and where the design is saved. */
 export function StatusBar() {
   const size = useShownEditor((state) => elementCount(state.history.present));
+  // Only the editor checks the design.
+  const isStartPage = useIsStartPage();
   return (
     <footer className="group/bar flex min-h-7 items-center gap-3 border-t border-line bg-surface px-3 text-xs whitespace-nowrap text-muted max-lg:min-h-9.25">
       <div className={`flex items-center gap-3 ${MAKES_ROOM}`}>
-        {size === 0 ? <EmptyDesignStatus /> : <DesignStatus />}
+        {size === 0 ? <EmptyDesignStatus /> : !isStartPage && <DesignStatus />}
       </div>
       <Notices place="status bar" />
       <div className={`flex min-w-0 items-center gap-3 ${MAKES_ROOM}`}>

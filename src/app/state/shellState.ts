@@ -21,7 +21,7 @@ export type OpenDialog =
   /** `typed` holds the keys pressed while the command list was loading, and `isEntered` whether Enter followed. */
   | { readonly name: 'commands'; readonly typed?: string; readonly isEntered?: boolean }
   | { readonly name: 'export'; readonly at?: 'link' | 'more' }
-  | { readonly name: 'document'; readonly prints?: boolean }
+  | { readonly name: 'document'; readonly prints?: boolean; readonly isHealthy?: boolean }
   | { readonly name: 'view'; readonly isNew: boolean }
   /** `given`: the look of a file that was opened. */
   | { readonly name: 'look'; readonly given?: LookChoice }

@@ -32,7 +32,9 @@ export const drbdCluster = defineWizard({
     ringSubnet: subnet('Cluster subnet', '10.2.1.0/24'),
   }),
   build: (builder, wanted) => {
-    const needsThird = wanted.tieBreaker && wanted.servers === 2;
+    const needsThird = wanted.tieBreaker;
+    if (needsThird && wanted.servers !== 2)
+      throw new BuildError(`A tiebreaker is for two servers, but there are ${wanted.servers}.`, 'tieBreaker');
     const count = wanted.servers + (needsThird ? 1 : 0);
     ensureNetwork(builder, 'clientSubnet', wanted.clientSubnet, count);
     ensureNetwork(builder, 'replicationSubnet', wanted.replicationSubnet, count);

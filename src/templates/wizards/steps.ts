@@ -35,7 +35,10 @@ export function ensureNetwork(builder: Builder, parameter: keyof typeof NETWORKS
   // The proposed subnet can be that of a SAN fabric. The edits that follow then choose a free one.
   if (taken && isDefaultSubnet(cidr) && !openNetworks(builder.index).includes(taken)) return;
   if (taken)
-    throw new BuildError(`The subnet ${cidr} is already used by ${taken.name}. Choose another subnet.`, parameter);
+    throw new BuildError(
+      `The ${taken.name} network has the subnet ${cidr} too. Choose another for one of them.`,
+      parameter,
+    );
   const room = countFreeHosts(cidr);
   // A rule reports a malformed subnet.
   if (parseSubnet(cidr) && room < hosts)

@@ -153,8 +153,10 @@ test.each([
   [
     drbdCluster,
     { clientSubnet: '10.1.1.0/24' },
-    'The subnet 10.1.1.0/24 is already used by client. Choose another subnet.',
+    'The client network has the subnet 10.1.1.0/24 too. Choose another for one of them.',
   ],
+  [drbdCluster, { servers: 3, tieBreaker: true }, 'A tiebreaker is for two servers, but there are 3'],
+  [drbdCluster, { hostNames: ['localhost'] }, 'loopback'],
   [glusterVolume, { form: '__proto__' }, 'form'],
 ])('%# is refused with the reason', (wizard, values, why) => {
   expect(whyNot(wizard, values)).toContain(why);

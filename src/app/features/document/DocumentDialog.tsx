@@ -1,6 +1,7 @@
 import { Download, Printer } from 'lucide-react';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { patchView } from '#core/edits/patchView.ts';
+import { NO_EVENTS } from '#core/model/simulationState.ts';
 import { styleFields } from '#core/model/views.ts';
 import { DOCUMENT_FORMATS, type DocumentFormat } from '#formats/printers/printDocument.ts';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -23,13 +24,24 @@ const FORMAT_NAMES: Readonly<Record<DocumentFormat, string>> = {
   rst: 'reST',
 };
 
-/** The design document with its settings, a preview and its downloads. With `prints`, it is printed as soon as it is ready. */
-export function DocumentDialog({ prints, onClose }: { readonly prints: boolean; readonly onClose: () => void }) {
+/**
+ * The design document with its settings, a preview and its downloads. With `prints`, it is printed as soon as it is ready.
+ * With `isHealthy`, it leaves out the simulated failure.
+ */
+export function DocumentDialog({
+  prints,
+  isHealthy,
+  onClose,
+}: {
+  readonly prints: boolean;
+  readonly isHealthy: boolean;
+  readonly onClose: () => void;
+}) {
   const present = useEditor((state) => state.history.present);
   const style = useDiagramStyle((state) => state.style);
   // The only view of a design has the style of the screen, even if it does not store one.
   const design = useMemo(() => (present.views ? present : patchView(present, styleFields(style))), [present, style]);
-  const events = useEditor((state) => state.events);
+  const events = useEditor((state) => (isHealthy ? NO_EVENTS : state.events));
   const [showsChanges, setShowsChanges] = useState(false);
   const [earlier, setEarlier] = useState<PickedDesign>();
   const live = useDocument(design, events, earlier);

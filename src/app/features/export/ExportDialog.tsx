@@ -68,7 +68,7 @@ export function ExportDialog({
             />
           </Row>
           <Row label="Design document" hint="For a customer: Word, PDF, HTML, Markdown or reST">
-            <Button onClick={() => openDialog({ name: 'document' })}>
+            <Button onClick={() => openDialog({ name: 'document', isHealthy: analysis.events.length === 0 })}>
               <FileText aria-hidden="true" size={14} /> Create document…
             </Button>
           </Row>

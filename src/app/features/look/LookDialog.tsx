@@ -38,12 +38,14 @@ export function LookDialog({
   const [design] = useState(currentDesign);
   // The draft holds what was typed, also if it is invalid.
   const [draft, setDraft] = useState(() => asOwnLook(given ?? lookChoiceOf(design)));
-  const [wasDefault] = useState(() => readDefaultLookText() === printLook(lookChoiceOf(design)));
-  const [isDefault, setIsDefault] = useState(wasDefault && given === undefined);
+  const [keptText] = useState(readDefaultLookText);
+  // Undo cannot restore the look of new designs, so only a click on its box changes it.
+  const [keeps, setKeeps] = useState<boolean>();
   const [opened, setOpened] = useState<OpenedFile>();
   const input = useRef<HTMLInputElement>(null);
   const checked = useMemo(() => ownLookSchema.safeParse(asOwnLook(simplestLook(draft))), [draft]);
   const look = useMemo(() => checked.data && simplestLook(checked.data), [checked]);
+  const isKept = look !== undefined && printLook(look) === keptText;
   const errors = new Map(checked.error?.issues.map(({ path, message }) => [path.join('.'), `${message}.`]));
 
   const open = async (file: File): Promise<void> => {
@@ -55,7 +57,7 @@ export function LookDialog({
     if (read.ok) setDraft(asOwnLook(read.value.look));
   };
   const apply = (chosen: LookChoice): void => {
-    if (isDefault || (wasDefault && given === undefined)) saveDefaultLookText(isDefault ? printLook(chosen) : '');
+    if (keeps !== undefined && keeps !== isKept) saveDefaultLookText(keeps ? printLook(chosen) : '');
     onClose();
     setLook(chosen);
   };
@@ -111,8 +113,8 @@ export function LookDialog({
             <input
               type="checkbox"
               className="size-4 shrink-0 accent-accent"
-              checked={isDefault}
-              onChange={({ target }) => setIsDefault(target.checked)}
+              checked={keeps ?? isKept}
+              onChange={({ target }) => setKeeps(target.checked)}
             />
             Use for new designs too
           </label>

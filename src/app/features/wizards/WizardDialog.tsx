@@ -6,7 +6,7 @@ import { wizards } from '#templates/wizards/index.ts';
 import { wizardVerdict, type Wizard, type WizardRequest } from '#templates/wizards/wizard.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { blankAppDesign } from '../../state/appDefaults.ts';
-import { applyVerdict, currentDesign, notify, select, useEditor } from '../../state/store.ts';
+import { applyVerdict, currentDesign, select, useEditor } from '../../state/store.ts';
 import { withDefaultLook } from '../../state/defaultLook.ts';
 import { replaceInChosenStyle } from '../../state/diagramStyle.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -53,12 +53,11 @@ export function WizardDialog({
     // The preview can lag behind, so its invalid parameter may have been corrected. Validate again.
     const previewErrorId = preview.ok ? undefined : parameterId(wizard, preview.parameter ?? '');
     const unread = wrong.find(({ id }) => id !== previewErrorId);
+    const verdict = wizardVerdict(engine, design, wanted);
     if (unread) unread.focus();
+    // The preview shows the reason. A notice would stay after the value has been corrected.
+    else if (!verdict.ok) document.getElementById(parameterId(wizard, verdict.parameter ?? ''))?.focus();
     else if (run(wanted)) onClose();
-    else {
-      const verdict = wizardVerdict(engine, design, wanted);
-      if (!verdict.ok) document.getElementById(parameterId(wizard, verdict.parameter ?? ''))?.focus();
-    }
   };
   return (
     <Dialog title={title} wide="table" isSteady onClose={onClose}>
@@ -130,7 +129,6 @@ function createWithWizard(request: WizardRequest): boolean {
   const blank = withDefaultLook(blankAppDesign(request.wizard.title));
   const verdict = wizardVerdict(engine, blank, request);
   if (verdict.ok) replaceInChosenStyle(`Create ${request.wizard.title}`, verdict.edit(blank, newId));
-  else notify(verdict.why, 'bad');
   return verdict.ok;
 }
 

@@ -38,10 +38,12 @@ function previewOf(design: Design, wanted: WizardRequest): Preview {
     const count = counts[severity];
     return count === 0 ? [] : [`${count} ${count === 1 ? one : many}`];
   });
+  const titles = new Set(come.filter(({ severity }) => severity !== 'info').map(({ title }) => ` ${title}.`));
   return {
     ok: true,
     picture: { design: after, only: Object.keys(design.elements).length > 0 ? added.map(({ id }) => id) : undefined },
     text: `Adds ${formatTypes(added)}.`,
-    findings: words.length === 0 ? 'Introduces no new findings.' : `Introduces ${words.join(', ')}.`,
+    findings:
+      words.length === 0 ? 'Introduces no new findings.' : `Introduces ${words.join(', ')}.${[...titles].join('')}`,
   };
 }

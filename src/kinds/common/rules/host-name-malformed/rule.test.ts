@@ -19,6 +19,11 @@ ruleCases(rule, {
       reports: ['server-alice'],
       message: /alice\\nbob/,
     },
+    'the name of an unconfigured host': {
+      design: change('drbd-single-primary', { 'server-alice': { hostName: 'localhost.localdomain' } }),
+      reports: ['server-alice'],
+      message: /loopback/,
+    },
     'a name too long': {
       design: change('drbd-single-primary', { 'server-alice': { hostName: 'x'.repeat(254) } }),
       reports: ['server-alice'],

@@ -12,6 +12,10 @@ export const rule = defineRule({
   appliesTo: [Server],
   originFields: ['server.hostName'],
   check(server, { index }) {
+    if (/^localhost(\.|$)/i.test(server.hostName))
+      return [
+        { message: `The hostname ${server.hostName} names the loopback address on every host.`, field: 'hostName' },
+      ];
     return reportMalformed({
       owner: server,
       index,

@@ -55,7 +55,11 @@ async function expectAllInView(controls: Locator): Promise<void> {
     await expect(control).toBeInViewport({ ratio: 0.99 });
 }
 
-test('the first template has at most 50 controls, and Export opens with at most 10', async ({ workbench, page }) => {
+// Chromium makes the storage of a site persistent after many visits, and no file is offered then.
+test('the first template has at most 50 controls, and Export opens with at most 10 @fresh', async ({
+  workbench,
+  page,
+}) => {
   await expect(workbench.part(testIds.start).locator('button.bg-accent')).toHaveText(['Create with the wizard']);
   await workbench.startFromCard(TEMPLATE);
   const inspector = workbench.part(testIds.inspector);

@@ -6,7 +6,6 @@ import { quoteShell } from '#formats/shell.ts';
 import { isDeviceMapperName } from '../../model/values/isDeviceMapperName.ts';
 import { isLogicalVolumeName, logicalVolumesOn, type LogicalVolume } from '../../model/storage/logicalVolumes.ts';
 import { volumeGroupOn, volumeGroupUse, type VolumeGroupUse } from '../../model/storage/volumeGroups.ts';
-import { LVMLOCKD_ID } from '../../simulation/manageLvmLocks.ts';
 import { activationId } from '../../simulation/manageVolumeGroup.ts';
 import { TARGET_SYSTEMS } from '../../model/system/targetSystems.ts';
 
@@ -73,7 +72,7 @@ export function groupGuards({ use }: NewVolumeGroup): readonly string[] {
   if (use !== 'shared') return [demandSetting('global/system_id_source', '"uname"')];
   return [
     demandSetting('global/use_lvmlockd', '1'),
-    `pgrep -x lvmlockd >/dev/null || { echo "lvmlockd is not running on this host; wait for the cluster to start ${LVMLOCKD_ID}" >&2; exit 1; }`,
+    `pgrep -x lvmlockd >/dev/null || { echo "lvmlockd is not running on this host; wait for the cluster to start it" >&2; exit 1; }`,
   ];
 }
 

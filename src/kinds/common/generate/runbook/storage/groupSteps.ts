@@ -4,7 +4,6 @@ import type { ElementId } from '#core/model/element.ts';
 import { quoteShell } from '#formats/shell.ts';
 import { logicalVolumePath, type LogicalVolume } from '../../../model/storage/logicalVolumes.ts';
 import type { VolumeGroupUse } from '../../../model/storage/volumeGroups.ts';
-import { LVMLOCKD_ID } from '../../../simulation/manageLvmLocks.ts';
 
 /** A volume group and the bundle scripts that create it. */
 export interface GroupScripts {
@@ -43,7 +42,7 @@ export function groupSteps(group: GroupScripts): readonly RunbookStep[] {
   const exists = use === 'fixed' ? seen : `{ ${seen} || ${deployedTestCommand(left)}; }`;
   const isShared = use === 'shared';
   const common = { phase: isShared ? ('resources' as const) : ('shared-storage' as const), elementIds };
-  const awaitLocks = `wait_for 300 'pgrep -x lvmlockd' 'the cluster to start lvmlockd' || fail 'the cluster has not started ${LVMLOCKD_ID} on this host'\n`;
+  const awaitLocks = `wait_for 300 'pgrep -x lvmlockd' 'the cluster to start lvmlockd' || fail 'the cluster has not started lvmlockd on this host'\n`;
   return [
     {
       ...common,

@@ -65,14 +65,14 @@ export function readCrmStatements(
   for (const { keyword, words } of statements)
     if (/^(?:tag|rsc_template)$/.test(keyword)) tags.add(words[0]?.replace(/:$/, ''));
   for (const statement of statements.filter(({ keyword }) => keyword === 'rsc_template')) {
-    const template = readPrimitive(statement, new Map(), config);
+    const template = readPrimitive(statement, new Map(), config, report);
     templates.set(template.id, template);
   }
   for (const statement of statements) {
     const { keyword, words, at } = statement;
     if (keyword === 'primitive' && bundled.has(words[0]))
       leaveOut(report, statement, 'Bundles are not supported, so the resource in this one was not imported.');
-    else if (keyword === 'primitive') config.resources.push(readPrimitive(statement, templates, config));
+    else if (keyword === 'primitive') config.resources.push(readPrimitive(statement, templates, config, report));
     else if (keyword === 'node') readNode(statement, config);
     else if (/^(?:group|clone|ms|master)$/.test(keyword)) readCollection(statement, config);
     else if (
@@ -199,6 +199,7 @@ function readPrimitive(
   statement: CrmStatement,
   templates: ReadonlyMap<string, Primitive>,
   config: PacemakerConfig,
+  report: Report,
 ): Primitive {
   const { words, at } = statement;
   const { head, clauses } = clausesOf(words);
@@ -219,7 +220,7 @@ function readPrimitive(
     form: 'primitive',
     id,
     at,
-    agent: base?.agent ?? readAgent(agent),
+    agent: base?.agent ?? readAgent(agent, at, report),
     parameters: [
       ...inherited(base?.parameters),
       ...settingsIn(implicit, at, owner, config).filter(({ name }) => name !== 'description'),
@@ -277,7 +278,7 @@ function readLocation(statement: CrmStatement, config: PacemakerConfig): void {
       id: words[0] ?? '',
       at,
       score: readScore(score),
-      scoreAttribute: /^[+-]?(?:\d+|inf(?:inity)?)$/i.test(score) ? undefined : score,
+      scoreAttribute: /^[+-]?(?:\d+|inf(?:inity)?|mandatory)$/i.test(score) ? undefined : score,
       role: lastOptionValue(settings, 'role', '$role'),
       options: settings.filter(({ name }) => name === 'resource-discovery'),
       ...(rule[0] === 'rule' ? { rule: readRule(rest) } : { node: rest[0] ?? '' }),
@@ -329,7 +330,8 @@ function readSets(tokens: readonly string[], at: SourceLine): ResourceSet[] {
   }[] = [];
   let [bracket, isOpen] = ['', false];
   for (const token of tokens) {
-    const [id = '', qualifier] = token.split(':');
+    const [id = '', written] = token.split(':');
+    const qualifier = written?.replace(/^(?:start|stop|promote|demote)$/i, (action) => action.toLowerCase());
     if (/^[()[\]]$/.test(token)) [bracket, isOpen] = [/[([]/.test(token) ? token : '', false];
     else if (token.includes('=')) runs.at(-1)?.words.push(token);
     else {

@@ -1,5 +1,5 @@
 import type { SourceLine } from '#core/model/imported.ts';
-import type { Located, Setting } from '../config/source.ts';
+import { quoted, type Located, type Report, type Setting } from '../config/source.ts';
 import {
   isYes,
   type Agent,
@@ -15,6 +15,7 @@ import {
   type Expression,
   type OtherStatement,
 } from './cib.ts';
+import { OCF_AGENTS } from './knownAgents.ts';
 import type { StatusFaults } from './statusFaults.ts';
 
 // What the parsers of the CIB, crmsh and pcs produce: a `Cib` in which every statement and setting has its line.
@@ -85,12 +86,21 @@ export function clusterNode(name: string, at: SourceLine, id?: string): ClusterN
   return { name, id, at, attributes: [], utilization: [] };
 }
 
-/** Reads `ocf:heartbeat:IPaddr2`, `systemd:nginx` or, as crmsh abbreviates it, `IPaddr2`. */
-export function readAgent(text: string): Agent {
-  const [standard = '', ...rest] = text.replace('::', ':').split(':');
-  if (rest.length === 0) return { standard: 'ocf', provider: 'heartbeat', type: standard };
-  if (standard !== 'ocf') return { standard, provider: undefined, type: rest.join(':') };
-  return { standard, provider: rest.length > 1 ? rest[0] : 'heartbeat', type: rest.at(-1) ?? '' };
+/** Reads `ocf:heartbeat:IPaddr2`, `systemd:nginx` or a short name such as `IPaddr2`, which the tools look up among the installed agents. */
+export function readAgent(text: string, at: SourceLine, report?: Report): Agent {
+  const parts = text.replace('::', ':').split(':');
+  const [standard = '', ...rest] = parts;
+  if (rest.length > 0 && standard !== 'ocf') return { standard, provider: undefined, type: rest.join(':') };
+  const type = parts.at(-1) ?? '';
+  if (rest.length > 1) return { standard, provider: rest[0], type };
+  const known = OCF_AGENTS.get(type.toLowerCase());
+  if (!known)
+    report?.(
+      at,
+      `The agent ${quoted(type)} has no provider, so ocf:heartbeat was assumed. Check that it is there.`,
+      'note',
+    );
+  return known?.agent ?? { standard: 'ocf', provider: 'heartbeat', type };
 }
 
 export function isTrue(setting: Setting | undefined): boolean {

@@ -3,6 +3,7 @@ import { ConfigError, type Setting } from '../config/source.ts';
 import { assignmentsIn } from '../config/splitWords.ts';
 import { lastOptionValue } from './cib.ts';
 import { changeSettings, requireListCapacity, type ConfigEditor } from './configEditor.ts';
+import { knownAgent } from './knownAgents.ts';
 import { operationOf, readAgent, type Operation, type Primitive } from './pacemakerConfig.ts';
 import { namesIn, splitAt, type PcsCommand } from './pcsCommand.ts';
 
@@ -56,7 +57,7 @@ function create(editor: ConfigEditor, command: PcsCommand): void {
     form: 'primitive',
     id,
     at,
-    agent: readAgent(level === 'stonith' && !type.startsWith('stonith:') ? `stonith:${type}` : type),
+    agent: readAgent(level === 'stonith' && !type.startsWith('stonith:') ? `stonith:${type}` : type, at, editor.report),
     parameters: assignmentsIn(parameters, at),
     meta: options.has('--disabled') ? [{ name: 'target-role', value: 'Stopped', at }] : [],
     operations: [],
@@ -77,7 +78,7 @@ function create(editor: ConfigEditor, command: PcsCommand): void {
       if (cloneMeta && isMetaForClone) meta = cloneMeta;
     }
   }
-  if (!options.has('--no-default-ops')) addDefaultMonitors(primitive);
+  addDefaultOperations(primitive, options.has('--no-default-ops'));
   const group = options.get('--group');
   if (group !== undefined) addToGroup(editor, [group, id], command);
 }
@@ -88,16 +89,20 @@ function hasCloneSettings([keyword, ...words]: readonly string[]): boolean {
   );
 }
 
-/** pcs adds the operations that an agent suggests. For the DRBD agent, these decide whether both roles are monitored. */
-function addDefaultMonitors({ agent, operations, at }: Primitive): void {
-  if (agent.provider !== 'linbit' || agent.type !== 'drbd' || operations.some(({ name }) => name === 'monitor')) return;
-  const words = ['monitor', 'interval=20', 'role=Unpromoted', 'monitor', 'interval=10', 'role=Promoted'];
-  operations.push(...operationsIn(words, at));
+/** pcs adds the operations that the agent suggests, unless the command has one of the same name. It always adds a monitor. */
+function addDefaultOperations({ agent, operations, at }: Primitive, isMonitorOnly: boolean): void {
+  const given = new Set(operations.map(({ name }) => name));
+  const suggested = operationsIn(knownAgent(agent)?.operations.match(/\S+/g) ?? ['monitor'], at);
+  operations.push(...suggested.filter(({ name }) => !given.has(name) && (!isMonitorOnly || name === 'monitor')));
 }
 
+/** pcs gives a monitor an interval of 60 seconds by default. In a CIB, one without an interval would not recur. */
 function operationsIn(words: readonly string[], at: SourceLine): readonly Operation[] {
   const [, ...parts] = splitAt(words, /^[^=]+$/);
-  return parts.map(([name = '', ...settings]) => operationOf(name, assignmentsIn(settings, at), at));
+  return parts.map(([name = '', ...settings]) => {
+    const needsInterval = name === 'monitor' && !settings.some((word) => word.startsWith('interval='));
+    return operationOf(name, assignmentsIn(needsInterval ? ['interval=60s', ...settings] : settings, at), at);
+  });
 }
 
 function addOperation({ operations }: Primitive, operation: Operation): void {

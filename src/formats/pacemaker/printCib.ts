@@ -2,7 +2,9 @@ import { groupBy } from '#core/model/groupBy.ts';
 import type { Option } from '#core/model/optionList.ts';
 import {
   INFINITY,
+  isNo,
   isPair,
+  isYes,
   printScore,
   lastOptionValue,
   type Cib,
@@ -30,9 +32,17 @@ function element(
   elementIds?: readonly string[],
 ): CibElement {
   const given = Object.entries(values).flatMap(([name, value]) =>
-    value === undefined ? [] : [[name, value] as const],
+    value === undefined ? [] : [[name, inSchemaSpelling(name, value)] as const],
   );
   return { tag, attributes: Object.fromEntries(given), children, ...(elementIds && { elementIds }) };
+}
+
+/** pcs and crmsh accept other spellings of these attributes, and convert them. The schema of the CIB has only one. */
+function inSchemaSpelling(name: string, value: string): string {
+  if (/^(?:(?:with-)?rsc-)?role$/.test(name)) return value.charAt(0).toUpperCase() + value.slice(1).toLowerCase();
+  if (name === 'on-fail') return value.toLowerCase();
+  const isSwitch = /^(?:symmetrical|enabled|record-pending)$/.test(name) && (isYes(value) || isNo(value));
+  return isSwitch ? String(isYes(value)) : value;
 }
 
 function valuesOf(options: readonly Option[] = []): Values {

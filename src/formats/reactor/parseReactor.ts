@@ -95,11 +95,11 @@ function readItem(item: string, at: SourceLine): Primitive {
   const [first = '', id = first, ...rest] = splitWords(item, at);
   const base = { form: 'primitive' as const, at, meta: [], operations: [] };
   if (!first.startsWith('ocf:')) {
-    return { ...base, id: first.replace(/\.service$/, ''), agent: readAgent(`systemd:${first}`), parameters: [] };
+    return { ...base, id: first.replace(/\.service$/, ''), agent: readAgent(`systemd:${first}`, at), parameters: [] };
   }
   const parameters = assignmentsIn(rest, at).map((setting) => ({
     ...setting,
     value: setting.value.replaceAll('%%', '%'),
   }));
-  return { ...base, id, agent: readAgent(first), parameters };
+  return { ...base, id, agent: readAgent(first, at), parameters };
 }

@@ -1,3 +1,6 @@
+import { joinNames } from '#core/rules/formatNames.ts';
+import { parameterOf } from '#formats/pacemaker/agents.ts';
+import { knownAgent } from '#formats/pacemaker/knownAgents.ts';
 import { isTrue } from '#formats/pacemaker/pacemakerConfig.ts';
 import { formatSourceLocation, quoted, settingOf, type Located } from '#formats/config/source.ts';
 import { lastOptionValue } from '#formats/pacemaker/cib.ts';
@@ -39,6 +42,24 @@ export function checkReferences({ draft, cluster, config, graph, isExcerpt }: Cl
         );
       }
     }
+  }
+}
+
+/** Records the parameters that an agent requires and its resource lacks. */
+export function checkParameters({ draft, cluster, config }: ClusterScope): void {
+  // These statements can set parameters that the resource does not show, such as those that depend on a rule.
+  const open = new Set(config.others.map(({ ownerId }) => ownerId));
+  for (const resource of config.resources) {
+    if (resource.form !== 'primitive' || open.has(resource.id)) continue;
+    const missing = knownAgent(resource.agent)?.required.filter((name) => !parameterOf(resource, name)) ?? [];
+    if (missing.length === 0) continue;
+    const what = `parameter${missing.length > 1 ? 's' : ''} ${joinNames(missing)}`;
+    draft.mistake(
+      cluster,
+      'cluster/agent-parameter-missing',
+      resource.at,
+      `${resource.id} lacks the required ${what}.`,
+    );
   }
 }
 

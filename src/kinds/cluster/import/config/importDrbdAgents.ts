@@ -23,15 +23,7 @@ export function importDrbdAgents(scope: ClusterScope, place: (family: Family) =>
   for (const family of graph.families) {
     for (const primitive of family.primitives.filter((one) => kindOf(one) === 'drbd')) {
       const name = parameterOf(primitive, 'drbd_resource');
-      if (name === undefined) {
-        draft.mistake(
-          cluster,
-          'cluster/agent-parameter-missing',
-          primitive.at,
-          `${primitive.id} lacks the required parameter drbd_resource.`,
-        );
-        continue;
-      }
+      if (name === undefined) continue;
       const imported =
         byName.get(name) ?? replication.addUndefined(name, place(family).servers.slice(0, MAX_NODES), primitive.at);
       const { resource } = imported;

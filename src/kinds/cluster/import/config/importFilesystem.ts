@@ -33,12 +33,9 @@ export function importFilesystem(
   family: Family,
   placement: Placement,
 ): ImportedFilesystem | undefined {
-  const { draft, cluster } = scope;
+  const { draft } = scope;
   const { id, at } = primitive;
   const [source, target, fsType] = ['device', 'directory', 'fstype'].map((name) => parameterOf(primitive, name));
-  const missing = ['device', 'directory', 'fstype'].find((name) => parameterOf(primitive, name) === undefined);
-  if (missing !== undefined)
-    draft.mistake(cluster, 'cluster/agent-parameter-missing', at, `${id} lacks the required parameter ${missing}.`);
   if (source === undefined || target === undefined) return undefined;
   const options = (parameterOf(primitive, 'options') ?? '').split(',').filter(Boolean);
   const request: MountRequest = { source, target, fsType: fsType ?? '', options, at };

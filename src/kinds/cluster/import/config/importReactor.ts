@@ -116,7 +116,7 @@ function addPromoter(
   const start = promoter.start.map((item) => (used.has(item.id) ? { ...item, id: `${item.id} (${name})` } : item));
   const parameters = [{ name: 'drbd_resource', value: name, at }];
   config.resources.push(
-    { form: 'primitive', id: data, agent: readAgent('ocf:linbit:drbd'), parameters, meta: [], operations: [], at },
+    { form: 'primitive', id: data, agent: readAgent('ocf:linbit:drbd', at), parameters, meta: [], operations: [], at },
     { form: 'clone', id: clone, memberIds: [data], meta: [{ name: 'promotable', value: 'true', at }], at },
     { form: 'group', id: group, memberIds: start.map(({ id }) => id), meta: [], at },
   );

@@ -6,7 +6,7 @@ import { kindOf, parameterOf, virtualAddressOf, volumeGroupOf, type AgentKind } 
 import type { ReplicatedResource } from '#kinds/common/import/config/storageProviders.ts';
 import { softwareOf } from '../../model/softwareOf.ts';
 import { checkFilesystems, checkServices } from './checkConstraints.ts';
-import { checkManaged, checkReferences } from './checkResources.ts';
+import { checkManaged, checkParameters, checkReferences } from './checkResources.ts';
 import type { ClusterScope } from './clusterScope.ts';
 import { importDrbdAgents } from './importDrbdAgents.ts';
 import { importFilesystem, type ImportedFilesystem } from './importFilesystem.ts';
@@ -34,6 +34,7 @@ export function importResources(scope: ClusterScope): void {
   const { graph, cluster } = scope;
   const place = createPlacer(scope);
   checkReferences(scope);
+  checkParameters(scope);
   checkManaged(scope);
   importDrbdAgents(scope, place);
   const families = graph.families.filter(({ primitives }) =>

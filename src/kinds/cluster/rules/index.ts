@@ -51,6 +51,7 @@ import { rule as lastManStandingWithoutWaitForAll } from './last-man-standing-wi
 import { rule as leftoverConstraint } from './leftover-constraint/rule.ts';
 import { rule as lockManagerMissing } from './lock-manager-missing/rule.ts';
 import { rule as lockManagerOnSeveralRings } from './lock-manager-on-several-rings/rule.ts';
+import { rule as lunSerialDuplicate } from './lun-serial-duplicate/rule.ts';
 import { rule as managedServerOutsideCluster } from './managed-server-outside-cluster/rule.ts';
 import { rule as memberWithoutFenceDevice } from './member-without-fence-device/rule.ts';
 import { rule as memberWithoutRingAddress } from './member-without-ring-address/rule.ts';
@@ -82,6 +83,7 @@ import { rule as resourceNotManaged } from './resource-not-managed/rule.ts';
 import { rule as resourceNotRunning } from './resource-not-running/rule.ts';
 import { rule as ringNamedTwice } from './ring-named-twice/rule.ts';
 import { rule as ringsShareFate } from './rings-share-fate/rule.ts';
+import { rule as runbookContradictsCib } from './runbook-contradicts-cib/rule.ts';
 import { rule as sbdDiskDependsOnCluster } from './sbd-disk-depends-on-cluster/rule.ts';
 import { rule as sbdDiskOutOfReach } from './sbd-disk-out-of-reach/rule.ts';
 import { rule as sbdTimeoutsDiffer } from './sbd-timeouts-differ/rule.ts';
@@ -165,6 +167,7 @@ export const rules: readonly Rule[] = [
   leftoverConstraint,
   lockManagerMissing,
   lockManagerOnSeveralRings,
+  lunSerialDuplicate,
   managedServerOutsideCluster,
   memberWithoutFenceDevice,
   memberWithoutRingAddress,
@@ -196,6 +199,7 @@ export const rules: readonly Rule[] = [
   resourceNotRunning,
   ringNamedTwice,
   ringsShareFate,
+  runbookContradictsCib,
   sbdDiskDependsOnCluster,
   sbdDiskOutOfReach,
   sbdTimeoutsDiffer,

@@ -150,7 +150,12 @@ test('a malformed file gives its line and leaves the design as it is', async ({ 
     ...FILES,
     'r0.res': FILES['r0.res'].replace('internal;', 'internal'),
   });
-  const dialog = page.getByRole('dialog', { name: 'Cannot open 3 files' });
+  const preview = page.getByRole('dialog', { name: 'Import 3 files' });
+  await expect(preview).toContainText('The design lacks this part of r0.res.');
+  await expect(preview).toContainText('r0.res:13');
+  await preview.getByRole('button', { name: 'Cancel' }).click();
+  await dropFiles(workbench.part(testIds.diagram), { 'r0.res': FILES['r0.res'].replace('internal;', 'internal') });
+  const dialog = page.getByRole('dialog', { name: /^Cannot open/ });
   await expect(dialog).toContainText('r0.res:13');
   await dialog.getByRole('button', { name: 'Close' }).last().click();
   await expect(workbench.part(testIds.diagram)).toContainText('gv0');

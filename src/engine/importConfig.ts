@@ -7,9 +7,16 @@ import { fail, succeed, type Result } from '#core/result.ts';
 import { FORMAT_NAMES } from '#import/config/formats.ts';
 import type { ConfigText } from '#import/config/holdsConfig.ts';
 import { markLines, type MarkedLine } from '#import/config/markLines.ts';
-import { readConfig } from '#import/config/readConfig.ts';
+import { asGap, readConfig, type ParsedConfig } from '#import/config/readConfig.ts';
 import { selectDocuments } from '#import/config/selectDocuments.ts';
-import { ConfigError, formatSourceLocation, reportTo, type Remark } from '#formats/config/source.ts';
+import {
+  ConfigError,
+  ConfigLimitError,
+  formatSourceLocation,
+  leaveOut,
+  reportTo,
+  type Remark,
+} from '#formats/config/source.ts';
 import type { ImportProblem } from '#import/draft.ts';
 import { formatCount } from '#import/limits.ts';
 import { configImporters } from '#kinds/configImporters.ts';
@@ -41,35 +48,47 @@ export interface ConfigImportOptions {
 const NOTHING_DESCRIBED =
   'The files describe no host or volume. Run the script from quorate import --collect-script on each host, and import its output.';
 
-/** Builds one design from the configuration files of a running system. It fails if one of them is malformed. */
+/** Builds one design from the configuration files of a running system. A malformed one is left out, and becomes a finding. */
 export function importConfig(
   files: readonly ConfigText[],
-  { newId, targetOs }: ConfigImportOptions,
+  options: ConfigImportOptions,
 ): Result<ConfigImport, readonly ImportProblem[]> {
   const parsed = readConfig(files);
   if (!parsed.ok) return fail(problemsOf(parsed.error));
-  const { secrets, files: read, citations } = parsed.value;
-  const skipped = parsed.value.skipped.map(({ name, reason }) => ({ place: name, message: reason }));
-  if (parsed.value.documents.length === 0) {
+  const result = importParsed(parsed.value, options, MAX_RETRIES);
+  return result.ok ? result : fail([...problemsOf(parsed.value.gaps), ...result.error]);
+}
+
+/** How many documents can be left out because of an error that shows only when they are merged. Each repeats the merge. */
+const MAX_RETRIES = 5;
+
+function importParsed(
+  parsed: ParsedConfig,
+  { newId, targetOs }: ConfigImportOptions,
+  retries: number,
+): Result<ConfigImport, readonly ImportProblem[]> {
+  const { secrets, gaps, files: read, citations } = parsed;
+  const skipped = parsed.skipped.map(({ name, reason }) => ({ place: name, message: reason }));
+  if (parsed.documents.length === 0) {
     const message =
       read.length > 0 ? NOTHING_DESCRIBED : 'No file contains configuration in a format that Quorate reads.';
     const readable = skipped.filter((file) => file.message.includes('separately'));
-    return fail([{ place: '', message }, ...problemsOf(parsed.value.remarks), ...readable]);
+    return fail([{ place: '', message }, ...problemsOf(parsed.remarks), ...readable]);
   }
   const unused: Remark[] = [];
-  const documents = selectDocuments(parsed.value.documents, reportTo(unused));
+  const documents = selectDocuments(parsed.documents, reportTo(unused));
   if (documents.length === 0)
     return fail([
       ...problemsOf(unused),
-      ...problemsOf(parsed.value.remarks),
+      ...problemsOf(parsed.remarks),
       { place: '', message: 'Nothing was imported.' },
     ]);
   try {
-    const { title, elements: merged, review, ...settings } = mergeConfig(documents, newId, targetOs);
+    const { title, elements: merged, review, ...settings } = mergeConfig(documents, gaps, newId, targetOs);
     const draft = putElements({ ...blankDesign(title), ...settings }, merged);
     const analysis = engine.analyze(draft);
     const { elements, remarks: own } = review(analysis);
-    const reported = [...parsed.value.remarks, ...unused, ...own];
+    const reported = [...parsed.remarks, ...unused, ...own];
     const { lines, unread } = markLines(read, citations, reported);
     const all = [...reported, ...unread];
     const remarks = problemsOf(all);
@@ -91,14 +110,26 @@ export function importConfig(
       files: [...formats].map(([name, names]) => ({ name, formats: [...names] })),
       secrets: problemsOf(secrets),
       remarks,
-      losses: problemsOf(all.filter(({ kind }) => kind !== 'note')),
+      losses: problemsOf([...gaps, ...all.filter(({ kind }) => kind !== 'note')]),
       skipped,
       lines,
     });
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
-    return fail(problemsOf([error]));
+    const rest = retries > 0 && !(error instanceof ConfigLimitError) ? withoutCause(parsed, error) : undefined;
+    const result = rest && importParsed(rest, { newId, targetOs }, retries - 1);
+    return result?.ok ? result : fail(problemsOf([error]));
   }
+}
+
+/** Leaves out the document that has the line of an error. */
+function withoutCause(parsed: ParsedConfig, error: ConfigError): ParsedConfig | undefined {
+  const cause = parsed.documents.findLast(({ at }) => at.file === error.at.file && at.line <= error.at.line);
+  if (!cause) return undefined;
+  const remarks = [...parsed.remarks];
+  leaveOut(reportTo(remarks), cause, `This was not imported, because of an error in line ${error.at.line}.`, 'detail');
+  const documents = parsed.documents.filter((one) => one !== cause);
+  return { ...parsed, documents, remarks, gaps: [...parsed.gaps, asGap(error)] };
 }
 
 /** The mistakes that an import found in the files themselves. They are also findings of the design. */

@@ -1,7 +1,8 @@
 import type { NewId } from '#core/edits/edit.ts';
 import type { TargetOs } from '#core/model/design.ts';
 import type { ElementBase } from '#core/model/element.ts';
-import type { DesignOrigin } from '#core/model/imported.ts';
+import { FILE_NOT_IMPORTED, type DesignOrigin } from '#core/model/imported.ts';
+import type { Remark } from '#formats/config/source.ts';
 import { FORMAT_NAMES, type Format, type ConfigDocument } from '#import/config/formats.ts';
 import type { ConfigDraft } from '#import/config/configDraft.ts';
 import { makeNamesUnique } from '#import/config/makeNamesUnique.ts';
@@ -19,12 +20,13 @@ export interface MergedConfig {
 }
 
 /**
- * Merges parsed files into elements: first the hosts, then the storage, then what uses it.
+ * Merges parsed files into elements: first the hosts, then the storage, then what uses it. Each gap becomes a finding.
  *
  * @throws ConfigError
  */
 export function mergeConfig(
   parsed: readonly ConfigDocument[],
+  gaps: readonly Remark[],
   newId: NewId,
   targetOs: TargetOs | undefined,
 ): MergedConfig {
@@ -41,6 +43,9 @@ export function mergeConfig(
     return host ? [document.format, `${document.format}@${host.slice(0, 300)}`] : [document.format];
   });
   const [main] = configImporters.flatMap(({ mainType }) => (mainType ? draft.all(mainType) : []));
+  // A file that was not read has no element of its own.
+  const owner = main ?? draft.finish().elements[0];
+  if (owner) for (const { at, message } of gaps) draft.mistake(owner, FILE_NOT_IMPORTED, at, message);
   return {
     elements: draft.finish().elements,
     review: (design) => {

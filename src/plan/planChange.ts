@@ -4,6 +4,7 @@ import type { Plan, PlanRefusal, PlanStep } from '#bundle/plan/plan.ts';
 import { printPlanFiles } from '#bundle/plan/printPlanFiles.ts';
 import { shownTitle, type Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
+import { FILE_NOT_IMPORTED } from '#core/model/imported.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
 import { isBlocking } from '#core/rules/runRules.ts';
@@ -42,6 +43,7 @@ export function planChange(from: DiffInput, to: Design, options: PlanOptions = {
   };
   const target = withoutSecrets(to, engine.catalog);
   try {
+    requireWholeState(current.design, target);
     requireEnterableSecrets(engine.analyze(target).index);
     return planAligned(current, target, alignDesigns(current.design, target), options);
   } catch (problem) {
@@ -49,6 +51,17 @@ export function planChange(from: DiffInput, to: Design, options: PlanOptions = {
     const element = { ...target.elements, ...current.design.elements }[problem.elementId ?? ''];
     return fail({ reason: 'cannot-generate', problems: [{ place: element?.name ?? '', message: problem.message }] });
   }
+}
+
+/** @throws ConfigProblem if a file of the current state was not imported, so that its content would count as absent from the hosts. */
+function requireWholeState(current: Design, target: Design): void {
+  const waivers = [current, target].flatMap((design) => Object.values(design.waivers));
+  if (waivers.some(({ ruleId }) => ruleId === FILE_NOT_IMPORTED)) return;
+  const mistakes = Object.values(current.elements).flatMap(({ imported }) => imported?.mistakes ?? []);
+  const gap = mistakes.find(({ ruleId }) => ruleId === FILE_NOT_IMPORTED);
+  if (!gap) return;
+  const message = `The current state is incomplete. ${gap.file}:${gap.line}: ${gap.message} Correct the file, or waive ${FILE_NOT_IMPORTED} in the target.`;
+  throw new ConfigProblem(message, undefined, 'name');
 }
 
 function planAligned(

@@ -9,6 +9,8 @@ import { decodeFile } from './decodeFile.ts';
 /** A file that the user named, or one that was found in a folder. */
 export interface GivenFile extends RawFile {
   readonly isFound: boolean;
+  /** Why it could not be opened, as a sentence. */
+  readonly error?: string;
 }
 
 /** Whether to import the files as configuration: they come from a folder or archive, or one of them is a configuration file. */
@@ -29,7 +31,12 @@ export function decodeConfigFiles(
   for (const [position, file] of files.entries()) {
     const isArchive = !file.isFound && isZip(file.bytes);
     const entries = isArchive ? readZip(file.bytes) : succeed([file]);
-    if (!entries.ok) return fail([{ place: file.name, message: entries.error }]);
+    if (!entries.ok) {
+      if (files.length === 1 || entries.error === FILES_TOO_LARGE || entries.error === TOO_MANY_FILES)
+        return fail([{ place: file.name, message: entries.error }]);
+      texts.push({ name: file.name, text: '', error: entries.error });
+      continue;
+    }
     for (const { name, bytes } of entries.value) {
       size += bytes.length;
       if (size > MAX_FILE_BYTES) return fail([{ place: '', message: FILES_TOO_LARGE }]);
@@ -38,6 +45,7 @@ export function decodeConfigFiles(
         name: isArchive ? `${file.name}/${name}` : name,
         text: textOf(bytes),
         isFound: isArchive || file.isFound,
+        ...(file.error !== undefined && { error: file.error }),
         ...(files.length > 1 && { position: file.isFound ? 0 : position }),
       });
     }

@@ -435,7 +435,15 @@ describe('malformed files', () => {
     ['info.txt', 'Volume Name: v\nNumber of Bricks: 2\nBrick1: a:/b', '2: The volume has 2 bricks, but 1 are listed.'],
     ['lsblk.json', '{"blockdevices": [\n{"size": "1G"}]}', '2: The device has no name. Include the column NAME.'],
   ])('%s: %j', (name, text, error) => {
-    expect(errorsOf({ ...RUNNING_CLUSTER, [name]: text })).toEqual([`${name}:${error}`]);
+    expect(errorsOf({ [name]: text })).toEqual([`${name}:${error}`]);
+    const { design, files, lines } = importFiles({ ...RUNNING_CLUSTER, [name]: text });
+    expect(files.map((file) => file.name)).toEqual(Object.keys(RUNNING_CLUSTER).filter((other) => other !== name));
+    expect(lines.filter(({ file, mark }) => file === name && mark !== 'left-out')).toEqual([]);
+    expect(
+      findingsOf(design).flatMap(({ ruleId, severity, origin, message }) =>
+        ruleId === 'common/file-not-imported' ? `${severity} ${origin?.file}:${origin?.line}: ${message}` : [],
+      ),
+    ).toEqual([`error ${name}:${error} The design lacks this part of ${name}.`]);
   });
 
   test('an include that is not among the files is listed and not followed', () => {

@@ -61,8 +61,15 @@ const BAD_STORAGE: Readonly<Record<string, string | RegExp>> = {
 
 async function expectReported(path: string, expected: string | RegExp): Promise<void> {
   if (expected instanceof RegExp) {
-    await expect(importPath(path)).rejects.toThrow(Failure);
-    await expect(importPath(path)).rejects.toThrow(expected);
+    // Without other files, the import fails. With them, the malformed one is an error of the design.
+    const errors = await importPath(path).then(
+      (design) =>
+        findingsOf(design).flatMap(({ ruleId, origin, message }) =>
+          ruleId === 'common/file-not-imported' ? `${origin?.file}:${origin?.line}: ${message}` : [],
+        ),
+      (error: unknown) => (error instanceof Failure ? [error.message] : []),
+    );
+    expect(errors.join('\n')).toMatch(expected);
   } else {
     const origin = { file: expect.stringContaining(path), line: expect.any(Number), text: expect.any(String) };
     expect(findingsOf(await importPath(path))).toContainEqual(expect.objectContaining({ ruleId: expected, origin }));

@@ -13,6 +13,8 @@ interface NamedFile {
   readonly isFound: boolean;
 }
 
+const UNREADABLE = 'A file cannot be read. It was moved or changed.';
+
 /** Reads the chosen files and all files in the chosen folders. Input that exceeds a limit is rejected without being read. */
 export async function readGivenFiles(
   chosen: ChosenFiles,
@@ -33,14 +35,20 @@ export async function readGivenFiles(
     }
     if (files.length === 0) return refuse('The folder is empty.');
     if (files.reduce((sum, { file }) => sum + file.size, 0) > MAX_FILE_BYTES) return refuse(FILES_TOO_LARGE);
-    return succeed(
-      await Promise.all(
-        files.map(async ({ file, ...rest }) => ({ ...rest, bytes: new Uint8Array(await file.arrayBuffer()) })),
-      ),
-    );
+    const read = await Promise.all(files.map(readFile));
+    return read.some(({ error }) => error === undefined) ? succeed(read) : refuse(UNREADABLE);
   } catch (error) {
-    if (error instanceof DOMException) return refuse('A file cannot be read. It was moved or changed.');
+    if (error instanceof DOMException) return refuse(UNREADABLE);
     throw error;
+  }
+}
+
+async function readFile({ file, ...rest }: NamedFile): Promise<GivenFile> {
+  try {
+    return { ...rest, bytes: new Uint8Array(await file.arrayBuffer()) };
+  } catch (error) {
+    if (!(error instanceof DOMException)) throw error;
+    return { ...rest, bytes: new Uint8Array(), error: 'It cannot be read. It is protected, or was moved or changed.' };
   }
 }
 

@@ -1,4 +1,4 @@
-import { opendir, readFile, stat } from 'node:fs/promises';
+import { access, constants, opendir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { TargetOs } from '#core/model/design.ts';
 import { importConfig, type ConfigImport } from '#engine/importConfig.ts';
@@ -10,7 +10,7 @@ import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import { engine } from '#engine/engine.ts';
 import type { DiffInput } from '#engine/findDifferences.ts';
 import { formatProblem, parseDesignFile, readFileBytes, unreadableFileError } from './input.ts';
-import { reasonOf } from './systemError.ts';
+import { codeOf, reasonOf, systemError } from './systemError.ts';
 
 /**
  * Reads files, and all files in folders. Symbolic links inside a folder are not followed.
@@ -21,18 +21,35 @@ export async function readGivenFiles(paths: readonly string[]): Promise<readonly
   for (const path of paths) {
     const isFolder = path !== '-' && (await stat(path).catch(() => undefined))?.isDirectory() === true;
     if (isFolder) files.push(...(await readFolder(path)));
+    else if (paths.length > 1 && (await isForbidden(path))) files.push(unopened(path, systemError('EACCES'), false));
     else files.push({ name: path === '-' ? 'standard input' : path, bytes: await readFileBytes(path), isFound: false });
   }
   return files;
 }
 
+function isForbidden(path: string): Promise<boolean> {
+  return access(path, constants.R_OK).then(
+    () => false,
+    (error: unknown) => codeOf(error) === 'EACCES',
+  );
+}
+
+function unopened(name: string, error: unknown, isFound: boolean): GivenFile {
+  return { name, bytes: new Uint8Array(), isFound, error: `It cannot be read: ${reasonOf(error)}` };
+}
+
 async function readFolder(root: string): Promise<readonly GivenFile[]> {
   const refuse = (path: string, message: string): Failure => unreadableFileError(path, [{ place: '', message }]);
   const found: { readonly name: string; readonly isFile: boolean }[] = [];
+  const files: GivenFile[] = [];
   const folders = [root];
   let [count, size] = [0, 0];
   try {
     for (const folder of folders) {
+      if (folder !== root && (await isForbidden(folder))) {
+        files.push(unopened(`${folder}/`, systemError('EACCES'), true));
+        continue;
+      }
       for await (const entry of await opendir(folder)) {
         const name = join(folder, entry.name);
         if ((count += 1) > MAX_CONFIG_FILES) throw refuse(root, TOO_MANY_FILES);
@@ -41,10 +58,14 @@ async function readFolder(root: string): Promise<readonly GivenFile[]> {
         if (entry.isFile() && (size += (await stat(name)).size) > MAX_FILE_BYTES) throw refuse(root, FILES_TOO_LARGE);
       }
     }
-    if (found.length === 0) throw refuse(root, 'the folder is empty.');
-    const files: GivenFile[] = [];
-    for (const { name, isFile } of found)
-      files.push({ name, bytes: isFile ? await readFile(name) : new Uint8Array(), isFound: true });
+    if (found.length + files.length === 0) throw refuse(root, 'the folder is empty.');
+    for (const { name, isFile } of found) {
+      try {
+        files.push({ name, bytes: isFile ? await readFile(name) : new Uint8Array(), isFound: true });
+      } catch (error) {
+        files.push(unopened(name, error, true));
+      }
+    }
     return files;
   } catch (error) {
     if (error instanceof Failure) throw error;

@@ -70,6 +70,9 @@ export function configurationMistakes(origin: ElementOrigin | undefined): readon
   return (origin?.mistakes ?? []).filter(({ isStatus }) => !isStatus);
 }
 
+/** The rule for a file that was given, but whose current content the design lacks. */
+export const FILE_NOT_IMPORTED = 'common/file-not-imported';
+
 export const MAX_SOURCE_TEXT = 300;
 export const MAX_DEVIATIONS = 500;
 export const MAX_MISTAKES = 100;

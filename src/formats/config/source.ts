@@ -50,7 +50,7 @@ export function leaveOut<T extends Located>(report: Report, item: T, reason: str
   report(item.at, reason, kind, item);
 }
 
-/** Thrown if a file is malformed. Nothing is imported in that case. */
+/** Thrown if a file is malformed. That file is not imported. */
 export class ConfigError extends Error {
   readonly at: SourceLine;
 
@@ -60,7 +60,7 @@ export class ConfigError extends Error {
   }
 }
 
-/** Thrown if the input is past a limit. Unlike a malformed command, which is only listed, it always ends the import. */
+/** Thrown if the input is past a limit. Unlike a malformed file or command, it always ends the import. */
 export class ConfigLimitError extends ConfigError {}
 
 const EXCERPT = 200;

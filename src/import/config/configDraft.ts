@@ -13,6 +13,7 @@ import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
 import { placeholderText } from '#core/model/unknownFields.ts';
 import {
   ConfigError,
+  ConfigLimitError,
   leaveOut,
   quoted,
   reportTo,
@@ -136,7 +137,7 @@ export function createConfigDraft(newId: NewId): ConfigDraft {
       unknown: readonly string[] = [],
     ): T => {
       if (entries.size >= MAX_IMPORTED_ELEMENTS) {
-        throw new ConfigError(
+        throw new ConfigLimitError(
           at,
           `The files describe more than the limit of ${formatCount(MAX_IMPORTED_ELEMENTS)} elements.`,
         );

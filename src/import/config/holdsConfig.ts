@@ -9,6 +9,8 @@ import { scanText } from './scanText.ts';
 export interface ConfigText {
   readonly name: string;
   readonly text: string;
+  /** Why the file could not be opened, as a sentence. Its text is empty then. */
+  readonly error?: string | undefined;
   /** True if the file was found in a folder or archive, where it may be a script or note that only quotes configuration. */
   readonly isFound?: boolean;
   /** Its place among the files that the user gave, in whose order commands are applied. By default, its place in the list. */
@@ -28,7 +30,8 @@ export function holdsConfig(file: ConfigText): boolean {
 }
 
 /** Why a file is not read at all. Undefined if it is read. */
-export function reasonToSkip({ name, text, isFound = false }: ConfigText): string | undefined {
+export function reasonToSkip({ name, text, error, isFound = false }: ConfigText): string | undefined {
+  if (error !== undefined) return error;
   if (isFound && BACKUP.test(name)) return 'It has the name of a backup or an example.';
   if (isFound && DOCUMENTATION.test(name))
     return 'Documentation and YAML files in a folder or an archive are not read.';

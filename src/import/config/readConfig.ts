@@ -35,6 +35,8 @@ export interface ParsedConfig {
   readonly secrets: readonly Remark[];
   /** Messages about the content that was not read. */
   readonly remarks: readonly Remark[];
+  /** The files whose current content is missing, although the others were read. */
+  readonly gaps: readonly Remark[];
   /** The files that were not read, with the reason for each. */
   readonly skipped: readonly { readonly name: string; readonly reason: string }[];
   /** The files that were read and the lines that their parsed items cite, for `markLines`. */
@@ -46,6 +48,8 @@ interface Reading {
   readonly documents: ConfigDocument[];
   readonly citations: Citations;
   readonly errors: Remark[];
+  /** The commands that edit a file after it was printed. */
+  readonly edits: Remark[];
   /** The errors in the passages that were left out. They count only if nothing else was read. */
   readonly excerpts: Remark[];
   readonly report: Report;
@@ -55,10 +59,17 @@ const MAX_ERRORS = 100;
 /** Each excerpt causes its section to be parsed again. */
 const MAX_EXCERPTS = 10;
 
-/** Detects and parses the configuration in the files, and applies their commands. It fails with the first error of each malformed section. */
+/** Detects and parses the configuration in the files, and applies their commands. A malformed section is left out. It fails past a limit, and if nothing else is left. */
 export function readConfig(given: readonly ConfigText[]): Result<ParsedConfig, readonly Remark[]> {
   const [secrets, remarks, errors]: [Remark[], Remark[], Remark[]] = [[], [], []];
-  const reading: Reading = { documents: [], citations: new Map(), errors, excerpts: [], report: reportTo(remarks) };
+  const reading: Reading = {
+    documents: [],
+    citations: new Map(),
+    errors,
+    edits: [],
+    excerpts: [],
+    report: reportTo(remarks),
+  };
   const skipped: ParsedConfig['skipped'][number][] = [];
   const files: (ReadFile & { readonly position: number })[] = [];
   let length = 0;
@@ -67,6 +78,9 @@ export function readConfig(given: readonly ConfigText[]): Result<ParsedConfig, r
     const reason = reasonToSkip(file);
     if (reason !== undefined) {
       skipped.push({ name, reason });
+      // A key that only root can read is no loss. A folder or the output of the collection script may be one.
+      if (file.error !== undefined && (!isFound || formatOfPath(name) || /(?:\.txt|\/)$/.test(name)))
+        errors.push({ at: { file: name.slice(-200), line: 1, text: '' }, message: reason });
       continue;
     }
     const whole = cleanText(file.text);
@@ -82,10 +96,10 @@ export function readConfig(given: readonly ConfigText[]): Result<ParsedConfig, r
     const scanned = scanText(name, { ...unquoted, text }, isFound);
     for (const remark of scanned.remarks) remarks.push(remark);
     reportOtherText(scanned, reading.report);
-    files.push({ ...parseSections(scanned, reading, !isFound && !formatOfPath(name) && isMessage(scanned)), position });
-    if (errors.length >= MAX_ERRORS) break;
+    const read = parseSections(scanned, reading, !isFound && !formatOfPath(name) && isMessage(scanned));
+    if (!read || errors.length >= MAX_ERRORS) return fail(errors);
+    files.push({ ...read, position });
   }
-  if (errors.length > 0) return fail(errors);
   const { citations, report } = reading;
   const scripts = files.toSorted((a, b) => a.position - b.position).map(({ commands }) => commands);
   const commands = orderCommands(scripts.filter((script) => script.length > 0));
@@ -96,28 +110,52 @@ export function readConfig(given: readonly ConfigText[]): Result<ParsedConfig, r
     const documents = applyCommands(commands, reading.documents, report).toSorted(
       (a, b) => placeOf(a) - placeOf(b) || a.at.line - b.at.line,
     );
-    if (documents.length === 0 && reading.excerpts.length > 0) return fail(reading.excerpts);
-    return succeed({ documents, secrets, remarks, skipped, files, citations });
+    const { excerpts, edits } = reading;
+    if (documents.length === 0 && errors.length + excerpts.length > 0)
+      return fail(errors.length > 0 ? errors : excerpts);
+    return succeed({ documents, secrets, remarks, gaps: [...errors.map(asGap), ...edits], skipped, files, citations });
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     return fail([{ at: error.at, message: error.message }]);
   }
 }
 
-/** In a message, a passage that is not valid on its own is left out, and the rest of its section is parsed again. */
-function parseSections(scanned: ScannedText, reading: Reading, mayHaveExcerpts: boolean): ReadFile {
+/** The finding about an error that kept a file out of the design. */
+export function asGap({ at, message }: Remark): Remark {
+  return { at, message: `${message} The design lacks this part of ${at.file}.` };
+}
+
+/**
+ * In a message, a passage that is not valid on its own is left out, and the rest of its section is parsed again. Undefined if a section is
+ * past a limit.
+ */
+function parseSections(scanned: ScannedText, reading: Reading, mayHaveExcerpts: boolean): ReadFile | undefined {
   const { errors, excerpts, report } = reading;
   const file = { ...scanned, marked: new Set<number>(), starts: new Map<DetectedSection, SourceLine>() };
   const pending = scanned.sections.toReversed();
   for (let section = pending.pop(); section && errors.length < MAX_ERRORS; section = pending.pop()) {
+    const rewrite = scanned.rewrites.get(section);
+    const whole = { at: lineAt(section, 0), lines: contentLines(section) };
+    if (rewrite?.isReplaced) {
+      const reason = `This content of ${quoted(section.path)} was not imported, because line ${rewrite.at.line} changes the file.`;
+      leaveOut(report, whole, reason);
+      continue;
+    }
     try {
       parseSection(section, file, reading);
+      const message = `This command changes ${quoted(section.path)} after it was printed, so the design has its earlier content.`;
+      if (rewrite) reading.edits.push({ at: rewrite.at, message });
     } catch (error) {
       if (!(error instanceof ConfigError)) throw error;
       const { at, message } = error;
-      const isExcerpt = mayHaveExcerpts && excerpts.length < MAX_EXCERPTS && !(error instanceof ConfigLimitError);
+      const isPastLimit = error instanceof ConfigLimitError;
+      const isExcerpt = mayHaveExcerpts && excerpts.length < MAX_EXCERPTS && !isPastLimit;
       (isExcerpt ? excerpts : errors).push({ at, message });
-      if (!isExcerpt) continue;
+      if (isPastLimit) return undefined;
+      if (!isExcerpt) {
+        leaveOut(report, whole, `This was not imported, because of an error in line ${at.line}.`, 'detail');
+        continue;
+      }
       const [start, end] = findExcerpt(section, at.line, scanned);
       const lines = contentLines({
         ...section,

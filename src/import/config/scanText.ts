@@ -2,6 +2,7 @@ import type { Command } from '#formats/config/command.ts';
 import { leaveOut, lineAt, reportTo, type Remark, type Section } from '#formats/config/source.ts';
 import { createCommandList } from './commandList.ts';
 import { findMentions } from './findMentions.ts';
+import { findRewrites, type Rewrite } from './findRewrites.ts';
 import { formatOfPath } from './formats.ts';
 import type { UnquotedText } from './removeQuoting.ts';
 import { splitSections, type DetectedSection } from './splitSections.ts';
@@ -11,6 +12,8 @@ import { takeCommands } from './takeCommands.ts';
 export interface ScannedText {
   readonly whole: Section;
   readonly sections: readonly DetectedSection[];
+  /** The sections whose file a later command writes. */
+  readonly rewrites: ReadonlyMap<DetectedSection, Rewrite>;
   /** The commands to apply, by line. */
   readonly commands: readonly Command[];
   /** The programs of all commands that may change the system, also of those that are only listed. */
@@ -66,6 +69,7 @@ export function scanText(file: string, { text, depths }: UnquotedText, isFound: 
   return {
     whole,
     sections,
+    rewrites: findRewrites(sections, taken.run),
     commands: list.commands.toSorted((a, b) => a.at.line - b.at.line),
     programs: list.programs,
     continued: new Map([...taken.continued, ...mentions.continued]),

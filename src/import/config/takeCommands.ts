@@ -1,3 +1,4 @@
+import type { SourceLine } from '#core/model/imported.ts';
 import { lineAt, quoted, type Section } from '#formats/config/source.ts';
 import type { CommandList } from './commandList.ts';
 import { isSentence } from './isProse.ts';
@@ -13,6 +14,13 @@ export interface Heading {
   readonly isEdit: boolean;
 }
 
+/** A command line of a terminal session, and the host in its prompt. */
+export interface TypedCommand {
+  readonly text: string;
+  readonly at: SourceLine;
+  readonly host: string | undefined;
+}
+
 export interface TakenCommands {
   /** The lines of the text, with blanks in place of the commands and the headings. */
   readonly rest: readonly string[];
@@ -22,6 +30,8 @@ export interface TakenCommands {
   readonly continued: ReadonlyMap<number, number>;
   /** The indexes of the lines that set a variable which a command may use. */
   readonly assignments: ReadonlyMap<number, string>;
+  /** The commands that were run, of any program. */
+  readonly run: readonly TypedCommand[];
 }
 
 /** The header that `head`, `tail` and the collection script print: `==> host:/path <==`. */
@@ -46,6 +56,7 @@ export function takeCommands(text: Section, list: CommandList, isConfigFile: boo
   const rest = [...lines];
   const [headings, continued] = [new Map<number, Heading>(), new Map<number, number>()];
   const assignments = new Map<number, string>();
+  const run: TypedCommand[] = [];
   let terminator: { readonly word: string; readonly index: number } | undefined;
   for (let index = 0; index < lines.length; index += 1) {
     const line = lines[index] ?? '';
@@ -78,7 +89,9 @@ export function takeCommands(text: Section, list: CommandList, isConfigFile: boo
     }
     if (word !== undefined) terminator = { word, index };
     const answer = ANSWER.test(lines[end]?.slice(0, 400) ?? '') ? lineAt(text, end) : undefined;
-    if (!isEdit && !assign(brief, list)) list.add(command, at, failureAfter(lines, end), answer);
+    const failure = failureAfter(lines, end);
+    if (!isEdit && !assign(brief, list)) list.add(command, at, failure, answer);
+    if (failure === undefined) run.push({ text: brief, at, host: typed.host });
     if (typed.prompt !== 'hash' || isOutput || isEdit)
       headings.set(index, { host: typed.host, path: pathIn(brief), isEdit });
     const last = answer ? end + 1 : end;
@@ -86,7 +99,7 @@ export function takeCommands(text: Section, list: CommandList, isConfigFile: boo
     rest.fill('', index, last);
     index = last - 1;
   }
-  return { rest, headings, continued, assignments };
+  return { rest, headings, continued, assignments, run };
 }
 
 function isBareCommand(line: string): boolean {

@@ -1,6 +1,6 @@
 import { isTrue, matchOf, type PacemakerConfig } from '#formats/pacemaker/pacemakerConfig.ts';
 import {
-  ConfigError,
+  ConfigLimitError,
   formatSourceLocation,
   leaveOut,
   quoted,
@@ -39,7 +39,7 @@ function importCluster(context: ImportContext, files: ClusterFiles): void {
   const candidates = nodesOf(context, files, config);
   if (!at) return;
   if (candidates.size > MAX_NODES)
-    throw new ConfigError(at, `The cluster has more than the limit of ${MAX_NODES} nodes.`);
+    throw new ConfigLimitError(at, `The cluster has more than the limit of ${MAX_NODES} nodes.`);
   if (candidates.size === 0) {
     leaveOut(
       draft.report,

@@ -8,7 +8,7 @@ import {
   type PacemakerConfig,
   type Primitive,
 } from '#formats/pacemaker/pacemakerConfig.ts';
-import { ConfigError, settingOf, type Located } from '#formats/config/source.ts';
+import { ConfigLimitError, settingOf, type Located } from '#formats/config/source.ts';
 import { INFINITY, isPromotedRole, sidesOf, type Side } from '#formats/pacemaker/cib.ts';
 
 /** A constraint between two resources. Order: `first` starts first. Colocation: `first` is placed with `second`. */
@@ -70,7 +70,7 @@ export function linksFrom(family: Family): readonly CloneLink[] {
 const MAX_LINKED = 50;
 const MAX_PAIRS = 100_000;
 
-/** @throws ConfigError if the sets of the constraints expand to too many pairs. */
+/** @throws ConfigLimitError if the sets of the constraints expand to too many pairs. */
 export function buildGraph({ resources, constraints }: PacemakerConfig): ResourceGraph {
   const byId = new Map(resources.map((resource) => [resource.id, resource]));
   const parents = new Map<string, Collection>();
@@ -179,7 +179,7 @@ export function pairsOf(constraints: readonly Constraint[]): readonly BinaryCons
       const sides =
         a && b ? { first: { ...second, qualifier: a }, second: { ...first, qualifier: b } } : { first, second };
       if (pairs.push({ type, score, at, ...sides }) > MAX_PAIRS)
-        throw new ConfigError(at, 'The constraints relate too many resources.');
+        throw new ConfigLimitError(at, 'The constraints relate too many resources.');
     }
   }
   return pairs;

@@ -1,5 +1,5 @@
 import { groupBy } from '#core/model/groupBy.ts';
-import { ConfigError } from '#formats/config/source.ts';
+import { ConfigLimitError } from '#formats/config/source.ts';
 import { formatCount } from '#import/limits.ts';
 import { allOptionsOf, isDiskless, scopesOf, type Scope } from '#formats/drbd/effectiveSettings.ts';
 import type { DrbdOption } from '#formats/drbd/options.ts';
@@ -55,7 +55,7 @@ const BUNDLE_OPTIONS = 20;
 
 /**
  * A short file can have many settings in effect, because they grow with the square of the hosts.
- * @throws ConfigError past the limit.
+ * @throws ConfigLimitError past the limit.
  */
 export function requireFewSettings(definitions: readonly Definition[]): void {
   let count = 0;
@@ -65,7 +65,7 @@ export function requireFewSettings(definitions: readonly Definition[]): void {
     count +=
       (hosts.length * hosts.reduce((sum, { volumes }) => sum + volumes.length + 1, 0) * (names + BUNDLE_OPTIONS)) / 2;
     if (count > MAX_SETTINGS)
-      throw new ConfigError(
+      throw new ConfigLimitError(
         at,
         `The DRBD resources exceed the limit of ${formatCount(MAX_SETTINGS)} settings for their hosts, volumes and connections.`,
       );

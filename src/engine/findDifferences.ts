@@ -6,6 +6,7 @@ import {
   type Difference,
 } from '#compare/compareDesigns.ts';
 import type { Design } from '#core/model/design.ts';
+import { printDesign } from '#core/model/printDesign.ts';
 import type { ImportProblem } from '#import/draft.ts';
 import { configImporters } from '#kinds/configImporters.ts';
 import { IMPORT_PHASES } from '#kinds/contract/configImporter.ts';
@@ -43,6 +44,12 @@ export function compareInputs(first: DiffInput, second: DiffInput): DesignCompar
 /** Whether only the facts that an input's configuration files specify are compared with the other input. */
 export function isComparedAsConfig({ design, isConfig }: DiffInput, other: DiffInput): boolean {
   return isConfig || (design.imported !== undefined && other.design.imported === undefined);
+}
+
+/** For two designs without a listed difference: a sentence if they differ in what is not compared. */
+export function describeIgnored(first: DiffInput, second: DiffInput): readonly string[] {
+  const isSame = first.isConfig || second.isConfig || printDesign(first.design) === printDesign(second.design);
+  return isSame ? [] : ['Titles, notes, waivers and views are not compared.'];
 }
 
 /** The statements in which the inputs may differ although no difference is listed. */

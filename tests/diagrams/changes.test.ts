@@ -88,6 +88,14 @@ describe.each(sample(TEMPLATES, everyNth(3)))('%s', (_id, design) => {
     }
   });
 
+  test('says that a title and a note are not compared', () => {
+    expect(sentencesOf(design, design)).toEqual(['There are no differences.']);
+    expect(sentencesOf(design, { ...design, title: 'Other', note: 'New' })).toEqual([
+      'There are no differences.',
+      'Titles, notes, waivers and views are not compared.',
+    ]);
+  });
+
   test('shows edits of every sort, and their undoing', async () => {
     const most = sampleRuns(4, 1);
     for (const { edit } of GESTURE_SORTS.flatMap((sort) => offeredGestures(design, sort, most).slice(0, most))) {

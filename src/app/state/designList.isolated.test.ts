@@ -112,6 +112,18 @@ test.each([
   expect(contents(await tab.list())).toEqual(expected);
 });
 
+test('a copy has the versions that a plan can start from', async () => {
+  const { tab, card, id } = await savedMail();
+  const [first] = await tab.act('listVersions', id);
+  await tab.act('nameVersion', id, first, 'Deployed');
+  await tab.act('addVersion', id, { ...first, at: first.at + 1, label: 'As imported', name: undefined }, 0);
+  await editElsewhere();
+  await tab.act('copySaved', card);
+  const copy = (await tab.list()).listed.find((one) => one.id !== id);
+  const versions = await tab.act('listVersions', copy.id);
+  expect(versions.map(({ name, label }) => name ?? label)).toEqual(['As imported', 'Deployed']);
+});
+
 test.each(['openSaved', 'copySaved', 'renameSaved'])(
   '%s reports that another tab has deleted the design',
   async (action) => {

@@ -15,7 +15,7 @@ import { isEditedElsewhere } from './sharing.ts';
 import { openDialog } from './shellState.ts';
 import { leaveStart } from './startPage.ts';
 import { commit, notify, useEditor } from './store.ts';
-import { saveStoredAsVersion } from './versions.ts';
+import { copyLastingVersions, saveStoredAsVersion } from './versions.ts';
 import { createStore } from '../ui/createStore.ts';
 
 /** A saved design as the start page lists it. The design is undefined if the saved text cannot be opened. */
@@ -48,7 +48,7 @@ async function readAll(): Promise<SavedDesign[]> {
     const design = load(parked);
     // If storage is full, the edit stays parked.
     if (design)
-      await saveCopy(design, ' (recovered)').then(
+      await saveCopy(parked.id, design, ' (recovered)').then(
         () => dropParked(parked),
         () => undefined,
       );
@@ -129,7 +129,7 @@ export async function copySaved({ id }: Chosen): Promise<void> {
   await changing(async () => {
     const saved = (await readDesigns()).find((one) => one.id === id);
     const design = pendingWrites.get(id) ?? (saved && load(saved));
-    if (design) notify(`Saved “${await saveCopy(design, ' (copy)')}” in this browser.`);
+    if (design) notify(`Saved “${await saveCopy(id, design, ' (copy)')}” in this browser.`);
     else reportGone();
   });
 }
@@ -182,9 +182,10 @@ function load({ text }: SavedDesign): Design | undefined {
 }
 
 /** Returns the title of the copy. */
-async function saveCopy(design: Design, suffix: string): Promise<string> {
-  const title = titleWithSuffix(design, suffix);
-  await writeSaved({ id: newId('design'), title, text: printDesign({ ...design, title }), at: Date.now() }, 0);
+async function saveCopy(originalId: string, design: Design, suffix: string): Promise<string> {
+  const [id, title] = [newId('design'), titleWithSuffix(design, suffix)];
+  await writeSaved({ id, title, text: printDesign({ ...design, title }), at: Date.now() }, 0);
+  await copyLastingVersions(originalId, id);
   return title;
 }
 

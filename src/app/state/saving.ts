@@ -26,7 +26,7 @@ import {
   showView,
   type EditorState,
 } from './store.ts';
-import { OPENED, saveStoredAsVersion, saveVersion, VERSION_GAP_MS } from './versions.ts';
+import { copyLastingVersions, OPENED, saveStoredAsVersion, saveVersion, VERSION_GAP_MS } from './versions.ts';
 
 /** The state of the autosave. It is `restoring` until the design of the last visit has been looked up. */
 export type SavePhase = 'restoring' | 'saved' | 'pending' | 'failed';
@@ -314,11 +314,13 @@ function saveAsConflictCopy(id: string, design: Design): void {
   abandon(id, newest);
   if (designId === id) {
     continueUnderNewId('Save as a separate design', aside);
+    void copyLastingVersions(id, useEditor.getState().designId);
     notify(`The design was changed in another tab. Your changes in this tab continue as “${title}”.`, 'bad');
   } else {
     const asideId = newId('design');
     parkUnlessKept(asideId, aside);
     void keep(asideId, aside);
+    void copyLastingVersions(id, asideId);
     notify(
       `“${shownTitle(design)}” was changed in another tab. Your changes in this tab were saved as “${title}”.`,
       'bad',

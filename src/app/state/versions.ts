@@ -1,5 +1,11 @@
 import { readStored } from '#platform/persistence/savedStore.ts';
-import { addVersion, type SavedVersion } from '#platform/persistence/versions.ts';
+import {
+  addVersion,
+  IMPORTED_LABEL,
+  listVersions,
+  mergeVersions,
+  type SavedVersion,
+} from '#platform/persistence/versions.ts';
 
 /** The time between two versions while the user works. A state that lasts as long becomes a version too. */
 export const VERSION_GAP_MS = 60_000;
@@ -17,4 +23,11 @@ export function saveVersion(id: string, version: SavedVersion, when: 'each minut
 export async function saveStoredAsVersion(id: string, label = OPENED): Promise<void> {
   const stored = await readStored(id).catch(() => undefined);
   if (stored) await saveVersion(id, { text: stored.text, at: stored.at, label }, 'at once');
+}
+
+/** Gives the copy of a design the versions that a plan can start from: the imported state, and the named ones. */
+export async function copyLastingVersions(originalId: string, copyId: string): Promise<void> {
+  const versions = await listVersions(originalId).catch(() => []);
+  const lasting = versions.filter(({ label, name }) => label === IMPORTED_LABEL || name !== undefined);
+  if (lasting.length > 0) await mergeVersions(copyId, lasting.toReversed()).catch(() => undefined);
 }

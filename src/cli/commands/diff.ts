@@ -1,4 +1,9 @@
-import { describeDifference, findComparisonCaveats, findDifferences } from '#engine/findDifferences.ts';
+import {
+  describeDifference,
+  describeIgnored,
+  findComparisonCaveats,
+  findDifferences,
+} from '#engine/findDifferences.ts';
 import { choiceOption, readArguments, textOption, UsageError } from '../arguments.ts';
 import { EXIT, printError, type Command } from '../command.ts';
 import { readDesignOrConfig } from '../io/givenFiles.ts';
@@ -44,7 +49,8 @@ export const diff: Command = {
     const json = read.options['caveats'] === true ? { differences, caveats } : differences;
     const print = async (): Promise<string> => {
       if (format === 'json') return `${JSON.stringify(json, null, 2)}\n`;
-      if (format === 'text') return printLines([...lines, ...limit, count]);
+      if (format === 'text')
+        return printLines([...(lines.length > 0 ? lines : describeIgnored(...sides)), ...limit, count]);
       const { renderInputs, summarizeInputs } = await import('#api/describeDiff.ts');
       if (format === 'svg') {
         const onWarning = (message: string): void => printError(`warning: ${message}`);

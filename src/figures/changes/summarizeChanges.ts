@@ -4,8 +4,9 @@ import { isA, type ElementBase } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { displayName, joinFirstNames } from '#core/rules/formatNames.ts';
 import type { StorageLayers } from '#core/storage/offer.ts';
+import { describeIgnored, type DiffInput } from '#engine/findDifferences.ts';
 import { Network, Server, Service, Site } from '#kinds/common/index.ts';
-import { CONFIG_LIMIT, type Change, type ComparedDesigns } from './comparedDesigns.ts';
+import { CONFIG_LIMIT, type Change, type ChangeSide, type ComparedDesigns } from './comparedDesigns.ts';
 import { findMoves, type Statement } from './findMoves.ts';
 
 const MOST_STATEMENTS = 6;
@@ -20,7 +21,10 @@ const LEADING_TYPES = [Server, Site, Service, Network].map(({ type }) => type);
 export function summarizeChanges(compared: ComparedDesigns, layers: StorageLayers): string[] {
   const { before, after, changes } = compared;
   const limit = before.isConfig || after.isConfig ? [CONFIG_LIMIT] : [];
-  if (changes.length === 0) return ['There are no differences.', ...limit];
+  if (changes.length === 0) {
+    const inputOf = ({ analysis, isConfig }: ChangeSide): DiffInput => ({ design: analysis.design, isConfig });
+    return ['There are no differences.', ...describeIgnored(inputOf(before), inputOf(after)), ...limit];
+  }
   const moves = findMoves(compared, layers);
   const open = changes.filter((change) => !moves.some(({ covers }) => covers(change)));
   const elements = (isMinor: boolean): Statement[] =>

@@ -1,5 +1,11 @@
 import { useMemo } from 'react';
-import { describeDifference, findComparisonCaveats, findDifferences, type DiffInput } from '#engine/findDifferences.ts';
+import {
+  describeDifference,
+  describeIgnored,
+  findComparisonCaveats,
+  findDifferences,
+  type DiffInput,
+} from '#engine/findDifferences.ts';
 import { SourceLineText } from '../../components/SourceLineText.tsx';
 import { currentDesign } from '../../state/store.ts';
 import { ProblemList } from './ProblemList.tsx';
@@ -9,12 +15,12 @@ const MAX_SHOWN = 500;
 /** Lists the differences between the open design and another design or configuration, as `quorate diff` does. */
 export function DifferenceList({ other, name }: { readonly other: DiffInput; readonly name: string }) {
   const { design, isConfig, losses } = other;
-  const [differences, caveats] = useMemo(() => {
+  const [differences, caveats, ignored] = useMemo(() => {
     const sides = [
       { design: currentDesign(), isConfig: false },
       { design, isConfig, ...(losses && { losses }) },
     ] as const;
-    return [findDifferences(...sides), findComparisonCaveats(...sides)] as const;
+    return [findDifferences(...sides), findComparisonCaveats(...sides), describeIgnored(...sides)] as const;
   }, [design, isConfig, losses]);
   const { length } = differences;
   return (
@@ -23,6 +29,7 @@ export function DifferenceList({ other, name }: { readonly other: DiffInput; rea
         {length === 1 ? '1 difference' : `${length || 'No'} differences`} from the open design
         {length > MAX_SHOWN ? `, of which the first ${MAX_SHOWN} are listed` : ''}.
       </p>
+      {length === 0 && ignored.length > 0 && <p className="text-sm">{ignored}</p>}
       {length > 0 && (
         <div role="region" aria-label="Difference list" tabIndex={0} className="max-h-72 overflow-y-auto">
           <ul aria-label="Differences" className="flex flex-col gap-1.5">

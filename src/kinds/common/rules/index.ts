@@ -22,6 +22,7 @@ import { rule as deviceNameUnstable } from './device-name-unstable/rule.ts';
 import { rule as externalClientInvalid } from './external-client-invalid/rule.ts';
 import { rule as failureDomainNamedTwice } from './failure-domain-named-twice/rule.ts';
 import { rule as failureDomainUnused } from './failure-domain-unused/rule.ts';
+import { rule as fileNotImported } from './file-not-imported/rule.ts';
 import { rule as fileOmitsOwnHost } from './file-omits-own-host/rule.ts';
 import { rule as filesystemMountedTwice } from './filesystem-mounted-twice/rule.ts';
 import { rule as filesystemMovesApart } from './filesystem-moves-apart/rule.ts';
@@ -127,6 +128,7 @@ export const rules: readonly Rule[] = [
   externalClientInvalid,
   failureDomainNamedTwice,
   failureDomainUnused,
+  fileNotImported,
   fileOmitsOwnHost,
   filesystemMountedTwice,
   filesystemMovesApart,

@@ -54,6 +54,10 @@ esac`,
   ];
 }
 
+/** In newer versions of drbd-utils, only this target starts an enabled `drbd@.target`, and not every package enables it (drbd-configured.target(7)). */
+const PARENT = 'drbd-configured.target';
+const HAS_PARENT = `systemctl cat ${PARENT} >/dev/null 2>&1`;
+
 /** Steps for nodes that have a replica but no promoter, because drbd-reactor brings up only resources that it can promote (drbd@.target(7)). */
 function votingSteps(plan: ClusterPlan): readonly RunbookStep[] {
   const lists = startLists(plan.units);
@@ -69,8 +73,10 @@ function votingSteps(plan: ClusterPlan): readonly RunbookStep[] {
         stage: 'drbd-tiebreaker',
         title: `Start ${name} at boot on tiebreaker nodes`,
         hostIds,
-        done: isEnabledCheck(target),
-        run: `systemctl enable --now ${target}`,
+        done: `${isEnabledCheck(target)} &&
+{ ! ${HAS_PARENT} || systemctl is-enabled --quiet ${PARENT}; }`,
+        run: `systemctl enable --now ${target}
+! ${HAS_PARENT} || systemctl enable ${PARENT}`,
         elementIds: data.elementIds,
       },
     ];

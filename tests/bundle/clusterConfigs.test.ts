@@ -105,24 +105,12 @@ test.each<[string, Design, string]>([
   [
     'has its device read where the server may lose its SAN',
     templateDesign('san'),
-    'timeout=105s on-fail=restart OCF_CHECK_LEVEL=10 meta failure-timeout=300s --group',
+    'timeout=105s on-fail=restart OCF_CHECK_LEVEL=10 --group',
   ],
-  [
-    'works on DRBD while it is mounted',
-    single,
-    'op monitor interval=20s timeout=60s on-fail=restart meta failure-timeout=300s --group',
-  ],
+  ['works on DRBD while it is mounted', single, 'op monitor interval=20s timeout=60s on-fail=restart --group'],
 ])('a filesystem in the cluster %s', (_what, design, words) => {
   const [line] = /^pcs resource create p_fs_kolab .*$/m.exec(fileOf(design, 'cluster/pcs-setup.sh')) ?? [];
   expect(line).toContain(words);
-});
-
-test('the CIB and crmsh, too, have a filesystem tried again when its SAN may be back', () => {
-  const san = templateDesign('san');
-  expect(fileOf(san, 'cluster/cib.xml')).toMatch(/"p_fs_kolab-meta_attributes-[^>]*"failure-timeout" value="300s"/);
-  expect(fileOf(san, 'cluster/crm-commands.txt').replaceAll('\\\n', '')).toMatch(
-    /^primitive p_fs_kolab .*meta failure-timeout=300s/m,
-  );
 });
 
 describe('names that no configuration can hold', () => {

@@ -92,6 +92,24 @@ export const EXECUTABLE_RUNS: readonly ExecutableRun[] = [
     does: /^crm_resource --fail --resource p_fs --node alice$/m,
   },
   {
+    // tests/integration/pacemaker/retries.test.ts runs it with the real scheduler.
+    path: /^etc\/systemd\/system\/quorate-starts\.sh$/,
+    files: {
+      'cib.xml': `<cib dc-uuid="1">
+<node_state id="1" uname="alice">
+<nvpair name="fail-count-p_ip#start_0" value="INFINITY"/>
+`,
+    },
+    stubs: {
+      ...silent('systemctl crm_resource sleep rm'),
+      cibadmin: 'cat cib.xml',
+      mktemp: 'mkdir work && echo work',
+      crm_node: 'echo alice',
+      crm_simulate: `{ grep -q fail-count "$4" || echo '<rsc_op operation="start" operation_key="p_ip_start_0" on_node="alice">'; } >"$6"`,
+    },
+    does: /^crm_resource --cleanup .*--resource p_ip --node alice /m,
+  },
+  {
     path: /^gluster-prepare\.sh$/,
     files: { ...DISKS, 'etc/fstab': '' },
     stubs: { ...EMPTY, ...MOUNTS, ...silent('mkfs.xfs systemctl'), findmnt: 'false' },

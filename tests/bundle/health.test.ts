@@ -29,7 +29,7 @@ function cluster(script, edit = (xml) => xml) {
     '<resource id="fence_bob" resource_agent="stonith:fence_ipmilan" role="Started" active="true" failed="false">',
     ...resources,
     '<node name="alice">',
-    '<resource_history id="p_ldap" orphan="false" migration-threshold="1000000" fail-count="1"/>',
+    '<resource_history id="p_ldap" orphan="false" migration-threshold="1000000"/>',
   ];
   return prints(edit(lines.join('\n')));
 }
@@ -47,12 +47,12 @@ const votes = (count, isQuorate = 'Yes') => prints(`Quorate:          ${isQuorat
 const BRICK = 'data/glusterfs/gv0/brick/.glusterfs/indices/xattrop';
 const CLIENT = 'srv/kolab/.meta/graphs/active/gv0-client';
 
-function health(id, host, { crm_mon: edit, files, env, ...stubs } = {}) {
+function health(id, host, { crm_mon: edit, files, env, args = ['--health'], ...stubs } = {}) {
   const textAt = (path) => textOf(bundleOf(id).find((file) => file.path === path).lines);
   const library = textAt('runbook/lib.sh');
   const script = library.slice(library.indexOf('health_checks() {'));
   return stubbedRun('runbook/80-verify.sh', textAt('runbook/80-verify.sh'), {
-    args: ['--health'],
+    args,
     env,
     files: {
       'runbook/lib.sh': library,
@@ -178,7 +178,8 @@ describe('80-verify.sh --health', () => {
       PAIR,
       { cibadmin: prints('<rsc_location rsc="r" id="drbd-fence-by-handler-r">') },
     ],
-    [1, 'p_ldap is banned from alice after failures', PAIR, edited('fail-count="1"', 'fail-count="INFINITY"')],
+    [1, 'p_ldap is banned from alice after failures', PAIR, edited('"1000000"', '$& fail-count="INFINITY"')],
+    [1, 'p_ldap has a fail count of 25 on alice', PAIR, edited('"1000000"', '$& fail-count="25"')],
     [1, 'bob is in standby', PAIR, edited('standby="false"', 'standby="true"')],
     [1, 'bob is offline', PAIR, edited('online="true"', 'online="false"')],
     [1, 'the cluster is in maintenance mode', PAIR, edited('mode="false"', 'mode="true"')],
@@ -219,6 +220,8 @@ describe('80-verify.sh --health', () => {
 
   test.each([
     ['another user', 'alice', { id: 'echo 1000' }],
+    ['another argument', 'alice', { args: ['--health', '-t', '10'] }],
+    ['an argument in front', 'alice', { args: ['-v', '--health'] }],
     ['another host', 'carol', {}],
   ])('cannot tell for %s', (_, host, state) => {
     expect(health(PAIR[0], host, state)).toMatchObject({

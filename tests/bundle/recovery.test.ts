@@ -1,9 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { textOf } from '#bundle/files/configFragment.ts';
-import { patchElement } from '#core/edits/edit.ts';
 import { engine } from '#engine/engine.ts';
 import { generator } from '#engine/generator.ts';
-import { Cluster } from '#kinds/cluster/index.ts';
 import { productionExamples } from '#templates/production/index.ts';
 import { stubbedRun } from '../support/stubbedRun.ts';
 
@@ -24,15 +22,21 @@ const wantedOn = (id, host) =>
 
 describe('at boot', () => {
   test.each([
-    ['glusterfs', 'kolab1', ['retry@pacemaker.service', 'retry@srv-kolab.mount']],
+    ['glusterfs', 'kolab1', ['retry@pacemaker.service', 'retry@srv-kolab.mount', 'starts.timer']],
     ['glusterfs', 'gluster1', []],
-    ['nas', 'kolab2', ['retry@pacemaker.service', 'retry@srv-kolab.mount']],
+    ['nas', 'kolab2', ['retry@pacemaker.service', 'retry@srv-kolab.mount', 'starts.timer']],
     ['ha-nfs', 'web1', ['retry@srv-files.mount', 'retry@apache2.service']],
-    ['drbd-single-primary', 'bob', ['retry@pacemaker.service', 'filesystems.timer']],
+    ['drbd-single-primary', 'bob', ['retry@pacemaker.service', 'filesystems.timer', 'starts.timer']],
     [
       'san',
       'kolab1',
-      ['retry@pacemaker.service', 'filesystems.timer', 'iscsi@10.10.1.41:3260', 'iscsi@10.10.2.41:3260'],
+      [
+        'retry@pacemaker.service',
+        'filesystems.timer',
+        'iscsi@10.10.1.41:3260',
+        'iscsi@10.10.2.41:3260',
+        'starts.timer',
+      ],
     ],
   ])('%s repeats on %s what needs late storage', (id, host, units) => {
     expect(wantedOn(id, host)).toEqual(units);
@@ -58,6 +62,13 @@ describe('at boot', () => {
     expect([run.status, run.calls.slice(1).map((call) => call.split(' ')[1])]).toEqual([status, actions]);
   });
 
+  test('stopping a unit also stops its retry', () => {
+    expect(bundleOf('nas').get('hosts/kolab1/etc/systemd/system/quorate-retry@.service')).toMatch(
+      /^PartOf=%i$[^]*^\[Service]/m,
+    );
+    expect(bundleOf('nas').get('runbook/94-power-loss.md')).toContain("systemctl stop 'quorate-retry@*'");
+  });
+
   test.each(TEMPLATES.map(({ id }) => id))('no data disk of %s can end in emergency mode', (id) => {
     const lines = [...bundleOf(id)].flatMap(([path, text]) =>
       path.endsWith('/etc/fstab') ? text.trim().split('\n') : [],
@@ -75,30 +86,38 @@ describe('at boot', () => {
   });
 });
 
-describe('Pacemaker repeats a failed start', () => {
-  const retried = (files) =>
-    [...files.get('cluster/crm-commands.txt').matchAll(/^primitive p_(?!dir_)(\S+) .*failure-timeout=/gm)].map(
-      ([, id]) => id,
-    );
+// tests/integration/pacemaker/retries.test.ts runs the script with Pacemaker's scheduler.
+describe('the timer that repeats failed starts', () => {
+  const listOf = (id, host, name) =>
+    new RegExp(`^${name}=\\(([^)]*)`, 'm')
+      .exec(bundleOf(id).get(`hosts/${host}/etc/systemd/system/quorate-starts.sh`))[1]
+      .match(/\S+/g) ?? [];
+
+  test.each(TEMPLATES.map(({ id }) => id))('replaces every failure-timeout of %s', (id) => {
+    const files = [...bundleOf(id)].filter(([path]) => path.startsWith('cluster/'));
+    expect(files.filter(([, text]) => text.includes('failure-timeout'))).toEqual([]);
+  });
 
   test.each([
-    ['nas', ['ip_kolab', 'ldap']],
-    ['drbd-single-primary', ['drbd_kolab', 'fs_kolab', 'ip_kolab', 'ldap']],
-    ['drbd-dual-primary', ['drbd_data', 'dlm', 'fs_data', 'ip_ldap', 'ldap', 'ip_imap', 'imap']],
-  ])('in %s, up to the first service of each group', (id, ids) => {
-    expect(retried(bundleOf(id))).toEqual(ids);
+    ['nas', 'kolab1', ['p_ip_kolab']],
+    ['drbd-single-primary', 'alice', ['p_drbd_kolab', 'p_fs_kolab', 'p_ip_kolab']],
+    ['drbd-dual-primary', 'alice', ['p_drbd_data', 'p_ip_ldap', 'p_ip_imap']],
+  ])('may move in %s only what comes before the first service', (id, host, ids) => {
+    expect(listOf(id, host, 'MOVABLE').filter((one) => /^p_(?!dir_)/.test(one))).toEqual(ids);
   });
 
-  test('of every export and of the address behind them', () => {
-    expect(bundleOf('ha-nfs').get('runbook/94-power-loss.md')).not.toContain('These resources need');
-    expect(retried(bundleOf('ha-nfs'))).toEqual(expect.arrayContaining(['export_files_web3', 'ip_nfs']));
+  test('may move exports that have no address yet', () => {
+    expect(listOf('ha-nfs', 'alice', 'MOVABLE')).toContain('p_export_files_web3');
+    expect(listOf('ha-nfs', 'alice', 'MOVABLE')).not.toContain('p_ip_nfs');
   });
 
-  test.each(['nas', 'san'])('never in %s if it fails back, and the page says so', (id) => {
-    const design = designOf(id);
-    const files = filesOf(patchElement(design, engine.analyze(design).index.all(Cluster)[0].id, { stickiness: 0 }));
-    expect(retried(files)).toEqual([]);
-    expect(files.get('runbook/94-power-loss.md')).toMatch(/could move a healthy service: .*`p_ip_kolab`, `p_ldap`/);
+  test.each([
+    ['nas', 'kolab2', ['srv-kolab.mount']],
+    ['glusterfs', 'kolab1', ['srv-kolab.mount']],
+    ['san', 'kolab1', ['dev-mapper-kolab.device']],
+    ['drbd-single-primary', 'alice', []],
+  ])('knows the remote storage of %s on %s', (id, host, units) => {
+    expect(listOf(id, host, 'STORAGE')).toEqual(units);
   });
 });
 

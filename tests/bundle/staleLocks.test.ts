@@ -7,6 +7,7 @@ import { engine } from '../../src/engine/engine.ts';
 import { describeDifference, findDifferences } from '../../src/engine/findDifferences.ts';
 import { generator } from '../../src/engine/generator.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
+import { staleLocksOf } from '../../src/kinds/common/index.ts';
 import { importFiles } from '../import/runningCluster.ts';
 import { designOf } from '../support/designOf.ts';
 import { scratchHost } from '../support/scratchHost.ts';
@@ -27,9 +28,10 @@ const lockFiles = (design) =>
 
 function startOf(design) {
   const [id] = idsOf(design, 'service');
-  const resource = engine.analyze(design).managed.find((one) => one.elementIds[0] === id && !one.isAuxiliary);
+  const { managed, paths } = engine.analyze(design);
+  const resource = managed.find((one) => one.elementIds[0] === id && !one.isAuxiliary);
   const { timeout } = resource.operations.find(({ name }) => name === 'start');
-  return { timeout, retry: resource.failureTimeout, files: lockFiles(design).length };
+  return { timeout, retry: staleLocksOf(design.elements[id], paths)?.retrySeconds, files: lockFiles(design).length };
 }
 
 const reportOf = (design) => analyzeResilience(engine.analyze(design), 1).services[0];
@@ -63,7 +65,9 @@ describe.each([
     (fields) => {
       const design = withService(template, fields);
       expect(startOf(design)).toEqual({ ...UNCHANGED, retry: lease });
-      expect(reportOf(design).rtoPhases).toContainEqual(expect.objectContaining({ phase: 'retry', seconds: lease }));
+      expect(reportOf(design).rtoPhases).toContainEqual(
+        expect.objectContaining({ phase: 'retry', seconds: lease + 60 }),
+      );
     },
   );
 
@@ -188,14 +192,14 @@ test.each([
 test('the drill asks for a cleanup if a failed start is not repeated', () => {
   const drillWith = (metaOptions) =>
     scratchHost(withService('nas', { role: 'guest', metaOptions }), 'kolab1', '').script('90-failover-drill.md');
-  expect(drillWith([])).toContain('Pacemaker repeats it');
+  expect(drillWith([])).toContain('is repeated automatically');
   expect(drillWith([{ name: 'failure-timeout', value: '0' }])).toContain('is not repeated, so run');
 });
 
 test('a group with an agent and with units that wait counts the lease once', () => {
   const design = patchElement(designOf('nas'), 'service-database', { agent: 'ocf:heartbeat:mysql' });
   const phases = reportOf(design).rtoPhases.filter(({ phase }) => phase === 'locks' || phase === 'retry');
-  expect(phases).toEqual([expect.objectContaining({ phase: 'retry', seconds: 90 })]);
+  expect(phases).toEqual([expect.objectContaining({ phase: 'retry', seconds: 90 + 60 })]);
 });
 
 test.each([
@@ -241,7 +245,14 @@ describe('an imported cluster', () => {
   const unit = patchElement(engine.remove(database, [second]), first, {
     standbyIds: [database.elements[second].serverId],
   });
-  const agent = withAll(withAll(unit, 'service', { agent: 'ocf:heartbeat:mysql' }), 'filer', { leaseSeconds: 30 });
+  const agent = withAll(
+    withAll(unit, 'service', {
+      agent: 'ocf:heartbeat:mysql',
+      metaOptions: [{ name: 'failure-timeout', value: '30s' }],
+    }),
+    'filer',
+    { leaseSeconds: 30 },
+  );
 
   function importOf(design, edit = (text) => text) {
     const files = generator.configs(engine.analyze(design)).filter(({ path }) => /\/etc\/|cib\.xml/.test(path));

@@ -22,7 +22,7 @@ test('with a monitor, the service moves without fencing', () => {
   expect(fenced).toEqual([]);
 });
 
-test('a failed start of a monitored address expires, so that the node can take it over again', () => {
+test('a monitored address runs only where its link monitor reports the network', () => {
   const address = engine.analyze(pingDesign()).managed.find(({ agent }) => agent.type === 'IPaddr2');
-  expect(address).toMatchObject({ requiredAttribute: 'p_ping_client', failureTimeout: 300 });
+  expect(address).toMatchObject({ requiredAttribute: 'p_ping_client' });
 });

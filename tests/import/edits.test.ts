@@ -36,8 +36,6 @@ const INTENDED = [
   /drbd-replica-\d+ removed: keeps .* location rule /,
   // The volume group was unknown. Entering it does not move the SBD header.
   /^a LUN with SBD, lun-1: volumeGroup = .* fence devices=/,
-  // An imported cluster keeps its own retries (docs/reference/runbook.md, Recovery).
-  /: (?:lacks|keeps) cluster\/cib\.xml: meta failure-timeout=300s$/,
   // Pacemaker maintains this property.
   /keeps .* have-watchdog=true$/,
   // The SBD disks are unknown, which a drawn design takes for diskless SBD.

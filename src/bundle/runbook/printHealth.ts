@@ -6,7 +6,8 @@ import { singleLine } from './singleLine.ts';
 import { wrapShell } from './wrapShell.ts';
 
 /** The line of the verification script that runs the health check instead, and exits. */
-export const HEALTH_OPTION = '[ "$*" != --health ] || report_health health_checks # a plugin for Nagios or Icinga';
+export const HEALTH_OPTION =
+  '[[ " $* " != *" --health "* ]] || report_health health_checks "$@" # a plugin for Nagios or Icinga';
 
 /** The function of `lib.sh` that starts the health checks of each host. */
 export function printHealth(context: RunbookContext): readonly ConfigLine[] {

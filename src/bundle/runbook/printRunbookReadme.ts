@@ -30,7 +30,7 @@ previous one was run with a different bundle.
 \`00-preflight.sh\` makes no changes and reports all problems in a single run. The other scripts in the bundle are called by
 the scripts listed here. Do not run them manually.
 
-Once deployed, monitor every host with \`80-verify.sh --health\`. It changes nothing, prints one line within 20 seconds, and exits as a
+Once deployed, monitor every host with \`80-verify.sh --health\`. It changes nothing, prints one line within 8 seconds, and exits as a
 Nagios or Icinga plugin does: 0 if all is well, 1 if redundancy is lost, 2 if a service or its storage is down, 3 if it cannot tell.
 
 | Script | Purpose | Hosts | Required action |

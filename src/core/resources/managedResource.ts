@@ -98,8 +98,6 @@ export interface ManagedResource {
   readonly storageQuorum?: StorageQuorum;
   /** Whether a planned move is a live migration instead of a stop and a start. */
   readonly allowsMigration?: true;
-  /** The seconds after which a failure on a server expires and the resource is retried there. Absent: never. */
-  readonly failureTimeout?: number;
   /** For an NFS export, the lease time of its server. */
   readonly leaseSeconds?: number;
   /** Meta attributes that the user entered. They are written to the configuration, but most are not simulated. */

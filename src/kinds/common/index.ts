@@ -210,7 +210,7 @@ export { offerAddresses } from './edits/networks/offerAddresses.ts';
 export { addServer, addServerAmong, continueHostNames, hostNamePattern } from './edits/servers/servers.ts';
 export { retryAtBoot, retryTemplate, startAtBoot } from './generate/config/bootRetries.ts';
 export { staleLocksOf } from './model/services/staleLocks.ts';
-export { TRY_AGAIN } from './simulation/lostStorage.ts';
+export { RETRY_SECONDS } from './model/services/staleLocks.ts';
 export { FILESYSTEM_ERROR } from './generate/runbook/library/index.ts';
 export { canonicalAddress } from './generate/config/canonicalAddress.ts';
 export { FSTAB_ORDER, fstabLine, isMountedAtBoot } from './generate/config/fstabLines.ts';

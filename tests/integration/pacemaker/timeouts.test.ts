@@ -54,7 +54,7 @@ describe.skipIf(!hasTools('crm_resource', SCHEDULER))('operation timeouts', () =
     expect([...new Set(tooShort)]).toEqual([]);
   });
 
-  test('the scheduler gives a fence device 60 s to start and lets its failures expire', () => {
+  test('the scheduler gives a fence device 60 s to start', () => {
     const folder = writeConfigs(templateDesign('drbd-single-primary'));
     onTestFinished(() => {
       removeFolder(folder);
@@ -65,6 +65,5 @@ describe.skipIf(!hasTools('crm_resource', SCHEDULER))('operation timeouts', () =
     execFileSync(SCHEDULER, ['--xml-file', file, '--run', '--save-graph', graph], { env: ENVIRONMENT });
     const start = /operation_key="fence_bob_start_0"[^>]*[^/]>[^]*?CRM_meta_timeout="(\d+)"/;
     expect(start.exec(readFileSync(graph, 'utf8'))?.[1]).toBe('60000');
-    expect(cib).toContain('id="fence_bob-meta_attributes-failure-timeout" name="failure-timeout" value="300s"');
   });
 });

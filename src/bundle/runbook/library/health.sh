@@ -1,5 +1,6 @@
 # "80-verify.sh --health" is a monitoring plugin. Its checks run at the same time, and share one time limit.
-HEALTH_SECONDS=${QUORATE_HEALTH_SECONDS:-20}
+# The default is below the 10 s after which check_nrpe gives up.
+HEALTH_SECONDS=${QUORATE_HEALTH_SECONDS:-8}
 
 # degraded WORDS: a check reports that redundancy is lost.
 degraded() { say "1 $*"; }
@@ -24,12 +25,13 @@ health_unknown() {
   exit 3
 }
 
-# report_health FUNCTION: runs the probes of the function, prints one line, and exits with 0 (OK), 1 (WARNING) or 2 (CRITICAL).
+# report_health FUNCTION ARGUMENT...: runs the probes of the function, prints one line, and exits with 0 (OK), 1 (WARNING) or 2 (CRITICAL).
 report_health() {
   local end=$((SECONDS + HEALTH_SECONDS)) status=0 kind text problems='' names=(OK WARNING CRITICAL) id
   local -A waiting=()
   set +e
   export MODPROBE_OPTIONS=--dry-run
+  [ $# -le 2 ] || health_unknown '--health takes no other argument. QUORATE_HEALTH_SECONDS sets its time limit'
   [ -d "$BUNDLE/hosts/$HOST" ] || health_unknown "the hostname $HOST does not match any host in this bundle"
   [ "$(id -u)" -eq 0 ] || health_unknown 'run this script as root'
   ! is_outdated || health_unknown "a plan has changed $HOST. Use the bundle of its target"

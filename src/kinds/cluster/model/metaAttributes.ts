@@ -4,7 +4,6 @@ import type { ManagedResource } from '#core/resources/managedResource.ts';
 /** All meta attributes of a resource. User-entered values override generated values. */
 export function metaAttributes(resource: ManagedResource): Readonly<Record<string, string>> {
   return {
-    ...(resource.failureTimeout !== undefined && { 'failure-timeout': `${resource.failureTimeout}s` }),
     ...(resource.allowsMigration && { 'allow-migrate': 'true' }),
     // Auxiliary resources, such as a service's bind mounts, must not influence a fencing race or a failback.
     ...(resource.isAuxiliary && { priority: '0', 'resource-stickiness': '0' }),

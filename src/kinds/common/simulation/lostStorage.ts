@@ -3,9 +3,6 @@ import { placementOf } from '#core/model/simulationState.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import type { PathContext, StorageLoss } from '#core/storage/offer.ts';
 
-/** The seconds after which Pacemaker tries a failed start again. By then an array or a switch may have restarted. */
-export const TRY_AGAIN = 300;
-
 /** For a given server, returns how it can lose the storage. Undefined if the storage is local to that server or not connected to it. */
 export type LossOn = (serverId: ElementId) => StorageLoss | undefined;
 
@@ -22,10 +19,9 @@ export function requireStorage(
   lossOn: LossOn,
   serverIds: readonly ElementId[],
   stayingId?: string,
-): Pick<ManagedResource, 'eligible' | 'failureTimeout'> {
+): Pick<ManagedResource, 'eligible'> {
   if (serverIds.every((serverId) => lossOn(serverId) === undefined)) return {};
   return {
-    failureTimeout: TRY_AGAIN,
     eligible: (serverId, simulation) => {
       const loss = lossOn(serverId);
       const why = loss ? loss.whyLost(simulation) : 'It cannot access the storage.';

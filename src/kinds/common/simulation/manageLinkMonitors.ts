@@ -10,7 +10,6 @@ import { FloatingAddress } from '../model/services/floatingAddresses.ts';
 import { hasLink } from '../model/servers/isLinked.ts';
 import { commonInterface, serversOfAddress } from '../model/links/links.ts';
 import { uniqueNames } from '../model/values/uniqueNames.ts';
-import { TRY_AGAIN } from './lostStorage.ts';
 import { otherSoftwareOf } from '../model/services/otherFailover.ts';
 
 /** A clone that sets a node attribute, named like the resource, to 0 while a network is unreachable. */
@@ -28,13 +27,11 @@ export function manageLinkMonitors(index: DesignIndex): readonly ManagedResource
 export function requireMonitoredLink(
   { id, networkId, monitor }: FloatingAddress,
   index: DesignIndex,
-): Pick<ManagedResource, 'requiredAttribute' | 'eligible' | 'failureTimeout'> {
+): Pick<ManagedResource, 'requiredAttribute' | 'eligible'> {
   const found = monitor && monitorsOf(index).find(({ addressIds }) => addressIds.includes(id));
   if (!found) return {};
   return {
     requiredAttribute: found.resource.id,
-    // IPaddr2 can fail to restart before the monitor reports the loss, which would ban the node until a manual cleanup.
-    failureTimeout: TRY_AGAIN,
     eligible: (serverId, simulation) =>
       hasLink(serverId, networkId, index, simulation)
         ? { score: 0, why: '' }

@@ -253,12 +253,11 @@ function manageService(
   };
 }
 
-/** Lets the start outlast the locks of a dead host: it gets the time to wait for them, or is repeated after they have expired. */
+/** Gives the start the time to wait for the locks of a dead host. */
 function withStaleLocks(resource: ManagedResource, service: Service, paths: PathContext): ManagedResource {
-  const { wait, retrySeconds } = staleLocksOf(service, paths) ?? {};
+  const { wait } = staleLocksOf(service, paths) ?? {};
   return {
     ...resource,
-    ...(retrySeconds !== undefined && { failureTimeout: retrySeconds }),
     operations: withLongerStart(resource.operations, wait?.seconds ?? o2cbStallOf(service, paths.index)),
   };
 }
@@ -278,10 +277,8 @@ function withRawVolumes(resource: ManagedResource, service: Service, paths: Path
   if (storageIds.length === 0) return resource;
   const checks = storageIds.map((id) => requireStorage(lossOf(id, paths), resource.serverIds, resource.id));
   const needs = [...resource.needs, ...storageIds.flatMap((id) => paths.needs(id))];
-  const failureTimeout = [resource, ...checks].find((check) => check.failureTimeout !== undefined)?.failureTimeout;
   return {
     ...resource,
-    ...(failureTimeout !== undefined && { failureTimeout }),
     needs: [...new Map(needs.map((need) => [`${need.action} ${need.managedId}`, need])).values()],
     eligible: (serverId, simulation, index) => {
       const answers = [resource, ...checks].flatMap((check) => check.eligible?.(serverId, simulation, index) ?? []);

@@ -128,6 +128,6 @@ test('priority fencing delay counts services, not fence devices', () => {
   expect(cib).toContain(has('priority-fencing-delay', '15s'));
   expect(cib).toMatch(/id="rsc_defaults-meta_attributes-priority" name="priority" value="1"/);
   expect(nodeOf(cib, 'primitive', 'fence_alice')).toContain(has('priority', '0'));
-  expect(pcsOf(design)).toContain('op monitor interval=60s meta failure-timeout=300s priority=0');
+  expect(pcsOf(design)).toContain('op monitor interval=60s meta priority=0');
   expect(single).not.toMatch(/priority-fencing-delay|name="priority" value="1"/);
 });

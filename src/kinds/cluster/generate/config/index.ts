@@ -99,7 +99,7 @@ function pacemakerFiles(plan: ClusterPlan, folder: string, context: ViewContext)
       removable: true,
     })),
     ...dlmFiles(plan),
-    ...recoveryUnits(plan),
+    ...recoveryUnits(plan, context.paths),
     ...sbdFiles(plan, folder, targetOs),
     file(`${folder}/cib.xml`, [...extraOptionNotes(plan, 'xml'), ...cibXml(plan, constraints, targetOs)]),
     {

@@ -14,7 +14,6 @@ import { arrangeUnits, type Unit } from '../../model/units.ts';
 import { fenceIds } from './fenceIds.ts';
 import { planFence, type FencePlan } from './planFence.ts';
 import { planSbd, type SbdPlan } from './planSbd.ts';
-import { withRetries } from './withRetries.ts';
 
 const REQUIRED = ['device', 'directory', 'fstype'] as const;
 
@@ -66,9 +65,7 @@ export function planCluster(cluster: Cluster, context: ViewContext): ClusterPlan
     .sort((a, b) => a.nodeId - b.nodeId)
     .map((member) => ({ member, host: hostOf(member.serverId) }));
   const memberIds = members.map(({ member }) => member.serverId);
-  const arranged = arrangeUnits(managed, memberIds).filter((unit) => unit.serverIds.length > 0);
-  // An imported cluster keeps its own failure handling.
-  const units = importedCibOf(cluster) ? arranged : withRetries(arranged, cluster, context.paths);
+  const units = arrangeUnits(managed, memberIds).filter((unit) => unit.serverIds.length > 0);
   const devices = isReactor(cluster) ? [] : index.by(FenceDevice, 'clusterId', cluster.id);
   const sbd = planSbd(devices, memberIds, context);
   const resources = units.flatMap((unit) => unit.resources);

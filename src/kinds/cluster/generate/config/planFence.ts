@@ -128,12 +128,9 @@ function importedReservations(
     : undefined;
 }
 
-/**
- * The meta attributes of a fence device. It does not count toward node priority. Failures expire, because one failed start
- * would otherwise keep the device stopped, and no longer monitored, until someone cleans it up.
- */
+/** The meta attributes of a fence device. It does not count toward node priority. */
 function fenceMeta(cluster: Cluster): Readonly<Record<string, string>> {
-  return { 'failure-timeout': '300s', ...(cluster.priorityDelay === undefined ? {} : { priority: '0' }) };
+  return cluster.priorityDelay === undefined ? {} : { priority: '0' };
 }
 
 /**

@@ -4,10 +4,10 @@ import type { ViewContext } from '#kinds/contract/kind.ts';
 import { isReactor } from '../../model/managers.ts';
 import { startLists } from '../../model/startLists.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
-import { FILESYSTEM_TIMER, mountsFilesystems } from '../config/recoveryUnits.ts';
+import { FILESYSTEM_TIMER, mountsFilesystems, RETRY_TIMER } from '../config/recoveryUnits.ts';
 import { faultyLinkWord, totalVotes } from './verifySteps.ts';
 
-/** Checks the votes, the links, the nodes, the resources and their bans. */
+/** Checks the votes, the links, the nodes, the resources and their failures. */
 export function healthChecks(plan: ClusterPlan, { index, simulation }: ViewContext): readonly HealthCheck[] {
   const { cluster, device, members, units, sbd } = plan;
   const scope = { hostIds: members.map(({ member }) => member.serverId), elementIds: [cluster.id] };
@@ -36,6 +36,7 @@ export function healthChecks(plan: ClusterPlan, { index, simulation }: ViewConte
     { ...scope, subject: 'Corosync', command: ['corosync_health', totalVotes(plan), faultyLinkWord(index)] },
     { ...scope, subject: 'Pacemaker', command: ['pacemaker_health', ...wanted] },
     ...(sbd && cluster.fencing !== 'off' ? [runs('sbd')] : []),
+    runs(RETRY_TIMER),
     ...(mountsFilesystems(plan) ? [runs(FILESYSTEM_TIMER)] : []),
     ...(device ? [runs('corosync-qnetd', [device.serverId])] : []),
   ];

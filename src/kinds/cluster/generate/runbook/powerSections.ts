@@ -1,12 +1,12 @@
 import { linesOf } from '#bundle/files/configFragment.ts';
 import type { RunbookSection } from '#bundle/runbook/deployment.ts';
 import { commandBlock, powerSteps } from '#bundle/runbook/powerProcedure.ts';
-import { mountsOn, Server, TRY_AGAIN } from '#kinds/common/index.ts';
+import { mountsOn, RETRY_SECONDS, Server } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { isReactor } from '../../model/managers.ts';
-import { metaAttributes } from '../../model/metaAttributes.ts';
 import { usesLocks } from '../config/dlmFiles.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
+import { RETRY_TIMER } from '../config/recoveryUnits.ts';
 import { clusterHosts } from './clusterHosts.ts';
 
 const STOP_ALL = 'crm_attribute --type crm_config --name stop-all-resources';
@@ -34,7 +34,9 @@ export function powerSections(plan: ClusterPlan, { index, paths }: ViewContext):
   const layer = usesShare ? 'client-clusters' : 'storage-clusters';
   if (isReactor(cluster))
     return powerSteps(layer, elementIds, {
-      down: `On ${list}, run \`drbd-reactorctl evict --keep-masked\`, last on the host that runs the services. Then run \`systemctl poweroff\` on each.`,
+      down: `Find the active hosts among ${list} with \`drbd-reactorctl status\`. On every other host, run \`systemctl stop drbd-reactor\`, so that it
+cannot take over. Then run \`drbd-reactorctl evict --keep-masked\` and \`systemctl stop drbd-reactor\` on one active host after the other. When
+\`drbdadm status\` shows no primary, run \`systemctl poweroff\` on each host.`,
       up: `Power on ${list}. drbd-reactor starts the services once DRBD has quorum.`,
     });
   const witness = `\`${index.find(Server, device?.serverId)?.hostName}\``;
@@ -55,20 +57,16 @@ export function powerSections(plan: ClusterPlan, { index, paths }: ViewContext):
   ];
 }
 
-function retries({ name, units, cluster, ids }: ClusterPlan): string {
-  const left = units
-    .flatMap(({ resources }) => resources)
-    .filter((resource) => !resource.isAuxiliary && metaAttributes(resource)['failure-timeout'] === undefined)
-    .flatMap(({ id }) => ids.primitiveOf(id) ?? []);
-  const cleanup = 'Once the cause is gone, `crm_resource --cleanup` starts it at once.';
-  const rule = cluster.imported
-    ? 'The cluster keeps its imported settings. Pacemaker repeats a failed start only for a resource with a `failure-timeout`.'
-    : `Pacemaker repeats a failed start after ${TRY_AGAIN / 60} minutes, unless the resource has another \`failure-timeout\`.`;
-  const exceptions =
-    cluster.imported || left.length === 0
-      ? ''
-      : `\n\nThese resources need that command, because an automatic retry could move a healthy service: ${left.map((id) => `\`${id}\``).join(', ')}.`;
-  return `## Cluster ${name}: a resource stays stopped\n\n${rule}\n${cleanup}${exceptions}`;
+function retries({ name }: ClusterPlan): string {
+  return `## Cluster ${name}: a resource stays stopped
+
+Every ${RETRY_SECONDS} s, \`${RETRY_TIMER}\` repeats each failed start, unless that would interrupt a running service or the resource has its own
+\`failure-timeout\`. It also clears the failures from the time when a node's network mounts or LUNs were late. \`journalctl -u quorate-starts\` shows what it did.
+
+Any other failure stays, and \`80-verify.sh --health\` warns of it. Once the cause is gone, run \`crm_resource --cleanup\`. That can move services.
+
+At boot, the start of Pacemaker and of each network mount is repeated until it succeeds, or until you stop that unit.
+\`systemctl stop 'quorate-retry@*'\` ends all of these retries on a host.`;
 }
 
 function survivor(plan: ClusterPlan): string {

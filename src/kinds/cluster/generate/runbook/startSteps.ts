@@ -3,7 +3,7 @@ import { facts } from '#bundle/runbook/hostFact.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isEnabledCheck } from '#kinds/common/index.ts';
 import type { PlacedPlan } from '../config/clusterPlans.ts';
-import { FILESYSTEM_TIMER, mountsFilesystems } from '../config/recoveryUnits.ts';
+import { FILESYSTEM_TIMER, mountsFilesystems, RETRY_TIMER } from '../config/recoveryUnits.ts';
 import { clusterHosts, clusterScopedName } from './clusterHosts.ts';
 import { dlmFencingSteps } from './dlmFencingSteps.ts';
 import { lockSteps } from './lockSteps.ts';
@@ -44,20 +44,23 @@ export function startSteps({ plan, folder }: PlacedPlan, index: DesignIndex): re
       run: 'need_no_stored_resources\nsystemctl enable --now pacemaker',
       check: `wait_for 60 'crm_node --name' 'Pacemaker to start'`,
     },
-    ...(mountsFilesystems(plan) ? [timerStep(common)] : []),
+    timerStep(RETRY_TIMER, 'Start the timer that repeats failed starts', common),
+    ...(mountsFilesystems(plan)
+      ? [timerStep(FILESYSTEM_TIMER, 'Start the regular check of the filesystems', common)]
+      : []),
   ];
 }
 
-function timerStep(common: Pick<RunbookStep, 'hostIds' | 'elementIds'>): RunbookStep {
+function timerStep(timer: string, title: string, common: Pick<RunbookStep, 'hostIds' | 'elementIds'>): RunbookStep {
   return {
     ...common,
     phase: 'cluster',
     stage: 'filesystem-timer',
-    title: 'Start the regular check of the filesystems',
-    done: `systemctl is-active --quiet ${FILESYSTEM_TIMER}`,
-    run: `systemctl start ${FILESYSTEM_TIMER}`,
-    undo: [`systemctl stop ${FILESYSTEM_TIMER}`],
-    needs: [facts.file(`/etc/systemd/system/${FILESYSTEM_TIMER}`)],
+    title,
+    done: `systemctl is-active --quiet ${timer}`,
+    run: `systemctl start ${timer}`,
+    undo: [`systemctl stop ${timer}`],
+    needs: [facts.file(`/etc/systemd/system/${timer}`)],
   };
 }
 

@@ -8,11 +8,11 @@ export interface BootUnit {
 }
 
 /** A template unit that repeats a command until it succeeds. It then ends, and undoes no stop or unmount after that. */
-export function retryTemplate(description: string, settings: string, ...after: readonly string[]): string {
+export function retryTemplate(description: string, settings: string, ...dependencies: readonly string[]): string {
   return `[Unit]
 Description=${description}
 Wants=network-online.target
-After=${['network-online.target', ...after].join(' ')}
+${['After=network-online.target', ...dependencies].join('\n')}
 StartLimitIntervalSec=0
 
 [Service]
@@ -26,6 +26,8 @@ const RETRY = retryTemplate(
   `# A unit that is disabled stays stopped. A start can report success and leave nothing running: a GlusterFS mount
 # appears for a moment even if it fails, and a service is skipped if its directory is not mounted.
 ExecStart=/bin/sh -c '! systemctl list-dependencies --reverse --all --plain -- "$$0" | grep -qF multi-user.target || { systemctl start -- "$$0" && sleep 10 && systemctl is-active -- "$$0"; }' %i`,
+  '# Stopping the unit also ends the retry, even between two attempts.',
+  'PartOf=%i',
 );
 
 /**

@@ -21,24 +21,12 @@ import { FloatingAddress } from '../../model/services/floatingAddresses.ts';
 import { isIscsiTarget, logicalUnitsOf } from '../../model/services/iscsiTarget.ts';
 import { logicalDeviceOf } from '../../model/storage/logicalVolumes.ts';
 import { groupServices, possibleServersOf } from '../../model/services/serviceGroups.ts';
-import { staleLocksOf } from '../../model/services/staleLocks.ts';
 import { workloadOf } from '../../model/presets/workload.ts';
-import { TRY_AGAIN } from '../../simulation/lostStorage.ts';
 import { ipText } from './hostComparisons.ts';
 import { otherSoftwareOf } from '../../model/services/otherFailover.ts';
 
-/** The meta attributes, without the failure timeout that a bundle adds. */
 function metaTexts({ metaOptions }: { readonly metaOptions?: readonly Option[] | undefined }): readonly string[] {
-  return optionTexts(metaOptions).filter((text) => text !== `failure-timeout=${TRY_AGAIN}s`);
-}
-
-/** A drawn service also has the failure timeout that gets it past stale locks. An imported one has only what its files say. */
-function serviceMetaTexts(service: Service, { paths }: Side): readonly string[] {
-  const { retrySeconds, ownRetrySeconds } = staleLocksOf(service, paths) ?? {};
-  if (service.imported || retrySeconds === undefined || ownRetrySeconds !== undefined) return metaTexts(service);
-  return metaTexts({
-    metaOptions: [...(service.metaOptions ?? []), { name: 'failure-timeout', value: `${retrySeconds}s` }],
-  });
+  return optionTexts(metaOptions);
 }
 
 const groupNames = new WeakMap<Side, ReadonlyMap<ElementId, string>>();
@@ -181,7 +169,7 @@ export const workloadComparisons: readonly Comparison[] = [
       },
       {
         in: PACEMAKER,
-        fields: { liveMigration: ({ liveMigration = false }) => liveMigration, metaOptions: serviceMetaTexts },
+        fields: { liveMigration: ({ liveMigration = false }) => liveMigration, metaOptions: metaTexts },
       },
     ],
   }),

@@ -12,14 +12,17 @@ import { workloadOf } from '../presets/workload.ts';
 /** Without a lease, a fenced host releases its locks when it has booted. This is the time allowed for that, in seconds. */
 const REBOOT = 300;
 
+/** The seconds between two runs of the timer that repeats the failed starts of a Pacemaker cluster. */
+export const RETRY_SECONDS = 60;
+
 /** How a service gets past the locks that a dead host still holds on its data. */
 export interface StaleLocks {
   readonly lease: NetworkShare['lease'];
   /** What its unit waits for before it starts. Undefined for an OCF agent, which has no such hook. */
   readonly wait: { readonly unit: string; readonly names: readonly string[]; readonly seconds: number } | undefined;
-  /** The failure-timeout that the bundle sets, so that Pacemaker repeats a failed start. Undefined if the wait is sufficient. */
+  /** How long the locks can make a start fail, which must then be repeated. Undefined if the wait is sufficient. */
   readonly retrySeconds: number | undefined;
-  /** The failure-timeout of the service itself, which overrides `retrySeconds`. With 0, a failed start is never repeated. NaN if it is not understood. */
+  /** The failure-timeout of the service itself, which replaces the timer of the bundle. With 0, a failed start is never repeated. NaN if it is not understood. */
   readonly ownRetrySeconds: number | undefined;
 }
 

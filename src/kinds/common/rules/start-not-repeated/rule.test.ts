@@ -14,7 +14,7 @@ ruleCases(rule, {
     },
   },
   good: {
-    'the generated failure-timeout': change('nas', { 'service-database': agent }),
+    'no failure-timeout, so that the timer repeats the start': change('nas', { 'service-database': agent }),
     'a failure-timeout of its own': change('nas', { 'service-database': { ...agent, ...timeout('2min') } }),
     'a unit, which waits for the locks': change('nas', { 'service-database': timeout('0') }),
     'block storage': change('drbd-single-primary', { 'service-database': { ...agent, ...timeout('0') } }),

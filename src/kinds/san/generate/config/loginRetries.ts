@@ -23,7 +23,7 @@ export function loginRetries({ server, arrays }: SanClient, index: DesignIndex):
         'Repeat the iSCSI login to %I until it succeeds',
         `ExecStart=/usr/bin/env iscsiadm -m node -T ${quoteSystemdArgument(array.targetName)} -p %I --login
 SuccessExitStatus=15 21`,
-        `${iscsiUnit(index.design.targetOs)}.service`,
+        `After=${iscsiUnit(index.design.targetOs)}.service`,
       );
       return startAtBoot(server.id, topic, units, { [`quorate-${topic}@.service`]: template });
     });

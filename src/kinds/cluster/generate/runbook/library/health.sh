@@ -39,8 +39,9 @@ pacemaker_health() {
       promoted[id] += works && attribute("role") ~ /^(Promoted|Master)$/
       if (!works && attribute("resource_agent") ~ /^stonith:/) print "1 the fence device " id " is not running"
     }
-    /<resource_history .* fail-count="/ && score(attribute("fail-count")) >= score(attribute("migration-threshold")) {
-      print "1 " attribute("id") " is banned from " node " after failures"
+    /<resource_history / && (count = score(attribute("fail-count"))) > 0 {
+      if (count >= score(attribute("migration-threshold"))) print "1 " attribute("id") " is banned from " node " after failures"
+      else print "1 " attribute("id") " has a fail count of " count " on " node
     }
     /<rsc_location / && attribute("id") ~ /^(cli-ban|drbd-fence-by-handler)-/ { print "1 the ban " attribute("id") " is in place" }
     END {

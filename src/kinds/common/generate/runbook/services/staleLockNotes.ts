@@ -25,5 +25,5 @@ function describeEffect({ lease, wait, ownRetrySeconds }: StaleLocks): string {
   if (wait) return expiry;
   return ownRetrySeconds === 0
     ? `${expiry} An earlier start fails and is not repeated, so run \`crm_resource --cleanup\` after that time.`
-    : `${expiry} An earlier start fails, and Pacemaker repeats it after \`failure-timeout\`.`;
+    : `${expiry} An earlier start fails, and is repeated automatically.`;
 }

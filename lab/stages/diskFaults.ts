@@ -3,7 +3,8 @@ import { placementOf } from '../../src/core/model/simulationState.ts';
 import { quoteShell } from '../../src/formats/shell.ts';
 import { brickPlaces, hasOwnMount } from '../../src/kinds/gluster/generate/config/brickPlaces.ts';
 import { afterEvent, afterRecovery } from '../plan/faultPlan.ts';
-import { healthChecks } from './health.ts';
+import { waitFor } from '../support/system.ts';
+import { cleanUpFailures, healthChecks } from './health.ts';
 import { stateOf, type NextEvent } from './playEvents.ts';
 import { awaitVerification } from './runbook.ts';
 import { guestOf, type Check, type Lab } from './stage.ts';
@@ -43,7 +44,12 @@ export function filesystemEvents(lab: Lab): readonly NextEvent[] {
     title: `Shut down the filesystem on ${directory}`,
     outcomes: [before],
     passesThrough: [afterEvent(before, { type: 'fail', elementId: serverId })],
-    cause: () => guest.run(`xfs_io -x -c shutdown ${quoteShell(directory)}`),
+    cause: async () => {
+      await guest.run(`xfs_io -x -c shutdown ${quoteShell(directory)}`);
+      const hasFailed = `cibadmin --query --scope status | grep -F 'fail-count-${mount.id}#'`;
+      await waitFor('Pacemaker to notice', 300, async () => (await guest.attempt(hasFailed)).ok);
+      await cleanUpFailures(lab.guests);
+    },
   });
   return [fill, shutDown];
 }

@@ -16,11 +16,13 @@ import type { FaultName } from '../support/faultNames.ts';
 import { brickEvents, filesystemEvents } from './diskFaults.ts';
 import { measurePhases } from './failoverPhases.ts';
 import { fullDrillEvents } from './fullDrill.ts';
+import { cleanUpFailures } from './health.ts';
 import { stateOf, type Event, type NextEvent } from './playEvents.ts';
 import { blackout, survivor } from './powerCuts.ts';
 import { awaitVerification, runScript } from './runbook.ts';
 import { splitBrainEvents } from './splitBrain.ts';
 import { guestOf, type Check, type Lab } from './stage.ts';
+import { unstartableEvents } from './unstartable.ts';
 import { updateHost } from './update.ts';
 import { Subnet } from '#kinds/common/index.ts';
 import { Brick } from '#kinds/gluster/index.ts';
@@ -33,6 +35,7 @@ export function faultEvents(lab: Lab, name: FaultName): readonly NextEvent[] {
   if (name === 'blackout') return [(before) => blackout(lab, before)];
   if (name === 'filesystem') return filesystemEvents(lab);
   if (name === 'brick') return brickEvents(lab);
+  if (name === 'unstartable') return unstartableEvents(lab);
   const fault = faultOf(name, lab.plan, stateOf(lab));
   if (!fault) return [];
   if (name === 'survivor') return [(before) => survivor(lab, fault, before), (before) => recovery(lab, fault, before)];
@@ -123,11 +126,14 @@ function recovery(lab: Lab, fault: Fault, before: Analysis): Event {
     title: `${TITLES[fault.action][1]} ${fault.element.name}`,
     outcomes: [afterRecovery(before, [...new Set([...fault.failedIds, ...fencedIn(before)])])],
     cause: async () => {
-      if (fault.action === 'cut' || fault.action === 'isolate') await setLinks(lab, fault, true);
+      const wasCutOff = fault.action === 'cut' || fault.action === 'isolate';
+      if (wasCutOff) await setLinks(lab, fault, true);
       for (const guest of lab.guests) guest.isHeld = false;
       await Promise.all(lab.guests.map((guest) => guest.start()));
       await Promise.all(lab.guests.map((guest) => guest.waitForSsh()));
       await Promise.all(brickServers.map(awaitVerification));
+      // A reboot discards the failures of a node, but a restored link does not.
+      if (wasCutOff) await cleanUpFailures(lab.guests);
     },
   };
 }

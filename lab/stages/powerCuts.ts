@@ -34,7 +34,7 @@ export function blackout(lab: Lab, before: Analysis): Event {
   let checks: readonly Check[] = [];
   return {
     title: 'Cut all power, and start the storage last',
-    // The services start on whichever node tries again first.
+    // The services start on whichever node is tried again first.
     outcomes: [fresh, ...lab.guests.map(({ plan }) => afterReboot(fresh, plan.id))],
     passesThrough: [
       lateIds.reduce<Analysis>((state, elementId) => afterEvent(state, { type: 'fail', elementId }), fresh),

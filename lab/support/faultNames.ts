@@ -15,6 +15,7 @@ export const FAULT_NAMES = [
   'survivor',
   'filesystem',
   'brick',
+  'unstartable',
 ] as const;
 
 export type FaultName = (typeof FAULT_NAMES)[number];

@@ -171,6 +171,25 @@ test('a server that was replaced with a blank one is planned without an edit', a
   await expect(steps(page)).toHaveCount((JSON.parse(out) as { steps: unknown[] }).steps.length);
 });
 
+test('the dialog asks for the sizes that the import lacks, and grows the volume', async ({
+  workbench,
+  page,
+  folder,
+}) => {
+  mkdirSync(folder.path('files'));
+  for (const [file, text] of Object.entries(FILES)) folder.write(`files/${file}`, text);
+  const { out } = folder.sh('quorate import files');
+  await workbench.openDesign(JSON.parse(out.replaceAll('"type": "disk"', `$&, "size": ${800 * 1024 ** 3}`)));
+  await planFrom(page, JSON.parse(out));
+  await expect(steps(page).first()).toContainText('Its current size is unknown');
+  for (const host of ['oak', 'elm'])
+    await review(page)
+      .getByLabel(new RegExp(`^Current size of .* ${host}$`))
+      .fill('500 GiB');
+  await expect(steps(page).filter({ hasText: 'Grow /dev/drbd0 of r0' })).toHaveCount(1);
+  await workbench.expectAccessible();
+});
+
 test('a design with a new error is refused with that error', async ({ workbench, page }) => {
   await workbench.openDesign(example('drbd-single-primary', { 'drbd-kolab': { fencing: 'dont-care' } }));
   await planFrom(page, example('drbd-single-primary'));

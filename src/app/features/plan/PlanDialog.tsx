@@ -1,7 +1,8 @@
 import { Download } from 'lucide-react';
 import { useMemo, useState } from 'react';
 import type { PlanRefusal } from '#bundle/plan/plan.ts';
-
+import type { ElementId } from '#core/model/element.ts';
+import type { DiffInput } from '#engine/findDifferences.ts';
 import { downloadFile } from '#platform/files.ts';
 import { IMPORTED_LABEL } from '#platform/persistence/versions.ts';
 import { nameOfChosen } from '../../commands/readGivenFiles.ts';
@@ -14,10 +15,12 @@ import { ProblemList } from '../import/ProblemList.tsx';
 import { readDiffInput, readVersion, type ReadInput } from '../import/readDiffInput.ts';
 import { useVersions } from '../saved-designs/useVersions.ts';
 import { CurrentSelect, type CurrentChoice } from './CurrentSelect.tsx';
+import { findUnknownSizes, withSizes } from './currentSizes.ts';
 import { summarizeSteps } from './impacts.ts';
 import { PlanReview } from './PlanReview.tsx';
 import type { PackedPlan } from './planWorker.ts';
 import { ReplacedSelect } from './ReplacedSelect.tsx';
+import { SizeFields } from './SizeFields.tsx';
 import { usePlan } from './usePlan.ts';
 
 const REFUSALS: Readonly<Record<PlanRefusal['reason'], string>> = {
@@ -25,6 +28,8 @@ const REFUSALS: Readonly<Record<PlanRefusal['reason'], string>> = {
   'unsafe-change': 'No plan: the change would put data at risk.',
   'cannot-generate': 'No plan: the steps cannot be generated.',
 };
+
+const NO_SIZES: ReadonlyMap<ElementId, number> = new Map();
 
 /** Reviews and downloads the plan from the current state of a cluster to the open design. */
 export function PlanDialog({
@@ -45,7 +50,13 @@ export function PlanDialog({
   const text = listed.find(({ at }) => at === choice)?.text;
   const saved = useMemo(() => (text === undefined ? undefined : readVersion(text)), [text]);
   const current = choice === 'files' ? files?.read : saved;
-  const answer = usePlan(current?.ok ? current.value : undefined, target, replaced);
+  const given = current?.ok ? current.value : undefined;
+  const unknown = useMemo(() => (given ? findUnknownSizes(given.design, target) : []), [given, target]);
+  // The sizes belong to one current state, because another one can use the same ids for other disks.
+  const [entered, enter] = useState<{ readonly of: DiffInput; readonly sizes: ReadonlyMap<ElementId, number> }>();
+  const sizes = entered && entered.of === given ? entered.sizes : NO_SIZES;
+  const sized = useMemo(() => given && withSizes(given, sizes), [given, sizes]);
+  const answer = usePlan(sized, target, replaced);
   const plan = answer?.ok && answer.value.steps.length > 0 ? answer.value : undefined;
   const archive = answer?.ok ? answer.value.archive : undefined;
   return (
@@ -63,6 +74,7 @@ export function PlanDialog({
           </div>
         )}
         {current?.ok && <ReplacedSelect design={target} replaced={replaced} onChange={setReplaced} />}
+        {given && <SizeFields unknown={unknown} sizes={sizes} onChange={(next) => enter({ of: given, sizes: next })} />}
         <div role="status" className="font-semibold">
           {versions === 'failed' && choice !== 'files' && 'Cannot read the saved versions from browser storage.'}
           {current?.ok === false && 'The current state cannot be read.'}

@@ -101,7 +101,7 @@ function unknownSizeStep({ id, serverId, device, size = 0 }: Disk): ChangeStep {
   return manualStep('last', {
     title: `Check that ${device} has ${printSize(size)}`,
     explanation:
-      'Its current size is unknown, so the plan does not grow it. To grow it, collect the configuration with the script, which records the size, and plan again.',
+      'Its current size is unknown, so the plan does not grow it. To grow it, enter its size in the current state, or collect the configuration with the script, which records the size. Then plan again.',
     hostIds: [serverId],
     elementIds: [id],
   });

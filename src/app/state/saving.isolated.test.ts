@@ -38,7 +38,11 @@ async function visit(database: unknown) {
     TABLES: { kept: 'kept', bases: 'bases', versions: 'versions' },
     savedDatabase: async () => database,
   }));
-  const versions = { dropOrphans: vi.fn(async () => undefined), addVersion: vi.fn(async () => undefined) };
+  const versions = {
+    listVersions: async () => [],
+    dropOrphans: vi.fn(async () => undefined),
+    addVersion: vi.fn(async () => undefined),
+  };
   vi.doMock('#platform/persistence/versions.ts', () => versions);
   const [window, channel] = [new EventTarget(), Object.assign(new EventTarget(), { postMessage: vi.fn() })];
   vi.stubGlobal('addEventListener', window.addEventListener.bind(window));

@@ -26,6 +26,7 @@ const COMMANDS = {
   gluster: 'glusterfs-client',
   glusterd: 'glusterfs-server',
   ip: 'iproute2',
+  nft: 'nftables',
   iscsiadm: 'open-iscsi',
   lvm: 'lvm2',
   lvmlockd: 'lvm2-lockd',

@@ -17,7 +17,6 @@ import { attempt, LabError, outputOf, progress, waitFor, type RunResult } from '
 import { writeEntries } from '../support/writeEntries.ts';
 import { recordChecks, RecordWriter, TIMEOUT_MS } from './recordWriter.ts';
 import { replaceServer } from './replaceServer.ts';
-import { configureServices } from './serviceData.ts';
 import { guestOf, type Check, type Lab, type Report } from './stage.ts';
 
 const APPLY_SECONDS = 3600;
@@ -129,12 +128,6 @@ async function killScript(lab: Lab, folder: string, title: RegExp, onLine: (line
   if (!wasKilled) outputOf(result, 'apply.sh');
   progress('  apply.sh is run again.');
   return { subject: 'apply.sh was killed midway, and run again', expected: 'yes', observed: wasKilled ? 'yes' : 'no' };
-}
-
-/** A new service or server has the configuration of its package, in which nginx accepts no upload. */
-export async function configureAddedService(lab: Lab): Promise<void> {
-  await configureServices(lab);
-  await Promise.all(lab.guests.map((guest) => guest.run('! systemctl is-active nginx || systemctl reload nginx')));
 }
 
 async function collect({ guests }: Lab, folder: string): Promise<DiffInput> {

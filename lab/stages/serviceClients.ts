@@ -7,6 +7,7 @@ import { attempt, outputOf, type RunResult } from '../support/system.ts';
 export interface Endpoint {
   readonly ip: string;
   readonly guest: Guest;
+  readonly service: Service;
 }
 
 /** Stores a named piece of data through the protocol of a service, and reads it back. */
@@ -15,7 +16,7 @@ export interface ServiceClient {
   readonly subject: string;
   /** The service that keeps the data, then those that must fail over with it. */
   readonly roles: readonly [Service['role'], ...Service['role'][]];
-  /** The bundle leaves the configuration of services to the administrator. This shell runs on each host, and may be repeated. */
+  /** What the bundle leaves to the administrator, such as users and shares. This shell runs on each host, and may be repeated. */
   configure(service: Service): string;
   write(at: Endpoint, name: string): Promise<unknown>;
   /** Text that contains `contentOf(name)` if the data exists. */
@@ -48,23 +49,11 @@ printf '%s\\n' '# Quorate lab' 'sasl_pwcheck_method: alwaystrue' 'sasl_mech_list
   read: readMessage,
 };
 
-/** The mail user has no account and does not own the data directory, like the first user of a new deployment. */
+/** Dovecot keeps the configuration of its package and of the bundle. The mail user does not own the data directory. */
 const dovecot: ServiceClient = {
   subject: 'Message in Dovecot',
   roles: ['dovecot'],
-  configure: ({ dataPath }) => {
-    const home = `${dataPath}/${USER}`;
-    return `if dovecot --version | grep -q '^2\\.3'; then
-${printLines(
-  'disable_plaintext_auth = no',
-  'mail_location = maildir:~/Maildir',
-  `passdb {\n driver = static\n args = password=${PASSWORD}\n}`,
-  `userdb {\n driver = static\n args = uid=5000 gid=5000 home=${home}\n}`,
-)}
-else
-  echo 'The lab can configure only Dovecot 2.3.' >&2 && exit 1
-fi >/etc/dovecot/local.conf && : >/etc/dovecot/conf.d/auth-system.conf.ext`;
-  },
+  configure: () => `id ${USER} || { useradd --uid 5000 --create-home ${USER} && echo ${USER}:${PASSWORD} | chpasswd; }`,
   write: async (at, name) => {
     // curl needs the size of a message in advance, so the upload cannot come from a pipe.
     const upload = 'file=$(mktemp) && trap \'rm "$file"\' EXIT && cat >"$file" && "$@" --upload-file "$file"';
@@ -90,12 +79,9 @@ const samba: ServiceClient = {
 const nginx: ServiceClient = {
   subject: 'File in nginx',
   roles: ['nginx'],
-  configure: ({ dataPath }) =>
-    `${printLines(`server { listen 80; listen [::]:80; root ${JSON.stringify(dataPath)}; dav_methods PUT; }`)} >/etc/nginx/sites-available/default`,
-  write: async (at, name) => {
-    const put = ['--fail', '--request', 'PUT', '--data-binary', '@-', `http://${hostOf(at)}/${name}`];
-    outputOf(await curl(put, contentOf(name)), 'Writing a file over HTTP');
-  },
+  configure: () => 'true',
+  write: ({ guest, service }, name) =>
+    guest.run(`install -m 644 /dev/stdin ${quoteShell(`${service.dataPath}/${name}`)}`, { input: contentOf(name) }),
   read: async (at, name) => (await curl(['--fail', `http://${hostOf(at)}/${name}`])).stdout,
 };
 
@@ -116,7 +102,9 @@ async function readMessage(at: Endpoint, name: string): Promise<string> {
 }
 
 function inboxOf(at: Endpoint, suffix = ''): readonly string[] {
-  return ['--user', `${USER}:${PASSWORD}`, `imap://${hostOf(at)}/INBOX${suffix}`];
+  // Dovecot accepts a password only over TLS, for which its package has a self-signed certificate.
+  const scheme = at.service.role === 'dovecot' ? 'imaps' : 'imap';
+  return ['--insecure', '--user', `${USER}:${PASSWORD}`, `${scheme}://${hostOf(at)}/INBOX${suffix}`];
 }
 
 function hostOf({ ip }: Endpoint): string {

@@ -79,7 +79,7 @@ async function endpointOf(lab: Lab, service: Service): Promise<Endpoint | undefi
   const { label, daemon = label } = workloadOf(service, design.targetOs);
   for (const guest of hostsOf(lab, service).filter(({ isRunning }) => isRunning)) {
     const { ok } = await guest.attempt(`systemctl is-active ${quoteShell(daemon)}`, { seconds: 30 });
-    if (ok) return { guest, ip: ip ?? guest.plan.sshAddress };
+    if (ok) return { guest, service, ip: ip ?? guest.plan.sshAddress };
   }
   return undefined;
 }

@@ -5,7 +5,8 @@ import { planLab, type LabPlan } from '../plan/planLab.ts';
 import { planUpdates } from '../plan/updatePlan.ts';
 import type { FaultName } from '../support/faultNames.ts';
 import type { Options } from '../support/options.ts';
-import { applyChange, configureAddedService, type Written } from './applyChange.ts';
+import { applyChange, type Written } from './applyChange.ts';
+import { checkClosedPorts } from './closedPorts.ts';
 import { prepareConversion } from './conversion.ts';
 import { faultEvents, serverEvents, updateEvent } from './faults.ts';
 import { deployWithPlaybook } from './playbook.ts';
@@ -14,7 +15,7 @@ import { lostCheck } from './recordWriter.ts';
 import { checkOutdated, replaceBundle } from './replaceBundle.ts';
 import { checkDryRun, rerunRunbook } from './rerun.ts';
 import { phasesOf, runPhase } from './runbook.ts';
-import { storeData } from './serviceData.ts';
+import { configureServices, storeData } from './serviceData.ts';
 import type { Check, Lab, Stage } from './stage.ts';
 import { switchOver } from './switchover.ts';
 import { loseSite } from './loseSite.ts';
@@ -35,13 +36,14 @@ export function stagesOf(options: Options, { switchover, analysis }: LabPlan): r
   }));
   const configure: Stage = {
     name: 'Configuration of the added services',
-    run: (lab) => configureAddedService({ ...lab, plan: changed }),
+    run: (lab) => configureServices({ ...lab, plan: changed }),
   };
   const later: readonly Stage[] = [
     ...(switchover
       ? [{ name: 'Switchover', run: (lab, report) => switchOver(lab, switchover, update, report) } satisfies Stage]
       : eventStages(options, changed, recheck)),
     { name: `${PHASES.verify.file} after the faults`, run: (lab) => runPhase(lab, 'verify') },
+    { name: 'Closed ports after the faults', run: checkClosedPorts },
   ];
   // A resumed run starts with the old bundle again, at any of these stages.
   let replaced: Promise<void> | undefined;
@@ -55,6 +57,7 @@ export function stagesOf(options: Options, { switchover, analysis }: LabPlan): r
   return [
     ...(convert ? [{ name: 'Preparation of the conversion', run: prepareConversion }] : []),
     ...(ansible ? [{ name: 'Ansible playbook', run: deployWithPlaybook }] : scripts),
+    { name: 'Closed ports', run: checkClosedPorts },
     ...(rerun ? [{ name: 'Second run of the runbook', run: rerunRunbook }] : []),
     ...changes.map((name, at): Stage => ({
       name: CHANGES[name].title,

@@ -281,17 +281,18 @@ test('each port is opened once, for the hosts that need it', () => {
   ]);
 });
 
-test('ports of an earlier design are closed even if this one needs none, with a reminder at the end', () => {
+test('ports of an earlier design are closed even if this one needs none, at the end of the verification', () => {
   const port = { hostId: 'b', protocol: 'tcp', ports: '7788', from: [], why: 'DRBD r0', elementIds: [] } as const;
   const pages = runbook({ ports: [port] });
   const blocks = pages.get('runbook/20-network-firewall.sh')?.match(/^if step .*\n(?: {2}.*\n)*fi$/gm) ?? [];
   expect(blocks).toEqual([
     "if step 'Open ports' alice && apply; then\n  detect_firewall\n  close_ports\nfi",
-    "if step 'Open ports' bob && apply; then\n  detect_firewall\n  open_port tcp 7788 all 'DRBD r0'\n  close_ports\nfi",
+    "if step 'Open ports' bob && apply; then\n  detect_firewall\n  restrict_ports 7788/tcp\n  close_ports\nfi",
   ]);
   expect(pages.get('runbook/99-teardown.md')).toMatch(/## Firewall rules[^]*done <\/var\/lib\/quorate\/[a-z-]+\/ports/);
-  expect(pages.get('runbook/80-verify.sh')).toMatch(/alice bob; then check warn_of_left_ports/);
-  expect(pages.get('runbook/lib.sh')).toMatch(/ports-left.*\n.*run 20-network-firewall\.sh again/);
+  expect(pages.get('runbook/80-verify.sh')).toMatch(
+    /bob; then check need_filter[^]*alice; then check close_left_ports/,
+  );
   const without = runbook({ steps: [step({})] });
   expect(without.has('runbook/20-network-firewall.sh')).toBe(false);
   expect(without.get('runbook/99-teardown.md')).not.toContain('Firewall rules');

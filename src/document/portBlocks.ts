@@ -1,4 +1,4 @@
-import type { OpenPorts } from '#bundle/runbook/deployment.ts';
+import { ANY_SOURCE, type OpenPorts } from '#bundle/runbook/deployment.ts';
 import { isA } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { formatName, joinFirstNames } from '#core/rules/formatNames.ts';
@@ -15,14 +15,16 @@ export function portBlocks({ engine, analysis: { index } }: Facts, open: OpenPor
   const list = (names: readonly string[]): string =>
     joinFirstNames([...new Set(names)].sort(byNumber.compare), MAX_HOSTS);
   const owners = new Map(index.all(Address).map(({ ip, serverId }) => [ip, formatName(index, serverId)]));
-  const ports = open.ports.map((port) => {
-    const user = index.get(port.elementIds[0]);
-    return { ...port, why: isA(Service, user) && port.why === user.role.toUpperCase() ? user.name : port.why };
-  });
+  const ports = open.ports
+    .filter(({ from }) => from.length > 0)
+    .map((port) => {
+      const user = index.get(port.elementIds[0]);
+      return { ...port, why: isA(Service, user) && port.why === user.role.toUpperCase() ? user.name : port.why };
+    });
   const rows = [...groupBy(ports, ({ why }) => why)].map(([why, alike]) => {
     const hosts = alike.map(({ hostId }) => formatName(index, hostId));
     const sources = alike.flatMap(({ from }) =>
-      from.length === 0 ? 'any address' : from.map((ip) => owners.get(ip) ?? ip),
+      from.includes(ANY_SOURCE) ? 'any address' : from.map((ip) => owners.get(ip) ?? ip),
     );
     const numbers = [...groupBy(alike, ({ protocol }) => protocol)].map(
       ([protocol, own]) => `${protocol.toUpperCase()} ${[...new Set(own.map((one) => one.ports))].join(', ')}`,

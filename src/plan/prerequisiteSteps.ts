@@ -1,6 +1,7 @@
 import type { ConfigFile } from '#bundle/files/configFragment.ts';
 import { manualStep, type ChangeStep } from '#bundle/plan/changeStep.ts';
 import type { OpenPort } from '#bundle/runbook/deployment.ts';
+import { isRestricted } from '#bundle/runbook/portBody.ts';
 import { facts } from '#bundle/runbook/hostFact.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
@@ -28,7 +29,7 @@ export function prerequisiteSteps(context: ChangeContext, used: readonly UsedTex
   const allPorts = additions(context, (side, hostId) =>
     portsOf(side, hostId).flatMap(({ protocol, ports: range, from }) =>
       [
-        ...(from.length === 0 ? ['all'] : from),
+        ...from,
         ...(side === context.after && context.blankIds.has(hostId) ? leavingSources(protocol, range, context) : []),
       ].map((one) => `${protocol} ${range} ${quoteShell(one)}`),
     ),
@@ -36,6 +37,16 @@ export function prerequisiteSteps(context: ChangeContext, used: readonly UsedTex
   const isKnown = (item: string): boolean => !isStandIn(item.split(' ')[2] ?? '', context);
   const ports = allPorts.flatMap(({ hostIds, items }) =>
     items.some(isKnown) ? { hostIds, items: items.filter(isKnown) } : [],
+  );
+  // A port that an imported cluster uses stays as it is, also on a new host, because it may have clients that the design lacks.
+  const restricted = additions(context, (side, hostId) =>
+    side.deployment.ports
+      .filter((port) =>
+        side === context.before
+          ? port.hostId === hostId || side.index.design.imported !== undefined
+          : port.hostId === hostId && isFullyKnown(port, context),
+      )
+      .map(({ protocol, ports: range }) => `${range}/${protocol}`),
   );
   const common = { stage: 'built-in', impact: 'none', elementIds: [] } as const;
   return [
@@ -55,12 +66,30 @@ export function prerequisiteSteps(context: ChangeContext, used: readonly UsedTex
       ...common,
       phase: 'network',
       title: `Open the ports ${describePorts(items)}`,
-      explanation: `This applies only if firewalld or ufw is active.${context.before.index.design.imported ? ' It allows the hosts of the design, so add any other clients yourself.' : ''}`,
+      explanation: `This applies only if the host filters these ports.${context.before.index.design.imported ? ' It allows the hosts of the design, so add any other clients yourself.' : ''}`,
       hostIds,
       commands: [
         'keep_file "$STATE/$DESIGN/ports"',
         'detect_firewall',
         ...items.map((item) => `open_port ${item} 'Change plan'`),
+        'load_filter',
+      ],
+      check: 'detect_firewall',
+      undo: ['close_new_ports'],
+      provides: [facts.ports],
+    })),
+    ...restricted.map(({ hostIds, items }): ChangeStep => ({
+      ...common,
+      phase: 'network',
+      rank: 1,
+      title: `Close the new ports ${items.join(', ')} to other hosts`,
+      explanation: 'This applies only if neither firewalld nor ufw is active. It uses an nftables table of its own.',
+      hostIds,
+      commands: [
+        'keep_file "$STATE/$DESIGN/ports"',
+        'detect_firewall',
+        `restrict_ports ${items.join(' ')}`,
+        'load_filter',
       ],
       check: 'detect_firewall',
       undo: ['close_new_ports'],
@@ -74,6 +103,11 @@ export function prerequisiteSteps(context: ChangeContext, used: readonly UsedTex
       ),
     ),
   ];
+}
+
+/** True for a port of the target that is restricted to sources that are all known. */
+function isFullyKnown(port: OpenPort, context: ChangeContext): boolean {
+  return isRestricted(port, context.after.deployment) && !port.from.some((source) => isStandIn(source, context));
 }
 
 function describePorts(items: readonly string[]): string {

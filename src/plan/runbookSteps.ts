@@ -34,6 +34,7 @@ const STAGES_BY_USE = {
     'nfs-statd',
     'nfs-idmap',
     'filesystem-timer',
+    'free-addresses',
     'record',
   ],
   joined: [
@@ -52,6 +53,7 @@ const STAGES_BY_USE = {
     'dlm-fencing',
     'cyrus-services',
     'service-addresses',
+    'service-paths',
     'disable-sockets',
     'stop-sockets',
     'disable-services',

@@ -11,7 +11,7 @@ import { metadataOf } from '#core/model/field.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { shellCommand } from '#formats/shell.ts';
-import { Service, Tier, workloadOf } from '#kinds/common/index.ts';
+import { Box, Service, Tier, workloadOf } from '#kinds/common/index.ts';
 import type { ChangeContext, ChangePart, ChangeSide, ElementChange, Procedure } from '#kinds/contract/kindPlanner.ts';
 import { applyChanges, isImportedPart } from './applyChanges.ts';
 import { changedPaths, generateSide, newSteps } from './changeContext.ts';
@@ -55,8 +55,10 @@ export function findUncovered(context: ChangeContext, parts: readonly ChangePart
   const typeOf = ({ before, after }: ElementChange): string => (after ?? before)?.type ?? '';
   const isDescriptive = (change: ElementChange): boolean =>
     context.after.index.catalog.get(typeOf(change))?.isDescriptive === true;
-  // Of the descriptive elements, only a tier can affect the hosts, through the sources of their firewall rules.
-  const relevant = context.changes.filter((change) => !isDescriptive(change) || typeOf(change) === Tier.type);
+  // Of the descriptive elements, only a tier or a box can affect the hosts, through the sources of their firewall rules.
+  const isSource = ({ before, after }: ElementChange): boolean =>
+    [before, after].some((one) => isA(Tier, one) || (isA(Box, one) && one.address !== undefined));
+  const relevant = context.changes.filter((change) => !isDescriptive(change) || isSource(change));
   const uncovered = relevant.flatMap((change) => {
     if (!change.before || !change.after) return isHandled(change) ? [] : change;
     const fields = change.fields.filter((field) => !isHandled(change, field));

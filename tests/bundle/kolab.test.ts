@@ -36,7 +36,7 @@ describe('Add the Kolab daemons', () => {
     const roles = groupOf(imap.id, index).services.map(({ role }) => role);
     expect(roles.slice(-4)).toEqual(['kolab-saslauthd', 'guam', 'wallace', 'kolabd']);
     expect(fileOf(design, '15-files.sh')).toMatch(/bind_data \S+\/wallace \/var\/spool\/pykolab\/wallace/);
-    expect(fileOf(design, '20-network-firewall.sh')).toMatch(/tcp 4190 all IMAP[^]*tcp 993 all GUAM/);
+    expect(fileOf(design, '20-network-firewall.sh')).toMatch(/tcp 4190 '\*' IMAP[^]*tcp 993 '\*' GUAM/);
     expect(actionsOf(design)).toEqual([]);
   });
 
@@ -78,8 +78,8 @@ describe('Add the Kolab daemons', () => {
 });
 
 describe('the preflight', () => {
-  const preflight = (design, units, title) => {
-    const host = scratchHost(design, 'alice', `systemctl() { [[ ' ${units} ' == *" $2 "* ]]; }`);
+  const preflight = (design, units, title, confirmed = '') => {
+    const host = scratchHost(design, 'alice', `CONFIRM=${confirmed}\nsystemctl() { [[ ' ${units} ' == *" $2 "* ]]; }`);
     return host.run(host.steps('00-preflight.sh', title));
   };
   const pair = templateDesign('drbd-single-primary');
@@ -89,8 +89,9 @@ describe('the preflight', () => {
     ['wallace kolab-server', ['wallace', 'kolab-server']],
     ['kolab-saslauthd guam wallace kolabd', ['kolab-saslauthd', 'guam', 'wallace', 'kolabd']],
   ])('names the installed daemons that the design lacks: "%s"', (units, named) => {
-    const { status, output } = preflight(pair, units, /Kolab daemons/);
-    expect([status, output.match(/(?<=warning: )\S+/g) ?? []]).toEqual([0, named]);
+    expect(preflight(pair, units, /Kolab daemons/).status).toBe(named.length === 0 ? 0 : 1);
+    const { status, output } = preflight(pair, units, /Kolab daemons/, 'kolab-daemons');
+    expect([status, output.match(/(?<=CONFIRM=kolab-daemons: )\S+/g) ?? []]).toEqual([0, named]);
   });
 
   test('fails if a daemon of the design is not installed', () => {
@@ -122,12 +123,12 @@ describe('the address of LDAP', () => {
   test.each([
     ['ldap_uri = ldap://localhost:389', true],
     ['ldap_uri = ldap://192.0.2.11:389\n;ldap_uri = ldap://localhost:389', false],
-  ])('is compared with kolab.conf: %j', (text, warns) => {
+  ])('is compared with kolab.conf: %j', (text, stops) => {
     const host = scratchHost(templateDesign('drbd-cross-link'), 'bob', '');
     host.put('kolab.conf', `[ldap]\n${text}\n`);
     const steps = host.steps('70-clients.sh', /Kolab reaches LDAP/).replaceAll('/etc/kolab/', '');
     const { status, output } = host.run(steps);
-    expect([status, output.includes('Use 192.0.2.11')]).toEqual([0, warns]);
+    expect([status, output.includes('Use 192.0.2.11')]).toEqual([Number(stops), stops]);
   });
 });
 

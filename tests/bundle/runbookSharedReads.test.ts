@@ -22,7 +22,7 @@ describe.each(['nas', 'glusterfs'])('the verification of %s', (template) => {
     const { write, verify } = clientsOf(designOf(template));
     write('kolab1');
     expect(verify('kolab2')).toEqual({ status: 0, output: expect.stringContaining('read the file of kolab1') });
-    expect(verify('kolab1').output).toContain('warning: not tested: kolab2');
+    expect(verify('kolab1')).toEqual({ status: 1, output: expect.stringContaining('kolab2 has left no file') });
     write('kolab2');
     expect(verify('kolab1').output).toContain('read the file of kolab2');
   });

@@ -45,7 +45,8 @@ describe.each(Object.entries(MANAGERS))('the verification with %s', (_, design) 
   test('finds data that is not on the volume', () => {
     const check = (mocks) => verify(design, /open files of cyrus/, `${withOpen('7 /var/lib/cyrus/db')}\n${mocks}`);
     expect(check('')).toEqual({ status: 0, output: expect.stringMatching(/: 1\n$/) });
-    expect(check(withOpen('1 /data/db')).output).toContain('warning: cyrus-imapd writes to /data/db');
+    expect(check(withOpen('1 /data/db'))).toEqual(failure('cyrus-imapd writes to /data/db'));
+    expect(check(`${withOpen('1 /data/db')}\nCONFIRM=/data`).status).toBe(0);
     expect(check(`${withOpen('1 /var/lib/cyrus/db')}\nresolves_under() { :; }`)).toEqual(failure('below the mount'));
     expect(check('stat() { [ "$1" = -L ] && echo 1 || echo 7; }')).toEqual(
       failure('/var/lib/cyrus of cyrus-imapd is not on'),
@@ -107,7 +108,7 @@ test.each(['drbd-reactor', 'manual switchover'])('with %s, the service users mus
   const check = (ssh) => verify(MANAGERS[manager], /cyrus has the same ID/, `id() { echo 105; }\nssh() { ${ssh}; }`);
   expect(check('echo 105')).toEqual({ status: 0, output: expect.not.stringContaining('warning') });
   expect(check('echo 106')).toEqual(failure('cyrus has the ID 106 on bob but 105'));
-  expect(check('false').output).toContain('warning: not compared');
+  expect(check('false')).toEqual(failure('CONFIRM=same-ids'));
   expect(fileOf(MANAGERS[manager], 'runbook/README.md')).toContain('Only their data fails over');
 });
 
@@ -138,10 +139,18 @@ test.each([
 test.each([
   ['1', true],
   ['0', false],
-])('the preflight warns of unattended upgrades every %s days: %s', (days, isWarned) => {
+])('the preflight stops for unattended upgrades every %s days: %s', (days, stops) => {
   const mocks = `unattended-upgrade() { :; }\napt-config() { echo "days='${days}'"; }\nsystemctl() { [[ $2 == apt* ]] && echo enabled; }`;
   const { status, output } = run(pair, '00-preflight.sh', /automatic updates/, mocks);
-  expect([status, output.includes('apt-daily-upgrade.timer installs updates')]).toEqual([0, isWarned]);
+  expect([status, output.includes('apt-daily-upgrade.timer installs updates')]).toEqual([Number(stops), stops]);
+});
+
+test('an accepted problem stays accepted, and accepts no other', () => {
+  const host = scratchHost(pair, 'alice', '');
+  expect(host.run('CONFIRM=other; need_consent one problem')).toEqual(failure('CONFIRM=one'));
+  expect(host.run('CONFIRM="other one"; need_consent one problem').status).toBe(0);
+  expect(host.run('need_consent one problem').status).toBe(0);
+  expect(host.run('need_consent other problem').status).toBe(1);
 });
 
 test('a module that the kernel rejects stops the runbook before any service is stopped', () => {

@@ -104,7 +104,11 @@ describe('lvmlocal.conf', () => {
       patchElement(drbdSharedGfs2Design(), 'disk-bob-data', { device: '/dev/disk/by-id/a.b+c' }),
       `hosts/bob/${conf}`,
     );
-    expect(text).toContain('global_filter = [ "a|^/dev/drbd0$|", "r|^/dev/drbd|", "r|^/dev/disk/by-id/a[.]b[+]c$|" ]');
+    expect(text.match(/(?<=")[ar]\|.*(?=",)/g)).toEqual([
+      'a|^/dev/drbd0$|',
+      'r|^/dev/disk/by-id/a[.]b[+]c(-part[0-9]+)?$|',
+      'r|^/dev/drbd|',
+    ]);
     expect(text).not.toContain('use_devicesfile');
   });
 

@@ -23,7 +23,7 @@ firewall-cmd --zone=drop --add-source=203.0.113.0/24`;
 const ZONES = ['drop', 'internal', 'public', 'work'] as const;
 const DRBD = "open_port tcp 7788 10.1.1.32 'DRBD'";
 const MOVED = "open_port tcp 7789-7790 10.1.1.32 'DRBD'";
-const MAIL = 'open_port tcp 25 all SMTP';
+const MAIL = "open_port tcp 25 '*' SMTP";
 const SIX = "open_port sctp 21064 2001:db8::32 'DLM'";
 
 /** A host on which a person has opened the database for the peer before. */
@@ -148,7 +148,7 @@ detect_firewall\n${ports.join('\n')}\nclose_ports`,
       expect(open7788(await ask(name, rules))).toBe(before);
       expect(await ask(name, 'cat /var/lib/quorate/pair/ports-left')).toContain('7788');
       await lab.run(name, 'touch /run/in-force');
-      expect(await open(name, MOVED, MAIL)).toMatch(/closed: .*7788/);
+      expect(await open(name, MOVED, MAIL)).toMatch(/removed: .*7788/);
       expect(await ask(name, 'ls /var/lib/quorate/pair')).toBe('ports');
       const all = await ask(name, rules);
       expect(open7788(all)).toBe(0);
@@ -169,9 +169,9 @@ detect_firewall\n${ports.join('\n')}\nclose_ports`,
 set -euo pipefail
 HOST=alice BUNDLE=/opt/bundle DESIGN=pair STATE=/var/lib/quorate
 ${program}() { return 1; }
-detect_firewall\n${MAIL}\nclose_ports`,
+detect_firewall elsewhere\n${MAIL}\nclose_ports`,
       );
-      expect(said).toMatch(/neither firewalld nor ufw is active: manually allow tcp port 25 from all/);
+      expect(said).toMatch(/filtered elsewhere: tcp port 25 from \*/);
       expect(await ask(name, 'cat /var/lib/quorate/pair/ports')).toBe(noted);
     });
 

@@ -118,16 +118,15 @@ describe.skipIf(!hasLab || !hasTools('exportfs'))('a filer', () => {
 });
 
 describe.skipIf(!hasLab || !hasTools('mkfs.xfs', 'mkfs.ext4'))('a disk that is not empty', () => {
-  test('is not formatted as a brick without confirmation', async () => {
+  test('is not formatted as a brick, even with a confirmation', async () => {
     const ground = await play(template('glusterfs'), 'gluster1');
     await ground.lab.addDisk('gluster1', '/dev/vdb');
     await ground.lab.run('gluster1', 'mkfs.ext4 -q /dev/vdb');
     const prepare = readFileSync(join(ground.folder, 'hosts/gluster1/gluster-prepare.sh'), 'utf8');
     const script = `systemctl() { :; }\n${prepare}`;
     const refused = await ground.lab.run('gluster1', script);
-    const kept = await ground.lab.run('gluster1', 'blkid -p -s TYPE -o value /dev/vdb');
-    const unnamed = await ground.lab.run('gluster1', `CONFIRM=/dev/vdb\n${script}`);
     const confirmed = await ground.lab.run('gluster1', `CONFIRM=/dev/vdb\nset -- /dev/vdb\n${script}`);
+    const kept = await ground.lab.run('gluster1', 'blkid -p -s TYPE -o value /dev/vdb && wipefs -aq /dev/vdb');
     const mounted = await ground.lab.run('gluster1', script);
     await ground.lab.run('gluster1', 'echo mail >/data/glusterfs/gv0/brick/mail && umount /data/glusterfs/gv0');
     const unmounted = await ground.lab.run('gluster1', `CONFIRM=/dev/vdb\n${script}`);
@@ -138,10 +137,9 @@ describe.skipIf(!hasLab || !hasTools('mkfs.xfs', 'mkfs.ext4'))('a disk that is n
       'grep -c /data/glusterfs/gv0 /etc/fstab; mountpoint /data/glusterfs/gv0',
     );
     await leave(ground);
-    expect(refused).toMatchObject({ code: 1, output: expect.stringContaining('CONFIRM=/dev/vdb') as string });
+    expect(refused).toMatchObject({ code: 1, output: expect.stringContaining('/dev/vdb is not empty') as string });
     expect(kept.output).toBe('ext4\n');
-    expect(unnamed.code).toBe(1);
-    expect([confirmed.code, mounted.code, unmounted.code]).toEqual([0, 0, 0]);
+    expect([confirmed.code, mounted.code, unmounted.code]).toEqual([1, 0, 0]);
     expect(mail.output).toBe('mail\n');
     expect(again).toMatchObject({ code: 0, output: expect.stringContaining('is mounted; skipped') as string });
     expect(lines).toMatchObject({ code: 0, output: expect.stringMatching(/^1\n/) as string });

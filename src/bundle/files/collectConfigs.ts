@@ -59,7 +59,9 @@ function joinParts(path: string, all: readonly ConfigFragment[]): ConfigFile {
   if (isExclusive && all.length > 1 && new Set(all.map(textOf)).size > 1) {
     throw new ConfigProblem(`More than one generator writes ${path}.`, undefined, 'path');
   }
-  const parts = isExclusive ? all.slice(-1) : all;
+  const isRepeated = (part: ConfigFragment): boolean =>
+    part.once === true && all.find((other) => other.once && textOf(other) === textOf(part)) !== part;
+  const parts = isExclusive ? all.slice(-1) : all.filter((part) => !isRepeated(part));
   const byText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0);
   const sorted = parts.toSorted((a, b) => (a.order ?? 0) - (b.order ?? 0) || byText(textOf(a), textOf(b)));
   return {

@@ -18,6 +18,8 @@ export interface ConfigFragment {
   readonly executable?: boolean;
   /** True if the fragment is the whole file. Other fragments may only repeat it. */
   readonly exclusive?: boolean;
+  /** True if several kinds can contribute these same lines, which the file then has once. */
+  readonly once?: boolean;
   /** True if the file exists only for its elements, so that a host that loses them deletes it. A script always does. */
   readonly removable?: boolean;
 }

@@ -21,13 +21,16 @@ export interface PackageSource {
   readonly comes?: string;
 }
 
-/** A port that must be reachable on a host. */
+/** The source that stands for every address. */
+export const ANY_SOURCE = '*';
+
+/** A port on which a host listens, and who may connect to it. */
 export interface OpenPort {
   readonly hostId: ElementId;
   readonly protocol: 'tcp' | 'udp' | 'sctp';
   /** A port, or a range with `-`. */
   readonly ports: string;
-  /** Allowed source addresses or CIDR subnets. Empty allows all sources. */
+  /** Addresses, CIDR subnets, hostnames or `ANY_SOURCE`. If it is empty, no other host may connect. */
   readonly from: readonly string[];
   /** A short purpose: "DRBD resource r0". */
   readonly why: string;
@@ -150,6 +153,8 @@ export interface Deployment {
   readonly hostIds: readonly ElementId[];
   readonly packages: readonly PackageNeed[];
   readonly ports: readonly OpenPort[];
+  /** The hosts whose ports are filtered elsewhere, so that the runbook does not restrict them. */
+  readonly unfilteredIds: readonly ElementId[];
   readonly secrets: readonly Secret[];
   readonly steps: readonly RunbookStep[];
   /** Shell files with the functions that the steps call, beyond those of `RUNBOOK_LIBRARY`. */
@@ -183,6 +188,7 @@ export function joinDeployments(parts: readonly DeploymentPart[]): Deployment {
     hostIds: [...new Set(parts.flatMap((part) => part.hostIds ?? []))],
     packages: parts.flatMap((part) => part.packages ?? []),
     ports: parts.flatMap((part) => part.ports ?? []),
+    unfilteredIds: parts.flatMap((part) => part.unfilteredIds ?? []),
     secrets: [...secrets.values()].sort((a, b) => (a.name < b.name ? -1 : 1)),
     steps: mergeSteps(parts.flatMap((part) => part.steps ?? [])),
     library: [...new Set(parts.flatMap((part) => part.library ?? []))],

@@ -19,12 +19,18 @@ while read -r tool zone rule; do
   if [ "$tool" = firewalld ]; then
     firewall-cmd --permanent --zone="$zone" --remove-rich-rule="$rule"
     firewall-cmd --zone="$zone" --remove-rich-rule="$rule"
-  else
+  elif [ "$tool" = ufw ]; then
     echo "$zone $rule" | xargs ufw delete allow
   fi
 done <${STATE_FOLDER}/${context.slug}/ports
 \`\`\`
 
-On hosts that run neither firewalld nor ufw, no rules were recorded. Close any ports that you opened manually.`;
+A host that runs neither has an nftables table instead:
+
+\`\`\`sh
+systemctl disable --now quorate-ports.service
+nft delete table inet quorate
+rm /etc/quorate/ports.nft /etc/systemd/system/quorate-ports.service
+\`\`\``;
   return [{ page: 'teardown', topic: 'firewall', lines: linesOf(text, ...hostIds) }];
 }

@@ -54,6 +54,7 @@ const STAGES = {
     'hostnames',
     'cyrus-services',
     'service-addresses',
+    'service-paths',
     'disable-sockets',
     'stop-sockets',
     'disable-services',
@@ -104,6 +105,7 @@ const STAGES = {
     'record',
   ],
   cluster: [
+    'free-addresses',
     'authkeys',
     'migration-login',
     'join-volume-group',
@@ -126,6 +128,7 @@ const STAGES = {
   ],
   fencing: ['nodes-online', 'fence-status', 'fence-tests'],
   resources: [
+    'free-addresses',
     'end-maintenance',
     'volume-group',
     'activate-volume-group',
@@ -155,7 +158,6 @@ const STAGES = {
     'record',
   ],
   verify: [
-    'built-in',
     'gluster-volumes',
     'iscsi-sessions',
     'quorum',
@@ -185,6 +187,7 @@ const STAGES = {
     'iscsi-targets',
     'nfs-exports',
     'units-disabled',
+    'built-in',
   ],
 } as const satisfies Record<Phase, readonly string[]>;
 

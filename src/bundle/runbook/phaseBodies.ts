@@ -1,12 +1,13 @@
 import { groupBy } from '#core/model/groupBy.ts';
 import { isBeforeBuiltIn } from './order.ts';
-import { quoteShell, shellCommand } from '#formats/shell.ts';
-import { linesOf, uniqueLines, type ConfigFile, type ConfigLine } from '../files/configFragment.ts';
+import { shellCommand } from '#formats/shell.ts';
+import { type ConfigFile, type ConfigLine } from '../files/configFragment.ts';
 import type { Secret } from './deployment.ts';
 import { knownPackagesBody, packageBody } from './packageBody.ts';
 import { PHASE_NAMES, type Phase } from './phases.ts';
+import { portBody, portCheckBody } from './portBody.ts';
 import { stepLines, type PhaseBody } from './printPhase.ts';
-import { printCheck, printPreviewingStep, printStep } from './printStep.ts';
+import { printPreviewingStep, printStep } from './printStep.ts';
 import { hostNamesOf, hostNamesOfSecret, type RunbookContext } from './runbookContext.ts';
 import { placeholdersIn, secretsOf } from './secretsOf.ts';
 
@@ -21,7 +22,7 @@ export function phaseBodies(context: RunbookContext): readonly PhaseBody[] {
     packages: packageBody(context),
     files: fileBody(context),
     network: portBody(context),
-    verify: leftPortsBody(context),
+    verify: portCheckBody(context),
   };
   return PHASE_NAMES.flatMap((phase): PhaseBody[] => {
     const { lines = [], hostIds = [] } = own[phase] ?? {};
@@ -104,35 +105,4 @@ export function modeOf({ executable, lines }: ConfigFile): string {
   const isSecret = lines.some(({ text }) => placeholdersIn(text).length > 0);
   if (executable) return isSecret ? '700' : '755';
   return isSecret ? '600' : '644';
-}
-
-function portBody(context: RunbookContext): Body {
-  const { ports, hostIds } = context.deployment;
-  return {
-    hostIds: ports.length > 0 ? hostIds : [],
-    lines: hostIds.flatMap((id) => {
-      const own = ports.filter(({ hostId }) => hostId === id);
-      const host = context.hosts.get(id);
-      // A host that needs no open ports still closes the ports that it opened for a previous design.
-      if (ports.length === 0 || host === undefined) return [];
-      const commands = own.flatMap(({ protocol, ports: range, from, why, elementIds }) =>
-        (from.length === 0 ? ['all'] : from).map((source) => ({
-          text: `  open_port ${protocol} ${range} ${quoteShell(source)} ${quoteShell(why)}`,
-          elementIds,
-        })),
-      );
-      const head = linesOf(`\nif step 'Open ports' ${quoteShell(host)} && apply; then\n  detect_firewall`, id);
-      return [...head, ...uniqueLines(commands), ...linesOf('  close_ports\nfi', id)];
-    }),
-  };
-}
-
-/**
- * Reminds the administrator to close the ports of a previous design, which the network script recorded as left open.
- */
-function leftPortsBody(context: RunbookContext): Body {
-  const { ports, hostIds } = context.deployment;
-  if (ports.length === 0) return { hostIds: [], lines: [] };
-  const step = { title: 'Check for open ports from a previous design', run: 'warn_of_left_ports', elementIds: hostIds };
-  return { hostIds, lines: printCheck(step, hostNamesOf(hostIds, context)) };
 }

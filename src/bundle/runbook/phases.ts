@@ -4,7 +4,7 @@ export const PHASES = {
   secrets: { file: '05-secrets.sh', title: 'Create secrets' },
   packages: { file: '10-packages.sh', title: 'Install packages' },
   files: { file: '15-files.sh', title: 'Install configuration files' },
-  network: { file: '20-network-firewall.sh', title: 'Open firewall ports' },
+  network: { file: '20-network-firewall.sh', title: 'Open and restrict ports' },
   storage: { file: '30-storage.sh', title: 'Prepare storage on each host' },
   'shared-storage': { file: '35-shared-storage.sh', title: 'Initialize shared storage' },
   cluster: { file: '40-cluster.sh', title: 'Start the cluster' },

@@ -67,8 +67,14 @@ function workOf({ destroys, run }: Step): string {
 function bodyOf(step: Step): string {
   const { done, check } = step;
   const work = workOf(step);
+  const unless = (test: string): string => {
+    const head = `if ${grouped(test)} &>/dev/null; then skip; else`;
+    return isSimple(work) && fits(indent(`${head} ${work}; fi`))
+      ? `${head} ${work}; fi`
+      : `${head}\n${indent(work)}\nfi`;
+  };
   return [
-    done === undefined ? work : `if ${grouped(done)} &>/dev/null; then skip; else\n${indent(work)}\nfi`,
+    done === undefined ? work : unless(done),
     ...(check === undefined ? [] : [`${grouped(check)} || fail_step`]),
   ].join('\n');
 }

@@ -4,7 +4,7 @@ export const LINE_WIDTH = 120;
 const WORD = /(?:[^ '"\\#`]|\\.|'[^']*'|"(?:[^"\\$`]|\\.|\$(?!\())*")+/gs;
 
 /**
- * Breaks the long lines of shell code without changing its meaning. The messages of `fail`, `caution` and `confirm` become several
+ * Breaks the long lines of shell code without changing its meaning. The messages of `fail`, `caution`, `confirm` and `need_consent` become several
  * arguments, which these functions join. From a quote that continues on the next line, the code stays as it is.
  */
 export function wrapShell(code: string): string {
@@ -14,7 +14,9 @@ export function wrapShell(code: string): string {
     if (isInQuote || line.length <= LINE_WIDTH || line.replace(WORD, '').trim() !== '') return line;
     const margin = /^ */.exec(line)?.[0] ?? '';
     const words = (line.match(WORD) ?? []).flatMap((word, at, all) =>
-      /^(?:fail|caution)$/.test(all[at - 1] ?? '') || all[at - 2] === 'confirm' ? splitMessage(word) : word,
+      /^(?:fail|caution)$/.test(all[at - 1] ?? '') || /^(?:confirm|need_consent)$/.test(all[at - 2] ?? '')
+        ? splitMessage(word)
+        : word,
     );
     const lines = fill(joinKeywords(words), LINE_WIDTH - margin.length - 6);
     return margin + lines.join(` \\\n${margin}    `);

@@ -214,7 +214,7 @@ export { RETRY_SECONDS } from './model/services/staleLocks.ts';
 export { FILESYSTEM_ERROR } from './generate/runbook/library/index.ts';
 export { canonicalAddress } from './generate/config/canonicalAddress.ts';
 export { FSTAB_ORDER, fstabLine, isMountedAtBoot } from './generate/config/fstabLines.ts';
-export { LVM_FILE, LVM_ORDER } from './generate/config/lvmLocalConf.ts';
+export { isLogicalVolumePath, LVM_FILE, lvmFilter, rejectDevice } from './generate/config/lvmLocalConf.ts';
 export { rebuildInitramfs } from './generate/runbook/servers/rebuildInitramfs.ts';
 export { HOSTS_ORDER, hostsLines, LOOPBACK_LINES } from './generate/config/hostsLines.ts';
 export {
@@ -231,7 +231,7 @@ export { dataPlaces } from './generate/runbook/serviceData/dataPlaces.ts';
 export { filesystemStateKey, formatStep, mkfsLine } from './generate/runbook/storage/formatStep.ts';
 export { isEnabledCheck } from './generate/runbook/servers/isEnabledCheck.ts';
 export { KOLAB_CONF, mayBeKolab } from './generate/runbook/services/kolabSteps.ts';
-export { prepareLine } from './generate/runbook/prepareLine.ts';
+export { isToBeEmpty } from './generate/runbook/storage/diskSteps.ts';
 export { groupSteps } from './generate/runbook/storage/groupSteps.ts';
 export { disableStep, verifyDisabledStep } from './generate/runbook/services/bootSteps.ts';
 export { disableManagedUnitSteps } from './generate/runbook/services/serviceSteps.ts';

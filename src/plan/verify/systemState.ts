@@ -24,7 +24,7 @@ export function deployedState(side: ChangeSide, hostIds: readonly ElementId[]): 
     for (const id of ids)
       for (const name of packages) on(id).set(`package ${name}`, { value: 'installed', ownerIds: elementIds });
   for (const { hostId, protocol, ports, from, elementIds } of deployment.ports)
-    for (const source of from.length > 0 ? from : ['all'])
+    for (const source of from)
       on(hostId).set(`port ${protocol} ${ports} ${source}`, { value: 'open', ownerIds: elementIds });
   const notify = (): void => undefined;
   for (const { stage, run, hostIds: ids, elementIds } of deployment.steps) {

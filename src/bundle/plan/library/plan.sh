@@ -309,9 +309,11 @@ compare_config() {
 close_new_ports() {
   local line record=$STATE/$DESIGN/ports
   [ -e "$record" ] || return 0
+  detect_firewall
   while read -r line; do
     grep -qxsF -- "$line" "$WORK/files$record" || close_one "$line"
   done <"$record"
+  load_filter
   restore_files
 }
 

@@ -134,11 +134,11 @@ is_blank() {
   [ "$rc" -eq 2 ]
 }
 
-# need_empty DEVICE: exits unless the device is empty, which blkid(8) reports with exit status 2.
+# need_empty DEVICE: exits unless the device is empty, which blkid(8) reports with exit status 2. It does not know the header of SBD.
 need_empty() {
   local rc=0
   blkid -p "$1" || rc=$?
-  [ "$rc" -ne 2 ] || return 0
+  [ "$rc" -ne 2 ] || cmp -s -n 8 "$1" - <<<SBD_SBD_ || return 0
   if [ "$(lsblk -nro NAME "$1" 2>/dev/null | wc -l)" -gt 1 ] || [ -n "$(lsblk -nro MOUNTPOINT "$1" 2>/dev/null)" ]; then
     fail "$1 is not empty and is in use on this host (see lsblk $1). Specify a different disk in the design"
   fi
@@ -147,6 +147,13 @@ need_empty() {
 
 # caution WORDS: prints a warning. The script continues.
 caution() { say "  warning: $*"; }
+
+# need_consent NAME PROBLEM...: exits unless the administrator accepts the problem with NAME in CONFIRM, now or in an earlier run.
+need_consent() {
+  was_deployed "accepted $1" || [[ " ${CONFIRM:-} " == *" $1 "* ]] || fail "${*:2}. To accept this instead, run: CONFIRM=$1 $INVOKED_AS"
+  remember_deployed "accepted $1"
+  say "  accepted with CONFIRM=$1: ${*:2}"
+}
 
 # confirm NAME EFFECT...: exits unless NAME is in CONFIRM, a space-separated list.
 confirm() {
@@ -224,6 +231,30 @@ need_reach() {
     caution "$1 does not respond to ping. Unless this is intended, check its cable, VLAN and firewall"
 }
 
+# neighbors_of IP...: prints the link-layer addresses that answer for these addresses. Sending a datagram makes the kernel ask,
+# with ARP or neighbor discovery, which a firewall does not block as it may block ping.
+neighbors_of() {
+  local ip
+  for ip in "$@"; do
+    ip neighbor flush to "$ip" && echo >"/dev/udp/$ip/9" || true
+  done 2>/dev/null
+  for ip in "$@"; do
+    while [[ $(ip neighbor show to "$ip") == *INCOMPLETE* ]]; do sleep 0.2; done
+    ip neighbor show to "$ip" | sed -n 's/.* lladdr \([^ ]*\) .*/\1/p'
+  done
+}
+
+# need_free_address IP HOST...: exits if the address answers from a machine that is none of these hosts.
+need_free_address() {
+  local owner host own
+  [ -z "$(ip -o address show to "$1")" ] || return 0
+  owner=$(neighbors_of "$1")
+  [ -n "$owner" ] || return 0
+  mapfile -t own < <(for host in "${@:2}"; do cat "$BUNDLE/hosts/$host/addresses" 2>/dev/null || true; done)
+  neighbors_of "${own[@]}" | grep -xF -- "$owner" >/dev/null ||
+    fail "$1 is in use by the machine with the MAC address $owner. Enter a free virtual IP address in the design, or remove it from that machine"
+}
+
 # first_address NAME: prints the first address that the name resolves to.
 first_address() { getent ahosts "$1" | awk 'NR == 1 { print $1 }'; }
 
@@ -283,7 +314,7 @@ test_write() {
 
 # write_for_peers DIRECTORY USER: leaves a file for read_from_peers.
 write_for_peers() {
-  write_test_file "$1/.quorate-from-$HOST" "$2" || caution "$2 cannot write to $1, so the other hosts cannot test their reads"
+  write_test_file "$1/.quorate-from-$HOST" "$2" || need_consent untested-reads "$2 cannot write to $1, so the other hosts cannot test their reads. Check the permissions on the storage system"
 }
 
 # read_from_peers DIRECTORY USER HOST...: reads the files that the other hosts have left.
@@ -294,8 +325,10 @@ read_from_peers() {
     if as_user "$2" test -e "$1/.quorate-from-$peer"; then
       read_test_file "$1/.quorate-from-$peer" "$2" "$peer"
       say "  read the file of $peer"
+    elif last_plan >/dev/null; then
+      say "  $peer has left no file in $1, because a plan writes none"
     else
-      caution "not tested: $peer has left no file in $1. Complete the runbook there, and check that both hosts mount the same storage"
+      need_consent untested-reads "$peer has left no file in $1. Complete the runbook there, and check that both hosts mount the same storage"
     fi
   done
 }

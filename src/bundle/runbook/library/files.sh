@@ -14,6 +14,9 @@ is_installed() { (filled "$BUNDLE/hosts/$HOST$1") 2>/dev/null | cmp -s - "$1"; }
 
 reload_units() { is_dry_run || [ ! -d /run/systemd/system ] || systemctl daemon-reload; }
 
+# write_if_changed FILE TEXT
+write_if_changed() { cmp -s - "$1" <<<"$2" || (umask 022 && mkdir -p "$(dirname "$1")" && say "$2" >"$1"); }
+
 # put_file FILE MODE: replaces the entire file with the version from the bundle.
 put_file() {
   local source=$BUNDLE/hosts/$HOST$1 new

@@ -1,10 +1,12 @@
 # firewalld rules belong to zones (firewalld.zones(5)); ufw(8) has a single list. Each rule is recorded in the state folder,
 # so that a changed design removes its own rules and no others.
 
-# detect_firewall: detects the active firewall and reads its existing rules.
+# detect_firewall [elsewhere]: detects the active firewall and reads its existing rules. Without one, the host gets the
+# nftables table of the bundle, unless its ports are filtered elsewhere.
 detect_firewall() {
   local zone
-  FIREWALL=none ZONES='' RULES='' WANTED='' OPENED=$STATE/$DESIGN/ports
+  FIREWALL=${1:-nft} ZONES='' RULES='' WANTED='' OPENED=$STATE/$DESIGN/ports
+  FILTER=$(sed -n 's/^add rule inet quorate //p' "$FILTER_FILE" 2>/dev/null) || true
   mkdir -p "$STATE/$DESIGN"
   if command -v firewall-cmd >/dev/null && firewall-cmd --state >/dev/null 2>&1; then
     FIREWALL=firewalld
@@ -38,32 +40,47 @@ host_zones() {
   } | sort -u
 }
 
-# open_port PROTOCOL PORTS FROM WHY: FROM is an address, a subnet or "all".
+# open_port PROTOCOL PORTS FROM WHY: FROM is an address, a subnet, a hostname, or * for any source.
 open_port() {
-  local protocol=$1 ports=$2 from=$3 why=$4 family=ipv4 rule zone
-  case $from in *:*) family=ipv6 ;; esac
+  local protocol=$1 ports=$2 from=$3 why=$4 family=4 rule zone addresses
+  case $from in
+    *:*) family=6 ;;
+    *[A-Za-z]*)
+      addresses=$(getent ahosts "$from" | awk '!seen[$1]++ { print $1 }') || true
+      [ -n "$addresses" ] || fail "cannot resolve $from, which is a client of $why. Enter its address in the design"
+      for from in $addresses; do open_port "$protocol" "$ports" "$from" "$why"; done
+      return 0
+      ;;
+  esac
   case $FIREWALL in
     firewalld)
       rule="port port=\"$ports\" protocol=\"$protocol\" accept"
-      [ "$from" = all ] || rule="family=\"$family\" source address=\"$from\" $rule"
+      [ "$from" = '*' ] || rule="family=\"ipv$family\" source address=\"$from\" $rule"
       for zone in $ZONES; do
-        WANTED+="firewalld $zone rule $rule"$'\n'
+        want_rule "firewalld $zone rule $rule"
         open_in_zone "$zone" "rule $rule"
       done
       ;;
     ufw)
       if [ "$protocol" = sctp ]; then
         # ufw(8) does not support SCTP rules.
-        say "  make sure that /etc/ufw/before.rules contains this rule before COMMIT: -A ufw-before-input -p sctp -s $from --dport $ports -j ACCEPT ($why)"
+        rule="-A ufw${family#4}-before-input -p sctp -s $from --dport $ports -j ACCEPT"
+        grep -qsF -- "$rule" "/etc/ufw/before${family#4}.rules" ||
+          fail "ufw cannot open the SCTP port of $why. Add this line to /etc/ufw/before${family#4}.rules before COMMIT, and run ufw reload: $rule"
         return 0
       fi
-      [ "$from" != all ] || from=any
+      [ "$from" != '*' ] || from=any
       rule="proto $protocol from $from to any port ${ports/-/:}"
-      WANTED+="ufw $rule"$'\n'
+      want_rule "ufw $rule"
       open_in_ufw "$rule"
       ;;
-    *)
-      say "  neither firewalld nor ufw is active: manually allow $protocol port $ports from $from ($why)"
+    nft)
+      rule="$protocol dport $ports accept"
+      [ "$from" = '*' ] || rule="ip${family#4} saddr $from $rule"
+      add_to_filter "allowed $rule"
+      ;;
+    elsewhere)
+      say "  filtered elsewhere: $protocol port $ports from $from ($why)"
       return 0
       ;;
   esac
@@ -92,46 +109,57 @@ open_in_ufw() {
   esac
 }
 
-# record_rule LINE: records an added rule, as "firewalld ZONE RULE" or "ufw RULE".
+# record_rule LINE: records an added rule, as "firewalld ZONE RULE", "ufw RULE" or "nft RULE".
 record_rule() { grep -qxsF -- "$1" "$OPENED" || printf '%s\n' "$1" >>"$OPENED"; }
 
-# close_ports: removes recorded rules that are no longer needed. Running services can need them until the bundle is fully applied.
+# want_rule LINE: the rule is needed, even if an earlier run found it obsolete.
+want_rule() {
+  WANTED+=$1$'\n'
+  [ ! -s "$OPENED-left" ] || remove_line "$OPENED-left" "$1"
+}
+
+# remove_line FILE LINE
+remove_line() { { grep -vxF -- "$2" "$1" || true; } >"$1.part" && mv "$1.part" "$1"; }
+
+# close_ports: lists the recorded rules that are no longer needed. Running services can need them until the bundle is fully
+# applied, so 80-verify.sh removes them.
 close_ports() {
   local line
   rm -f "$OPENED-left"
-  [ -s "$OPENED" ] || return 0
-  : >"$OPENED.part"
-  while read -r line; do
+  [ -s "$OPENED" ] && while read -r line; do
     if [ "${line%% *}" = "$FIREWALL" ] && ! grep -xF -- "$line" <<<"$WANTED" >/dev/null; then
-      if ! ended 80-verify.sh; then
-        say "  no longer needed: $line. To close it, run this script again after 80-verify.sh has completed"
-        printf '%s\n' "$line" >>"$OPENED-left"
-      elif close_one "$line"; then
-        say "  closed: $line"
-        continue
-      else
-        caution "could not close: $line"
-      fi
+      printf '%s\n' "$line" >>"$OPENED-left"
+      ended 80-verify.sh || say "  no longer needed: $line. 80-verify.sh removes it"
     fi
-    printf '%s\n' "$line" >>"$OPENED.part"
   done <"$OPENED"
-  mv "$OPENED.part" "$OPENED"
+  load_filter
+  if ended 80-verify.sh; then close_left_ports; fi
 }
 
-# close_one LINE: removes a recorded rule.
+# close_left_ports: removes the rules that close_ports has listed, unless a check has failed.
+close_left_ports() {
+  local line
+  [ -e "$STATE/$DESIGN/ports-left" ] && [ "$PROBLEMS" -eq 0 ] || return 0
+  detect_firewall
+  while read -r line; do
+    close_one "$line" || fail "cannot remove the firewall rule $line"
+    remove_line "$OPENED" "$line"
+    say "  removed: $line"
+  done <"$OPENED-left"
+  load_filter
+  rm "$OPENED-left"
+}
+
+# close_one LINE: removes a recorded rule. For nftables, that takes effect with load_filter.
 close_one() {
   local tool zone rule words
   read -r tool zone rule <<<"$1"
-  if [ "$tool" = firewalld ]; then
-    firewall-cmd --quiet --permanent --zone="$zone" --remove-rich-rule="$rule" &&
-      firewall-cmd --quiet --zone="$zone" --remove-rich-rule="$rule"
-  else
-    read -r -a words <<<"$zone $rule"
-    ufw delete allow "${words[@]}" >/dev/null
-  fi </dev/null
-}
-
-warn_of_left_ports() {
-  [ ! -s "$STATE/$DESIGN/ports-left" ] ||
-    caution 'ports from a previous design are still open. After this script completes, run 20-network-firewall.sh again to close them'
+  case $tool in
+    firewalld)
+      firewall-cmd --quiet --permanent --zone="$zone" --remove-rich-rule="$rule" &&
+        firewall-cmd --quiet --zone="$zone" --remove-rich-rule="$rule"
+      ;;
+    ufw) read -r -a words <<<"$zone $rule" && ufw delete allow "${words[@]}" >/dev/null ;;
+    nft) FILTER=$(grep -vxF -- "$zone $rule" <<<"$FILTER") || true ;;
+  esac </dev/null
 }

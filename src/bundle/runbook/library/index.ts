@@ -6,6 +6,7 @@ import files from './files.sh?raw';
 import firewall from './firewall.sh?raw';
 import health from './health.sh?raw';
 import packages from './packages.sh?raw';
+import portFilter from './portFilter.sh?raw';
 import secrets from './secrets.sh?raw';
 import selinuxContent from './selinuxContent.sh?raw';
 import steps from './steps.sh?raw';
@@ -25,6 +26,7 @@ export const RUNBOOK_LIBRARY = [
   packages,
   files,
   firewall,
+  portFilter,
   data,
   binds,
   selinuxContent,

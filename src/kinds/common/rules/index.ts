@@ -38,6 +38,7 @@ import { rule as ipVersionMismatch } from './ip-version-mismatch/rule.ts';
 import { rule as iscsiLunDuplicate } from './iscsi-lun-duplicate/rule.ts';
 import { rule as iscsiTargetIncomplete } from './iscsi-target-incomplete/rule.ts';
 import { rule as iscsiTargetNameDuplicate } from './iscsi-target-name-duplicate/rule.ts';
+import { rule as iscsiInitiatorsMissing } from './iscsi-initiators-missing/rule.ts';
 import { rule as iscsiTargetOpen } from './iscsi-target-open/rule.ts';
 import { rule as kolabDaemonApart } from './kolab-daemon-apart/rule.ts';
 import { rule as ldapInstanceNameMalformed } from './ldap-instance-name-malformed/rule.ts';
@@ -144,6 +145,7 @@ export const rules: readonly Rule[] = [
   iscsiLunDuplicate,
   iscsiTargetIncomplete,
   iscsiTargetNameDuplicate,
+  iscsiInitiatorsMissing,
   iscsiTargetOpen,
   kolabDaemonApart,
   ldapInstanceNameMalformed,

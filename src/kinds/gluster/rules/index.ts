@@ -53,6 +53,7 @@ import { rule as mountedVolumeNotListed } from './mounted-volume-not-listed/rule
 import { rule as noCopies } from './no-copies/rule.ts';
 import { rule as notOnTarget } from './not-on-target/rule.ts';
 import { rule as openToAll } from './open-to-all/rule.ts';
+import { rule as volumeWithoutClient } from './volume-without-client/rule.ts';
 import { rule as peerDisconnected } from './peer-disconnected/rule.ts';
 import { rule as peerNamesFromHostsFile } from './peer-names-from-hosts-file/rule.ts';
 import { rule as peerProbeMalformed } from './peer-probe-malformed/rule.ts';
@@ -155,6 +156,7 @@ export const rules: readonly Rule[] = [
   noCopies,
   notOnTarget,
   openToAll,
+  volumeWithoutClient,
   peerDisconnected,
   peerNamesFromHostsFile,
   peerProbeMalformed,

@@ -44,9 +44,10 @@ export function answerSteps(
     title: `Check the status of the fence device ${id}`,
     hostIds: hosts.flatMap(({ id: hostId, host }) => (host === avoids ? [] : [hostId])),
     run: [
-      `await_fence_device ${id}`,
-      ...(phase === 'fencing' && fencesStorage(device) ? ['unfence "$(crm_node --name)"'] : []),
-      `query_fence_device ${id} '${usesReservations(device) ? 'that its disks support SCSI-3 persistent reservations' : 'its address, username and password'}'`,
+      ...(phase === 'fencing' && fencesStorage(device)
+        ? [`await_fence_device ${id}`, 'unfence "$(crm_node --name)"']
+        : []),
+      `query_fence_device ${id}${usesReservations(device) ? " 'that its disks support SCSI-3 persistent reservations'" : ''}`,
     ].join('\n'),
     elementIds: [device.id],
   }));

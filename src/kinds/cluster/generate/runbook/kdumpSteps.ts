@@ -48,10 +48,11 @@ function addressesOf(serverIds: readonly ElementId[], index: DesignIndex): reado
 /** The port on which each node listens for the fence_kdump message from another node's crash kernel. */
 export function kdumpPorts(plan: ClusterPlan, index: DesignIndex): readonly OpenPort[] {
   return kdumpFences(plan).flatMap((fence) =>
-    clusterHosts(plan, index).map(({ id: hostId }): OpenPort => {
+    clusterHosts(plan, index).flatMap(({ id: hostId }): OpenPort[] => {
       const senderIds = fence.targets.map(({ serverId }) => serverId).filter((id) => id !== hostId);
       const from = addressesOf(senderIds, index);
-      return { hostId, protocol: 'udp', ports: portOf(fence), from, why: 'fence_kdump', elementIds: [fence.device.id] };
+      const port = { hostId, ports: portOf(fence), from, why: 'fence_kdump', elementIds: [fence.device.id] };
+      return senderIds.length === 0 ? [] : [{ ...port, protocol: 'udp' }];
     }),
   );
 }
@@ -68,7 +69,7 @@ export function kdumpSteps(plan: ClusterPlan, index: DesignIndex): readonly Runb
         ...scope,
         title: 'Check that the crash kernel notifies the other nodes',
         run: `${isSetUp} ||
-  caution 'no configuration for fence_kdump_send was found, so fence_kdump would time out. The crash kernel must send to ${peers}. ${setup.replaceAll('`', '')}'`,
+  need_consent kdump 'no configuration for fence_kdump_send was found, so fence_kdump would time out. The crash kernel must send to ${peers}. ${setup.replaceAll('`', '')}'`,
       };
       return [
         {

@@ -60,6 +60,5 @@ export function ports(plan: ClusterPlan, index: DesignIndex): readonly OpenPort[
     why: `quorum device of ${plan.name}`,
     elementIds: [device.id],
   };
-  // A port without sources would be open to everyone.
-  return [...own, ...kdumpPorts(plan, index), ...(qnetd ? [qnetd] : [])].filter(({ from }) => from.length > 0);
+  return [...own, ...kdumpPorts(plan, index), ...(qnetd ? [qnetd] : [])];
 }

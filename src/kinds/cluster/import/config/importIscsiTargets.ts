@@ -78,6 +78,8 @@ export function completeIscsiTarget(
   draft.set(service, 'iqn', parameterOf(primitive, 'iqn'), atOf('iqn'));
   const initiators = initiatorsOf(primitive);
   if (initiators) draft.set(service, 'allowedInitiators', initiators, atOf('allowed_initiators'));
+  else if (!parameterOf(primitive, 'allowed_initiators') && !parameterOf(primitive, 'incoming_username'))
+    draft.set(service, 'anyInitiator', true, primitive.at);
   if (portBlocks[0]) draft.set(service, 'blocksPort', true, portBlocks[0].at);
   const rows = units.map(({ lun, device: { storage, logicalVolume } }) => ({
     storageId: storage.id,

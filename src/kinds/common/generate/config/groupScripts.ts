@@ -58,10 +58,10 @@ export function prepareScriptHeader({ what, device, hint }: PreparedDevice, guar
 set -euo pipefail
 disk=${quoteShell(device)}
 [ -b "$disk" ] || { echo "$disk does not exist; ${hint}" >&2; exit 1; }${guards.map((guard) => `\n${guard}`).join('')}
-# blkid exits with status 2 and no output for an empty disk. No other result proves that it is empty.
+# blkid exits with status 2 and no output for an empty disk. No other result proves that it is empty. It does not know the header of SBD.
 rc=0
 found=$(blkid -p -o export "$disk") || rc=$?
-if [ "$rc" -ne 2 ] || [ -n "$found" ]; then
+if [ "$rc" -ne 2 ] || [ -n "$found" ] || cmp -s -n 8 "$disk" - <<<SBD_SBD_; then
   echo "$disk is not empty. Check its contents, which might belong to another host. Erase it with wipefs only if the data is no longer needed" >&2
   exit 1
 fi`;

@@ -16,7 +16,7 @@ import { retryAtBoot, type BootUnit } from './bootRetries.ts';
 import { FSTAB_ORDER, fstabLines, isMountedAtBoot, isMountedUnaided, isRemoteMount } from './fstabLines.ts';
 import { HOSTS_ORDER, hostsLines, LOOPBACK_LINES } from './hostsLines.ts';
 import { lockWaitFiles } from './lockWaitFiles.ts';
-import { lvmGlobals } from './lvmLocalConf.ts';
+import { lvmFilter, lvmGlobals, rawDisks, rejectDevice } from './lvmLocalConf.ts';
 import { configuredServices } from '../../model/services/configuredServices.ts';
 
 /** The files of every server: hostnames, addresses, boot-time mounts, and drop-ins that make services wait for those mounts. */
@@ -35,6 +35,9 @@ export function configs(context: ViewContext): readonly ConfigFragment[] {
       ...retryAtBoot(hostId, 'mounts', unitsOnRemoteStorage(hostId, context)),
     ]),
     ...lvmGlobals(paths),
+    ...rawDisks(index).flatMap(({ id, serverId, device }) =>
+      lvmFilter(serverId, { patterns: [rejectDevice(device)], elementIds: [id] }),
+    ),
     ...serviceDropIns(index),
     ...lockWaitFiles(paths),
   ];

@@ -32,7 +32,7 @@ import { otherSoftwareOf } from '../../model/services/otherFailover.ts';
 
 /** The fields of a service or mount that only its resource in Pacemaker depends on, apart from the preparation of hosts. */
 const IN_CIB =
-  /^(?:serverId|standbyIds|parameters|options|metaOptions|preference|runsWithIds|apartFromIds|startAfterIds|liveMigration|allowedInitiators|blocksPort|ports|packages)$/;
+  /^(?:serverId|standbyIds|parameters|options|metaOptions|preference|runsWithIds|apartFromIds|startAfterIds|liveMigration|allowedInitiators|anyInitiator|blocksPort|ports|packages)$/;
 
 /** The fields that give a mount, filesystem, export or service its storage. */
 const STORAGE_FIELDS = /^(?:sourceId|backingId|filerId|rawVolumes)$/;
@@ -92,6 +92,11 @@ export function plan(context: ChangeContext): ChangePart {
       // Without the address of the host, its name would no longer resolve.
       if (stage === 'loopback-hostname')
         return !knownNames(hostId, after).some(({ text }) => text.split(' ')[1] === after.hostNames.get(hostId));
+      // A plan probes a new virtual IP address once, before the cluster learns of it.
+      if (stage === 'free-addresses') {
+        const ip = after.index.find(FloatingAddress, elementIds[0])?.ip;
+        return step.phase === 'resources' || before.index.all(FloatingAddress).some((old) => old.ip === ip);
+      }
       if (stage === 'record' && elementIds.every((id) => after.index.find(Disk, id))) return true;
       // A mount that stays outside Pacemaker is mounted again by the steps for /etc/fstab.
       if (/^(?:mounts|client-access)$/.test(stage))

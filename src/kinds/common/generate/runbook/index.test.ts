@@ -1,6 +1,7 @@
 import { byStepOrder } from '#bundle/runbook/order.ts';
 import { describe, expect, test } from 'vitest';
 import { scratchHost } from '#tests/support/scratchHost.ts';
+import { scratchHost } from '#tests/support/scratchHost.ts';
 import { change, template } from '#tests/rules/designs.ts';
 import { reactorTieBreakerDesign } from '#tests/support/reactorDesigns.ts';
 import { joinDeployments, type Deployment, type RunbookStep } from '#bundle/runbook/deployment.ts';
@@ -41,16 +42,22 @@ test.each<[TargetOs, string[]]>([
   expect([...packagesOf({ ...pair(), targetOs })].sort()).toEqual(names);
 });
 
-test.each<[TargetOs, string]>([
-  ['debian-13', 'VERSION_ID="?13'],
-  ['ubuntu-24.04', 'VERSION_ID="?24\\.04'],
-  ['ubuntu-26.04', 'VERSION_ID="?26\\.04'],
-  ['el-10', 'PLATFORM_ID="?platform:el10'],
-  ['sles-15', 'VERSION_ID="?15'],
-])('another system than %s is refused before anything else', (targetOs, pattern) => {
-  const steps = deployed({ ...pair(), targetOs }).steps.filter(({ phase }) => phase === 'preflight');
-  const [first] = steps.toSorted(byStepOrder);
-  expect(first?.run).toContain(pattern);
+test.each<[TargetOs, string, string]>([
+  ['debian-13', 'ID=debian\nVERSION_ID="13"', 'ID=debian\nVERSION_ID="12"'],
+  ['ubuntu-24.04', 'ID=ubuntu\nVERSION_ID="24.04"', 'ID=ubuntu\nVERSION_ID="24.10"'],
+  ['ubuntu-26.04', 'ID=ubuntu\nVERSION_ID="26.04"', 'ID=debian\nVERSION_ID="26.04"'],
+  ['el-10', 'ID="rocky"\nPLATFORM_ID="platform:el10"', 'ID="rocky"\nPLATFORM_ID="platform:el9"'],
+  ['sles-15', 'ID="sles"\nVERSION_ID="15.6"', 'ID="sles"\nVERSION_ID="150"'],
+])('another system than %s is refused before anything else', (targetOs, right, wrong) => {
+  const design = { ...pair(), targetOs };
+  const steps = deployed(design).steps.filter(({ phase }) => phase === 'preflight');
+  const host = scratchHost(design, 'alice', '');
+  host.redirect('/etc/os-release', 'os-release');
+  const statusOn = (release: string): number | null => {
+    host.put('os-release', `${release}\n`);
+    return host.run(steps.toSorted(byStepOrder)[0]?.run ?? '').status;
+  };
+  expect([right, wrong].map(statusOn)).toEqual([0, 1]);
 });
 
 test('Postfix has ended before its queue moves, and does not start at boot', () => {
@@ -201,11 +208,11 @@ test('clients reach services wherever they may run, and only other servers reach
   const open = openedIn(pair());
   for (const host of ['server-alice', 'server-bob']) {
     for (const port of ['143 IMAP', '993 IMAP', '25 SMTP', '465 SMTP', '587 SMTP', '80 WEB', '443 WEB']) {
-      expect(open).toContain(`${host} ${port} `);
+      expect(open).toContain(`${host} ${port} *`);
     }
   }
   expect(open).toContain('server-bob 3306 DATABASE 192.0.2.31 10.1.1.31 10.2.1.31');
-  expect(open.filter((line) => / (LDAP|DATABASE) $/.test(line))).toEqual([]);
+  expect(open.filter((line) => / (LDAP|DATABASE) .*\*/.test(line))).toEqual([]);
 });
 
 describe('the directory is open', () => {

@@ -12,7 +12,8 @@ import { cyrusRuntimeSteps } from './services/cyrusRuntimeSteps.ts';
 import { cyrusSteps } from './services/cyrusSteps.ts';
 import { dataSteps } from './serviceData/dataSteps.ts';
 import { diskSteps } from './storage/diskSteps.ts';
-import { dovecotSteps } from './services/dovecotSteps.ts';
+import { addressSteps } from './services/addressSteps.ts';
+import { dataPathSteps } from './serviceData/dataPathSteps.ts';
 import { drillWrites } from './storage/drillWrites.ts';
 import { healthChecks } from './healthChecks.ts';
 import { iscsiTargetSteps } from './services/iscsiTargetSteps.ts';
@@ -91,6 +92,7 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...monitorPackages(index),
     ],
     ports: [...ports(index), ...migrationPorts(index)],
+    unfilteredIds: index.all(Server).flatMap(({ id, portFilter }) => (portFilter === 'elsewhere' ? id : [])),
     secrets: ldapSecrets(index),
     steps: [
       ...moduleSteps(index),
@@ -110,7 +112,8 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...apparmorSteps(context),
       ...cyrusSteps(index),
       ...cyrusRuntimeSteps(context.paths),
-      ...dovecotSteps(context),
+      ...dataPathSteps(context),
+      ...addressSteps(context),
       ...ldapSteps(context),
       ...kolabSteps(index),
       ...workloadSteps(context),

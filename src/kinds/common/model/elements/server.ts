@@ -35,6 +35,14 @@ export const Server = defineElement(
       help: 'Kept until the server gets an IPMI fence device, which takes it over.',
       advanced: true,
     }),
+    portFilter: field(z.enum(['elsewhere']).optional(), {
+      label: 'Firewall',
+      help: 'Without firewalld or ufw, the bundle restricts its own ports with nftables, unless they are filtered elsewhere.',
+      source: 'nft(8)',
+      options: { elsewhere: 'Filtered elsewhere' },
+      unset: 'On this server (default)',
+      advanced: true,
+    }),
     timeSync: field(z.enum(['ntp', 'none']).optional(), {
       label: 'Time synchronization',
       fact: true,

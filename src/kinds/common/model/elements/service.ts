@@ -66,9 +66,16 @@ export const Service = defineElement(
     allowedInitiators: field(z.array(z.string().max(300)).max(100).optional(), {
       label: 'Allowed initiators',
       example: {},
-      help: 'The IQNs that may log in (allowed_initiators). Default: any initiator.',
+      help: 'The IQNs that may log in (allowed_initiators).',
       source: 'ocf_heartbeat_iSCSITarget(7)',
       when: { field: 'role', is: ['iscsi'] },
+    }),
+    anyInitiator: field(z.boolean().optional(), {
+      label: 'Allow any initiator',
+      help: 'Without allowed initiators, every host that reaches the target can write to its LUNs.',
+      source: 'ocf_heartbeat_iSCSITarget(7)',
+      when: { field: 'role', is: ['iscsi'] },
+      advanced: true,
     }),
     blocksPort: field(z.boolean().optional(), {
       label: 'Block the port during a move',

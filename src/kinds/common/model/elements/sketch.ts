@@ -46,7 +46,7 @@ export const Box = defineElement(
     siteId: field(ref('site', 'clear').optional(), { label: 'Location' }),
     address: field(z.string().max(300).optional(), {
       label: 'Address',
-      help: 'Its subnet, IP address or hostname, if it mounts an export or a GlusterFS volume.',
+      help: 'Its subnet, IP address or hostname, if it mounts an export or a GlusterFS volume, or depends on a database or directory.',
       format: subnetFormat,
     }),
     callsIds: field(dependencyRefs(), { label: 'Depends on', help: 'It works only while all of these work.' }),

@@ -202,7 +202,7 @@ ${LISTEN_EVERYWHERE} >>${PGDATA}/postgresql.conf`,
     ports: ['143', '993'],
     listenSetting: 'the listen setting',
     manualSetup:
-      'Set the mail location of Dovecot to a path in its data directory: `mail_location`, or `mail_path` from version 2.4. Also change or remove a separate inbox path (`INBOX=`, `mail_inbox_path`), which Debian sets to `/var/mail`. Mail in other places does not fail over. For virtual users, enter their mail user as the data owner in the design.',
+      'Dovecot gets a maildir for each user in its data directory, unless you have set a mail location there. For virtual users, enter their mail user as the data owner in the design.',
   },
   samba: {
     name: 'Samba',
@@ -224,7 +224,7 @@ ${LISTEN_EVERYWHERE} >>${PGDATA}/postgresql.conf`,
     ports: ['445'],
     listenSetting: 'the interfaces setting',
     manualSetup:
-      'Define the Samba shares in new subdirectories of its data directory, and set the same `netbios name` on all hosts.',
+      'Define the Samba shares in new subdirectories of its data directory, remove a writable `[homes]` share, and set the same `netbios name` on all hosts.',
   },
   nginx: {
     name: 'nginx',
@@ -242,7 +242,8 @@ ${LISTEN_EVERYWHERE} >>${PGDATA}/postgresql.conf`,
     selinuxContent: { type: 'httpd_sys_content_t', nfs: 'httpd_use_nfs', fusefs: 'httpd_use_fusefs' },
     ports: ['80', '443'],
     listenSetting: 'the listen directives',
-    manualSetup: 'Set the `root` of each nginx site that fails over to a path in its data directory.',
+    manualSetup:
+      'The default site of nginx gets its data directory as its `root`. Give each other site that fails over a path in that directory.',
   },
   haproxy: {
     name: 'HAProxy',

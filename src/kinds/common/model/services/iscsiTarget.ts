@@ -24,6 +24,12 @@ export function isIscsiTarget(service: Service, targetOs: TargetOs): boolean {
   return service.role === 'iscsi' && workloadOf(service, targetOs).agent === presetOf(service).agent;
 }
 
+/** True for a target that has neither allowed initiators nor a CHAP user. The agent then gives every initiator write access. */
+export function hasNoAccessControl(service: Service, targetOs: TargetOs): boolean {
+  const { parameters } = workloadOf(service, targetOs);
+  return isIscsiTarget(service, targetOs) && !parameters['allowed_initiators'] && !parameters['incoming_username'];
+}
+
 /** The LUN of each raw volume, in the order of the rows. */
 export function lunsOf({ rawVolumes = [] }: Service): readonly number[] {
   return rawVolumes.map(({ lun }, row) => lun ?? row);

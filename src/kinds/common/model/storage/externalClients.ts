@@ -49,11 +49,9 @@ export function isFirewallSource(text: string): boolean {
   return isIpAddress(text) || parseSubnet(text) !== undefined;
 }
 
-/** The sources of an `OpenPort` for these clients: none if `*` admits everyone, and undefined if no client has an address. */
-export function firewallSources(clients: readonly string[]): readonly string[] | undefined {
-  if (clients.includes('*')) return [];
-  const sources = [...new Set(clients)].filter(isFirewallSource);
-  return sources.length > 0 ? sources : undefined;
+/** The sources of an `OpenPort` for these clients. `*` admits everyone. Other patterns and netgroups have no address. */
+export function firewallSources(clients: readonly string[]): readonly string[] {
+  return clients.includes('*') ? ['*'] : [...new Set(clients)].filter(isClientEntry);
 }
 
 /** The valid subnets, addresses and hostnames, each once. A rule reports the others. */

@@ -5,10 +5,16 @@ import { rule } from './rule.ts';
 const reports = ['service-iscsi'];
 
 ruleCases(rule, {
-  bad: { 'an empty list': { design: targetWith({ allowedInitiators: [] }), reports } },
+  bad: { 'any initiator': { design: targetWith({ allowedInitiators: [], anyInitiator: true }), reports } },
   good: {
     'the template': iscsiDesign,
-    CHAP: targetWith({ allowedInitiators: [], parameters: [{ name: 'incoming_username', value: 'client' }] }),
-    'a guest': targetWith({ role: 'guest', allowedInitiators: [] }),
+    'a list, which takes precedence': targetWith({ anyInitiator: true }),
+    'no choice yet': targetWith({ allowedInitiators: [] }),
+    CHAP: targetWith({
+      allowedInitiators: [],
+      anyInitiator: true,
+      parameters: [{ name: 'incoming_username', value: 'client' }],
+    }),
+    'a guest': targetWith({ role: 'guest', allowedInitiators: [], anyInitiator: true }),
   },
 });

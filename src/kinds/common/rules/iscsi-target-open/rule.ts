@@ -1,7 +1,6 @@
 import { defineRule } from '#core/rules/rule.ts';
 import { Service } from '../../model/elements/index.ts';
-import { isIscsiTarget } from '../../model/services/iscsiTarget.ts';
-import { workloadOf } from '../../model/presets/workload.ts';
+import { hasNoAccessControl } from '../../model/services/iscsiTarget.ts';
 
 export const rule = defineRule({
   id: 'common/iscsi-target-open',
@@ -12,11 +11,7 @@ export const rule = defineRule({
   field: 'allowedInitiators',
   appliesTo: [Service],
   check(service, { design }) {
-    if (!isIscsiTarget(service, design.targetOs)) return [];
-    const { parameters } = workloadOf(service, design.targetOs);
-    if (parameters['allowed_initiators'] || parameters['incoming_username']) return [];
-    return [
-      { message: `${service.name} has no allowed initiators, so every host that reaches it can overwrite its LUNs.` },
-    ];
+    if (!service.anyInitiator || !hasNoAccessControl(service, design.targetOs)) return [];
+    return [{ message: `${service.name} allows any initiator, so every host that reaches it can overwrite its LUNs.` }];
   },
 });

@@ -1,5 +1,5 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { rawUsersOf, volumeGroupOn } from '#kinds/common/index.ts';
+import { isLogicalVolumePath, rawUsersOf, volumeGroupOn } from '#kinds/common/index.ts';
 import type { DiskPlan, ReplicaPlan } from './planResource.ts';
 
 /**
@@ -10,12 +10,6 @@ export function hiddenDisks({ disks }: ReplicaPlan, index: DesignIndex): readonl
   return disks.filter(
     ({ volume, path }) =>
       path !== 'none' &&
-      (volumeGroupOn(volume) !== '' || (!isLogicalVolume(path) && rawUsersOf(index, volume.id).length > 0)),
+      (volumeGroupOn(volume) !== '' || (!isLogicalVolumePath(path) && rawUsersOf(index, volume.id).length > 0)),
   );
-}
-
-/** True for /dev/<group>/<volume>, as LVM names its devices. */
-export function isLogicalVolume(path: string): boolean {
-  const [, group, volume, rest] = /^\/dev\/([^/]+)\/([^/]+)(\/.*)?$/.exec(path) ?? [];
-  return volume !== undefined && rest === undefined && !['disk', 'mapper', 'md'].includes(group ?? '');
 }

@@ -1,11 +1,10 @@
 import { linesOf, type ConfigFragment, type ConfigLine } from '#bundle/files/configFragment.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { LVM_FILE, LVM_ORDER } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { Resource } from '../../model/elements.ts';
 import { localPeersScript, LOCAL_PEERS, FENCE_WRAPPER, fenceWrapper } from './fenceWrapper.ts';
 import { groupScripts } from './groupScript.ts';
-import { lvmFilter } from './lvmFilter.ts';
+import { backingFilter } from './backingFilter.ts';
 import { sharedPeerStatements } from './netLines.ts';
 import { NONLOCAL_BIND, nonlocalBind } from './nonlocalBind.ts';
 import { planResource, type ResourcePlan } from './planResource.ts';
@@ -54,7 +53,6 @@ function hostFiles(
 ): readonly ConfigFragment[] {
   const here = plansAround(hostId, plans);
   const own = here.flatMap((plan) => plan.replicas).filter(({ replica }) => replica.serverId === hostId);
-  const lvm = lvmFilter(own, index);
   const common = sharedPeerStatements(here.map(({ resource }) => resource));
   const wrapped = here.find(({ needsFenceWrapper }) => needsFenceWrapper);
   const nonlocal = nonlocalBind(hostId, plans);
@@ -72,7 +70,7 @@ function hostFiles(
       : []),
     ...(nonlocal.length === 0 ? [] : [file(NONLOCAL_BIND, nonlocal)]),
     ...(cron.length === 0 ? [] : [file('etc/cron.d/drbd-verify', cron)]),
-    ...(lvm.length === 0 ? [] : [{ hostId, path: LVM_FILE, order: LVM_ORDER.devices, lines: lvm }]),
+    ...backingFilter(hostId, own, index),
   ];
 }
 

@@ -73,9 +73,9 @@ describe('LVM', () => {
   const lvm = 'hosts/alice/etc/lvm/lvmlocal.conf';
 
   test('excludes DRBD devices that are backed by logical volumes', () => {
-    expect(fileOf(single, lvm)).toContain('global_filter = [ "r|^/dev/drbd|" ]');
+    expect(fileOf(single, lvm)).toContain('global_filter = [\n        "r|^/dev/drbd|",\n    ]');
     const metaOnly = patchElement(externalMetadataDesign(), 'disk-alice-kolab', { device: '/dev/sdb' });
-    expect(fileOf(metaOnly, lvm)).toContain('global_filter = [ "r|^/dev/drbd|" ]');
+    expect(fileOf(metaOnly, lvm)).toContain('global_filter = [\n        "r|^/dev/drbd|",\n    ]');
     expect(fileOf(patchElement(single, 'disk-alice-kolab', { device: '/dev/sdb' }), lvm)).toBe('');
   });
 });

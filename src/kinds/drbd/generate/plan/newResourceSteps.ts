@@ -3,7 +3,6 @@ import { reachedTest } from '#bundle/plan/expectedName.ts';
 import { fromRunbook } from '#bundle/plan/fromRunbook.ts';
 import { installCommands } from '#bundle/plan/installFiles.ts';
 import { facts } from '#bundle/runbook/hostFact.ts';
-import { quoteShell } from '#formats/shell.ts';
 import {
   Disk,
   Filesystem,
@@ -84,7 +83,7 @@ function formatSteps(filesystem: Filesystem, plan: ResourcePlan, { after }: Chan
     device,
     name: plan.name,
     thing: filesystemStateKey(device),
-    run: `need_empty ${quoteShell(device)}\n${mkfs}`,
+    run: mkfs,
     elementIds: [filesystem.id],
   });
   return [fromRunbook(step, 'The filesystem is kept.')];

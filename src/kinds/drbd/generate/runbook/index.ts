@@ -140,8 +140,6 @@ function ports({ name, resource, replicas }: ResourcePlan, index: DesignIndex): 
       .flatMap((other) => index.by(Address, 'serverId', other.replica.serverId))
       .filter(({ networkId }) => networkIds.includes(networkId))
       .map(({ ip }) => ip);
-    // A port without sources would be open to everyone.
-    if (from.length === 0) return [];
     const elementIds = [resource.id, replica.id];
     const why = `DRBD resource ${name}`;
     return [{ hostId: replica.serverId, protocol: 'tcp', ports: String(resource.port), from, why, elementIds }];

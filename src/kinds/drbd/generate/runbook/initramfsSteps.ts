@@ -1,7 +1,7 @@
 import type { RunbookStep } from '#bundle/runbook/deployment.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { LVM_FILE, rebuildInitramfs } from '#kinds/common/index.ts';
-import { hiddenDisks, isLogicalVolume } from '../config/hiddenDisks.ts';
+import { isLogicalVolumePath, LVM_FILE, rebuildInitramfs } from '#kinds/common/index.ts';
+import { hiddenDisks } from '../config/hiddenDisks.ts';
 import type { ResourcePlan } from '../config/planResource.ts';
 
 export const INITRAMFS_TITLE = 'Rebuild the initramfs with the LVM filter';
@@ -11,7 +11,7 @@ export function initramfsSteps(plans: readonly ResourcePlan[], index: DesignInde
   const hidden = plans
     .flatMap(({ replicas }) => replicas)
     .flatMap((one) => hiddenDisks(one, index).map((disk) => ({ ...disk, hostId: one.replica.serverId })))
-    .filter(({ path }) => !isLogicalVolume(path));
+    .filter(({ path }) => !isLogicalVolumePath(path));
   if (hidden.length === 0) return [];
   return [
     {

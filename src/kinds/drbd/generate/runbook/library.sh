@@ -160,3 +160,6 @@ drbd_need_fence_handler() {
     ! cibadmin --query --scope status | grep ' in_ccm="[0-9]' >/dev/null ||
     fail "$handler cannot read the state of a node from this version of Pacemaker, so a failover would time out. Install drbd-utils 9.28 or later"
 }
+
+# drbd_need_metadata_device DEVICE: exits unless the device is empty or holds nothing but DRBD metadata.
+drbd_need_metadata_device() { [ "$(blkid -p -s TYPE -o value "$1")" = drbd ] || need_empty "$1"; }

@@ -86,8 +86,11 @@ function metadataStep(
   { index }: ViewContext,
 ): RunbookStep {
   const slots = bitmapSlots(resource.id, index);
-  // Excludes devices that hold the metadata of several volumes.
   const devices = [...new Set(disks.map(({ path }) => path))];
+  // A metadata device with indexes can hold the metadata of other volumes.
+  const metaChecks = [
+    ...new Set(disks.flatMap(({ meta }) => (meta === 'internal' ? [] : meta.replace(/ \[\d+\]$/, '')))),
+  ].map((device) => `drbd_need_metadata_device ${quoteShell(device)}`);
   const exists = `drbd_has_metadata ${name}`;
   // The step never overwrites a filesystem, even when confirmed.
   return {
@@ -97,7 +100,7 @@ function metadataStep(
     hostIds: [replica.serverId],
     done: exists,
     destroys: { name, what: `Destroys all data on ${devices.join(' and ')}` },
-    run: `${devices.map((device) => `need_empty ${quoteShell(device)}`).join('\n')}
+    run: `${[...devices.map((device) => `need_empty ${quoteShell(device)}`), ...metaChecks].join('\n')}
 drbdadm create-md --force ${slots > 1 ? `--max-peers=${slots} ` : ''}${name} </dev/null`,
     check: exists,
     undo: 'The metadata stays on the new disk.',

@@ -21,45 +21,45 @@ function filesOf(brick: Partial<Brick>, disk: Record<string, unknown> = {}): { p
 }
 
 test.each<[string, Partial<Brick>, Record<string, unknown>, string]>([
-  ['nothing told', {}, {}, 'make_xfs /dev/vdb size=512'],
-  ['XFS told', { format: 'xfs' }, {}, 'make_xfs /dev/vdb size=512'],
-  ['larger inodes', { inodeSize: '1024' }, {}, 'make_xfs /dev/vdb size=1024'],
+  ['nothing told', {}, {}, 'make_fs /dev/vdb xfs -i size=512'],
+  ['XFS told', { format: 'xfs' }, {}, 'make_fs /dev/vdb xfs -i size=512'],
+  ['larger inodes', { inodeSize: '1024' }, {}, 'make_fs /dev/vdb xfs -i size=1024'],
   [
     'larger inodes and room for them',
     { inodeSize: '2048', inodeShare: 50 },
     {},
-    'make_xfs /dev/vdb size=2048,maxpct=50',
+    'make_fs /dev/vdb xfs -i size=2048,maxpct=50',
   ],
-  ['ext4', { format: 'ext4', inodeSize: '1024' }, {}, 'make_fs /dev/vdb ext4 -F'],
-  ['Btrfs', { format: 'btrfs' }, {}, 'make_fs /dev/vdb btrfs -f'],
-  ['stripes of RAID 6', { stripeUnit: '256' }, RAID, 'make_xfs /dev/vdb size=512 -d su=256k,sw=10'],
+  ['ext4', { format: 'ext4', inodeSize: '1024' }, {}, 'make_fs /dev/vdb ext4'],
+  ['Btrfs', { format: 'btrfs' }, {}, 'make_fs /dev/vdb btrfs'],
+  ['stripes of RAID 6', { stripeUnit: '256' }, RAID, 'make_fs /dev/vdb xfs -i size=512 -d su=256k,sw=10'],
   [
     'stripes of RAID 5',
     { stripeUnit: '64' },
     { ...RAID, raid: 'raid-5' },
-    'make_xfs /dev/vdb size=512 -d su=64k,sw=11',
+    'make_fs /dev/vdb xfs -i size=512 -d su=64k,sw=11',
   ],
   [
     'stripes of RAID 10',
     { stripeUnit: '64' },
     { ...RAID, raid: 'raid-10' },
-    'make_xfs /dev/vdb size=512 -d su=64k,sw=6',
+    'make_fs /dev/vdb xfs -i size=512 -d su=64k,sw=6',
   ],
   [
     'stripes of RAID 0',
     { stripeUnit: '64' },
     { ...RAID, raid: 'raid-0' },
-    'make_xfs /dev/vdb size=512 -d su=64k,sw=12',
+    'make_fs /dev/vdb xfs -i size=512 -d su=64k,sw=12',
   ],
-  ['a mirror has no stripes', { stripeUnit: '64' }, { ...RAID, raid: 'raid-1' }, 'make_xfs /dev/vdb size=512'],
-  ['too few disks for stripes', { stripeUnit: '64' }, { ...RAID, raidDisks: 2 }, 'make_xfs /dev/vdb size=512'],
-  ['a level without a number', { stripeUnit: '64' }, { raid: 'raid-6' }, 'make_xfs /dev/vdb size=512'],
-  ['no unit', {}, RAID, 'make_xfs /dev/vdb size=512'],
+  ['a mirror has no stripes', { stripeUnit: '64' }, { ...RAID, raid: 'raid-1' }, 'make_fs /dev/vdb xfs -i size=512'],
+  ['too few disks for stripes', { stripeUnit: '64' }, { ...RAID, raidDisks: 2 }, 'make_fs /dev/vdb xfs -i size=512'],
+  ['a level without a number', { stripeUnit: '64' }, { raid: 'raid-6' }, 'make_fs /dev/vdb xfs -i size=512'],
+  ['no unit', {}, RAID, 'make_fs /dev/vdb xfs -i size=512'],
 ])('a brick is formatted as specified: %s', (_case, brick, disk, line) => {
   expect(
     filesOf(brick, disk)
       .prepare.split('\n')
-      .filter((text) => /^make_(xfs|fs) \//.test(text)),
+      .filter((text) => /^make_fs \//.test(text)),
   ).toEqual([line]);
 });
 

@@ -133,9 +133,9 @@ test('an arbiter gets room for inodes, other bricks what is asked for', () => {
     [1, 2, 3].map((number) => {
       const files = configs(engine.analyze(glusterDesign(options)).view);
       const script = files.find(({ path, hostId }) => path === 'gluster-prepare.sh' && hostId === `server-n${number}`);
-      return script?.lines.find(({ text }) => text.startsWith('make_xfs /'))?.text ?? '';
+      return script?.lines.find(({ text }) => text.startsWith('make_fs /'))?.text ?? '';
     });
-  const plain = 'make_xfs /dev/vdb size=512';
+  const plain = 'make_fs /dev/vdb xfs -i size=512';
   expect(inodesOf({ form: 'arbiter', bricks: 3 })).toEqual([plain, plain, `${plain},maxpct=25`]);
   expect(inodesOf({ form: 'replicate', bricks: 3 })).toEqual([plain, plain, plain]);
   expect(inodesOf({ form: 'arbiter', bricks: 3, inodeShare: 40 })).toEqual(Array(3).fill(`${plain},maxpct=40`));

@@ -26,8 +26,8 @@ export function brickFstabLine(place: BrickPlace): ConfigLine {
 
 /**
  * The script that creates and mounts a host's bricks, by default as subdirectories on XFS with 512-byte inodes (Gluster docs, Formatting and
- * mounting bricks). It is safe to rerun. It formats a disk only if blkid(8) finds it empty, or if it is both an argument and in CONFIRM, and never
- * if it already has the brick's filesystem. With disks as arguments, it only formats those disks.
+ * mounting bricks). It is safe to rerun. It formats a disk only if blkid(8) finds it empty.
+ * With disks as arguments, it only formats those disks.
  */
 export function prepareScript(places: readonly BrickPlace[], serverId: ElementId): readonly ConfigLine[] {
   return [
@@ -51,10 +51,10 @@ function idsOf({ brick }: BrickPlace): readonly ElementId[] {
 
 /** The call that formats the disk (mkfs.xfs(8), mkfs.ext4(8), mkfs.btrfs(8)). */
 function makeCommand(disk: string, { brick, inodeShare, stripe }: BrickPlace): string {
-  if (brick.format === 'ext4') return `make_fs ${disk} ext4 -F`;
-  if (brick.format === 'btrfs') return `make_fs ${disk} btrfs -f`;
+  if (brick.format === 'ext4') return `make_fs ${disk} ext4`;
+  if (brick.format === 'btrfs') return `make_fs ${disk} btrfs`;
   const inodes = `size=${brick.inodeSize ?? '512'}${inodeShare === undefined ? '' : `,maxpct=${inodeShare}`}`;
-  return `make_xfs ${disk} ${inodes}${stripe ? ` -d su=${stripe.unit}k,sw=${stripe.width}` : ''}`;
+  return `make_fs ${disk} xfs -i ${inodes}${stripe ? ` -d su=${stripe.unit}k,sw=${stripe.width}` : ''}`;
 }
 
 /** Sets the inode percentage of an existing, mounted filesystem without reformatting it (xfs_growfs(8), -m). */
@@ -65,15 +65,14 @@ function growInodes(parent: string, { brick, inodeShare }: BrickPlace): string {
 
 const HEAD = `#!/bin/bash
 # Creates the bricks of this host. Safe to run again. If disks are passed as arguments, it only formats those disks.
-# A disk that contains a different filesystem is formatted only if it is passed as an argument and also listed in the CONFIRM
-# environment variable. A disk that already has the filesystem type of the brick is never formatted, because it might contain mail.
+# Existing data is never overwritten. If it is no longer needed, wipe the disk first.
 set -euo pipefail
 WANTED=" $* "
 
-# make_fs DISK TYPE FORCE ...: FORCE is the mkfs option that overwrites an existing filesystem.
+# make_fs DISK TYPE OPTION...
 make_fs() {
-  local disk=$1 type=$2 force=$3 found rc=0
-  shift 3
+  local disk=$1 type=$2 found rc=0
+  shift 2
   [ "$WANTED" = '  ' ] || [[ $WANTED = *" $disk "* ]] || return 0
   [ -b "$disk" ] || { echo "$disk is not a block device" >&2; exit 1; }
   if findmnt -rn -S "$disk" >/dev/null; then
@@ -87,18 +86,10 @@ make_fs() {
     echo "$disk already contains \${type^^}; skipped"
   elif [ "$rc" -eq 2 ] && [ -z "$found" ]; then
     "mkfs.$type" "$@" "$disk"
-  elif [[ $WANTED = *" $disk "* ]] && [[ " \${CONFIRM:-} " = *" $disk "* ]]; then
-    "mkfs.$type" "$force" "$@" "$disk"
   else
-    echo "$disk is not empty. Check its contents. To format it and destroy all data on it, run: CONFIRM=$disk $0 $disk" >&2
+    echo "$disk is not empty. Check its contents. Erase it with wipefs only if the data is no longer needed" >&2
     exit 1
   fi
-}
-
-make_xfs() {
-  local disk=$1 inodes=$2
-  shift 2
-  make_fs "$disk" xfs -f -i "$inodes" "$@"
 }
 
 mount_brick() {

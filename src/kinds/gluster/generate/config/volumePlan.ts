@@ -6,7 +6,7 @@ import { isHostName } from '#core/network/isHostName.ts';
 import { externalClientsOf, Server } from '#kinds/common/index.ts';
 import { isAllowEntry } from '../../model/allowEntry.ts';
 import { brickSetsOf, bricksOf, bricksPerSet } from '../../model/brickSets.ts';
-import { clientAddresses } from '../../model/clientAddresses.ts';
+import { clientAddresses, sourceAddressesFor } from '../../model/clientAddresses.ts';
 import { serversOverBrickLimit } from '../../model/serversOverBrickLimit.ts';
 import { Peer, Pool, type Brick, type GlusterVolume } from '../../model/elements.ts';
 import { isProbeName } from '../../model/isProbeName.ts';
@@ -154,7 +154,8 @@ const TLS_OPTIONS = {
 };
 
 /**
- * The allowed clients: the specified list, or else the servers that mount the volume. Entries are validated here, because glusterd accepts any
+ * The allowed clients: the specified list, or else the servers that mount the volume. Without any client, it is the pool's own servers,
+ * because glusterd has no empty list. Entries are validated here, because glusterd accepts any
  * text.
  */
 function accessOptions(volume: GlusterVolume, index: DesignIndex): Record<string, string> {
@@ -162,14 +163,17 @@ function accessOptions(volume: GlusterVolume, index: DesignIndex): Record<string
     (volume[field] ?? []).map((entry) => requireGrammar(entry, isAllowEntry, { elementId: volume.id, field }));
   const own = specified('allow').length > 0 ? specified('allow') : clientAddresses(volume, index);
   const external = externalClientsOf(volume, index).filter((entry) => !own.includes(entry));
-  const allow = [
+  const clients = [
     ...own,
     ...external.map((entry) => requireGrammar(entry, isAllowEntry, { elementId: volume.id, field: 'externalClients' })),
   ];
+  const peers = (): readonly string[] =>
+    index.by(Peer, 'poolId', volume.poolId).flatMap(({ serverId }) => sourceAddressesFor(volume, serverId, index));
+  const allow = clients.length > 0 ? clients : ['127.0.0.1', ...peers()];
   const reject = specified('reject');
   return {
     ...(volume.encryption === 'tls' ? TLS_OPTIONS : {}),
-    ...(allow.length > 0 ? { 'auth.allow': allow.join(',') } : {}),
+    'auth.allow': allow.join(','),
     ...(reject.length > 0 ? { 'auth.reject': reject.join(',') } : {}),
   };
 }

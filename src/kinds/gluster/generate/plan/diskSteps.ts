@@ -67,7 +67,6 @@ function newDiskSteps(bricks: readonly [NewBrick, ...NewBrick[]]): readonly Chan
         ...format,
         // The runbook accepts an existing filesystem of the right type, which here could hold someone else's data.
         done: `${deployedTestCommand(filesystemStateKey(device))} && { ${format.done}; }`,
-        run: `need_empty ${quoteShell(device)}\n${format.run}`,
         elementIds: brick.backingId === undefined ? [] : [brick.backingId],
       },
       'The filesystem is kept.',

@@ -34,6 +34,7 @@ export function portSteps({ before, after }: ChangeContext): readonly ChangeStep
           'keep_file "$STATE/$DESIGN/ports"',
           'detect_firewall',
           ...added.map((ip) => `open_port tcp "$(gluster_brick_ports)" ${quoteShell(ip)} 'Change plan'`),
+          'load_filter',
         ],
         undo: ['close_new_ports'],
         provides: [facts.ports],

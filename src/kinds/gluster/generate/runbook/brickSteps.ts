@@ -1,7 +1,7 @@
 import type { RunbookStep } from '#bundle/runbook/deployment.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { quoteShell } from '#formats/shell.ts';
-import { filesystemStateKey, formatStep, prepareLine } from '#kinds/common/index.ts';
+import { Disk, filesystemStateKey, formatStep, isToBeEmpty } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { Brick } from '../../model/elements.ts';
 import { brickPlaces, type BrickPlace } from '../config/brickPlaces.ts';
@@ -23,15 +23,24 @@ export function brickSteps({ index, paths }: ViewContext): readonly RunbookStep[
   const places = hostIds.map((hostId) => ({ hostId, bricks: brickPlaces(hostId, index, paths) }));
   const pool = poolHosts(index);
   return [
-    ...places.flatMap(({ hostId, bricks }) => bricks.map((place) => brickStep(hostId, place))),
+    ...places.flatMap(({ hostId, bricks }) =>
+      bricks.map((place) => {
+        const disk = index.find(Disk, place.brick.backingId);
+        return brickStep(hostId, place, PREPARE, disk && !isToBeEmpty(disk) ? undefined : place.mountPoint);
+      }),
+    ),
     ...places.map(({ hostId, bricks }) => mountStep(hostId, bricks)),
     ...(pool.size === 0 ? [] : [glusterdStep([...pool.keys()], [...pool.values()].flat())]),
   ];
 }
 
 /** Formats the disk of a brick with the script at the bundle path `prepare`. */
-export function brickStep(hostId: ElementId, { brick, device }: BrickPlace, prepare = PREPARE): RunbookStep {
-  const thing = filesystemStateKey(device);
+export function brickStep(
+  hostId: ElementId,
+  { brick, device }: BrickPlace,
+  prepare: string,
+  ownMount?: string,
+): RunbookStep {
   return formatStep({
     phase: 'storage',
     stage: 'filesystem',
@@ -39,8 +48,9 @@ export function brickStep(hostId: ElementId, { brick, device }: BrickPlace, prep
     type: brick.format ?? 'xfs',
     device,
     name: device,
-    thing,
-    run: prepareLine({ prepare, device, name: device, thing }),
+    thing: filesystemStateKey(device),
+    ownMount,
+    run: `bash "$BUNDLE/${prepare}" ${quoteShell(device)}`,
     elementIds: brick.backingId === undefined ? [brick.id] : [brick.id, brick.backingId],
   });
 }
@@ -56,8 +66,7 @@ export function mountStep(hostId: ElementId, places: readonly BrickPlace[], prep
     stage: 'mount-bricks',
     title: 'Mount the bricks',
     hostIds: [hostId],
-    // Without arguments, the script formats only empty disks. The confirmation applied to the previous step only.
-    run: `CONFIRM='' bash "$BUNDLE/${prepare}"`,
+    run: `bash "$BUNDLE/${prepare}"`,
     check: tests.join(' &&\n'),
     elementIds: places.map(({ brick }) => brick.id),
   };

@@ -78,7 +78,7 @@ describe('ports', () => {
     const silent = Object.keys(design.elements)
       .filter((id) => id.startsWith('address-'))
       .reduce((changed, id) => patchElement(changed, id, { ip: '' }), design);
-    expect(deployed(silent).ports).toEqual([]);
+    expect(new Set(deployed(silent).ports.map(({ from }) => from.length))).toEqual(new Set([0]));
   });
 });
 

@@ -47,7 +47,6 @@ function ports(index: DesignIndex): readonly OpenPort[] {
     return hostIds.flatMap((hostId): OpenPort[] => {
       const others = hostIds.filter((id) => id !== hostId).flatMap((id) => addressesIn(pool.networkId, id, index));
       const from = firewallSources([...others, ...clients]);
-      if (!from) return [];
       const common = { hostId, protocol: 'tcp' as const, from, elementIds: [pool.id] };
       return [
         { ...common, ports: GLUSTERD_PORT, why: 'glusterd' },

@@ -15,7 +15,6 @@ export function thinArbiterPorts(index: DesignIndex): readonly OpenPort[] {
       ...otherClientsOf(volume, index),
     ]);
     const from = firewallSources(clients);
-    if (!from) return [];
     const port = { hostId, protocol: 'tcp', ports: String(THIN_ARBITER_PORT), why: 'GlusterFS thin arbiter' } as const;
     return [{ ...port, from, elementIds: volumes.map(({ id }) => id) }];
   });

@@ -10,7 +10,6 @@ const unmounted = change('glusterfs', Object.fromEntries(mounts.map(({ id }) => 
 
 ruleCases(rule, {
   bad: {
-    'no clients': { design: unmounted, reports, message: /has no clients/, fixable: false },
     'the star': { design: allow(['*']), reports, message: /^gv0 allows \*, .* can reach GlusterFS/, fixable: true },
     'stars only': { design: allow(['10.10.1.31', '*.*.*.*']), reports, fixable: true },
     'told to go in plain': { design: allow(['*'], { encryption: 'off' }), reports, fixable: true },
@@ -22,6 +21,6 @@ ruleCases(rule, {
     'a subnet': allow(['10.10.1.0/20']),
     'a pattern': allow(['10.10.1.*']),
     'a certificate is asked for': allow(['*'], { encryption: 'tls' }),
-    'no bricks, so that the volume is not created': change(unmounted, { 'brick-1': null, 'brick-2': null }),
+    'no clients, so that only the pool is allowed': unmounted,
   },
 });

@@ -1,9 +1,7 @@
 import { patchElement } from '#core/edits/edit.ts';
-import type { DesignIndex } from '#core/model/designIndex.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
-import { externalClientsOf, Mount } from '#kinds/common/index.ts';
-import { Brick, GlusterVolume } from '../../model/elements.ts';
+import { GlusterVolume } from '../../model/elements.ts';
 
 export const rule = defineRule({
   id: 'gluster/open-to-all',
@@ -23,12 +21,7 @@ export const rule = defineRule({
   appliesTo: [GlusterVolume],
   check(volume, { index }) {
     const open = (volume.allow ?? []).filter((entry) => /^[*.]+$/.test(entry));
-    if (volume.encryption === 'tls') return [];
-    if (hasNoClientList(volume, index)) {
-      const message = `${volume.name} has no clients, so auth.allow keeps its default and any host can mount it.`;
-      return [{ message, field: 'externalClients', isMissingValue: true }];
-    }
-    if (open.length === 0) return [];
+    if (volume.encryption === 'tls' || open.length === 0) return [];
     return [
       {
         message: `${volume.name} allows ${open[0] ?? ''}, so any host that can reach ${formatName(index, volume.poolId)} can mount it and read and write all data.`,
@@ -40,11 +33,3 @@ export const rule = defineRule({
     ];
   },
 });
-
-/** True if the bundle creates the volume, and has no client to allow. */
-function hasNoClientList(volume: GlusterVolume, index: DesignIndex): boolean {
-  if (volume.imported || index.by(Brick, 'volumeId', volume.id).length === 0) return false;
-  return [volume.allow ?? [], index.by(Mount, 'sourceId', volume.id), externalClientsOf(volume, index)].every(
-    ({ length }) => length === 0,
-  );
-}

@@ -52,7 +52,8 @@ describe('ports', () => {
   });
 
   test('none is opened to everybody where there are no clients', () => {
-    expect(deployed(patchElement(kernelNfsOnDrbd(), 'export-www', { clientIds: [] })).ports).toEqual([]);
+    const ports = deployed(patchElement(kernelNfsOnDrbd(), 'export-www', { clientIds: [] })).ports;
+    expect(ports.map(({ from }) => from)).toEqual([[], []]);
   });
 });
 

@@ -134,7 +134,6 @@ function ports(index: DesignIndex): readonly OpenPort[] {
     const clients = exports.flatMap((served) => clientsOf(served, index));
     const others = exports.flatMap((served) => otherClientsOf(served, index));
     const from = firewallSources([...clients.map((client) => clientAddress(client, server, index)), ...others]);
-    if (!from) return [];
     const elementIds = [server.id, ...exports.map(({ id }) => id)];
     const helpers = exports.some(({ version }) => version === '3') ? Object.entries(helperPorts(server)) : [];
     return serverHosts(server, index).flatMap((hostId): OpenPort[] => [

@@ -1,9 +1,14 @@
 import type { ConfigFragment, ConfigLine } from '#bundle/files/configFragment.ts';
 import { requireGrammar } from '#bundle/files/configProblem.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
+import type { ElementId } from '#core/model/element.ts';
+import { isPlainPath } from '#core/model/isPlainPath.ts';
+import { lvmFilter, rawUsersOf, rejectDevice } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { Lun, SanArray } from '../../model/elements.ts';
 import { isIscsiName } from '#core/network/isIscsiName.ts';
+import { isWwid } from '../../model/isWwid.ts';
+import { lunDevice } from '../../model/lunDevice.ts';
 import { lunNames } from '../../model/lunNames.ts';
 import { sanClients, type SanClient } from '../../model/sanClients.ts';
 import { initiatorsOf, lunNumberFor } from '../../model/sanPaths.ts';
@@ -48,7 +53,21 @@ function clientFiles(client: SanClient, index: ViewContext['index']): readonly C
     file('etc/multipath.conf', multipathConf(client, index), { hostId }),
     file(BOOT_ORDER_PATH, bootOrder(client, index), { hostId }),
     ...loginRetries(client, index),
+    ...client.luns.flatMap((lun) => rawLunFilter(lun, hostId, index)),
   ];
+}
+
+/**
+ * Hides a LUN that a guest or an iSCSI target uses whole, so that no host activates a volume group that they put there. The links with
+ * its WWID lead to the multipath device, a single path or a partition, and LVM rejects a device if it rejects one of its names.
+ */
+function rawLunFilter(lun: Lun, hostId: ElementId, index: DesignIndex): readonly ConfigFragment[] {
+  if (lun.volumeGroup !== '' || rawUsersOf(index, lun.id).length === 0) return [];
+  requireGrammar(lun.wwid, isWwid, { elementId: lun.id, field: 'wwid' });
+  const pattern = `r|^/dev/disk/by-id/.*-${wwidOf(lun).replaceAll('.', '[.]')}(-part[0-9]+)?$|`;
+  const device = lunDevice(lun, index);
+  const byName = device?.startsWith('/dev/mapper/') && isPlainPath(device) ? [rejectDevice(device)] : [];
+  return lvmFilter(hostId, { patterns: [pattern, ...byName], elementIds: [lun.id] });
 }
 
 /** The server's single iSCSI initiator name. It can also have Fibre Channel ports. */

@@ -19,9 +19,10 @@ await_fence_device() {
     fail "Pacemaker has not registered $1 on this node. Check crm_mon -1 -rf and journalctl -u pacemaker"
 }
 
-# query_fence_device ID SUSPECT: SUSPECT is what to check if the device does not respond.
+# query_fence_device ID [SUSPECT]: SUSPECT is what to check if the device does not respond.
 query_fence_device() {
-  wait_for 90 "stonith_admin --query $1 --timeout 60" "fence device $1 to respond" || fail "$1 does not respond. Check $2"
+  await_fence_device "$1"
+  wait_for 90 "stonith_admin --query $1 --timeout 60" "fence device $1 to respond" || fail "$1 does not respond. Check ${2:-its address, username and password}"
 }
 
 # unfence NODE: Pacemaker unfences a node before it starts resources there, which maintenance mode delays.

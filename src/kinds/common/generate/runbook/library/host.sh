@@ -1,3 +1,12 @@
+# need_system ID VERSION: tests os-release(5). RHEL and its rebuilds, with the ID el, share a platform ID.
+need_system() {
+  if [ "$1" = el ]; then
+    grep -Eq "^PLATFORM_ID=\"?platform:el$2\"?$" /etc/os-release
+  else
+    grep -Eq "^ID=\"?$1\"?$" /etc/os-release && grep -Eq "^VERSION_ID=\"?${2//./[.]}([.].*)?\"?$" /etc/os-release
+  fi || fail 'this host does not run the target OS'
+}
+
 # need_free_space MIB
 need_free_space() {
   local directory free
@@ -28,13 +37,13 @@ automatic_updaters() {
   for timer in "${timers[@]}"; do is_disabled "$timer.timer" || say "$timer.timer"; done
 }
 
-warn_of_automatic_updates() {
+need_manual_updates() {
   local timer
   for timer in $(automatic_updaters); do
-    caution "$timer installs updates, which can restart the cluster or its services on all hosts at once. Run systemctl disable --now $timer, and follow 91-rolling-update.md"
+    need_consent automatic-updates "$timer installs updates, which can restart the cluster or its services on all hosts at once. Run systemctl disable --now $timer, and follow 91-rolling-update.md"
   done
   ! command -v needrestart >/dev/null || grep -Erqs "^[^#]*nrconf\{restart\} *= *.[li]" /etc/needrestart ||
-    caution "needrestart may restart services after any package installation. Write \$nrconf{restart} = 'l'; to /etc/needrestart/conf.d/cluster.conf"
+    need_consent automatic-updates "needrestart may restart services after any package installation. Write \$nrconf{restart} = 'l'; to /etc/needrestart/conf.d/cluster.conf"
 }
 
 # need_disk DEVICE BYTES [REMEDY]

@@ -37,13 +37,12 @@ need_cyrus_programs() {
     fail "Cyrus cannot start, because /etc/cyrus.conf enables services that are not installed: $listed. Install their packages or comment these lines out"
 }
 
-warn_of_queue_sockets() {
+check_queue_sockets() {
   local queue file
   queue=$(postconf -h queue_directory)
-  grep -rlsE --exclude-dir=postfix --exclude-dir=selinux --exclude-dir='apparmor*' --exclude='*.before-quorate' --exclude=postfix --exclude=postfix.conf -- "^[^#]*$queue/" /etc |
-    while read -r file; do
-      caution "$file refers to a path in $queue, which fails over without that service. Use a socket under /run instead. If Postfix runs in a chroot, disable the chroot (postconf -F '*/*/chroot = n', postfix reload)"
-    done || true
+  while read -r file; do
+    need_consent queue-sockets "$file refers to a path in $queue, which fails over without that service. Use a socket under /run instead. If Postfix runs in a chroot, disable the chroot (postconf -F '*/*/chroot = n', postfix reload)"
+  done < <(grep -rlsE --exclude-dir=postfix --exclude-dir=selinux --exclude-dir='apparmor*' --exclude='*.before-quorate' --exclude=postfix --exclude=postfix.conf -- "^[^#]*$queue/" /etc)
   if systemctl is-active --quiet rsyslog && [[ $(postconf -Fh '*/*/chroot') == *y* ]]; then
     caution "Postfix runs in a chroot and can lose its connection to syslog when $queue fails over. Disable the chroot (postconf -F '*/*/chroot = n', postfix reload)"
   fi
@@ -69,12 +68,12 @@ check_maildrop() {
     caution "$waiting local messages were sent while this host was a standby, and are not delivered. While it is one, read them with postcat $1/maildrop/*"
 }
 
-# warn_if_installed CONSEQUENCE UNIT...: for a Kolab daemon that the design does not run on this host.
-warn_if_installed() {
+# need_absent CONSEQUENCE UNIT...: for a Kolab daemon that the design does not run on this host.
+need_absent() {
   local unit
   for unit in "${@:2}"; do
     systemctl cat "$unit" >/dev/null 2>&1 || continue
-    caution "$unit is installed, but the design does not manage it. $1. In Quorate, choose Add the Kolab daemons in the menu of the IMAP service"
+    need_consent kolab-daemons "$unit is installed, but the design does not manage it. $1. In Quorate, choose Add the Kolab daemons in the menu of the IMAP service"
     return 0
   done
 }

@@ -56,9 +56,9 @@ open_data_files() {
 }
 
 # need_open_files database|other UNIT|user:NAME MOUNTS DIRECTORY...: asks the kernel where a running service keeps its data. MOUNTS is its
-# data mount, then the other mounts of the design on this host. Only a database must have no other file open for writing.
+# data mount, then the other mounts of the design on this host. No other file may be open for writing. Unless it is a database, the administrator can accept one.
 need_open_files() {
-  local pids mounts path device own designed='' found=0 stray=''
+  local pids mounts path device own designed='' found=0 strays=() problem
   mapfile -t pids < <(processes_of "$2")
   read -r -a mounts <<<"$3"
   if [ "${#pids[@]}" -eq 0 ] || { [[ $2 == user:* ]] && ! mountpoint -q "${mounts[0]}"; }; then
@@ -78,14 +78,16 @@ need_open_files() {
     if [[ $own == *" $device "* ]]; then
       found=$((found + 1))
     elif [[ $designed != *" $device "* ]]; then
-      stray=$path
+      strays+=("$path")
       ! resolves_under "$path" "${mounts[0]}" || fail "$2 has opened $path on the local disk, below the mount. Stop it, and recover that data"
     fi
   done < <(open_data_files "${pids[@]}")
   say "  open data files on ${mounts[0]}: $found"
-  [ -n "$stray" ] || return 0
-  [ "$1" != database ] || fail "$2 writes to $stray, which is not on ${mounts[0]} and does not fail over. List its directory under Directories to move in the design"
-  caution "$2 writes to $stray, which is not on ${mounts[0]} and does not fail over"
+  for path in "${strays[@]}"; do
+    problem="$2 writes to $path, which is not on ${mounts[0]} and does not fail over. List its directory under Directories to move in the design"
+    [ "$1" != database ] || fail "$problem"
+    need_consent "$(dirname "${path// /_}")" "$problem"
+  done
 }
 
 # need_owner_ids USER[:GROUP] HOST...: exits if another host has other IDs for them. Without Pacemaker, only SSH can ask it.
@@ -98,7 +100,7 @@ need_owner_ids() {
       [ "$other" = "$own" ] ||
         fail "$1 has the ID $other on $peer but $own on this host, so the service could not open its files after a failover (see usermod(8), groupmod(8))"
     else
-      caution "not compared, because root cannot log in to $peer with SSH: $1 has the ID $own here. This step must print the same ID there"
+      need_consent same-ids "root cannot log in to $peer with SSH to compare the ID of $1, which is $own here. With another ID there, the service could not open its files after a failover"
     fi
   done
 }

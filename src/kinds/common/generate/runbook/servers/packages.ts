@@ -19,7 +19,7 @@ const MAKERS: Readonly<Record<Filesystem['fsType'], string>> = {
 
 /** The packages for time synchronization, filesystems and services. */
 export function packages(index: DesignIndex): readonly PackageNeed[] {
-  const { hasKmpPackages, ldapModule } = TARGET_SYSTEMS[index.design.targetOs];
+  const { family, hasKmpPackages, ldapModule } = TARGET_SYSTEMS[index.design.targetOs];
   return [
     { hostIds: index.all(Server).map(({ id }) => id), packages: ['chrony'], elementIds: [] },
     ...index.all(Filesystem).map((filesystem) => ({
@@ -34,6 +34,7 @@ export function packages(index: DesignIndex): readonly PackageNeed[] {
       hostIds: candidateServersOf(service),
       packages: workloadOf(service, index.design.targetOs).packages,
       ...(service.role === 'ldap' && ldapModule !== undefined && { source: moduleSource(ldapModule) }),
+      ...(service.role === 'imap' && family === 'suse' && { source: NO_CYRUS }),
       elementIds: [service.id],
     })),
     ...storageWithVolumeGroups(index).map((storage) => ({
@@ -43,6 +44,11 @@ export function packages(index: DesignIndex): readonly PackageNeed[] {
     })),
   ];
 }
+
+/** SUSE removed cyrus-imapd in SLES 12 (its release notes). */
+const NO_CYRUS: PackageSource = {
+  hint: 'SLES does not ship Cyrus IMAP. Choose Dovecot as the software in the design, or add a repository that has cyrus-imapd',
+};
 
 function moduleSource(name: string): PackageSource {
   return { hint: `Enable the AppStream repository, which has the module ${name}`, comes: `dnf -q module list ${name}` };

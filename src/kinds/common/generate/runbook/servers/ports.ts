@@ -1,18 +1,19 @@
-import type { OpenPort } from '#bundle/runbook/deployment.ts';
+import { ANY_SOURCE, type OpenPort } from '#bundle/runbook/deployment.ts';
 import type { TargetOs } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import type { ElementId } from '#core/model/element.ts';
+import { isA, type ElementId } from '#core/model/element.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { isInSubnet, parseSubnet } from '#core/network/subnet.ts';
 import { candidateServersOf } from '../../../model/storage/dataMount.ts';
 import { directUsersOf, membersOf, tiersOf } from '../../../model/services/dependencies.ts';
-import { Address, Network, Service } from '../../../model/elements/index.ts';
+import { Address, Box, Network, Service } from '../../../model/elements/index.ts';
 import { floatingAddressesOf } from '../../../model/services/floatingAddresses.ts';
 import { parsePorts, type PortRange } from '../../../model/values/serviceFormats.ts';
 import { groupOf } from '../../../model/services/serviceGroups.ts';
 import { presetOf } from '../../../model/presets/servicePresets.ts';
 import { workloadOf } from '../../../model/presets/workload.ts';
 import { subnetsOfNetwork } from '#kinds/common/model/servers/subnets.ts';
+import { isClientEntry } from '../../../model/storage/externalClients.ts';
 import { isConfigured } from '../../../model/services/configuredServices.ts';
 
 /** The valid ports of a service. */
@@ -22,7 +23,7 @@ export function servicePorts(service: Service, targetOs: TargetOs): readonly Por
 
 /**
  * The ports of each service, on every server that it can fail over to. LDAP directories and databases are open to the servers of the services that
- * call them, or of all services if the design specifies no callers. Some presets are also open to their client networks.
+ * call them, or of all services if the design specifies no callers. They are also open to the boxes that call them, and some presets to their client networks.
  */
 export function ports(index: DesignIndex): readonly OpenPort[] {
   const services = index.all(Service);
@@ -37,17 +38,17 @@ export function ports(index: DesignIndex): readonly OpenPort[] {
         why: service.role.toUpperCase(),
         elementIds: [service.id],
       }));
-    if (presetOf(service).access === undefined) return homes.flatMap((hostId) => open(hostId, []));
-    const callers = callersOf(service, index).flatMap(candidateServersOf);
+    if (presetOf(service).access === undefined) return homes.flatMap((hostId) => open(hostId, [ANY_SOURCE]));
+    const users = usersOf(service, index);
+    const callers = callersOf(service, users, index).flatMap(candidateServersOf);
+    const boxes = users.flatMap((user) => (isA(Box, user) ? (user.address ?? []) : [])).filter(isClientEntry);
     const clients = clientSubnets(service, index);
     return homes.flatMap((hostId) => {
       const from = [...new Set(callers)]
         .filter((id) => id !== hostId)
         .flatMap((id) => index.by(Address, 'serverId', id).map(({ ip }) => ip))
         .filter((ip) => isIpAddress(ip) && !clients.some((subnet) => isInSubnet(ip, subnet)));
-      const sources = [...from, ...clients];
-      // A port without sources would be open to everyone.
-      return sources.length === 0 ? [] : open(hostId, sources);
+      return open(hostId, [...new Set([...from, ...clients, ...boxes])]);
     });
   });
 }
@@ -72,10 +73,15 @@ function clientSubnets(service: Service, index: DesignIndex): readonly string[] 
   return [...new Set(subnets)];
 }
 
-function callersOf(service: Service, index: DesignIndex): readonly Service[] {
-  const services = index.all(Service);
+/** The services and boxes that depend on a service, or on a tier of which it is a member. */
+function usersOf(service: Service, index: DesignIndex): readonly (Service | Box)[] {
   const users = [service, ...tiersOf(service, index)].flatMap((one) => directUsersOf(one, index));
-  const callers = new Set(users.flatMap((user) => membersOf(user, index)));
+  return users.flatMap((user) => membersOf(user, index));
+}
+
+function callersOf(service: Service, users: readonly (Service | Box)[], index: DesignIndex): readonly Service[] {
+  const services = index.all(Service);
+  const callers = new Set(users);
   const specified = services.filter((one) => callers.has(one));
   const replicas = services.filter(({ id }) => tiersOf(service, index).some(({ memberIds }) => memberIds.includes(id)));
   return specified.length > 0 || presetOf(service).access === 'subnets'

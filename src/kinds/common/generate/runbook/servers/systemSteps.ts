@@ -1,7 +1,6 @@
 import type { RunbookStep } from '#bundle/runbook/deployment.ts';
-import { TARGET_OS, type TargetOs } from '#core/model/design.ts';
+import { TARGET_OS } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { quoteShell } from '#formats/shell.ts';
 import { Server } from '../../../model/elements/index.ts';
 import { systemFamily } from '../../../model/system/targetSystems.ts';
 import { isEnabledCheck } from './isEnabledCheck.ts';
@@ -22,7 +21,7 @@ export function systemSteps(index: DesignIndex): readonly RunbookStep[] {
       stage: 'target-os',
       title: `Check that the operating system is ${TARGET_OS[targetOs]}`,
       requires: `Install ${TARGET_OS[targetOs]}, and set the hostname (uname -n) to the one in the design.`,
-      run: `{ ${isSystem(targetOs)}; } || fail ${quoteShell(`this host does not run the target OS, ${TARGET_OS[targetOs]}`)}`,
+      run: `need_system ${targetOs.replace(/-(?=\d)/, ' ')}`,
     },
     {
       ...common,
@@ -45,9 +44,8 @@ export function systemSteps(index: DesignIndex): readonly RunbookStep[] {
       phase: 'preflight',
       stage: 'automatic-updates',
       title: 'Check for automatic updates',
-      requires:
-        'Turn off automatic updates, and automatic restarts by needrestart. The preflight only warns about them.',
-      run: 'warn_of_automatic_updates',
+      requires: 'Turn off automatic updates, and automatic restarts by needrestart.',
+      run: 'need_manual_updates',
     },
     {
       ...common,
@@ -65,12 +63,4 @@ export function systemSteps(index: DesignIndex): readonly RunbookStep[] {
       run: 'await_clock',
     },
   ];
-}
-
-/** Tests os-release(5). RHEL and its rebuilds share a platform ID. */
-function isSystem(targetOs: TargetOs): string {
-  const [name = '', version = ''] = targetOs.split(/-(?=\d)/);
-  const has = (pattern: string): string => `grep -Eq ${quoteShell(pattern)} /etc/os-release`;
-  if (name === 'el') return has(`^PLATFORM_ID="?platform:el${version}"?$`);
-  return `${has(`^ID="?${name}"?$`)} && ${has(`^VERSION_ID="?${version.replace('.', '\\.')}([.].*)?"?$`)}`;
 }

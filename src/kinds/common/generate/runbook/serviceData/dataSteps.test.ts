@@ -24,16 +24,17 @@ function cautions(hasRsyslog: boolean, chroot: 'y' | 'n'): string {
   const host = `set -euo pipefail
 postconf() { if [ "$1" = -h ]; then echo /var/spool/postfix; else printf 'n\\n${chroot}\\n'; fi; }
 systemctl() { ${hasRsyslog}; }
-caution() { echo "$*"; }`;
-  const run = library.replace(' /etc |', ` ${etc} |`) + queueStep({ hostIds: [], elementIds: [] }).run;
+caution() { echo "$*"; }
+need_consent() { echo "stops: $2"; }`;
+  const run = library.replace(' /etc)', ` ${etc})`) + queueStep({ hostIds: [], elementIds: [] }).run;
   const { status, stdout, stderr } = spawnSync('bash', ['-c', `${host}\n${run}`], { encoding: 'utf8' });
   rmSync(etc, { recursive: true });
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
   return stdout.replace(etc, '/etc');
 }
 
-test('warns beforehand that SMTP authentication would fail after a failover', () => {
-  expect(cautions(false, 'y')).toMatch(/^\/etc\/default\/saslauthd refers to a path in [^\n]*\n$/);
+test('stops if SMTP authentication would fail after a failover', () => {
+  expect(cautions(false, 'y')).toMatch(/^stops: \/etc\/default\/saslauthd refers to a path in [^\n]*\n$/);
 });
 
 test('the warning about syslog stays until Postfix is out of its chroot', () => {

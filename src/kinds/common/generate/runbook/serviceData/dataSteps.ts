@@ -184,6 +184,6 @@ export function queueStep(common: Pick<RunbookStep, 'hostIds' | 'elementIds'>): 
     phase: 'verify',
     stage: 'postfix-queue',
     title: 'Check that no other service uses the Postfix queue directory',
-    run: 'warn_of_queue_sockets',
+    run: 'check_queue_sockets',
   };
 }

@@ -80,7 +80,7 @@ function unmanagedSteps(index: DesignIndex): readonly RunbookStep[] {
     const units = unitsOn(hostId);
     const lines = (Object.keys(KOLAB_PRESETS) as KolabDaemon[])
       .filter((daemon) => !units.some((unit) => KOLAB_PRESETS[daemon].pattern.test(unit)))
-      .map((daemon) => `warn_if_installed ${quoteShell(CONSEQUENCES[daemon])} ${packagedUnits(daemon).join(' ')}`);
+      .map((daemon) => `need_absent ${quoteShell(CONSEQUENCES[daemon])} ${packagedUnits(daemon).join(' ')}`);
     if (lines.length === 0) return [];
     return [
       {
@@ -116,7 +116,7 @@ function addressSteps({ role, name, readers }: Setting, index: DesignIndex): rea
           wants: `${label} can run on another host than its clients. Configure them with ${where} instead of localhost (Kolab: \`${setting}\` in \`${KOLAB_CONF}\`).`,
           hostIds: candidateServersOf(reader),
           run: String.raw`! grep -qsE '^${name} *[=:].*[/@](localhost|127\.0\.0\.1)([:/ ]|$)' ${KOLAB_CONF} ||
-  caution '${setting} in ${KOLAB_CONF} names localhost, but ${label} can run on another host. Use ${where} there, and in the other configuration files that name it'`,
+  need_consent localhost '${setting} in ${KOLAB_CONF} names localhost, but ${label} can run on another host. Use ${where} there, and in the other configuration files that name it'`,
           elementIds: [reader.id, ...targets.map(({ id }) => id)],
         },
       ];

@@ -112,7 +112,7 @@ function directoryPart({ label, user }: Workload, place: DataPlace, context: Vie
   return createData(place, context, {
     title: `Create the data directory ${dataPath} of ${label}`,
     isDone: isOwnRoot ? `holds_data ${directory}` : `[ -d ${directory} ]`,
-    run: isOwnRoot ? `${create} ||\n  caution ${denied}` : create,
+    run: isOwnRoot ? `${create} ||\n  as_user ${user} test -w ${directory} ||\n  fail ${denied}` : create,
   });
 }
 

@@ -1,12 +1,15 @@
 import { recordSteps, deployedTestCommand } from '#bundle/runbook/deployedState.ts';
 import type { RunbookStep } from '#bundle/runbook/deployment.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isPlainPath } from '#core/model/isPlainPath.ts';
 import { quoteShell, shellCommand } from '#formats/shell.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { Disk, Filesystem, Mount } from '../../../model/elements/index.ts';
 import { formatBytes } from '../../../model/values/formatBytes.ts';
 import { isMountedAtBoot } from '../../config/fstabLines.ts';
-import { formatStep, mkfsLine } from './formatStep.ts';
+import { LVM_FILE, rawDisks } from '../../config/lvmLocalConf.ts';
+import { rebuildInitramfs } from '../servers/rebuildInitramfs.ts';
+import { filesystemStateKey, formatStep, mkfsLine } from './formatStep.ts';
 
 /**
  * Checks that data disks exist, are large enough and are empty, and creates the filesystems that are directly on them.
@@ -16,13 +19,24 @@ export function diskSteps({ index }: Pick<ViewContext, 'index'>): readonly Runbo
   return [
     ...disks.map(lookStep),
     ...emptyDisks(disks),
+    ...hidingSteps(index),
     ...disks.flatMap((disk) =>
       index.by(Filesystem, 'backingId', disk.id).flatMap((filesystem) => {
-        const mounts = index.by(Mount, 'sourceId', filesystem.id);
-        return mounts.some((mount) => isMountedAtBoot(mount, index)) ? stepsOf(disk, filesystem) : [];
+        const mount = index.by(Mount, 'sourceId', filesystem.id).find((one) => isMountedAtBoot(one, index));
+        return mount ? stepsOf(disk, filesystem, mount) : [];
       }),
     ),
   ];
+}
+
+/** The initramfs can activate volume groups before the root filesystem is mounted. */
+function hidingSteps(index: DesignIndex): readonly RunbookStep[] {
+  return rawDisks(index).map(({ id, serverId }) => ({
+    ...rebuildInitramfs([`/${LVM_FILE}`], index.design.targetOs),
+    title: 'Rebuild the initramfs with the LVM filter',
+    hostIds: [serverId],
+    elementIds: [id],
+  }));
 }
 
 function lookStep(disk: Disk): RunbookStep {
@@ -60,7 +74,7 @@ function emptyDisks(disks: readonly Disk[]): readonly RunbookStep[] {
   });
 }
 
-function isToBeEmpty({ content }: Disk): boolean {
+export function isToBeEmpty({ content }: Disk): boolean {
   return content === undefined || content === 'empty';
 }
 
@@ -73,7 +87,8 @@ function emptyTest(device: string): string {
   return `${deployedTestCommand(diskThing(device))} || need_empty ${quoteShell(device)}`;
 }
 
-function stepsOf({ serverId, device }: Disk, filesystem: Filesystem): RunbookStep[] {
+function stepsOf(disk: Disk, filesystem: Filesystem, mount: Mount): RunbookStep[] {
+  const { serverId, device } = disk;
   const run = mkfsLine(filesystem, device);
   if (run === undefined) return [];
   return [
@@ -84,6 +99,8 @@ function stepsOf({ serverId, device }: Disk, filesystem: Filesystem): RunbookSte
       type: filesystem.fsType,
       device,
       name: device,
+      thing: filesystemStateKey(device),
+      ownMount: isToBeEmpty(disk) ? mount.path : undefined,
       run,
       elementIds: [filesystem.id],
     }),

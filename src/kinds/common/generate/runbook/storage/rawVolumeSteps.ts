@@ -63,8 +63,6 @@ function loginSteps(index: DesignIndex): readonly RunbookStep[] {
 export function migrationPorts(index: DesignIndex): readonly OpenPort[] {
   return migrationPeers(index).flatMap(({ host, peers, elementIds }): OpenPort[] => {
     const from = peers.flatMap(({ id }) => index.by(Address, 'serverId', id).map(({ ip }) => ip)).filter(isIpAddress);
-    // A port without sources would be open to everyone.
-    if (from.length === 0) return [];
     return [{ hostId: host.id, protocol: 'tcp', ports: MIGRATION_PORTS, from, why: 'live migration', elementIds }];
   });
 }

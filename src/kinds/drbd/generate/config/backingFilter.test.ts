@@ -6,7 +6,7 @@ import { iscsiDesign } from '#tests/variants/iscsiVariants.ts';
 
 function fileOf(make: MakeDesign, path: string): string {
   const file = generator.configs(engine.analyze(make())).find((one) => one.path === path);
-  return file?.lines.map(({ text }) => text).join('\n') ?? '';
+  return file?.lines.map(({ text }) => text.trim()).join(' ') ?? '';
 }
 
 const CONF = 'hosts/alice/etc/lvm/lvmlocal.conf';
@@ -17,7 +17,11 @@ test.each([
   ['/dev/sda1', '/dev/sda1(p[0-9]+)?'],
   ['/dev/disk/by-id/a.b', '/dev/disk/by-id/a[.]b(-part[0-9]+)?'],
 ])('%s and its partitions are hidden below a raw volume', (device, pattern) => {
-  expect(fileOf(backedBy(device), CONF)).toContain(`global_filter = [ "r|^/dev/drbd|", "r|^${pattern}$|" ]`);
+  expect(
+    fileOf(backedBy(device), CONF)
+      .match(/r\|[^"]+/g)
+      ?.toSorted(),
+  ).toEqual(['r|^/dev/drbd|', `r|^${pattern}$|`].toSorted());
   expect(fileOf(backedBy(device), 'runbook/30-storage.sh')).toContain('update-initramfs -u');
 });
 
@@ -26,6 +30,6 @@ test('a raw volume leaves the devices file in use, which hides the disk too', ()
 });
 
 test('a logical volume needs no pattern, because LVM does not scan it', () => {
-  expect(fileOf(iscsiDesign, CONF)).toContain('global_filter = [ "r|^/dev/drbd|" ]');
+  expect(fileOf(iscsiDesign, CONF)).toContain('global_filter = [ "r|^/dev/drbd|", ]');
   expect(fileOf(iscsiDesign, 'runbook/30-storage.sh')).not.toContain('initramfs');
 });

@@ -28,7 +28,13 @@ test('a new LUN starts after its target in a group that starts with the address,
   const plan = planOf(current, patched(current, { [id]: { rawVolumes: [...rawVolumes, { storageId, lun: 1 }] } }));
   expect(commandsOf(plan)).toMatch(/cib_members group \S+ p_ip_\S+ p_iscsi_target p_iscsi_target_lun0 \S+lun1$/m);
   expect(commandsOf(plan)).not.toContain('rsc_location');
-  expect(plan.steps).toMatchObject([{ impact: 'none' }]);
+  expect(plan.steps).toMatchObject([
+    { title: 'Update /etc/systemd/system/quorate-starts.sh', impact: 'none' },
+    { impact: 'none' },
+  ]);
+    { impact: 'none', title: expect.stringContaining('quorate-starts') },
+    { impact: 'none' },
+  ]);
 });
 
 describe('an NFS server that its clients mount by address', () => {
@@ -150,7 +156,10 @@ test('an address with a new name and value is the same resource if its files wer
       .design;
   const edited = inFolder('monday');
   const target = patched(edited, { [first(edited, 'floating-address').id]: { name: '192.0.2.11', ip: '192.0.2.11' } });
-  expect(planOf(inFolder('tuesday'), target).steps).toMatchObject([{ explanation: 'This step sets ip of vip.' }]);
+  expect(planOf(inFolder('tuesday'), target).steps).toMatchObject([
+    { title: 'Check that 192.0.2.11 is free' },
+    { explanation: 'This step sets ip of vip.' },
+  ]);
 });
 
 test('an address stays with the filesystem when the service that joined them is removed', () => {

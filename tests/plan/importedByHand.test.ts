@@ -32,9 +32,6 @@ test('a new LUN starts after its target in a group that starts with the address,
     { title: 'Update /etc/systemd/system/quorate-starts.sh', impact: 'none' },
     { impact: 'none' },
   ]);
-    { impact: 'none', title: expect.stringContaining('quorate-starts') },
-    { impact: 'none' },
-  ]);
 });
 
 describe('an NFS server that its clients mount by address', () => {

@@ -26,27 +26,19 @@ export function prerequisiteSteps(context: ChangeContext, used: readonly UsedTex
         : port.hostId === hostId,
     );
   };
-  const allPorts = additions(context, (side, hostId) =>
-    portsOf(side, hostId).flatMap(({ protocol, ports: range, from }) =>
+  // An item with a source opens a port to it, and one without closes the port to all others.
+  const allPorts = additions(context, (side, hostId) => [
+    ...portsOf(side, hostId).flatMap(({ protocol, ports: range, from }) =>
       [
         ...from,
         ...(side === context.after && context.blankIds.has(hostId) ? leavingSources(protocol, range, context) : []),
       ].map((one) => `${protocol} ${range} ${quoteShell(one)}`),
     ),
-  );
+    ...closablePorts(side, hostId, context).map(({ protocol, ports: range }) => `${protocol} ${range}`),
+  ]);
   const isKnown = (item: string): boolean => !isStandIn(item.split(' ')[2] ?? '', context);
   const ports = allPorts.flatMap(({ hostIds, items }) =>
     items.some(isKnown) ? { hostIds, items: items.filter(isKnown) } : [],
-  );
-  // A port that an imported cluster uses stays as it is, also on a new host, because it may have clients that the design lacks.
-  const restricted = additions(context, (side, hostId) =>
-    side.deployment.ports
-      .filter((port) =>
-        side === context.before
-          ? port.hostId === hostId || side.index.design.imported !== undefined
-          : port.hostId === hostId && isFullyKnown(port, context),
-      )
-      .map(({ protocol, ports: range }) => `${range}/${protocol}`),
   );
   const common = { stage: 'built-in', impact: 'none', elementIds: [] } as const;
   return [
@@ -66,31 +58,9 @@ export function prerequisiteSteps(context: ChangeContext, used: readonly UsedTex
       ...common,
       phase: 'network',
       title: `Open the ports ${describePorts(items)}`,
-      explanation: `This applies only if the host filters these ports.${context.before.index.design.imported ? ' It allows the hosts of the design, so add any other clients yourself.' : ''}`,
+      explanation: `Without firewalld or ufw, a port that is new is closed to all other hosts with nftables.${context.before.index.design.imported ? ' It allows the hosts of the design, so add any other clients yourself.' : ''}`,
       hostIds,
-      commands: [
-        'keep_file "$STATE/$DESIGN/ports"',
-        'detect_firewall',
-        ...items.map((item) => `open_port ${item} 'Change plan'`),
-        'load_filter',
-      ],
-      check: 'detect_firewall',
-      undo: ['close_new_ports'],
-      provides: [facts.ports],
-    })),
-    ...restricted.map(({ hostIds, items }): ChangeStep => ({
-      ...common,
-      phase: 'network',
-      rank: 1,
-      title: `Close the new ports ${items.join(', ')} to other hosts`,
-      explanation: 'This applies only if neither firewalld nor ufw is active. It uses an nftables table of its own.',
-      hostIds,
-      commands: [
-        'keep_file "$STATE/$DESIGN/ports"',
-        'detect_firewall',
-        `restrict_ports ${items.join(' ')}`,
-        'load_filter',
-      ],
+      commands: ['keep_file "$STATE/$DESIGN/ports"', 'detect_firewall', ...items.map(commandFor), 'load_filter'],
       check: 'detect_firewall',
       undo: ['close_new_ports'],
       provides: [facts.ports],
@@ -105,9 +75,24 @@ export function prerequisiteSteps(context: ChangeContext, used: readonly UsedTex
   ];
 }
 
-/** True for a port of the target that is restricted to sources that are all known. */
-function isFullyKnown(port: OpenPort, context: ChangeContext): boolean {
-  return isRestricted(port, context.after.deployment) && !port.from.some((source) => isStandIn(source, context));
+/**
+ * A plan restricts only the ports that are new, and whose sources are all known. One that an imported cluster uses stays as it is,
+ * also on a new host, because it may have clients that the design lacks.
+ */
+function closablePorts(side: ChangeSide, hostId: ElementId, context: ChangeContext): readonly OpenPort[] {
+  const { ports } = side.deployment;
+  if (side === context.before) return ports.filter((port) => port.hostId === hostId || side.index.design.imported);
+  return ports.filter(
+    (port) =>
+      port.hostId === hostId &&
+      isRestricted(port, side.deployment) &&
+      !port.from.some((source) => isStandIn(source, context)),
+  );
+}
+
+function commandFor(item: string): string {
+  const [protocol, range, source] = item.split(' ');
+  return source === undefined ? `restrict_ports ${range}/${protocol}` : `open_port ${item} 'Change plan'`;
 }
 
 function describePorts(items: readonly string[]): string {

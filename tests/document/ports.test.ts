@@ -26,7 +26,7 @@ test.each([
     `alice and bob | ${OFFICE}, alice and bob`,
   ],
   ['another server', [port('alice', [BOB])], 'alice | bob'],
-  ['everyone', [port('bob', []), port('alice', [])], 'alice and bob | any address'],
+  ['everyone', [port('bob', ['*']), port('alice', ['*'])], 'alice and bob | any address'],
 ])('the table of ports names all sources of hosts that admit %s', (_, ports, start) => {
   expect(rowsFor(ports)).toEqual([`${start} | TCP 2049 (NFS)`]);
 });
@@ -39,7 +39,8 @@ test('ports share a row only if their hosts and sources are the same', () => {
       port('alice', [OFFICE], { ports: '111' }),
       port('alice', [OFFICE], { ports: '111', protocol: 'udp' }),
       port('alice', [OFFICE], web),
-      port('alice', [], { ...web, why: 'Webmail' }),
+      port('alice', ['*'], { ...web, why: 'Webmail' }),
+      port('alice', [], { ports: '3306', why: 'Closed to all' }),
       port('bob', [OFFICE], { ports: '25', why: 'Mail' }),
     ]),
   ).toEqual([

@@ -123,11 +123,10 @@ test('a brick is formatted once, after confirmation', () => {
   });
 });
 
-test('a disk with another filesystem becomes a brick after confirmation', () => {
-  onHost('ext4', ({ run, formatted, disk }) => {
-    expect(run(brickLines(), '').code).not.toBe(0);
-    expect(run(brickLines(), disk)).toMatchObject({ code: 0 });
-    expect(formatted()).toBe(1);
+test.each(['xfs', 'ext4'])('a disk that was to be empty and holds %s is not used, even if confirmed', (holds) => {
+  onHost(holds, ({ run, formatted, disk }) => {
+    expect(run(brickLines(), disk)).toMatchObject({ code: 1, says: expect.stringContaining('is not empty') });
+    expect(formatted()).toBe(0);
   });
 });
 
@@ -155,26 +154,13 @@ test('a new empty disk that replaces a brick is formatted after confirmation', (
   });
 });
 
-test('mail of an earlier deployment that is not mounted stays', () => {
-  onHost('xfs', ({ run, formatted, disk }) => {
-    expect(run(brickLines(), disk)).toMatchObject({ code: 0 });
+test.each(['xfs', 'ext4'])('the script never formats %s', (holds) => {
+  onHost(holds, ({ prepare, formatted, disk }) => {
+    for (const { code } of [prepare(disk), prepare('', disk), prepare(disk, disk)])
+      expect(code).toBe(holds === 'xfs' ? 0 : 1);
     expect(formatted()).toBe(0);
   });
 });
-
-test.each(['xfs', 'ext4'])(
-  'the script formats no %s unless it is another filesystem, an argument and confirmed',
-  (holds) => {
-    onHost(holds, ({ prepare, formatted, disk }) => {
-      expect(prepare(disk).code).toBe(holds === 'xfs' ? 0 : 1);
-      expect(formatted()).toBe(0);
-      expect(prepare('', disk).code).toBe(holds === 'xfs' ? 0 : 1);
-      expect(formatted()).toBe(0);
-      expect(prepare(disk, disk).code).toBe(0);
-      expect(formatted()).toBe(holds === 'xfs' ? 0 : 1);
-    });
-  },
-);
 
 test('a disk that cannot be read is not taken for an empty one', () => {
   onHost('', ({ prepare, formatted, put }) => {

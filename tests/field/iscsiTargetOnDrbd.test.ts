@@ -83,5 +83,5 @@ test('a target that is dropped onto a DRBD volume exports it from both servers, 
     rawVolumes: [{ storageId: LUN_VOLUME, lun: 0 }],
   });
   const serious = engine.analyze(build.design).findings.filter(({ severity }) => severity !== 'info');
-  expect(serious.map(({ ruleId }) => ruleId)).toEqual(['common/iscsi-target-open']);
+  expect(serious.map(({ ruleId }) => ruleId)).toEqual(['common/iscsi-initiators-missing']);
 });

@@ -30,20 +30,20 @@ test.each([
   ['the subnet of a resource', resourceFor('198.51.100.0/255.255.255.0'), '2049', '198.51.100.0/24'],
   ['several subnets of a resource', resourceFor('203.0.113.0/24 198.51.100.0/24'), '2049', '198.51.100.0/24'],
   ['the subnet in an exports file', fileFor('198.51.100.0/24'), '2049', '198.51.100.0/24'],
-  ['every client in an exports file', fileFor('*'), '2049', undefined],
+  ['every client in an exports file', fileFor('*'), '2049', '*'],
+  ['a hostname', volumeFor('web.example.org'), '24007', 'web.example.org'],
 ])('the firewall is opened to %s', (_, files, port, source) => {
   const open = listPorts(engine.analyze(designOf(files))).ports.filter(({ ports }) => ports === port);
   expect(open.length).toBeGreaterThan(1);
-  for (const { from } of open) expect(from).toEqual(source ? expect.arrayContaining([source]) : []);
+  for (const { from } of open) expect(from).toContain(source);
 });
 
 test.each([
-  ['web.example.org', volumeFor('web.example.org')],
   ['@office', resourceFor('@office')],
   ['*.example.org', fileFor('*.example.org')],
 ])('the runbook names %s, for which it opens no port', (client, files) => {
   expect(bundleText(designOf(files), /\.md$/)).toContain(
-    `\`${client}\` in both directions. **The runbook opens no port`,
+    `\`${client}\` in both directions. The runbook opens the ports to the addresses that a hostname has at that time. **It opens none`,
   );
 });
 

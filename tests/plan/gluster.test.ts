@@ -113,7 +113,7 @@ describe('replacing a brick', () => {
       'none: Mount /dev/vdc on /data/glusterfs/new (n2)',
       `degraded: Replace the brick n2:${OLD} of gv0 with n2:${NEW} (n2)`,
     ]);
-    expect(commandsOf(plan)).toContain('need_empty /dev/vdc\nconfirmed=');
+    expect(commandsOf(plan)).toContain('\nneed_empty /dev/vdc\nbash ');
     expect(commandsOf(plan) + fileOf(plan, /gluster-prepare/)).not.toContain('/dev/vdb');
   });
 

@@ -209,8 +209,21 @@ describe('an imported cluster', () => {
 });
 
 describe('impact', () => {
+  test('a new port is opened to its peers and closed to all others in one step', () => {
+    const { steps } = planOf(pair, patched(pair, { 'drbd-kolab': { port: 7790 } }));
+    const opening = steps.filter(({ title }) => title.startsWith('Open the ports'));
+    expect(opening.map(({ commands }) => commands.slice(2))).toEqual(
+      ['10.1.1.32', '10.1.1.31'].map((ip) => [
+        'restrict_ports 7790/tcp',
+        `open_port tcp 7790 ${ip} 'Change plan'`,
+        'load_filter',
+      ]),
+    );
+  });
+
   test('a changed address interrupts the services after it', () => {
-    const [step] = planOf(pair, patched(pair, { 'floating-address-192-0-2-10': { ip: '192.0.2.11' } })).steps;
+    const [probe, step] = planOf(pair, patched(pair, { 'floating-address-192-0-2-10': { ip: '192.0.2.11' } })).steps;
+    expect(probe.commands).toEqual(['need_free_address 192.0.2.11 alice bob']);
     expect(step).toMatchObject({ impact: 'interrupts', outage: { seconds: expect.any(Number) } });
     expect(step.restarts).toContain('p_imap');
     expect(step.restarts).not.toContain('p_fs_kolab');

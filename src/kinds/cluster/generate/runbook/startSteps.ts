@@ -57,7 +57,7 @@ function timerStep(timer: string, title: string, common: Pick<RunbookStep, 'host
     phase: 'cluster',
     stage: 'filesystem-timer',
     title,
-    done: `systemctl is-active --quiet ${timer}`,
+    done: `is_active ${timer}`,
     run: `systemctl start ${timer}`,
     undo: [`systemctl stop ${timer}`],
     needs: [facts.file(`/etc/systemd/system/${timer}`)],

@@ -1,7 +1,6 @@
 import { byStepOrder } from '#bundle/runbook/order.ts';
 import { describe, expect, test } from 'vitest';
 import { scratchHost } from '#tests/support/scratchHost.ts';
-import { scratchHost } from '#tests/support/scratchHost.ts';
 import { change, template } from '#tests/rules/designs.ts';
 import { reactorTieBreakerDesign } from '#tests/support/reactorDesigns.ts';
 import { joinDeployments, type Deployment, type RunbookStep } from '#bundle/runbook/deployment.ts';

@@ -44,3 +44,6 @@ need_listener() {
     fail "$2 is running but accepts no connections on $4, port ${ports// / or }. Check ss -ltn and $3, then restart the service"
   fi
 }
+
+# is_active UNIT
+is_active() { systemctl is-active --quiet "$1"; }

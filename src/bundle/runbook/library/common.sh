@@ -236,7 +236,8 @@ need_reach() {
 neighbors_of() {
   local ip
   for ip in "$@"; do
-    ip neighbor flush to "$ip" && echo >"/dev/udp/$ip/9" || true
+    ip neighbor flush to "$ip" || continue
+    echo >"/dev/udp/$ip/9" || true
   done 2>/dev/null
   for ip in "$@"; do
     while [[ $(ip neighbor show to "$ip") == *INCOMPLETE* ]]; do sleep 0.2; done

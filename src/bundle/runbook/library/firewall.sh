@@ -3,6 +3,7 @@
 
 # detect_firewall [elsewhere]: detects the active firewall and reads its existing rules. Without one, the host gets the
 # nftables table of the bundle, unless its ports are filtered elsewhere.
+# shellcheck disable=SC2120
 detect_firewall() {
   local zone
   FIREWALL=${1:-nft} ZONES='' RULES='' WANTED='' OPENED=$STATE/$DESIGN/ports

@@ -61,7 +61,7 @@ test('a sheet starts a design, and a volume then spreads each set over the racks
       .map(({ serverId }) => editor.design.elements[serverId].name[4])
       .join(''),
   ).toBe('135246');
-  expect(editor.errors()).toEqual([expect.stringMatching(/^gluster\/open-to-all: gv0 has no clients/)]);
+  expect(editor.errors()).toEqual([expect.stringMatching(/^gluster\/volume-without-client: gv0 has no clients/)]);
 });
 
 test.each([

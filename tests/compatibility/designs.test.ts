@@ -6,8 +6,9 @@ import { isBlocking } from '../../src/core/rules/runRules.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { readDesignLink } from '../../src/formats/link/designLink.ts';
 
-/** The errors that the release itself reported for a design. */
+/** The errors that the release itself reported for a design, and those for which docs/guide/upgrading.md has a step. */
 const ERRORS: Readonly<Record<string, readonly string[]>> = {
+  'imported-iscsi.quorate.json': ['common/iscsi-initiators-missing'],
   'imported-with-unknowns.quorate.json': ['drbd/no-fencing-no-quorum'],
   'imported-with-faults.quorate.json': ['cluster/member-without-fence-device', 'cluster/member-without-fence-device'],
 };

@@ -12,6 +12,6 @@ test('both hosts of the mail store accept mail from the mail exchangers', () => 
   for (const hostId of hostIds) {
     expect(packages.flatMap((need) => (need.hostIds.includes(hostId) ? need.packages : []))).toContain('postfix');
     const { from } = ports.find((port) => port.hostId === hostId && port.ports === '25');
-    expect([[], ['192.0.2.0/24']]).toContainEqual(from);
+    expect([['*'], ['192.0.2.0/24']]).toContainEqual(from);
   }
 });

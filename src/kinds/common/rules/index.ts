@@ -35,10 +35,10 @@ import { rule as hostNameDiffers } from './host-name-differs/rule.ts';
 import { rule as hostNameDuplicate } from './host-name-duplicate/rule.ts';
 import { rule as hostNameMalformed } from './host-name-malformed/rule.ts';
 import { rule as ipVersionMismatch } from './ip-version-mismatch/rule.ts';
+import { rule as iscsiInitiatorsMissing } from './iscsi-initiators-missing/rule.ts';
 import { rule as iscsiLunDuplicate } from './iscsi-lun-duplicate/rule.ts';
 import { rule as iscsiTargetIncomplete } from './iscsi-target-incomplete/rule.ts';
 import { rule as iscsiTargetNameDuplicate } from './iscsi-target-name-duplicate/rule.ts';
-import { rule as iscsiInitiatorsMissing } from './iscsi-initiators-missing/rule.ts';
 import { rule as iscsiTargetOpen } from './iscsi-target-open/rule.ts';
 import { rule as kolabDaemonApart } from './kolab-daemon-apart/rule.ts';
 import { rule as ldapInstanceNameMalformed } from './ldap-instance-name-malformed/rule.ts';
@@ -142,10 +142,10 @@ export const rules: readonly Rule[] = [
   hostNameDuplicate,
   hostNameMalformed,
   ipVersionMismatch,
+  iscsiInitiatorsMissing,
   iscsiLunDuplicate,
   iscsiTargetIncomplete,
   iscsiTargetNameDuplicate,
-  iscsiInitiatorsMissing,
   iscsiTargetOpen,
   kolabDaemonApart,
   ldapInstanceNameMalformed,

@@ -53,7 +53,6 @@ import { rule as mountedVolumeNotListed } from './mounted-volume-not-listed/rule
 import { rule as noCopies } from './no-copies/rule.ts';
 import { rule as notOnTarget } from './not-on-target/rule.ts';
 import { rule as openToAll } from './open-to-all/rule.ts';
-import { rule as volumeWithoutClient } from './volume-without-client/rule.ts';
 import { rule as peerDisconnected } from './peer-disconnected/rule.ts';
 import { rule as peerNamesFromHostsFile } from './peer-names-from-hosts-file/rule.ts';
 import { rule as peerProbeMalformed } from './peer-probe-malformed/rule.ts';
@@ -100,6 +99,7 @@ import { rule as volumeNotStarted } from './volume-not-started/rule.ts';
 import { rule as volumeUnderDatabase } from './volume-under-database/rule.ts';
 import { rule as volumeUnderMail } from './volume-under-mail/rule.ts';
 import { rule as volumeWithoutBricks } from './volume-without-bricks/rule.ts';
+import { rule as volumeWithoutClient } from './volume-without-client/rule.ts';
 
 export const rules: readonly Rule[] = [
   allowEntryMalformed,
@@ -156,7 +156,6 @@ export const rules: readonly Rule[] = [
   noCopies,
   notOnTarget,
   openToAll,
-  volumeWithoutClient,
   peerDisconnected,
   peerNamesFromHostsFile,
   peerProbeMalformed,
@@ -203,4 +202,5 @@ export const rules: readonly Rule[] = [
   volumeUnderDatabase,
   volumeUnderMail,
   volumeWithoutBricks,
+  volumeWithoutClient,
 ];

@@ -1,5 +1,6 @@
 import { byStepOrder } from '#bundle/runbook/order.ts';
 import { describe, expect, test } from 'vitest';
+import { drbdO2cbDesign } from '#tests/support/sharedVolumeDesigns.ts';
 import { scratchHost } from '#tests/support/scratchHost.ts';
 import { change, template } from '#tests/rules/designs.ts';
 import { tieBreakerDesign } from '#tests/support/drbdVariants.ts';
@@ -115,6 +116,13 @@ test('each ring has its own port, open only to the other members in that ring', 
     ['5406', ['10.1.1.32']],
   ]);
   for (const { from } of deployed(withQuorumDevice()).ports) expect(from.length).toBeGreaterThan(0);
+});
+
+test('the port of O2CB is open only to the other members', () => {
+  const own = deployed(drbdO2cbDesign()).ports.filter(
+    ({ hostId, ports }) => hostId === 'server-alice' && ports === '7777',
+  );
+  expect(own.map(({ from }) => from)).toEqual([['10.2.1.32', '10.1.1.32']]);
 });
 
 test('members share keys, and a key for messages only where they are encrypted', () => {

@@ -3,7 +3,8 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { Address, canonicalAddress, systemFamily, TARGET_SYSTEMS } from '#kinds/common/index.ts';
 import { isReactor } from '../../model/managers.ts';
-import { COROSYNC_PORT, DLM_PORT, PCSD_PORT, QNETD_PORT } from '../../model/portNumbers.ts';
+import { o2cbMembers } from '../../model/o2cb.ts';
+import { COROSYNC_PORT, DLM_PORT, O2CB_PORT, PCSD_PORT, QNETD_PORT } from '../../model/portNumbers.ts';
 import { locksOverSctp, usesLocks } from '../config/dlmFiles.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
 import { clusterHosts } from './clusterHosts.ts';
@@ -52,6 +53,11 @@ export function ports(plan: ClusterPlan, index: DesignIndex): readonly OpenPort[
       })),
     ];
   });
+  const o2cbIds = o2cbMembers(cluster, index).map(({ serverId }) => serverId);
+  const o2cb = o2cbIds.map((hostId): OpenPort => {
+    const from = o2cbIds.filter((id) => id !== hostId).flatMap(onRings);
+    return { hostId, protocol: 'tcp', ports: String(O2CB_PORT), from, why: 'O2CB', elementIds };
+  });
   const qnetd = device && {
     hostId: device.serverId,
     protocol: 'tcp' as const,
@@ -60,5 +66,5 @@ export function ports(plan: ClusterPlan, index: DesignIndex): readonly OpenPort[
     why: `quorum device of ${plan.name}`,
     elementIds: [device.id],
   };
-  return [...own, ...kdumpPorts(plan, index), ...(qnetd ? [qnetd] : [])];
+  return [...own, ...o2cb, ...kdumpPorts(plan, index), ...(qnetd ? [qnetd] : [])];
 }

@@ -94,7 +94,7 @@ function preparations(takeover: Takeover, context: ViewContext): readonly string
       : []),
     ...(ports.length > 0
       ? [
-          `Open ${names(ports)} in the firewall${hasNfs ? ', and for NFSv3 also the other NFS ports of production' : ''}.`,
+          `Open ${names(ports)} in the firewall${hasNfs ? ', and for NFSv3 also the other NFS ports of production' : ''}. Admit only the clients that production admits. The runbook does not restrict these ports here.`,
         ]
       : []),
     ...(hasNfs ? ['If the NFS clients have other addresses after a takeover, change them in the exports.'] : []),

@@ -39,11 +39,14 @@ mail_paths() {
     }' || fail 'doveconf cannot read the configuration of Dovecot'
 }
 
-# local_mail: prints the mailboxes in the default places of Dovecot. The inbox of root does not count, because root cannot log in.
+# local_mail: prints the mailboxes in the default places of Dovecot. Root and other system users cannot log in (first_valid_uid).
 local_mail() {
+  local uid home
   {
-    find /var/mail/ -mindepth 1 -maxdepth 1 ! -name root ! -empty
-    getent passwd | awk -F: '$3 > 0 { print $6 "/mail"; print $6 "/Maildir" }' | grep -vx /var/mail | xargs -r -d '\n' ls -d
+    find /var/mail/ -mindepth 1 -maxdepth 1 ! -name root ! -empty || true
+    getent passwd | while IFS=: read -r _ _ uid _ _ home _; do
+      [ "$uid" -lt 500 ] || find "$home/mail/" "$home/Maildir/" -maxdepth 0 ! -empty || true
+    done
   } 2>/dev/null || true
 }
 

@@ -14,9 +14,10 @@ describe('Dovecot', () => {
     'mail_home = /home/%{user | username}\nmail_inbox_path = /var/mail/%{user}\nmail_path = %{home}/mail';
 
   function hostWith(settings: string, version = '2.4.1') {
-    const mocks = `doveconf() { cat settings; }\ndovecot() { echo ${version}; }\ngetent() { echo "u:x:1000:1000::$PWD/home:"; }`;
+    const mocks = `doveconf() { cat settings; }\ndovecot() { echo ${version}; }\ngetent() { echo "bin:x:2:2::$PWD/bin:"; echo "u:x:1000:1000::$PWD/home:"; }`;
     const host = scratchHost(withService({ role: 'dovecot' }), 'alice', `${mocks}\nDOVECOT_FILE=${FILE}`);
     host.put('settings', `${settings}\n`);
+    host.put('bin/mail', 'A program');
     host.redirect('find /var/mail/', 'find spool/');
     return { ...host, set: () => host.run(host.steps('15-files.sh', /Set the mail location/)) };
   }

@@ -48,6 +48,7 @@ fi
 if step 'Create xfs on /dev/drbd0' alice; then
   if has_filesystem /dev/drbd0 xfs 'filesystem on /dev/drbd0' &>/dev/null; then skip; elif apply; then
     confirm ldap 'Destroys all data on /dev/drbd0'
+    need_empty /dev/drbd0
     CONFIRM=ldap bash "$BUNDLE/cluster/mkfs.sh" <<<y
   fi
   is_dry_run || { has_filesystem /dev/drbd0 xfs 'filesystem on /dev/drbd0' && remember_deployed \
@@ -57,6 +58,7 @@ fi
 if step 'Create xfs on /dev/drbd1' bob; then
   if has_filesystem /dev/drbd1 xfs 'filesystem on /dev/drbd1' &>/dev/null; then skip; elif apply; then
     confirm imap 'Destroys all data on /dev/drbd1'
+    need_empty /dev/drbd1
     CONFIRM=imap bash "$BUNDLE/cluster/mkfs.sh" <<<y
   fi
   is_dry_run || { has_filesystem /dev/drbd1 xfs 'filesystem on /dev/drbd1' && remember_deployed \

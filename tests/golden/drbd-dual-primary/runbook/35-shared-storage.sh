@@ -30,6 +30,7 @@ fi
 if step 'Create gfs2 on /dev/drbd0' alice; then
   if has_filesystem /dev/drbd0 gfs2 'filesystem on /dev/drbd0' &>/dev/null; then skip; elif apply; then
     confirm data 'Destroys all data on /dev/drbd0'
+    need_empty /dev/drbd0
     CONFIRM=data bash "$BUNDLE/cluster/mkfs.sh" <<<y
   fi
   is_dry_run || { has_filesystem /dev/drbd0 gfs2 'filesystem on /dev/drbd0' && remember_deployed \

@@ -8,17 +8,13 @@ read_options "$@"
 start_phase drbd-single-primary 00-preflight.sh alice bob
 require_same_design
 
-if step 'Check that the operating system is Debian 12' alice bob && check; then (
-  set -e
-  { grep -Eq '^ID="?debian"?$' /etc/os-release && grep -Eq '^VERSION_ID="?12([.].*)?"?$' /etc/os-release; } || \
-      fail 'this host does not run the target OS, Debian 12'
-); noted $?; fi
+if step 'Check that the operating system is Debian 12' alice bob; then check need_system debian 12; fi
 
 if step 'Check free disk space for packages' alice bob; then check need_free_space 1024; fi
 
 if step 'Check time synchronization' alice bob; then check warn_of_free_clock; fi
 
-if step 'Check for automatic updates' alice bob; then check warn_of_automatic_updates; fi
+if step 'Check for automatic updates' alice bob; then check need_manual_updates; fi
 
 if step 'Check the IP addresses of alice' alice; then check need_addresses 192.0.2.31 10.1.1.31 10.2.1.31; fi
 
@@ -60,9 +56,7 @@ if step 'Check that DRBD 8.4 is available' alice bob && check; then (
 
 if step 'Check that no existing DRBD resource conflicts with kolab' alice bob && check; then (
   set -e
-  if is_ours /etc/drbd.d/kolab.res &>/dev/null; then skip; else
-    drbd_need_unused kolab 0
-  fi
+  if is_ours /etc/drbd.d/kolab.res &>/dev/null; then skip; else drbd_need_unused kolab 0; fi
 ); noted $?; fi
 
 if step 'Check that no other LDAP instance conflicts with dirsrv@kolab' alice bob && check; then (
@@ -117,10 +111,10 @@ if step 'Check that the data directories of postfix@- can be mounted' alice bob 
 
 if step 'Check for Kolab daemons that the design does not manage' alice bob && check; then (
   set -e
-  warn_if_installed 'Logins fail unnoticed if it stops' kolab-saslauthd
-  warn_if_installed 'IMAP is unreachable in a healthy cluster if it stops' guam
-  warn_if_installed 'Accepted mail in its spool stays on a failed host' wallace
-  warn_if_installed 'It also runs on a standby host, and its state does not fail over' kolabd kolab-server
+  need_absent 'Logins fail unnoticed if it stops' kolab-saslauthd
+  need_absent 'IMAP is unreachable in a healthy cluster if it stops' guam
+  need_absent 'Accepted mail in its spool stays on a failed host' wallace
+  need_absent 'It also runs on a standby host, and its state does not fail over' kolabd kolab-server
 ); noted $?; fi
 
 end_phase

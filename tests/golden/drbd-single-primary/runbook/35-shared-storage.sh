@@ -32,6 +32,7 @@ fi
 if step 'Create xfs on /dev/drbd0' alice; then
   if has_filesystem /dev/drbd0 xfs 'filesystem on /dev/drbd0' &>/dev/null; then skip; elif apply; then
     confirm kolab 'Destroys all data on /dev/drbd0'
+    need_empty /dev/drbd0
     CONFIRM=kolab bash "$BUNDLE/cluster/mkfs.sh" <<<y
   fi
   is_dry_run || { has_filesystem /dev/drbd0 xfs 'filesystem on /dev/drbd0' && remember_deployed \

@@ -8,17 +8,15 @@ read_options "$@"
 start_phase glusterfs 00-preflight.sh gluster1 gluster2 kolab1 kolab2
 require_same_design
 
-if step 'Check that the operating system is Debian 12' gluster1 gluster2 kolab1 kolab2 && check; then (
-  set -e
-  { grep -Eq '^ID="?debian"?$' /etc/os-release && grep -Eq '^VERSION_ID="?12([.].*)?"?$' /etc/os-release; } || \
-      fail 'this host does not run the target OS, Debian 12'
-); noted $?; fi
+if step 'Check that the operating system is Debian 12' gluster1 gluster2 kolab1 kolab2; then
+  check need_system debian 12
+fi
 
 if step 'Check free disk space for packages' gluster1 gluster2 kolab1 kolab2; then check need_free_space 1024; fi
 
 if step 'Check time synchronization' gluster1 gluster2 kolab1 kolab2; then check warn_of_free_clock; fi
 
-if step 'Check for automatic updates' gluster1 gluster2 kolab1 kolab2; then check warn_of_automatic_updates; fi
+if step 'Check for automatic updates' gluster1 gluster2 kolab1 kolab2; then check need_manual_updates; fi
 
 if step 'Check the IP addresses of gluster1' gluster1; then check need_addresses 10.10.1.21; fi
 
@@ -115,10 +113,10 @@ if step 'Check that the data directories of postfix@- can be mounted' kolab1 kol
 
 if step 'Check for Kolab daemons that the design does not manage' kolab1 kolab2 && check; then (
   set -e
-  warn_if_installed 'Logins fail unnoticed if it stops' kolab-saslauthd
-  warn_if_installed 'IMAP is unreachable in a healthy cluster if it stops' guam
-  warn_if_installed 'Accepted mail in its spool stays on a failed host' wallace
-  warn_if_installed 'It also runs on a standby host, and its state does not fail over' kolabd kolab-server
+  need_absent 'Logins fail unnoticed if it stops' kolab-saslauthd
+  need_absent 'IMAP is unreachable in a healthy cluster if it stops' guam
+  need_absent 'Accepted mail in its spool stays on a failed host' wallace
+  need_absent 'It also runs on a standby host, and its state does not fail over' kolabd kolab-server
 ); noted $?; fi
 
 end_phase

@@ -10,15 +10,13 @@ after 20-network-firewall.sh gluster1 gluster2 kolab1 kolab2
 begin_phase
 
 if step 'Create xfs on /dev/vdb' gluster1 gluster2; then
-  if has_filesystem /dev/vdb xfs 'filesystem on /dev/vdb' &>/dev/null; then skip; elif apply; then
+  if {
+    has_filesystem /dev/vdb xfs 'filesystem on /dev/vdb' &&
+    { was_deployed 'filesystem on /dev/vdb' || findmnt -S /dev/vdb -M /data/glusterfs/gv0; }
+  } &>/dev/null; then skip; elif apply; then
     confirm /dev/vdb 'Destroys all data on /dev/vdb'
-    confirmed=/dev/vdb
-    if was_deployed 'filesystem on /dev/vdb'; then
-      say '  this device was deployed before, so it is formatted only if it is empty'
-      confirmed=
-    fi
-    CONFIRM=$confirmed bash "$BUNDLE/hosts/$HOST/gluster-prepare.sh" /dev/vdb
-    remember_deployed 'filesystem on /dev/vdb'
+    need_empty /dev/vdb
+    bash "$BUNDLE/hosts/$HOST/gluster-prepare.sh" /dev/vdb
   fi
   is_dry_run || { has_filesystem /dev/vdb xfs 'filesystem on /dev/vdb' && remember_deployed \
       'filesystem on /dev/vdb'; } || fail_step
@@ -34,7 +32,7 @@ if step 'Create the mount point /srv/kolab and make it immutable' kolab1 kolab2;
 fi
 
 if step 'Mount the bricks' gluster1 gluster2 && apply; then
-  CONFIRM='' bash "$BUNDLE/hosts/$HOST/gluster-prepare.sh"
+  bash "$BUNDLE/hosts/$HOST/gluster-prepare.sh"
   {
     mountpoint -q /data/glusterfs/gv0 &&
     [ -d /data/glusterfs/gv0/brick ]

@@ -31,6 +31,7 @@ fi
 if step 'Create xfs on /dev/vg_kolab/data' kolab1; then
   if has_filesystem /dev/vg_kolab/data xfs 'filesystem on /dev/vg_kolab/data' &>/dev/null; then skip; elif apply; then
     confirm kolab 'Destroys all data on /dev/vg_kolab/data'
+    need_empty /dev/vg_kolab/data
     CONFIRM=kolab bash "$BUNDLE/cluster/mkfs.sh" <<<y
   fi
   is_dry_run || { has_filesystem /dev/vg_kolab/data xfs 'filesystem on /dev/vg_kolab/data' && remember_deployed \

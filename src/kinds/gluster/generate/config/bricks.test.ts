@@ -59,7 +59,7 @@ test.each<[string, Partial<Brick>, Record<string, unknown>, string]>([
   expect(
     filesOf(brick, disk)
       .prepare.split('\n')
-      .filter((text) => /^make_fs \//.test(text)),
+      .filter((text) => text.startsWith('make_fs /')),
   ).toEqual([line]);
 });
 

@@ -1,4 +1,4 @@
-import { waiverKey, type Design, type TargetOs } from '#core/model/design.ts';
+import type { TargetOs } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { isIpv4 } from '#core/network/isIpAddress.ts';
@@ -28,11 +28,6 @@ export function isIscsiTarget(service: Service, targetOs: TargetOs): boolean {
 export function hasNoAccessControl(service: Service, targetOs: TargetOs): boolean {
   const { parameters } = workloadOf(service, targetOs);
   return isIscsiTarget(service, targetOs) && !parameters['allowed_initiators'] && !parameters['incoming_username'];
-}
-
-/** True if the author has chosen to admit every initiator. To waive the warning about it is that choice too. */
-export function allowsAnyInitiator({ id, anyInitiator }: Service, { waivers }: Design): boolean {
-  return anyInitiator === true || waiverKey('common/iscsi-target-open', id) in waivers;
 }
 
 /** The LUN of each raw volume, in the order of the rows. */

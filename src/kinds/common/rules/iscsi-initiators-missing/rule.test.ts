@@ -12,10 +12,6 @@ ruleCases(rule, {
   good: {
     'the template': iscsiDesign,
     'any initiator': targetWith({ allowedInitiators: [], anyInitiator: true }),
-    'a waiver of the warning': () => {
-      const waiver = { ruleId: 'common/iscsi-target-open', elementId: 'service-iscsi', reason: 'A closed network' };
-      return { ...targetWith({ allowedInitiators: [] })(), waivers: { [`${waiver.ruleId} service-iscsi`]: waiver } };
-    },
     CHAP: targetWith({ allowedInitiators: [], parameters: [{ name: 'incoming_username', value: 'client' }] }),
     'a guest': targetWith({ role: 'guest', allowedInitiators: [] }),
   },

@@ -1,6 +1,6 @@
 import { defineRule } from '#core/rules/rule.ts';
 import { Service } from '../../model/elements/index.ts';
-import { allowsAnyInitiator, hasNoAccessControl } from '../../model/services/iscsiTarget.ts';
+import { hasNoAccessControl } from '../../model/services/iscsiTarget.ts';
 
 export const rule = defineRule({
   id: 'common/iscsi-initiators-missing',
@@ -11,7 +11,7 @@ export const rule = defineRule({
   field: 'allowedInitiators',
   appliesTo: [Service],
   check(service, { design }) {
-    if (allowsAnyInitiator(service, design) || !hasNoAccessControl(service, design.targetOs)) return [];
+    if (service.anyInitiator || !hasNoAccessControl(service, design.targetOs)) return [];
     return [{ message: `${service.name} has no allowed initiators.`, isMissingValue: true }];
   },
 });

@@ -29,7 +29,9 @@ stop() {
 }
 
 case $verb in
-  daemon-reload | cat | status) ;;
+  daemon-reload | status) ;;
+  # Every unit exists, except those of Kolab.
+  cat) [[ ! $unit =~ ^(kolab|guam|wallace) ]] ;;
   enable)
     : >"$state/enabled/$unit"
     if [ "$now" = yes ]; then start; fi

@@ -129,7 +129,8 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'corosync', 'pacemakerd', 'fence
         await lab.run(host, 'chmod 755 /usr/local/sbin/drbd*');
         const { code, output } = await lab.run(host, `set -e\n${PREPARE.join('\n')}`);
         if (code !== 0) throw new Error(output);
-        const fault = await faults([host], '15-files.sh', 'cyrus-imapd');
+        const fault =
+          (await faults([host], '15-files.sh', 'cyrus-imapd')) + (await faults([host], '20-network-firewall.sh'));
         if (fault !== '') throw new Error(fault);
       }
     });
@@ -137,6 +138,16 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'corosync', 'pacemakerd', 'fence
       for (const host of HOSTS) await lab.run(host, 'pkill -9 -x pacemakerd; pkill -9 corosync; pkill -9 pacemaker-');
       await lab.close();
       removeFolder(bundle);
+    });
+
+    test('no member joins before the example address is confirmed', async () => {
+      for (const host of HOSTS) {
+        expect(await faults([host], '40-cluster.sh')).toContain('CONFIRM=192.0.2.10');
+        // The key is the next step, and without it the script ends there.
+        await ask(host, 'mv /etc/quorate/secrets/corosync_authkey /run/');
+        expect(await faults([host], '40-cluster.sh', '192.0.2.10')).toContain('corosync_authkey');
+        await ask(host, 'mv /run/corosync_authkey /etc/quorate/secrets/');
+      }
     });
 
     test('no member joins while a service would use directories of its own host', async () => {

@@ -1,3 +1,4 @@
+import { globSync, renameSync } from 'node:fs';
 import { execute, linesIn } from './offline/execute.ts';
 
 /** Names of filesystems that the mkfs scripts may make, on the sparse files of the checker. */
@@ -12,6 +13,9 @@ export async function checkShared(
   folder: string,
   ...options: string[]
 ): Promise<{ faults: string[]; passed: number }> {
+  // systemd-analyze would check the template with the instance "i", but this one takes the name of a unit.
+  for (const path of globSync(`${folder}/hosts/*/etc/systemd/system/quorate-retry@.service`))
+    renameSync(path, path.replace('@.service', '@pacemaker.service.service'));
   const { code, stdout, stderr } = await execute(checker, [...options, folder], { env: { CONFIRM }, seconds: 600 });
   const lines = linesIn(stdout);
   const faults = lines.filter((line) => /^(not ok|warn|ERROR|WARN)/.test(line) && !EXPECTED.test(line));

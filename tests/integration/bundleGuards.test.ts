@@ -6,6 +6,7 @@ import { engine } from '#engine/engine.ts';
 import { generator } from '#engine/generator.ts';
 import { openLab, until } from '../hosts/lab.ts';
 import { change, extend } from '../rules/designs.ts';
+import { withCopy } from '../sites/designs.ts';
 import { designOf } from '../support/designOf.ts';
 import { stepsIn } from '../support/runbookText.ts';
 import { hasTools } from './hasTools.ts';
@@ -100,6 +101,19 @@ describe.skipIf(!hasTools('unshare', 'nsenter', 'nft', 'losetup', 'mkfs.xfs', 'v
       const greedy = patchElement(pair, 'service-database', { ports: ['1-9000'] });
       await openPorts(greedy, "\nsshd() { echo 'port 2222'; }");
       expect(await reachedFrom('stranger')).toEqual([22, 25, 2222]);
+    });
+
+    test('closes the database that an operator would start by hand after a site takeover', async () => {
+      const onLvm = withCopy('drbd-single-primary', (builder) =>
+        builder.patch({ [builder.newest('drbd-volume')]: { volumeGroup: 'vg_kolab' } }),
+      )();
+      const { serverId } = Object.values(onLvm.elements).find(({ type }) => type === 'drbd-remote-copy');
+      const renamed = patchElement(onLvm, 'server-alice', { hostName: 'dave' });
+      const recovery = patchElement(renamed, serverId, { hostName: 'alice' });
+      expect(await openPorts(recovery)).toMatchObject({ code: 0 });
+      expect(await verify(recovery)).toMatchObject({ code: 0 });
+      expect(await reachedFrom('stranger')).toEqual([22, 25, 2222, 8080]);
+      expect(await reachedFrom('bob')).toEqual(PORTS);
     });
 
     test('has no table if its ports are filtered elsewhere', async () => {

@@ -23,3 +23,14 @@ export const WITH_STANDBY = edited(RECOVERY, (builder) =>
     standbyId: 'site-recovery',
   }),
 );
+
+/** Gives the cluster of a template a remote copy, on a new server at a new site. */
+export const withCopy = (id, prepare = (_builder) => {}) =>
+  edited(id, (builder) => {
+    prepare(builder);
+    const cluster = builder.newest('cluster');
+    builder.move(cluster, builder.drop('site'));
+    const serverId = builder.drop('server', builder.drop('site'));
+    const verdict = engine.connectVerdict(builder.design, cluster, serverId);
+    builder.apply((verdict.choices ?? [verdict]).find(({ label }) => /asynchronous remote copy/.test(label)).edit);
+  });

@@ -80,6 +80,8 @@ export interface StorageLayer<T extends ElementBase = ElementBase> {
   readonly servesOverNetwork?: true;
   /** The servers that could use the element if nothing has failed, whatever their current role. */
   reaches(element: T, paths: PathContext): readonly ElementId[];
+  /** The servers outside its cluster that have a copy of the element, and that an operator can let take over. */
+  recoveryServers?(element: T, paths: PathContext): readonly ElementId[];
   /** Its capacity in bytes, if specified. Omitted if the kind checks the capacity itself. */
   size?(element: T, paths: PathContext): number | undefined;
 }
@@ -91,6 +93,7 @@ export interface PathContext {
   /** The resources that the element and the storage below it require, down to storage that other hosts serve. */
   needs(elementId: ElementId | undefined): readonly Need[];
   reaches(elementId: ElementId | undefined): readonly ElementId[];
+  recoveryServers(elementId: ElementId | undefined): readonly ElementId[];
   /** The storage directly below the element. Empty for an element in a cycle. */
   restsOn(elementId: ElementId | undefined): readonly ElementId[];
   /** Its capacity in bytes. Undefined if it is not specified. */

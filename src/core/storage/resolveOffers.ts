@@ -53,6 +53,10 @@ export function resolvePaths(index: DesignIndex, layers: StorageLayers): PathCon
       const found = layered(id);
       return found ? found.layer.reaches(found.element, paths) : [];
     },
+    recoveryServers: (id) => {
+      const found = layered(id);
+      return found?.layer.recoveryServers?.(found.element, paths) ?? [];
+    },
     restsOn: (id) => {
       const found = layered(id);
       return found ? found.layer.restsOn(found.element, index) : [];

@@ -288,6 +288,7 @@ export {
 export { addSubnet } from './edits/networks/routedSubnets.ts';
 export { externalClientSteps, includesClient, type ExternalAccess } from './generate/plan/externalClientSteps.ts';
 export { isOtherVolume } from './generate/plan/findMoves.ts';
+export { serversWithRecovery } from './model/services/serversWithRecovery.ts';
 export { deployStandby } from './generate/runbook/deployStandby.ts';
 export { takeoverFields } from './model/elements/standby.ts';
 export {

@@ -42,6 +42,7 @@ const filesystemLayer: StorageLayer<Filesystem> = {
     return below && { ...below, device: device ?? below.device, fstype: filesystem.fsType };
   },
   reaches: (filesystem, paths) => paths.reaches(filesystem.backingId),
+  recoveryServers: (filesystem, paths) => paths.recoveryServers(filesystem.backingId),
   size: (filesystem, paths) => filesystem.size ?? paths.sizeOf(filesystem.backingId),
 };
 

@@ -38,6 +38,7 @@ const volumeLayer: StorageLayer<Volume> = {
       .by(Replica, 'resourceId', volume.resourceId)
       .filter((replica) => replica.role !== 'tie-breaker')
       .map((replica) => replica.serverId),
+  recoveryServers: (volume, { index }) => remoteCopiesOf(volume.resourceId, index).map(({ serverId }) => serverId),
   size: (volume, { index }) => deviceSize(volume.id, index),
 };
 

@@ -91,7 +91,7 @@ export function deploy(context: ViewContext): DeploymentPart {
       ...selinuxContentPackages(context),
       ...monitorPackages(index),
     ],
-    ports: [...ports(index), ...migrationPorts(index)],
+    ports: [...ports(context.paths), ...migrationPorts(index)],
     unfilteredIds: index.all(Server).flatMap(({ id, portFilter }) => (portFilter === 'elsewhere' ? id : [])),
     secrets: ldapSecrets(index),
     steps: [

@@ -47,7 +47,7 @@ export function byHandSection(takeover: Takeover, context: ViewContext): string 
 
 ## Start by hand on ${host}
 
-The bundle does not set these up on \`${host}\`: ${titles}. Prepare and rehearse them in advance:
+On \`${host}\`, the bundle sets up only the firewall rules for these: ${titles}. Prepare and rehearse them in advance:
 
 ${preparations(takeover, context)
   .map((text) => `- ${text}`)
@@ -75,10 +75,6 @@ function preparations(takeover: Takeover, context: ViewContext): readonly string
     ...(hasLvm ? ['lvm2'] : []),
     ...(uses(takeover, /^nfsserver$/) ? [kernelServer, 'psmisc'] : hasNfs ? ['nfs-ganesha', 'nfs-ganesha-vfs'] : []),
   ];
-  const ports = [
-    ...(standby.ports ?? []).map(({ ports: range, protocol }) => `${range}/${protocol}`),
-    ...(hasNfs ? ['2049/tcp'] : []),
-  ];
   const names = (all: readonly string[]): string => escapeMarkdown(joinNames([...new Set(all)]));
   return [
     ...(packages.length > 0
@@ -92,12 +88,11 @@ function preparations(takeover: Takeover, context: ViewContext): readonly string
           'Set `system_id_source = "uname"` in the `global` section of `/etc/lvm/lvm.conf`. A volume group has the system ID of a production host, so `vgchange -ay` fails. The commands below take it over, and the cluster takes it back.',
         ]
       : []),
-    ...(ports.length > 0
+    ...(hasNfs
       ? [
-          `Open ${names(ports)} in the firewall${hasNfs ? ', and for NFSv3 also the other NFS ports of production' : ''}. Admit only the clients that production admits. The runbook does not restrict these ports here.`,
+          'If the NFS clients have other addresses after a takeover, add them to the exports in the design, and deploy it again. The firewall admits no others.',
         ]
       : []),
-    ...(hasNfs ? ['If the NFS clients have other addresses after a takeover, change them in the exports.'] : []),
   ];
 }
 

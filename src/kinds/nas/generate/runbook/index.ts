@@ -6,6 +6,7 @@ import {
   candidateServersOf,
   disableManagedUnitSteps,
   Mount,
+  serversWithRecovery,
   systemFamily,
   type SystemFamily,
 } from '#kinds/common/index.ts';
@@ -97,7 +98,7 @@ export function deploy(context: ViewContext): DeploymentPart {
   const { index } = context;
   return {
     packages: packages(index),
-    ports: ports(index),
+    ports: ports(context),
     steps: [...unitSteps(context), ...directorySteps(context), ...clientSteps(index)],
     sections: [
       ...index.all(Export).flatMap((one) => namedClientSections(one, otherClientsOf(one, index))),
@@ -128,7 +129,7 @@ function drills(index: DesignIndex): readonly Drill[] {
 }
 
 /** The ports of NFS and the NFSv3 helpers, restricted to the clients of the exports. */
-function ports(index: DesignIndex): readonly OpenPort[] {
+function ports({ index, paths }: ViewContext): readonly OpenPort[] {
   return index.all(NfsServer).flatMap((server) => {
     const exports = index.by(Export, 'filerId', server.id);
     const clients = exports.flatMap((served) => clientsOf(served, index));
@@ -136,7 +137,8 @@ function ports(index: DesignIndex): readonly OpenPort[] {
     const from = firewallSources([...clients.map((client) => clientAddress(client, server, index)), ...others]);
     const elementIds = [server.id, ...exports.map(({ id }) => id)];
     const helpers = exports.some(({ version }) => version === '3') ? Object.entries(helperPorts(server)) : [];
-    return serverHosts(server, index).flatMap((hostId): OpenPort[] => [
+    const mount = index.find(Mount, server.mountId);
+    return (mount ? serversWithRecovery(mount, paths) : []).flatMap((hostId): OpenPort[] => [
       { hostId, protocol: 'tcp', ports: '2049', from, why: 'NFS', elementIds },
       ...helpers.flatMap(([why, port]) =>
         (['tcp', 'udp'] as const).map((protocol) => ({ hostId, protocol, ports: String(port), from, why, elementIds })),

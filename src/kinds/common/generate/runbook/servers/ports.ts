@@ -4,7 +4,8 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { isInSubnet, parseSubnet } from '#core/network/subnet.ts';
-import { candidateServersOf } from '../../../model/storage/dataMount.ts';
+import type { PathContext } from '#core/storage/offer.ts';
+import { serversWithRecovery } from '../../../model/services/serversWithRecovery.ts';
 import { directUsersOf, membersOf, tiersOf } from '../../../model/services/dependencies.ts';
 import { Address, Box, Network, Service } from '../../../model/elements/index.ts';
 import { floatingAddressesOf } from '../../../model/services/floatingAddresses.ts';
@@ -22,13 +23,13 @@ export function servicePorts(service: Service, targetOs: TargetOs): readonly Por
 }
 
 /**
- * The ports of each service, on every server that it can fail over to. LDAP directories and databases are open to the servers of the services that
+ * The ports of each service, on every server that can take it over. LDAP directories and databases are open to the servers of the services that
  * call them, or of all services if the design specifies no callers. They are also open to the boxes that call them, and some presets to their client networks.
  */
-export function ports(index: DesignIndex): readonly OpenPort[] {
-  const services = index.all(Service);
-  return services.flatMap((service): OpenPort[] => {
-    const homes = candidateServersOf(service);
+export function ports(paths: PathContext): readonly OpenPort[] {
+  const { index } = paths;
+  const servers = new Map(index.all(Service).map((service) => [service, serversWithRecovery(service, paths)]));
+  return [...servers].flatMap(([service, homes]): OpenPort[] => {
     const open = (hostId: ElementId, from: readonly string[]): OpenPort[] =>
       servicePorts(service, index.design.targetOs).map(({ protocol, first, last }) => ({
         hostId,
@@ -40,7 +41,7 @@ export function ports(index: DesignIndex): readonly OpenPort[] {
       }));
     if (presetOf(service).access === undefined) return homes.flatMap((hostId) => open(hostId, [ANY_SOURCE]));
     const users = usersOf(service, index);
-    const callers = callersOf(service, users, index).flatMap(candidateServersOf);
+    const callers = callersOf(service, users, index).flatMap((caller) => servers.get(caller) ?? []);
     const boxes = users.flatMap((user) => (isA(Box, user) ? (user.address ?? []) : [])).filter(isClientEntry);
     const clients = clientSubnets(service, index);
     return homes.flatMap((hostId) => {

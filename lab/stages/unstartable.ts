@@ -1,7 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { placementOf } from '../../src/core/model/simulationState.ts';
 import { shellCommand } from '../../src/formats/shell.ts';
-import { remoteStorageUnits } from '../../src/kinds/cluster/generate/config/retryScope.ts';
 import { afterEvent } from '../plan/faultPlan.ts';
 import { progress, waitFor } from '../support/system.ts';
 import { healthChecks } from './health.ts';
@@ -9,9 +8,6 @@ import { stateOf, type NextEvent } from './playEvents.ts';
 import { guestOf, type Check, type Lab } from './stage.ts';
 
 const WAIT_SECONDS = 600;
-
-/** For this long after late storage has arrived, the bundle attributes a failure to the storage. */
-const GRACE_SECONDS = 120;
 
 /**
  * Keeps the first service that fails over from starting on its standby server, and lets Pacemaker try it there. The warning
@@ -38,7 +34,6 @@ export function unstartableEvents(lab: Lab): readonly NextEvent[] {
       title: `Keep ${title} from starting on ${standby.name} for ${WAIT_SECONDS / 60} minutes`,
       outcomes: [before],
       cause: async () => {
-        if (remoteStorageUnits(standby.plan.id, before.paths).length > 0) await sleep(GRACE_SECONDS * 1000);
         await standby.run(
           `${shellCommand('mkdir', '-p', folder)} && printf '[Service]\\nRestart=no\\nExecStartPre=/bin/false\\n' >${shellCommand(dropIn)} && systemctl daemon-reload`,
         );

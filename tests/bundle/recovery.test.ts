@@ -89,7 +89,7 @@ describe('at boot', () => {
 // tests/integration/pacemaker/retries.test.ts runs the script with Pacemaker's scheduler.
 describe('the timer that repeats failed starts', () => {
   const listOf = (id, host, name) =>
-    new RegExp(`^${name}=\\(([^)]*)`, 'm')
+    new RegExp(`^(?:declare -A )?${name}=\\(([^)]*)`, 'm')
       .exec(bundleOf(id).get(`hosts/${host}/etc/systemd/system/quorate-starts.sh`))[1]
       .match(/\S+/g) ?? [];
 
@@ -112,12 +112,18 @@ describe('the timer that repeats failed starts', () => {
   });
 
   test.each([
-    ['nas', 'kolab2', ['srv-kolab.mount']],
-    ['glusterfs', 'kolab1', ['srv-kolab.mount']],
-    ['san', 'kolab1', ['dev-mapper-kolab.device']],
-    ['drbd-single-primary', 'alice', []],
-  ])('knows the remote storage of %s on %s', (id, host, units) => {
-    expect(listOf(id, host, 'STORAGE')).toEqual(units);
+    ['nas', 'kolab2', 'p_imap', 'srv-kolab.mount'],
+    ['glusterfs', 'kolab1', 'p_imap', 'srv-kolab.mount'],
+    ['san', 'kolab1', 'p_fs_kolab', 'dev-mapper-kolab.device'],
+    ['san', 'kolab1', 'p_imap', 'dev-mapper-kolab.device'],
+  ])('knows the remote storage of %s on %s that %s needs', (id, host, resource, unit) => {
+    const entries = listOf(id, host, 'STORAGE');
+    expect(entries).toContain(`[${resource}]=${unit}`);
+    expect(entries.filter((entry) => /^\[(p_ip|fence)_/.test(entry))).toEqual([]);
+  });
+
+  test('knows no remote storage of DRBD on local disks', () => {
+    expect(listOf('drbd-single-primary', 'alice', 'STORAGE')).toEqual([]);
   });
 });
 

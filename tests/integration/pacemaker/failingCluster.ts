@@ -39,10 +39,10 @@ crm_resource() {
 crm_node() { echo "$HOST"; }
 timeout() { "\${@:2}"; }
 sleep() { :; }
+date() { if [ "$*" = +%s ]; then command date -d "$NOW" +%s; else command date "$@"; fi; }
 systemctl() {
   case "$*" in
     'is-active --quiet pacemaker') ;;
-    show*pacemaker.service) date -d '-1 hour' ;;
     show*) date -d "$ARRIVAL" ;;
     *) [ -n "$ARRIVAL" ] ;;
   esac
@@ -75,14 +75,23 @@ export function muchLater(folder: string, state: ClusterState): Promise<Outcome>
 }
 
 /**
- * Runs the script of the retry timer from the bundle in the folder.
- * @param arrival When the host got its remote storage, for date(1). By default, it has none.
+ * Runs the script of the retry timer from the bundle in the folder. A host keeps its /run from one call to the next.
+ * @param arrival When the remote storage of the host last became active, for date(1). By default, it has none.
+ * @param now When the timer runs.
  */
-export function runTimer(folder: string, state: ClusterState, host: string, arrival = ''): Promise<Outcome> {
-  return run(folder, state, `. "$SCRIPT"`, {
+export function runTimer(
+  folder: string,
+  state: ClusterState,
+  host: string,
+  arrival = '',
+  now = '+2 hours',
+): Promise<Outcome> {
+  return run(folder, state, 'mkdir -p "$RUNTIME_DIRECTORY"; . "$SCRIPT"', {
     SCRIPT: join(folder, 'hosts', host, 'etc/systemd/system/quorate-starts.sh'),
+    RUNTIME_DIRECTORY: join(folder, 'hosts', host, 'run'),
     HOST: host,
     ARRIVAL: arrival,
+    NOW: now,
   });
 }
 

@@ -104,9 +104,9 @@ describe.skipIf(!hasTools('crm_simulate', 'cibadmin'))('the retry of failed star
   ])('recovers %s and its redundancy when %s has failed on late storage', async (id, resource) => {
     const { folder, start } = open(templateDesign(id));
     const down = await start(`${resource}@kolab1`, `${resource}@kolab2`);
-    const first = await runTimer(folder, repaired(down), 'kolab1', 'now');
-    const second = await runTimer(folder, first, 'kolab2', 'now');
-    const third = await runTimer(folder, second, 'kolab1', 'now');
+    const first = await runTimer(folder, repaired(down), 'kolab1', '+1 minute');
+    const second = await runTimer(folder, first, 'kolab2', '+1 minute');
+    const third = await runTimer(folder, second, 'kolab1', '+1 minute');
     const ids = (places: readonly string[]): string[] => places.map((place) => place.replace(/@.*/, ''));
     expect(ids(runningAfter(down, first, second, third))).toEqual(ids(runningAfter(await start())));
     expect([...second.actions, ...third.actions, ...failuresOf(third)]).toEqual([]);
@@ -114,21 +114,47 @@ describe.skipIf(!hasTools('crm_simulate', 'cibadmin'))('the retry of failed star
 
   test.each([
     ['was there long before', '-10 minutes', ['p_ldap@kolab1']],
-    ['was there before Pacemaker', '-2 hours', ['p_ldap@kolab1']],
+    ['came just before the failure', '-30 seconds', ['p_ldap@kolab1']],
     ['is still missing', '', ['p_ldap@kolab1']],
-    ['was mounted again much later', '+1 hour', ['p_ldap@kolab1']],
     ['came after the failure', '+1 minute', []],
+    ['came an hour after the failure', '+1 hour', []],
   ])('while the service runs elsewhere, on a node whose storage %s', async (_, arrival, failures) => {
     const { folder, start } = open(templateDesign('nas'));
     const after = await runTimer(folder, await start('p_ldap@kolab1'), 'kolab1', arrival);
     expect([after.actions, failuresOf(after)]).toEqual([[], failures]);
   });
 
+  test('keeps a failure when the storage is mounted again', async () => {
+    const { folder, start } = open(templateDesign('nas'));
+    const seen = await runTimer(folder, await start('p_ldap@kolab1'), 'kolab1', '-10 minutes');
+    const after = await runTimer(folder, seen, 'kolab1', '+1 minute');
+    expect([after.actions, failuresOf(after)]).toEqual([[], ['p_ldap@kolab1']]);
+  });
+
+  test('does not take a mount that appears for a moment for the arrival of the storage', async () => {
+    const { folder, start } = open(templateDesign('glusterfs'));
+    const seen = await runTimer(folder, await start('p_ldap@kolab1'), 'kolab1', '-60 seconds', '-59 seconds');
+    const after = await runTimer(folder, seen, 'kolab1', '+1 minute');
+    expect([failuresOf(seen), after.actions, failuresOf(after)]).toEqual([['p_ldap@kolab1'], [], []]);
+  });
+
+  test('keeps a failure while the storage that came later is away again', async () => {
+    const { folder, start } = open(templateDesign('nas'));
+    await runTimer(folder, await start(), 'kolab1', '+1 minute');
+    expect(failuresOf(await runTimer(folder, await start('p_ldap@kolab1'), 'kolab1'))).toEqual(['p_ldap@kolab1']);
+  });
+
+  test.each(['nas', 'san'])('keeps the failure of a resource of %s that does not need the late storage', async (id) => {
+    const { folder, start } = open(templateDesign(id));
+    const after = await runTimer(folder, await start('p_ip_kolab@kolab1'), 'kolab1', '+1 minute');
+    expect([after.actions, failuresOf(after)]).toEqual([[], ['p_ip_kolab@kolab1']]);
+  });
+
   test('causes no failback', async () => {
     const design = templateDesign('nas');
     const [{ id }] = engine.analyze(design).index.all(Cluster);
     const { folder, start } = open(patchElement(design, id, { stickiness: 0 }));
-    const after = await runTimer(folder, repaired(await start('p_ldap@kolab1')), 'kolab1', 'now');
+    const after = await runTimer(folder, repaired(await start('p_ldap@kolab1')), 'kolab1', '+1 minute');
     expect([after.actions, failuresOf(after)]).toEqual([[], ['p_ldap@kolab1']]);
   });
 

@@ -60,25 +60,30 @@ Description=Repeat the failed starts of the cluster
 Type=oneshot
 ExecStart=/bin/bash /${RETRY_PATH}
 TimeoutStartSec=900
+RuntimeDirectory=quorate-starts
+RuntimeDirectoryPreserve=yes
 LogLevelMax=notice
 SyslogLevel=notice`,
 };
 
 /** A `failure-timeout` would admit a resource to its node again without trying it there, and even if that moves its whole group. */
 function retryScript(plan: ClusterPlan, serverId: ElementId, paths: PathContext): string {
-  const array = (words: readonly string[]): string => `(${words.map((word) => `\n  ${quoteShell(word)}`).join('')}\n)`;
+  const array = (words: readonly string[]): string => `(${words.map((word) => `\n  ${word}`).join('')}\n)`;
+  const storage = [...remoteStorageUnits(plan, serverId, paths)].map(
+    ([id, units]) => `[${quoteShell(id)}]=${quoteShell(units.join(' '))}`,
+  );
   return `#!/bin/bash
 # Repeats a failed start if Pacemaker's scheduler predicts that this interrupts no running service. A failure is cleared
-# only to try that node again, or because the storage of the node was late. Every other failure stays visible.
+# only to try that node again, or because it is older than the storage of its resource there. Every other failure stays visible.
 # shellcheck disable=SC2016 # the awk programs
 set -euo pipefail
 export LC_ALL=C
 systemctl is-active --quiet pacemaker || exit 0
 
 # Resources that serve no client by themselves.
-MOVABLE=${array(movableIds(plan, paths))}
-# The remote storage of this node.
-STORAGE=${array(remoteStorageUnits(serverId, paths))}
+MOVABLE=${array(movableIds(plan, paths).map(quoteShell))}
+# The remote storage that each resource needs on this node, as systemd units.
+declare -A STORAGE=${array(storage)}
 
 ${retryStarts.trimEnd()}`;
 }

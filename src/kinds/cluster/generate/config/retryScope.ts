@@ -1,8 +1,16 @@
-import type { ElementId } from '#core/model/element.ts';
+import { isA, type ElementId } from '#core/model/element.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import type { PathContext } from '#core/storage/offer.ts';
 import { mountUnitName } from '#formats/systemd.ts';
-import { FloatingAddress, GROUP_RANK, isMountedAtBoot, mountsOn, Service } from '#kinds/common/index.ts';
+import {
+  FloatingAddress,
+  GROUP_RANK,
+  isMountedAtBoot,
+  Mount,
+  mountsOfService,
+  rawStorageOf,
+  Service,
+} from '#kinds/common/index.ts';
 import type { Unit } from '../../model/units.ts';
 import type { ClusterPlan } from './planCluster.ts';
 
@@ -30,14 +38,38 @@ function isExport({ form }: ManagedResource): boolean {
   return form.type === 'member' && form.rank >= GROUP_RANK.share && form.rank < GROUP_RANK.address;
 }
 
-/** The systemd units that become active when remote storage reaches a server: its network mounts and its LUNs. */
-export function remoteStorageUnits(serverId: ElementId, paths: PathContext): readonly string[] {
+/** For each primitive that needs remote storage on a server, the systemd units that become active when it arrives there. */
+export function remoteStorageUnits(
+  { units, fences, ids }: ClusterPlan,
+  serverId: ElementId,
+  paths: PathContext,
+): ReadonlyMap<string, readonly string[]> {
+  const users = [
+    ...fences.map(({ id, device }) => ({ id, elementIds: device.diskIds ?? [] })),
+    ...units
+      .flatMap(({ resources }) => resources)
+      .map(({ id, elementIds }) => ({ id: ids.primitiveOf(id), elementIds })),
+  ];
+  return new Map(
+    users.flatMap(({ id, elementIds }) => {
+      const needed = [...new Set(elementIds.flatMap((elementId) => unitsBelow(elementId, serverId, paths)))];
+      return id === undefined || needed.length === 0 ? [] : [[id, needed] as const];
+    }),
+  );
+}
+
+/** The network mounts of /etc/fstab and the LUNs on which a service, a mount or a piece of storage rests on a server. */
+function unitsBelow(id: ElementId | undefined, serverId: ElementId, paths: PathContext): readonly string[] {
   const { index } = paths;
-  const mounts = mountsOn(index, serverId)
-    .filter((mount) => isMountedAtBoot(mount, index) && paths.systemPath(mount.sourceId, serverId)?.share)
-    .map(({ path }) => mountUnitName(path));
-  const devices = index.elements
-    .flatMap(({ id }) => paths.systemPath(id, serverId)?.scsi?.device ?? [])
-    .map((device) => mountUnitName(device).replace(/\.mount$/, '.device'));
-  return [...new Set([...mounts, ...devices])];
+  const element = index.get(id);
+  const below = (all: readonly (ElementId | undefined)[]): readonly string[] =>
+    all.flatMap((one) => unitsBelow(one, serverId, paths));
+  if (isA(Service, element))
+    return below([...mountsOfService(element, serverId, index).map((mount) => mount.id), ...rawStorageOf(element)]);
+  if (isA(Mount, element)) {
+    if (!paths.systemPath(element.sourceId, serverId)?.share) return below([element.sourceId]);
+    return isMountedAtBoot(element, index) ? [mountUnitName(element.path)] : [];
+  }
+  const device = paths.systemPath(id, serverId)?.scsi?.device;
+  return device === undefined ? below(paths.restsOn(id)) : [mountUnitName(device).replace(/\.mount$/, '.device')];
 }

@@ -69,23 +69,28 @@ starts_safely() {
     END { exit !(starts && !interrupts) }'
 }
 
-# active_since UNIT: prints the time in seconds, and fails if the unit is not active.
-active_since() {
-  local since
-  systemctl is-active --quiet -- "$1" && since=$(TZ=UTC systemctl show --property ActiveEnterTimestamp --value -- "$1") &&
-    [ -n "$since" ] && date --date "$since" +%s
+# record_arrivals: notes when each storage unit first became active since the boot, so that a later remount excuses no
+# failure. It must have held for 10 s, because a GlusterFS mount appears for a moment even if it fails.
+record_arrivals() {
+  local units unit since
+  read -r -a units <<<"${STORAGE[*]-}"
+  for unit in "${units[@]}"; do
+    [ ! -s "$ARRIVALS/$unit" ] && systemctl is-active --quiet -- "$unit" || continue
+    since=$(TZ=UTC systemctl show --property ActiveEnterTimestamp --value -- "$unit")
+    [ -n "$since" ] && since=$(date --date "$since" +%s) || continue
+    ((since + 10 > $(date +%s))) || echo "$since" >"$ARRIVALS/$unit"
+  done
 }
 
-# lacked_storage TIME: succeeds if remote storage reached this node within 15 minutes after that time. Storage that was
-# late for Pacemaker gets two more minutes, for the grace period of NFS and the remaining bricks or paths.
+# lacked_storage ID TIME: succeeds if the resource has its remote storage on this node now, and did not have all of it yet at that time.
 lacked_storage() {
-  local unit arrival started
-  started=$(active_since pacemaker.service) || return
-  for unit in "${STORAGE[@]}"; do
-    arrival=$(active_since "$unit") || continue
-    (($1 < arrival - 900 || $1 > arrival + (arrival > started + 15 ? 120 : 0))) || return 0
+  local units unit status=1
+  read -r -a units <<<"${STORAGE[$1]-}"
+  for unit in "${units[@]}"; do
+    [ -s "$ARRIVALS/$unit" ] && systemctl is-active --quiet -- "$unit" || return
+    (($2 >= $(<"$ARRIVALS/$unit"))) || status=0
   done
-  return 1
+  return "$status"
 }
 
 # is_coordinator: only one node repeats starts, so that each is really tried.
@@ -93,6 +98,8 @@ is_coordinator() {
   [ "$(read_cib '/<cib / { dc = attribute("dc-uuid") } /<node_state / && attribute("id") == dc { print attribute("uname") }')" = "$NODE" ]
 }
 
+ARRIVALS=${RUNTIME_DIRECTORY:-/run/quorate-starts}
+record_arrivals
 WORK=$(mktemp -d)
 trap 'rm -rf "$WORK"' EXIT
 NODE=$(crm_node --name)
@@ -102,7 +109,7 @@ failures >"$WORK/failures"
 while read -r -u 3 time id node operation interval; do
   retry=false late=false
   if [ "$operation" = start ] && is_coordinator; then retry=true; fi
-  if [ "$operation" != stop ] && [ "$node" = "$NODE" ] && lacked_storage "$time"; then late=true; fi
+  if [ "$operation" != stop ] && [ "$node" = "$NODE" ] && lacked_storage "$id" "$time"; then late=true; fi
   $retry || $late || continue
   for ((tries = 0; ; tries++)); do
     ! is_idle || break

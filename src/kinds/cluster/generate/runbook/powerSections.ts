@@ -61,7 +61,7 @@ function retries({ name }: ClusterPlan): string {
   return `## Cluster ${name}: a resource stays stopped
 
 Every ${RETRY_SECONDS} s, \`${RETRY_TIMER}\` repeats each failed start, unless that would interrupt a running service or the resource has its own
-\`failure-timeout\`. It also clears the failures from the time when a node's network mounts or LUNs were late. \`journalctl -u quorate-starts\` shows what it did.
+\`failure-timeout\`. It also clears a failure from before the network mount or LUN of that resource had reached the node after its boot. \`journalctl -u quorate-starts\` shows what it did.
 
 Any other failure stays, and \`80-verify.sh --health\` warns of it. Once the cause is gone, run \`crm_resource --cleanup\`. That can move services.
 

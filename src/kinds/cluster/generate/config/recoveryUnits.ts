@@ -69,6 +69,7 @@ SyslogLevel=notice`,
 /** A `failure-timeout` would admit a resource to its node again without trying it there, and even if that moves its whole group. */
 function retryScript(plan: ClusterPlan, serverId: ElementId, paths: PathContext): string {
   const array = (words: readonly string[]): string => `(${words.map((word) => `\n  ${word}`).join('')}\n)`;
+  // Sorted, so that another order of the resources does not change the file.
   const storage = [...remoteStorageUnits(plan, serverId, paths)].map(
     ([id, units]) => `[${quoteShell(id)}]=${quoteShell(units.join(' '))}`,
   );
@@ -83,7 +84,7 @@ systemctl is-active --quiet pacemaker || exit 0
 # Resources that serve no client by themselves.
 MOVABLE=${array(movableIds(plan, paths).map(quoteShell))}
 # The remote storage that each resource needs on this node, as systemd units.
-declare -A STORAGE=${array(storage)}
+declare -A STORAGE=${array(storage.toSorted())}
 
 ${retryStarts.trimEnd()}`;
 }

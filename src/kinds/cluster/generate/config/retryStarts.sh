@@ -71,6 +71,7 @@ starts_safely() {
 
 # record_arrivals: notes when each storage unit first became active since the boot, so that a later remount excuses no
 # failure. It must have held for 10 s, because a GlusterFS mount appears for a moment even if it fails.
+# shellcheck disable=SC2015 # a unit is skipped if either test fails
 record_arrivals() {
   local units unit since
   read -r -a units <<<"${STORAGE[*]-}"

@@ -45,7 +45,7 @@ test('the line and frame styles are saved with the design and apply to exports',
   await expect(frame).not.toHaveAttribute('fill', PAPER);
   await expect.poll(() => workbench.bow()).toBeGreaterThan(2);
   await workbench.part(testIds.inspector).getByLabel('Line style').focus();
-  await page.keyboard.type('Straight');
+  await page.keyboard.press('s');
   await expect.poll(() => workbench.bow()).toBeLessThan(0.1);
 });
 

@@ -158,7 +158,8 @@ test('browser shortcuts are not intercepted, and single-key shortcuts can be tur
 
   await reach(page.getByRole('button', { name: 'Preferences' }));
   await page.keyboard.press('Enter');
-  await page.keyboard.type('disa');
+  await expect(page.getByRole('menuitemradio').first()).toBeFocused();
+  await page.keyboard.press('End');
   await expect(page.getByRole('menuitemradio', { name: 'Disabled' })).toBeFocused();
   await page.keyboard.press('Enter');
   const undo = (await workbench.part(testIds.undo).getAttribute('aria-label')) ?? '';

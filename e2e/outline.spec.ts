@@ -28,8 +28,11 @@ test('type-ahead jumps to the matching name, even if its letters are shortcuts @
   await workbench.startFrom('NAS');
   const rows = workbench.part(testIds.outline).getByRole('treeitem');
   await rows.first().focus();
-  await page.clock.install();
+  // The clock stands still between the letters, because a pause would end the word.
+  await page.clock.install({ time: 0 });
+  await page.clock.pauseAt(120_000);
   await page.keyboard.type('sm');
+  await page.clock.resume();
   await expect(rows.filter({ hasText: 'SMTP' })).toBeFocused();
   await expect(workbench.part(testIds.menu)).toHaveCount(0);
   // Past the pause that ends a typed word.

@@ -14,6 +14,7 @@ const pair = (first: string, second = first, id = 'lun') => ({
 fileRuleCases(rule, {
   bad: {
     'one serial number twice': [pair('scsi_sn=abc'), 'primitive lun2'],
+    'the default of another LUN': [pair('', 'scsi_sn=333f8b44'), 'primitive lun2'],
     'ids that tgt cuts to the same SCSI ID': [pair('implementation=tgt', undefined, 'p_iscsi_database_'), 'database_2'],
   },
   good: {

@@ -1,3 +1,5 @@
+import { md5 } from '@noble/hashes/legacy.js';
+import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { memoize } from '#core/lazy.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { defineRule, type RuleContext } from '#core/rules/rule.ts';
@@ -62,7 +64,7 @@ function isUnit({ agent }: CibPrimitive): boolean {
   return agent.type === 'iSCSILogicalUnit';
 }
 
-/** By default, the serial number is a hash of the resource id, and the SCSI ID is its first 16 characters. LIO has no SCSI ID. */
+/** By default, the serial number is the start of the MD5 digest of the resource id, and the SCSI ID is the first 16 characters of that id. LIO has no SCSI ID. */
 function identitiesOf({ id, parameters }: CibPrimitive): readonly Pick<Identity, 'name' | 'value' | 'isDefault'>[] {
   const read = (name: Identity['name'], derived: string): Pick<Identity, 'name' | 'value' | 'isDefault'> => {
     const given = lastOptionValue(parameters, name);
@@ -71,7 +73,8 @@ function identitiesOf({ id, parameters }: CibPrimitive): readonly Pick<Identity,
   // A device that is passed through reports its own identity.
   if (lastOptionValue(parameters, 'liot_bstype') === 'pscsi') return [];
   const hasScsiId = /^(?:tgt|iet)$/.test(lastOptionValue(parameters, 'implementation') ?? '');
-  const identities = [read('scsi_sn', `hash of ${id}`), ...(hasScsiId ? [read('scsi_id', id.slice(0, 16))] : [])];
+  const serial = bytesToHex(md5(utf8ToBytes(id))).slice(0, 8);
+  const identities = [read('scsi_sn', serial), ...(hasScsiId ? [read('scsi_id', id.slice(0, 16))] : [])];
   return identities.filter(({ value }) => value !== '');
 }
 

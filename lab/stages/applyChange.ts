@@ -186,7 +186,14 @@ async function runScript(
   const config = join(folder, 'ssh_config');
   await writeFile(config, `Include ${join(runFolder, 'ssh_config')}\n${aliases}`);
   // The image has the package of the added service, so the service has been running since the last boot.
-  const command = ['env', 'CONFIRM=nginx', `QUORATE_SSH=ssh -F ${config}`, join(folder, 'plan/apply.sh'), '--yes'];
+  // The guests have no firewall, and a plan cannot close the ports of an imported cluster on a new node.
+  const command = [
+    'env',
+    'CONFIRM=nginx open-ports',
+    `QUORATE_SSH=ssh -F ${config}`,
+    join(folder, 'plan/apply.sh'),
+    '--yes',
+  ];
   return attempt(command, {
     seconds: APPLY_SECONDS,
     log: join(folder, 'apply.log'),

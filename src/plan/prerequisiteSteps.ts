@@ -34,7 +34,7 @@ export function prerequisiteSteps(context: ChangeContext, used: readonly UsedTex
         ...(side === context.after && context.blankIds.has(hostId) ? leavingSources(protocol, range, context) : []),
       ].map((one) => `${protocol} ${range} ${quoteShell(one)}`),
     ),
-    ...closablePorts(side, hostId, context).map(({ protocol, ports: range }) => `${protocol} ${range}`),
+    ...(side === context.after ? closingItems(hostId, context) : []),
   ]);
   const isKnown = (item: string): boolean => !isStandIn(item.split(' ')[2] ?? '', context);
   const ports = allPorts.flatMap(({ hostIds, items }) =>
@@ -58,9 +58,9 @@ export function prerequisiteSteps(context: ChangeContext, used: readonly UsedTex
       ...common,
       phase: 'network',
       title: `Open the ports ${describePorts(items)}`,
-      explanation: `Without firewalld or ufw, a port that is new is closed to all other hosts with nftables.${context.before.index.design.imported ? ' It allows the hosts of the design, so add any other clients yourself.' : ''}`,
+      explanation: `Without firewalld or ufw, a port that is new is closed to all other hosts with nftables, or the step stops if not all its clients are known.${context.before.index.design.imported ? ' It allows the hosts of the design, so add any other clients yourself.' : ''}`,
       hostIds,
-      commands: ['keep_file "$STATE/$DESIGN/ports"', 'detect_firewall', ...items.map(commandFor), 'load_filter'],
+      commands: ['keep_file "$STATE/$DESIGN/ports"', 'detect_firewall', ...portCommands(items), 'load_filter'],
       check: 'detect_firewall',
       undo: ['close_new_ports'],
       provides: [facts.ports],
@@ -75,19 +75,32 @@ export function prerequisiteSteps(context: ChangeContext, used: readonly UsedTex
   ];
 }
 
+/** Takes the place of the source in the item of a port that needs protection, but that the plan cannot close. */
+const UNKNOWN_CLIENTS = '?';
+
 /**
- * A plan restricts only the ports that are new, and whose sources are all known. One that an imported cluster uses stays as it is,
- * also on a new host, because it may have clients that the design lacks.
+ * A plan restricts only the ports that are new on a host. It cannot close one that has a source without an address, or that an imported
+ * cluster uses on another host, because that would lock out the clients that the design lacks.
  */
-function closablePorts(side: ChangeSide, hostId: ElementId, context: ChangeContext): readonly OpenPort[] {
-  const { ports } = side.deployment;
-  if (side === context.before) return ports.filter((port) => port.hostId === hostId || side.index.design.imported);
-  return ports.filter(
-    (port) =>
-      port.hostId === hostId &&
-      isRestricted(port, side.deployment) &&
-      !port.from.some((source) => isStandIn(source, context)),
-  );
+function closingItems(hostId: ElementId, context: ChangeContext): readonly string[] {
+  const { before, after } = context;
+  const nameOf = ({ protocol, ports }: OpenPort): string => `${protocol} ${ports}`;
+  const inUse = before.deployment.ports.filter((port) => port.hostId === hostId).map(nameOf);
+  const imported = before.index.design.imported ? before.deployment.ports.map(nameOf) : [];
+  return after.deployment.ports.flatMap((port) => {
+    const name = nameOf(port);
+    if (port.hostId !== hostId || inUse.includes(name) || !isRestricted(port, after.deployment)) return [];
+    const hasUnknownClients = imported.includes(name) || port.from.some((source) => isStandIn(source, context));
+    return hasUnknownClients ? `${name} ${UNKNOWN_CLIENTS}` : name;
+  });
+}
+
+function portCommands(items: readonly string[]): readonly string[] {
+  const exposed = items.filter((item) => item.endsWith(` ${UNKNOWN_CLIENTS}`));
+  return [
+    ...(exposed.length > 0 ? [`need_firewall_for ${quoteShell(describePorts(exposed))}`] : []),
+    ...items.filter((item) => !exposed.includes(item)).map(commandFor),
+  ];
 }
 
 function commandFor(item: string): string {

@@ -286,8 +286,9 @@ describe.skipIf(!hasTools('glusterd', 'mkfs.xfs', 'unshare', 'nsenter'))('a plan
     const target = without(patched(withSpare(current, '/dev/vdc'), { [id]: fields }), serverId);
     await crash('n1', `${DAEMON_PIDS} ${BRICK_PIDS}`);
     servers = ['n2', 'n3'];
-    const { code, output } = await apply(current, target, 'CONFIRM=gv0');
+    const { code, output } = await apply(current, target, 'CONFIRM=gv0 open-ports');
     expect(code, output).toBe(0);
+    expect(output).toContain('accepted with CONFIRM=open-ports');
     servers.push(SPARE);
     expect(await mailIn(SPARE, fields.path)).toBe(mail);
     for (const host of servers) expect(await succeed(lab, host, 'gluster pool list')).not.toMatch(/n1|Disconnected/);

@@ -34,6 +34,22 @@ test.each([
 });
 
 test.each([
+  ['a design closes its ports', pair, /^restrict_ports 2224\/tcp$/, /^need_firewall_for/],
+  ['an import needs a firewall', imported, /^need_firewall_for .*2224\/tcp/, /^restrict_ports/],
+])('a node that is added to %s', (_, current, wanted, unwanted) => {
+  const { steps } = planOf(current, withThirdNode(current));
+  const commandsOn = (host) => steps.flatMap(({ hosts, commands }) => (hosts.includes(host) ? commands : []));
+  expect(commandsOn('carol')).toContainEqual(expect.stringMatching(wanted));
+  expect(commandsOn('carol')).not.toContainEqual(expect.stringMatching(unwanted));
+  expect(commandsOn('alice')).not.toContainEqual(expect.stringMatching(/^(need_firewall_for|restrict_ports)/));
+});
+
+test('a blank node that replaces one of an import needs a firewall', () => {
+  const commands = planOf(imported, imported, 'bob').steps.flatMap((step) => step.commands);
+  expect(commands).toContainEqual(expect.stringMatching(/^need_firewall_for .*7788\/tcp/));
+});
+
+test.each([
   ['nas', 'kolab1'],
   ['glusterfs', 'kolab2'],
   ['groupware', 'alice'],

@@ -52,6 +52,10 @@ describe.concurrent.skipIf(!hasTools(...PLAN_LAB_TOOLS))('apply.sh', () => {
       hosts.takeLog();
       expect(await hosts.apply(['--yes'])).toMatchObject({
         code: 1,
+        output: expect.stringMatching(/no firewall is active, so every host could reach .*7788\/tcp/),
+      });
+      expect(await hosts.apply(['--yes'], '', ['CONFIRM=open-ports'])).toMatchObject({
+        code: 1,
         output: expect.stringContaining('bob does not reach all other nodes'),
       });
       await hosts.run('bob', '! systemctl is-active pacemaker && ! systemctl is-active corosync && rm /run/nodes');

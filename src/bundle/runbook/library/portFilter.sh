@@ -16,6 +16,12 @@ restrict_ports() {
   say "  closed to all other hosts: $*"
 }
 
+# need_firewall_for PORTS: exits unless a firewall is active. It is for ports that cannot be closed, because not all their clients are known.
+need_firewall_for() {
+  [ "$FIREWALL" != nft ] ||
+    need_consent open-ports "no firewall is active, so every host could reach $1. Not all their clients are known, so the plan cannot close them. Start firewalld or ufw, and allow the clients that the design lacks"
+}
+
 # add_to_filter RULE: the rule starts with its chain. It takes effect with load_filter.
 add_to_filter() {
   want_rule "nft $1"

@@ -78,7 +78,7 @@ export interface Simulation {
   readonly report: string;
 }
 
-/** An error that is not waived, or another finding whose rule declares an effect. */
+/** An error, or another finding whose rule declares an effect. */
 export interface Defect {
   readonly ruleId: string;
   readonly elementId: string;
@@ -88,6 +88,7 @@ export interface Defect {
     readonly type:
       | 'prevents-start'
       | 'prevents-failover'
+      | 'loses-clients'
       | 'prevents-fencing'
       | 'fakes-fencing'
       | 'corrupts-data'

@@ -50,14 +50,13 @@ describe('XFS on dual-primary', () => {
     expect([words.includes('corrupted'), words.includes('running')]).toEqual([true, false]);
   });
 
-  test('is only named once it is waived', () => {
+  test('is the same once it is waived', () => {
     const waivers = report.defects.map(({ ruleId, elementId }) => [
       waiverKey(ruleId, elementId),
       { ruleId, elementId, reason: 'Test' },
     ]);
     const waived = reportOf({ ...design, waivers: Object.fromEntries(waivers) });
-    expect(waived.services[0].availability).toBeGreaterThan(0.999);
-    expect(waived.warnings[0]).toContain('because of this waived error');
+    expect([waived.services, waived.warnings]).toEqual([report.services, report.warnings]);
   });
 });
 

@@ -4,6 +4,7 @@ import type { ElementId } from './element.ts';
  * What a rule's finding means for an element and for everything in it or on it:
  * - `prevents-start`: the cluster, storage, remote copy, mount, service or address does not start;
  * - `prevents-failover`: it runs only on its preferred server;
+ * - `loses-clients`: clients reach it only on its preferred server;
  * - `prevents-fencing`: the fence device cannot fence;
  * - `fakes-fencing`: it reports success without stopping its target, so no further fencing level is tried;
  * - `corrupts-data`: the data is corrupted even without a failure;
@@ -12,6 +13,7 @@ import type { ElementId } from './element.ts';
 export const EFFECTS = [
   'prevents-start',
   'prevents-failover',
+  'loses-clients',
   'prevents-fencing',
   'fakes-fencing',
   'corrupts-data',
@@ -24,7 +26,7 @@ export interface Defect {
   readonly ruleId: string;
   readonly elementId: ElementId;
   readonly message: string;
-  /** Absent if the finding is waived, or if its rule declares no effect. */
+  /** Absent if its rule declares no effect. */
   readonly effect?: { readonly type: Effect; readonly elementIds: readonly ElementId[] };
   /** The author's reason for a waiver. */
   readonly waived?: string;
@@ -44,6 +46,7 @@ export const NO_EFFECTS: Effects = collectEffects(() => []);
 const CONSEQUENCES: Readonly<Record<Effect, string>> = {
   'prevents-start': 'What it affects does not start.',
   'prevents-failover': 'What it affects does not fail over.',
+  'loses-clients': 'After a failover, clients cannot reach it.',
   'prevents-fencing': 'Fencing with this device fails.',
   'fakes-fencing': 'Fencing with this device does not stop the node.',
   'corrupts-data': 'The data is corrupted.',
@@ -57,9 +60,9 @@ const MAX_NAMED = 10;
 export function describeDefects(defects: readonly Defect[], most = MAX_NAMED): readonly string[] {
   const sentences = defects
     .toSorted((a, b) => Number(!a.effect) - Number(!b.effect))
-    .map(({ ruleId, message, effect, waived }) => {
-      if (effect) return `${message} ${CONSEQUENCES[effect.type]} (${ruleId})`;
-      return `${message} The results may not hold ${waived === undefined ? 'until this error is fixed' : 'because of this waived error'}. (${ruleId})`;
+    .map(({ ruleId, message, effect }) => {
+      const consequence = effect ? CONSEQUENCES[effect.type] : 'The results may not hold until this error is fixed.';
+      return `${message} ${consequence} (${ruleId})`;
     });
   const more = sentences.length - most;
   return more > 1 ? [...sentences.slice(0, most), `The findings list ${more} more.`] : sentences;

@@ -9,6 +9,7 @@ export const rule = definePacemakerRule({
   id: 'cluster/fence-agent-mismatch',
   title: 'Fence agent or parameter is not known',
   severity: 'warning',
+  effect: 'prevents-fencing',
   remedy:
     'Correct the agent name, fencing method or agent parameters. If your version of the agent differs, waive this finding.',
   sources: [{ title: 'stonith_admin(8), --metadata' }, { title: 'pacemaker-fenced(7)' }],
@@ -21,17 +22,25 @@ export const rule = definePacemakerRule({
       return [
         {
           message: `${device.name} uses the STONITH plugin ${agent}, which Quorate cannot check or include in a bundle.`,
+          effect: null,
         },
       ];
     if (!isFenceAgentName(agent)) return [];
     if (!FENCE_AGENTS.has(agent))
-      return [{ message: `${device.name} uses ${agent}, which is not among the agents that Quorate can check.` }];
+      return [
+        {
+          message: `${device.name} uses ${agent}, which is not among the agents that Quorate can check.`,
+          effect: null,
+        },
+      ];
     const staysOn = /^fence_(scsi|mpath)$/.test(agent) && !fencesStorage(device);
+    const message = `The fencing method of ${device.name} is power control, but ${agent} only revokes storage access.`;
+    // Only for a drawn device is the fault certain, as with `cluster/fence-parameter-invalid`.
+    const effect = device.imported ? null : 'prevents-fencing';
+    const problems = mayHaveOtherVersion(device, design) ? parameterProblems(device) : [];
     return [
-      ...(mayHaveOtherVersion(device, design) ? parameterProblems(device) : []),
-      ...(staysOn
-        ? [`The fencing method of ${device.name} is power control, but ${agent} only revokes storage access.`]
-        : []),
-    ].map((message) => ({ message }));
+      ...problems.map((problem) => ({ message: problem, effect }) as const),
+      ...(staysOn ? [{ message, effect: null }] : []),
+    ];
   },
 });

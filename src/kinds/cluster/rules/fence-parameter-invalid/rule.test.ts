@@ -33,5 +33,7 @@ test('a waiver that an earlier release stored still applies', () => {
   const waivers = { [`${ruleId} fence-alice`]: { ruleId, elementId: 'fence-alice', reason: 'Newer agent' } };
   const found = (one) => engine.analyze(one).findings.filter(({ message }) => message.includes('"newer"'));
   expect(found(design)).toMatchObject([{ ruleId: rule.id }]);
-  expect(found({ ...design, waivers })).toMatchObject([{ ruleId, waived: 'Newer agent' }]);
+  expect(found({ ...design, waivers })).toMatchObject([
+    { ruleId, waived: 'Newer agent', effect: found(design)[0].effect },
+  ]);
 });

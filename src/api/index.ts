@@ -112,7 +112,7 @@ export function analyze(design: Design, { order = 2 }: AnalyzeOptions = {}): Res
   return JSON.parse(JSON.stringify(analyzeResilience(engine.simulate(toEngineDesign(design)), order))) as Resilience;
 }
 
-/** Analyzes designs like for like: with the assumptions of the first, and with implied sites, racks and power feeds. */
+/** Analyzes several designs. Each has the figures that `analyze` gives it. */
 export function compare(designs: readonly Design[], { order = 2 }: AnalyzeOptions = {}): Resilience[] {
   if (!Array.isArray(designs)) throw invalidOption('designs', 'expected an array of designs.');
   if (![1, 2, 3].includes(order)) throw invalidOption('order', 'expected 1, 2 or 3.');

@@ -8,18 +8,17 @@ import { ancestorsOf } from '#core/model/ancestorsOf.ts';
 import type { Component, ServiceResilience, SingleFailure } from '#core/resilience/report.ts';
 import { mainSubjects } from '#core/resilience/reportRows.ts';
 import { isOutage } from '#core/resilience/serviceStatus.ts';
-import { findShortfalls } from '#core/resilience/shortfalls.ts';
 import { formatName, formatNames, joinFirstNames, joinNames } from '#core/rules/formatNames.ts';
-import { isBlocking } from '#core/rules/runRules.ts';
 import { list, paragraph, type Block, type Passage } from '#formats/document.ts';
-import { describeShortfalls } from '#formats/resilience/describeShortfalls.ts';
 import {
   formatAvailability,
   formatDowntime,
+  formatDowntimes,
   formatDuration,
   formatOutageInterval,
 } from '#formats/resilience/figures.ts';
-import { describeTakeover } from '#formats/resilience/reportSections.ts';
+import { judgeGoal } from '#formats/resilience/judgeGoal.ts';
+import { describeTakeover, UNFENCED_NOTE } from '#formats/resilience/reportSections.ts';
 import { locationsOf, Server, Service } from '#kinds/common/index.ts';
 import { explanationsOf } from './explainDesign.ts';
 import type { Facts } from './facts.ts';
@@ -51,6 +50,7 @@ const SORTS: Readonly<Record<ComponentClass, string>> = {
   controller: 'controller port',
   path: 'SAN path',
   fenceDevice: 'fence device',
+  box: 'external system',
 };
 
 /** The text of the summary, before and after the main figure. */
@@ -205,7 +205,7 @@ function describeSurvival(facts: Facts): readonly Passage[] {
         switchable.length > 0 &&
           `After the failure of ${nameComponents(switchable, MAX_NAMED).replaceAll('; ', ' or ')}, an operator can switch to a standby.`,
         !hasSite &&
-          'The design does not place its servers in sites, so the loss of the whole site is not counted. If all are at one site, its loss stops everything and can destroy all copies of the data.',
+          'The design does not place its servers in sites. If all are at one site, its loss stops everything and can destroy all copies of the data.',
       ]
         .filter(Boolean)
         .join(' '),
@@ -230,7 +230,9 @@ function describeDowntime({ report }: Facts): readonly Passage[] {
     .toSorted((a, b) => (b.unavailability ?? 1) - (a.unavailability ?? 1));
   const sentences = [
     `${downtimeOf(worst)} per year${which}. That is ${formatAvailability(worst.availability)} availability, with an outage ${formatOutageInterval(worst.outagesPerYear)} on average.`,
-    ...users.map((one) => `For ${one.name}, it is ${downtimeOf(one)}.`),
+    `With the loss of a site, it is ${formatDowntime(worst.unavailabilityWithSiteLoss)}.`,
+    ...(worst.failures.some(({ isUnfenced }) => isUnfenced) ? [UNFENCED_NOTE] : []),
+    ...users.map((one) => `For ${one.name}, it is ${formatDowntimes(one)}.`),
     ...(worst.unavailabilityWithTakeover === null ? [] : [describeTakeover(worst)]),
     ...(client
       ? [`That leaves out the clients of the storage, such as ${client.name} with ${downtimeOf(client)}.`]
@@ -247,21 +249,19 @@ function describeVerdict({
   report,
 }: Facts): readonly Passage[] {
   if (!goal || mainSubjects(report).length === 0) return [];
-  const missed = describeShortfalls(findShortfalls(goal, report), report).map(({ text }) => text);
-  const isShallow = goal.maxDowntimeMinutes !== undefined && report.services.some(({ order }) => order < 2);
-  const verdict =
-    missed.length > 0
-      ? 'not met'
-      : findings.some(isBlocking)
-        ? 'not met until the errors are fixed'
-        : isShallow
-          ? 'met for single failures; pairs were not searched'
-          : 'met';
+  const { verdict, missed, omissions } = judgeGoal(goal, report, findings);
   const more = missed.length > MAX_SHORTFALLS ? [`It is missed in ${missed.length - MAX_SHORTFALLS} more ways.`] : [];
   return [
     {
       lead: `The goal is ${verdict}:`,
-      text: [`${describeGoal(goal)}.`, ...missed.slice(0, MAX_SHORTFALLS), ...more].join(' '),
+      text: [
+        `${describeGoal(goal)}.`,
+        ...missed.slice(0, MAX_SHORTFALLS),
+        ...more,
+        ...(missed.length > 0 ? [] : [omissions]),
+      ]
+        .join(' ')
+        .trim(),
     },
   ];
 }

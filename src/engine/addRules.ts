@@ -16,7 +16,7 @@ import type { EditorEngine } from './createEngine.ts';
 import { drawPart } from './drawPart.ts';
 import { findBreach } from './findBreach.ts';
 import { offerGestures } from './offerGestures.ts';
-import { addedOutages, applySafeFixes } from './safeFixes.ts';
+import { addedOutages, applySafeFixes, harmOf } from './safeFixes.ts';
 import { withDistinctNames } from './withDistinctNames.ts';
 
 export interface CheckedAnalysis extends Analysis {
@@ -36,7 +36,9 @@ export interface Engine extends EditorEngine {
   checkInSteps(design: Design): Steps<readonly Finding[]>;
   /** The message of a rule with `isInvariant` that the edit would break, if there is one. */
   findBreach(design: Design, edit: Edit): Steps<string | undefined>;
-  /** Applies the fixes that add no error, warning or single point of failure. */
+  /** The errors, warnings, single points of failure and outages that a change adds. Nothing with any of them is applied unasked. */
+  harmOf(before: Design, after: Design): readonly string[];
+  /** Applies the fixes that do no harm. */
   applySafeFixes(design: Design, options: Pick<Fixer, 'newId' | 'wants'>): FixResult;
   /** The single points of failure and the outages that an edit adds, as sentences. It simulates every failure in the changed groups. */
   addedOutages(before: Design, after: Design): readonly string[];
@@ -80,6 +82,7 @@ export function addRules(editor: EditorEngine, rules: readonly Rule[], analyses:
     findDefects,
     checkInSteps,
     findBreach: (design, edit) => findBreach(editor, rules, design, edit),
+    harmOf: (before, after) => harmOf(before, after, findingsOf, editor.analyze),
     applySafeFixes: (design, options) => applySafeFixes(design, { ...options, runChecks: findingsOf }, editor.analyze),
     addedOutages: (before, after) => addedOutages(editor.analyze(before), editor.analyze(after)),
     draw,

@@ -15,15 +15,29 @@ import { statusOf } from './resilience/serviceStatus.ts';
 import { nameOfSubject, reportSubjectsOf } from './resilience/subjects.ts';
 import { isFloating, Mount } from '#kinds/common/index.ts';
 
-/** Applies the fixes that add no error, warning or single point of failure to this design. */
-export function applySafeFixes(design: Design, fixer: Fixer, analyze: (design: Design) => Analysis): FixResult {
-  const findings = (before: Design, after: Design): readonly string[] =>
-    addedProblems(fixer.runChecks(before), fixer.runChecks(after)).map(({ message }) => message);
-  const outages = (before: Design, after: Design): readonly string[] => addedOutages(analyze(before), analyze(after));
+type Analyze = (design: Design) => Analysis;
+
+/** The guard for whatever changes a design by itself: the errors, warnings, single points of failure and outages that the change adds. */
+export function harmOf(
+  before: Design,
+  after: Design,
+  runChecks: Fixer['runChecks'],
+  analyze: Analyze,
+): readonly string[] {
+  return [...addedFindings(before, after, runChecks), ...addedOutages(analyze(before), analyze(after))];
+}
+
+/** Applies the fixes that pass the guard. */
+export function applySafeFixes(design: Design, fixer: Fixer, analyze: Analyze): FixResult {
+  const { runChecks } = fixer;
   // Simulating every failure is slow, so the fixes are judged one by one only if their sum adds an outage.
-  const all = fixDesign(design, { ...fixer, harmOf: findings });
-  if (outages(design, all.design).length === 0) return all;
-  return fixDesign(design, { ...fixer, harmOf: (...pair) => [...findings(...pair), ...outages(...pair)] });
+  const all = fixDesign(design, { ...fixer, harmOf: (...pair) => addedFindings(...pair, runChecks) });
+  if (addedOutages(analyze(design), analyze(all.design)).length === 0) return all;
+  return fixDesign(design, { ...fixer, harmOf: (...pair) => harmOf(...pair, runChecks, analyze) });
+}
+
+function addedFindings(before: Design, after: Design, runChecks: Fixer['runChecks']): readonly string[] {
+  return addedProblems(runChecks(before), runChecks(after)).map(({ message }) => message);
 }
 
 /** A sentence for each new single point of failure of something that worked before an edit, and one for what no longer works at all. */

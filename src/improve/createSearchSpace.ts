@@ -6,7 +6,6 @@ import { printDesign } from '#core/model/printDesign.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
 import { distanceFromGoal, findShortfalls } from '#core/resilience/shortfalls.ts';
 import type { SearchSpace } from '#core/resilience/smallestSet.ts';
-import { isBlocking } from '#core/rules/runRules.ts';
 import type { Remedy } from '#kinds/contract/remedy.ts';
 import { engine } from '#engine/engine.ts';
 import { analyzeResilience } from '#engine/resilience/analyzeResilience.ts';
@@ -23,8 +22,8 @@ export interface Variant {
 interface Node extends Variant {
   remedies(): readonly Remedy[];
   bound(): number;
-  /** Whether the variant can be saved and opened again. */
-  isValid(): boolean;
+  /** Whether the variant does no harm, and can be saved and opened again. */
+  isAllowed(): boolean;
 }
 
 export interface DesignSpace extends SearchSpace {
@@ -52,7 +51,7 @@ export function createSearchSpace(start: Design, goal: Goal, onWork?: (done: num
     design,
     ...(step && { step }),
     report: once(() => analyze(design, 2)),
-    isValid: once(() => engine.load(printDesign(design)).ok),
+    isAllowed: once(() => engine.load(printDesign(design)).ok && engine.harmOf(start, design).length === 0),
     remedies: once(() => remediesOf(design)),
     bound: once(() => distanceIn(analyze(design, 1))),
   });
@@ -81,13 +80,7 @@ export function createSearchSpace(start: Design, goal: Goal, onWork?: (done: num
         (a, b) => Number(addsServer.has(b)) - Number(addsServer.has(a)) || alone(a) - alone(b) || (a < b ? -1 : 1),
       ),
     );
-  const errorsOf = ({ design }: Variant): readonly string[] =>
-    engine.analyze(design).findings.flatMap((one) => (isBlocking(one) ? `${one.ruleId} ${one.elementId}` : []));
-  const known = new Set(errorsOf(root));
-  const isAllowed = (set: readonly string[]): boolean => {
-    const node = nodeOf(set);
-    return node !== undefined && node.isValid() && errorsOf(node).every((error) => known.has(error));
-  };
+  const isAllowed = (set: readonly string[]): boolean => nodeOf(set)?.isAllowed() === true;
   return {
     variantOf: nodeOf,
     isAllowed,

@@ -3,17 +3,17 @@ import { once } from '#core/lazy.ts';
 import { describeDefects } from '#core/model/defect.ts';
 import { withGoal, type Design } from '#core/model/design.ts';
 import type { Goal } from '#core/model/goal.ts';
+import { countedPoints } from '#core/resilience/countedCutSets.ts';
 import type { Metrics, Improvement, ImprovementStep } from '#core/resilience/improvement.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
 import { mainSubjects } from '#core/resilience/reportRows.ts';
-import { largestRisks } from '#core/resilience/risks.ts';
+import { largestRisks, REMEDIES } from '#core/resilience/risks.ts';
 import { findShortfalls, MINUTES_PER_YEAR } from '#core/resilience/shortfalls.ts';
 import { findSmallestSet } from '#core/resilience/smallestSet.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
-import { fixDesign } from '#core/rules/fixDesign.ts';
 import { isBlocking } from '#core/rules/runRules.ts';
-import { describeShortfalls } from '#formats/resilience/describeShortfalls.ts';
 import { formatDowntime, formatDuration } from '#formats/resilience/figures.ts';
+import { judgeGoal } from '#formats/resilience/judgeGoal.ts';
 import { engine } from '#engine/engine.ts';
 import { analyzeResilience } from '#engine/resilience/analyzeResilience.ts';
 import { addedMaterials } from '#engine/resilience/billOfMaterials.ts';
@@ -44,11 +44,7 @@ export function improveDesign(
     return fail(`The design has ${size} components that can fail. The search is limited to ${MAX_COMPONENTS[2]}.`);
   if (groups.every(({ paths }) => reportSubjectsOf(paths).length === 0))
     return fail('The design has no service, mount or storage to analyze.');
-  const fixed = fixDesign(design, {
-    runChecks: (one) => engine.analyze(one).findings,
-    newId: sequentialIds(design.elements),
-    wants: isBlocking,
-  });
+  const fixed = engine.applySafeFixes(design, { newId: sequentialIds(design.elements), wants: isBlocking });
   const space = createSearchSpace(fixed.design, goal, onProgress);
   const { set, isSmallest } = findSmallestSet(space);
   const [start, result] = [space.variantOf([]), space.variantOf(set)];
@@ -57,20 +53,26 @@ export function improveDesign(
   const original: Variant =
     fixLabels === '' ? start : { design, report: once(() => analyzeResilience(engine.simulate(design))) };
   const { findings } = engine.analyze(result.design);
-  const errors = findings.filter(isBlocking);
+  const errors = findings.filter(({ severity }) => severity === 'error');
+  const { isMet, missed, omissions } = judgeGoal(goal, result.report(), findings);
   const open = findings.filter(({ severity, waived }) => severity === 'warning' && waived === undefined);
   const limits = [
+    ...missed,
     ...limitsOf(goal, result.report()),
-    ...errors.map(({ message }) => `An error has no automatic fix: ${message}`),
+    ...errors.map(
+      ({ message, waived }) =>
+        `An error ${waived === undefined ? 'has no safe automatic fix' : 'is waived, but remains'}: ${message}`,
+    ),
   ];
   return succeed({
     goal,
-    isMet: limits.length === 0,
-    isSmallest: isSmallest && limits.length === 0,
+    isMet,
+    isSmallest: isSmallest && isMet,
     defects: original.report().defects,
     before: metricsOf(original.report()),
     steps: [...(fixLabels === '' ? [] : [stepTo(start, original, `Fix the errors: ${fixLabels}`)]), ...stepsTo(result)],
     limits,
+    omissions,
     warnings: [
       // `defects` and `limits` name the errors.
       ...result.report().warnings.slice(describeDefects(result.report().defects).length),
@@ -98,6 +100,7 @@ function stepTo(variant: Variant, before: Variant, label: string): ImprovementSt
 
 function metricsOf(report: ResilienceReport): Metrics {
   const services = mainSubjects(report);
+  const points = new Set(services.flatMap(countedPoints));
   const worst = (values: readonly (number | null)[], unit: number): number | null =>
     values.includes(null) ? null : Math.max(0, ...values.map(Number)) * unit;
   return {
@@ -105,11 +108,16 @@ function metricsOf(report: ResilienceReport): Metrics {
       services.map(({ unavailability }) => unavailability),
       MINUTES_PER_YEAR,
     ),
+    downtimeWithSiteLossMinutes: worst(
+      services.map(({ unavailabilityWithSiteLoss }) => unavailabilityWithSiteLoss),
+      MINUTES_PER_YEAR,
+    ),
     worstRtoSeconds: worst(
       services.map(({ worstRtoSeconds }) => worstRtoSeconds),
       1,
     ),
-    singlePointsOfFailure: largestRisks(services, report).filter(({ isSinglePoint }) => isSinglePoint).length,
+    singlePointsOfFailure: report.components.filter(({ id, unavailability }) => unavailability > 0 && points.has(id))
+      .length,
   };
 }
 
@@ -142,12 +150,12 @@ function limitsOf(goal: Goal, report: ResilienceReport): readonly string[] {
       .slice(0, MAX_CAUSES),
   ];
   return [
-    ...describeShortfalls(shortfalls, report).map(({ text }) => text),
     ...new Set(
       causes.map(
         ({ name, unavailability, remedy }) =>
           `Limited by ${name}, with ${formatDowntime(unavailability)} per year. ${remedy}`,
       ),
     ),
+    ...(report.components.some((one) => one.class === 'site' && causeIds.has(one.id)) ? [REMEDIES.site] : []),
   ];
 }

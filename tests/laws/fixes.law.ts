@@ -1,11 +1,14 @@
 import { sequentialIds } from '../../src/core/edits/sequentialIds.ts';
 import { memoize } from '../../src/core/lazy.ts';
-import type { Design } from '../../src/core/model/design.ts';
+import { withGoal, type Design } from '../../src/core/model/design.ts';
+import { MAX_GOAL_VALUE } from '../../src/core/model/goal.ts';
 import { isOutage } from '../../src/core/resilience/serviceStatus.ts';
 import { diffFindings } from '../../src/core/rules/diffFindings.ts';
 import { applyFix, completeFix, isFixable } from '../../src/core/rules/fixDesign.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
+import { improveDesign } from '../../src/improve/improveDesign.ts';
+import { variantFor } from './designFacts.ts';
 import type { Law } from './laws.ts';
 import { isA } from '../../src/core/model/element.ts';
 import { Mount } from '../../src/kinds/common/index.ts';
@@ -54,7 +57,9 @@ const HAS_A_PRICE = new Set([
   'san/port-malformed',
 ]);
 
-/** A fix leaves the design better: a safe fix adds no error, warning or single point of failure, and any other shows what it adds. */
+const SEARCH_SAMPLE = 50;
+
+/** One guard: a safe fix or an improvement adds no error, warning or single point of failure, and any other shows what it adds. */
 export const law: Law = (design) => {
   const findings = runChecks(design).filter(({ waived }) => waived === undefined);
   const fixer = { runChecks, newId: sequentialIds(design.elements) };
@@ -82,8 +87,18 @@ export const law: Law = (design) => {
     expectSafe(fix.label, (one) => one === finding);
   }
   if (fixable.length > 1) expectSafe('Fix all');
-  const [other] = findings.flatMap(({ alternatives = [] }) => alternatives);
+  const [other] = findings.flatMap(({ alternatives = [], suggestions = [] }) => [...alternatives, ...suggestions]);
   if (other) expectShown(other.label, applyFix(design, other, fixer));
+  // A search is slow, so most designs get a goal that needs no more than the fixes of their errors.
+  const isSearched = variantFor(
+    design,
+    Array.from({ length: SEARCH_SAMPLE }, (_, at) => at === 0),
+  );
+  if (isSearched || samples.some(({ severity, ruleId }) => severity === 'error' && HAS_A_PRICE.has(ruleId))) {
+    const result = improveDesign(design, { maxDowntimeMinutes: isSearched ? 30 : MAX_GOAL_VALUE });
+    const added = result.ok ? allAdded(design, withGoal(result.value.design, design.goal)) : [];
+    if (added.length > 0) violations.push(`improve adds ${added.join('; ')}.`);
+  }
   return violations;
 };
 

@@ -6,9 +6,12 @@ import { law as fencingStopsTheNode } from './fencingStopsTheNode.law.ts';
 import { law as fixes } from './fixes.law.ts';
 import { law as harmfulValues } from './harmfulValues.law.ts';
 import { law as importAgrees } from './importAgrees.law.ts';
+import { law as lessIsNotBetter } from './lessIsNotBetter.law.ts';
 import { law as linksShareNoPort } from './linksShareNoPort.law.ts';
 import { law as namesAreLocal } from './namesAreLocal.law.ts';
 import { law as recovery } from './recovery.law.ts';
+import { law as sameFigures } from './sameFigures.law.ts';
+import { law as waiver } from './waiver.law.ts';
 
 /** A property of every design. It returns a sentence for each violation. */
 export type Law = (design: Design) => readonly string[];
@@ -19,6 +22,10 @@ export const laws = Object.entries({
   fixes,
   comparison,
   recovery,
+  // One design has one answer, and saying less never improves it.
+  waiver,
+  lessIsNotBetter,
+  sameFigures,
   // Independence is physical.
   fencingStopsTheNode,
   linksShareNoPort,

@@ -18,6 +18,7 @@ export const COMPONENT_CLASSES = [
   'controller',
   'path',
   'fenceDevice',
+  'box',
 ] as const;
 export type ComponentClass = (typeof COMPONENT_CLASSES)[number];
 

@@ -29,6 +29,7 @@ export const COMPONENTS: Readonly<
   controller: { label: 'Controller or single filer head', mtbf: 80_000, mttr: 8 },
   path: { label: 'SAN path', mtbf: 200_000, mttr: 4 },
   fenceDevice: { label: 'Fence device', mtbf: 100_000, mttr: 24 },
+  box: { label: 'Box without a stated availability', mtbf: 8_760, mttr: 8 },
 };
 
 export const RECOVERY: Readonly<

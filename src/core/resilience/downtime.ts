@@ -1,5 +1,6 @@
 import type { Assumptions, ComponentClass } from '../model/assumptions.ts';
-import { solveFaultTree } from './faultTree.ts';
+import type { CutSet } from './cutSets.ts';
+import { solveFaultTree, type FaultTree } from './faultTree.ts';
 
 export const HOURS_PER_YEAR = 8_760;
 
@@ -47,7 +48,7 @@ export interface Contribution {
 export interface Downtime {
   /** The fraction of time in which all components of at least one cut set are down. */
   readonly staticUnavailability: number;
-  /** The fraction of time lost to failovers and stalls, including the manual recovery from a failed failover. */
+  /** The fraction of time lost to failovers and stalls, including the manual recovery from a failed failover or a split brain. */
   readonly failoverUnavailability: number;
   /** The expected number of outages per year, from cut sets and from failed failovers. */
   readonly outagesPerYear: number;
@@ -55,20 +56,27 @@ export interface Downtime {
   readonly contributions: readonly Contribution[];
 }
 
+/** After a split brain, a manual recovery follows the repair. */
 export function estimateDowntime(
-  cutSets: readonly (readonly string[])[],
+  cutSets: readonly Pick<CutSet, 'elementIds' | 'status'>[],
   interruptions: readonly Interruption[],
   reliability: (componentId: string) => Reliability,
   { coveragePercent, manualRecoveryHours }: Assumptions,
 ): Downtime {
-  const possible = cutSets.filter((ids) => ids.every((id) => reliability(id).failuresPerHour > 0));
-  const tree = solveFaultTree(possible, (id) => reliability(id).unavailability);
+  const rated = cutSets.filter(({ elementIds }) => elementIds.every((id) => reliability(id).failuresPerHour > 0));
+  const treeOf = (some: typeof rated): FaultTree =>
+    solveFaultTree(
+      some.map(({ elementIds }) => elementIds),
+      (id) => reliability(id).unavailability,
+    );
+  const [tree, splits] = [treeOf(rated), treeOf(rated.filter(({ status }) => status === 'split-brain'))];
   const paused = new Map(interruptions.map((one) => [one.componentId, one]));
-  const rows = [...new Set([...possible.flat(), ...paused.keys()])].map((elementId) => {
+  const rows = [...new Set([...rated.flatMap(({ elementIds }) => elementIds), ...paused.keys()])].map((elementId) => {
     const { unavailability, failuresPerHour } = reliability(elementId);
     const { seconds = 0, isFailover = false } = paused.get(elementId) ?? {};
     const failing = isFailover ? 1 - coveragePercent / 100 : 0;
-    const pauses = failuresPerHour * (((1 - failing) * seconds) / 3_600 + failing * manualRecoveryHours);
+    const manual = failing + splits.importanceOf(elementId);
+    const pauses = failuresPerHour * (((1 - failing) * seconds) / 3_600 + manual * manualRecoveryHours);
     const birnbaum = tree.importanceOf(elementId);
     return {
       elementId,

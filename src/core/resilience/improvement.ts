@@ -5,6 +5,7 @@ import type { Goal } from '../model/goal.ts';
 /** The metrics of the worst service or storage. A metric is null if it is unknown for any of them. */
 export interface Metrics {
   readonly downtimeMinutes: number | null;
+  readonly downtimeWithSiteLossMinutes: number | null;
   readonly worstRtoSeconds: number | null;
   /** The number of single points of failure across all services, without logical elements such as a LUN. */
   readonly singlePointsOfFailure: number;
@@ -33,6 +34,8 @@ export interface Improvement {
   readonly steps: readonly ImprovementStep[];
   /** If the goal is not met: the requirements that are missed, and why. */
   readonly limits: readonly string[];
+  /** What the goal leaves out, as one sentence. Empty if it leaves out nothing. */
+  readonly omissions: string;
   /** Why the figures may be wrong, and the warnings that `design` still has. */
   readonly warnings: readonly string[];
   /** The design with all steps applied and with the goal stored. */

@@ -43,6 +43,8 @@ export interface ResilienceReport {
   readonly capacity: readonly Capacity[];
   /** All components whose failure was simulated. */
   readonly components: readonly Component[];
+  /** The site that is implied for the machines without one. Only the downtime with site loss and `siteLosses` count it. */
+  readonly implied: readonly ImpliedDomain[];
   /** The classes of the components that an import assumed to exist. Their failures are not counted. */
   readonly unknownClasses: readonly ComponentClass[];
   readonly assumptions: Assumptions;
@@ -60,6 +62,8 @@ export interface Component {
   readonly unavailability: number;
   /** Present for a box with a stated availability. It has no class, but a probability. */
   readonly isStated?: true;
+  /** Present for an OS disk, link or client network that the design leaves out, and cannot work without. */
+  readonly isImplied?: true;
   /** Present for a server or storage system that is in no site. */
   readonly lacksSite?: true;
   /** Present for a bond, or a network with specified switches: what its failure stands for. It has no probability. */
@@ -72,6 +76,8 @@ export interface SingleFailure {
   readonly status: ServiceStatus;
   /** How long the failure interrupts the service. Null if the service does not come back by itself. */
   readonly interruptionSeconds: number | null;
+  /** Present for a failover that nothing fences. It can corrupt the data, so the figures count it as a split brain. */
+  readonly isUnfenced?: true;
   /** Present if an operator can end the outage by switching to a standby: the stated takeover time, or else that of a manual recovery. */
   readonly takeoverSeconds?: number;
 }
@@ -126,10 +132,12 @@ export interface ServiceResilience {
   readonly failures: readonly SingleFailure[];
   /** The fraction of time in which the service works, from 0 to 1. */
   readonly availability: number | null;
-  /** The sum of the unavailability from cut sets and from failovers. */
+  /** The sum of the unavailability from cut sets and from failovers. Like all figures that do not say otherwise, it leaves out the loss of a site. */
   readonly unavailability: number | null;
+  readonly unavailabilityWithSiteLoss: number | null;
   /** The unavailability if an operator switches to a standby wherever that ends an outage. Null if that helps with no single failure. */
   readonly unavailabilityWithTakeover: number | null;
+  readonly unavailabilityWithSiteLossAndTakeover: number | null;
   readonly staticUnavailability: number | null;
   readonly failoverUnavailability: number | null;
   /** The most that larger cut sets can add to `unavailability`. */
@@ -162,17 +170,11 @@ export interface Capacity {
   readonly reasons: Partial<Readonly<Record<'rawBytes' | 'usableBytes' | 'resyncSeconds', string>>>;
 }
 
-/** A location or power feed that a design does not specify, and that a comparison adds. */
+/** The site that a design does not specify. */
 export interface ImpliedDomain {
   readonly id: ElementId;
-  readonly sort: 'site' | 'room' | 'rack' | 'power-feed';
-  /** The servers and storage systems that share this failure domain. */
+  readonly sort: 'site';
+  /** The servers and storage systems that share it. */
   readonly elementIds: readonly ElementId[];
   readonly message: string;
-}
-
-export interface ComparedReport extends ResilienceReport {
-  readonly implied: readonly ImpliedDomain[];
-  /** True if the design's own assumptions differ from the first design's, which the comparison used instead. */
-  readonly hadOtherAssumptions: boolean;
 }

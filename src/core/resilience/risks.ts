@@ -15,7 +15,7 @@ export interface Risk {
 const spread = (place: string): string => `Spread the nodes over two ${place}, with a witness in a third.`;
 
 /** The advice for a single point of failure, by component class. */
-const REMEDIES: Readonly<Record<ComponentClass, string>> = {
+export const REMEDIES: Readonly<Record<ComponentClass, string>> = {
   server:
     'Make sure that a standby server can take over: it needs the data, quorum and working fencing. See the findings.',
   osDisk: 'Mirror the OS disk with RAID 1.',
@@ -35,9 +35,11 @@ const REMEDIES: Readonly<Record<ComponentClass, string>> = {
   controller: 'Add a second controller or filer head.',
   path: 'Add a path through a second fabric.',
   fenceDevice: 'Add a second fencing method, such as SBD.',
+  box: 'Add a second one as a tier, or agree on a higher availability.',
 };
 
 const REHEARSE = 'A takeover by the standby ends this outage. Rehearse it regularly.';
+const FENCE = 'Prevent the split brain with fencing and quorum.';
 const SPARES = 'Keep spare hardware to shorten repairs.';
 const TEST_FAILOVER = 'Test the failover regularly, and shorten repairs.';
 
@@ -47,7 +49,6 @@ const IF_REDUNDANT: Partial<Record<ComponentClass, string>> = {
   hypervisor: TEST_FAILOVER,
   rack: TEST_FAILOVER,
   room: TEST_FAILOVER,
-  site: TEST_FAILOVER,
   siteLink: 'Connect the sites over independent routes.',
   controller: SPARES,
   raid: SPARES,
@@ -66,13 +67,12 @@ export function largestRisks(
     contributions.flatMap(({ elementId, unavailability }): readonly Risk[] => {
       const component = byId.get(elementId);
       if (!component) return [];
-      const isSinglePoint = singlePointsOfFailure.includes(elementId);
-      const hasStandby = failures.some((one) => one.elementId === elementId && one.takeoverSeconds !== undefined);
-      const remedy = hasStandby
-        ? REHEARSE
-        : component.class
-          ? ((isSinglePoint ? undefined : IF_REDUNDANT[component.class]) ?? REMEDIES[component.class])
-          : 'Add a second one as a tier, or agree on a higher availability.';
+      const failure = failures.find((one) => one.elementId === elementId);
+      const isSplit = failure?.isUnfenced === true || failure?.status === 'split-brain';
+      const isSinglePoint = isSplit || singlePointsOfFailure.includes(elementId);
+      const sort = component.class ?? 'box';
+      const usual = (isSinglePoint ? undefined : IF_REDUNDANT[sort]) ?? REMEDIES[sort];
+      const remedy = isSplit ? FENCE : failure?.takeoverSeconds === undefined ? usual : REHEARSE;
       return [{ componentId: elementId, name: component.name, unavailability, isSinglePoint, remedy }];
     }),
   );

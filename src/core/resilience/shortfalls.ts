@@ -1,6 +1,7 @@
 import type { ComponentClass } from '../model/assumptions.ts';
 import type { ElementId } from '../model/element.ts';
 import type { Goal, Survivable } from '../model/goal.ts';
+import { countedPoints } from './countedCutSets.ts';
 import { HOURS_PER_YEAR } from './downtime.ts';
 import { NO_DATA, type ResilienceReport, type ServiceResilience } from './report.ts';
 import { mainSubjects } from './reportRows.ts';
@@ -35,7 +36,7 @@ export function findShortfalls(goal: Goal, report: ResilienceReport): readonly S
   const classes = new Map(report.components.map((component) => [component.id, component.class]));
   const withoutSite = new Set(report.components.flatMap(({ id, lacksSite }) => (lacksSite ? id : [])));
   return mainSubjects(report).flatMap((service): readonly Shortfall[] => {
-    const { unavailability, worstRtoSeconds, rpoSeconds, reasons, singlePointsOfFailure, failures } = service;
+    const { unavailability, worstRtoSeconds, rpoSeconds, reasons, failures } = service;
     const figures = [
       ['downtime', goal.maxDowntimeMinutes, unavailability === null ? null : unavailability * MINUTES_PER_YEAR],
       ['rto', goal.maxRtoSeconds, worstRtoSeconds],
@@ -51,7 +52,7 @@ export function findShortfalls(goal: Goal, report: ResilienceReport): readonly S
         limit !== undefined && (actual === null || actual > limit) ? { service, criterion, limit, actual } : [],
       ),
       ...[...new Set(goal.survives)].flatMap((criterion) => {
-        const causeIds = singlePointsOfFailure.filter((id) =>
+        const causeIds = countedPoints(service).filter((id) =>
           CLASSES[criterion].some((one) => one === classes.get(id)),
         );
         const isMissed = causeIds.length > 0 || unavailability === null || isUnknown[criterion];

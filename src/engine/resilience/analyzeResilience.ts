@@ -23,20 +23,22 @@ import { dependencyWarnings } from './dependencyWarnings.ts';
 import { recoverFrom, type Comeback } from './recoverFrom.ts';
 import { searchGroup, searchSize } from './searchGroup.ts';
 import { isStandby, reportSubjectsOf, type ReportSubject } from './subjects.ts';
+import { describeImpliedSite, isOfImpliedSite, withImplied } from './withImplied.ts';
 
 export type Order = 1 | 2 | 3;
 
-/** Finds the cut sets of every service up to an order, and estimates downtime, recovery and capacity. `healthy` has no events, and comes from
+/** Finds the cut sets of every service up to an order, and estimates downtime, recovery and capacity. `given` has no events, and comes from
  * `engine.simulate`, so that it has the design's defects. */
 export function analyzeResilience(
-  healthy: Analysis,
+  given: Analysis,
   order: Order = 2,
   onProgress?: (done: number) => void,
 ): ResilienceReport {
+  const healthy = withImplied(given);
   const assumptions = assumptionsOf(healthy.design);
   const groups = healthy.groups.filter(({ paths }) => reportSubjectsOf(paths).length > 0);
   const components = new Map<string, Component>();
-  const caveats = findCaveats(healthy);
+  const caveats = findCaveats(given);
   const standbys = listStandbys(kinds, healthy.index);
   const comebackFrom = memoizeText((componentId) => recoverFrom(healthy, componentId, assumptions));
   const takeoverSeconds = (subject: ReportSubject, componentId: string): number | undefined => {
@@ -59,9 +61,12 @@ export function analyzeResilience(
     );
   }
   const services = groups.flatMap((group, at) => {
-    const own = describeComponents(group, assumptions);
-    for (const component of own) components.set(component.id, component);
     const search = runSteps(searchGroup(group, order, (done) => onProgress?.((at + done) / groups.length)));
+    const splitIds = search.cutSets
+      .flat()
+      .flatMap(({ elementIds, status }) => (status === 'split-brain' && elementIds.length === 1 ? elementIds : []));
+    const own = describeComponents(group, assumptions, splitIds);
+    for (const component of own) if (!isOfImpliedSite(component.id)) components.set(component.id, component);
     const names = formatNames(reportSubjectsOf(group.paths).map(({ element }) => element));
     if (search.order < order) {
       warnings.push(
@@ -96,6 +101,7 @@ export function analyzeResilience(
       index.elements.flatMap((element) => capacityOf(element, paths, assumptions)),
     ),
     components: [...components.values()],
+    implied: describeImpliedSite(given.index),
     unknownClasses: [...new Set(invented.flatMap((element) => classOf(element, healthy.index) ?? []))],
     assumptions,
     warnings,

@@ -1,42 +1,27 @@
+import { memoizeText } from '#core/lazy.ts';
 import type { Assumptions } from '#core/model/assumptions.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import type { ElementId } from '#core/model/element.ts';
-import type { CutSet } from '#core/resilience/cutSets.ts';
+import { countedCutSets } from '#core/resilience/countedCutSets.ts';
 import {
   estimateDowntime,
   reliabilityOf,
   statedReliability,
   withTakeover,
   type Downtime,
+  type Reliability,
 } from '#core/resilience/downtime.ts';
 import { truncationBound } from '#core/resilience/faultTree.ts';
-import type { Component, ServiceResilience } from '#core/resilience/report.ts';
-import { isOutage, type ServiceStatus } from '#core/resilience/serviceStatus.ts';
-import { formatName } from '#core/rules/formatNames.ts';
+import type { Component, ServiceResilience, SingleFailure } from '#core/resilience/report.ts';
+import { isOutage } from '#core/resilience/serviceStatus.ts';
 import { eventOfComponent } from '#core/simulation/isolations.ts';
-import { tiersOf, type ServiceSubject } from '#kinds/common/index.ts';
-import type { Estimate } from '#kinds/contract/kindResilience.ts';
+import { tiersOf } from '#kinds/common/index.ts';
 import type { GroupAnalysis } from '../groupAnalysis.ts';
-import { compositeLoss, storageLoss, subjectLoss } from './dataLoss.ts';
-import { createRecoveryTimer, type RecoveryTime } from './recoveryTime.ts';
+import { recoveryObjectives, withoutBounds, type Outcome } from './recoveryObjectives.ts';
+import { createRecoveryTimer } from './recoveryTime.ts';
 import type { GroupSearch } from './searchGroup.ts';
 import { statusOf } from './serviceStatus.ts';
-import {
-  hostOf,
-  nameOfSubject,
-  reportSubjectsOf,
-  roleOf,
-  type CompositeSubject,
-  type ReportSubject,
-  type StorageSubject,
-} from './subjects.ts';
-
-/** The effect of one failure. `recovery` is undefined for an outage. */
-interface Outcome {
-  readonly elementId: ElementId;
-  readonly status: ServiceStatus;
-  readonly recovery: RecoveryTime | undefined;
-}
+import { nameOfSubject, reportSubjectsOf, roleOf, type ReportSubject } from './subjects.ts';
+import { isOfImpliedSite } from './withImplied.ts';
 
 type Assessment = Omit<ServiceResilience, 'group'>;
 
@@ -68,75 +53,80 @@ export function assessServices(
       };
     });
   });
-  const reliabilities = new Map(
-    components.map((one) => [
-      one.id,
-      one.isStated
-        ? statedReliability(one.unavailability, assumptions)
-        : reliabilityOf(one.class ?? undefined, assumptions),
-    ]),
-  );
+  const byId = new Map(components.map((one) => [one.id, one]));
+  const isListed = memoizeText((id) => !isOfImpliedSite(id));
+  const reliabilityFor = (id: string, hasSiteLoss: boolean): Reliability => {
+    const one = byId.get(id);
+    if (one?.isStated) return statedReliability(one.unavailability, assumptions);
+    const isCounted = hasSiteLoss || (one?.class !== 'site' && isListed(id));
+    return reliabilityOf((isCounted && one?.class) || undefined, assumptions);
+  };
   const bound = truncationBound(
-    components.map(({ unavailability }) => unavailability),
+    components.map(({ id }) => reliabilityFor(id, false).unavailability),
     search.order,
   );
-  const canFail = (id: ElementId): boolean => (reliabilities.get(id)?.failuresPerHour ?? 0) > 0;
   const services = subjects.map((subject, at): Assessment => {
-    const { element } = subject;
-    const scenarios: readonly CutSet[] = search.cutSets[at] ?? [];
     const own = outcomes.flatMap((row) => row[at] ?? []);
     const status = statusOf(subject, group);
-    const points = scenarios.flatMap(({ elementIds }) => (elementIds.length === 1 ? elementIds : []));
-    const takeovers = new Map(points.filter(canFail).map((id) => [id, takeoverSeconds(subject, id)]));
-    const estimate = (isTakenOver: boolean): Downtime =>
-      estimateDowntime(
-        scenarios.map(({ elementIds }) => elementIds),
-        own.flatMap(({ elementId, recovery }) => (recovery ? [{ componentId: elementId, ...recovery }] : [])),
-        (id) => {
-          const [plain, seconds] = [reliabilities.get(id) ?? reliabilityOf(undefined, assumptions), takeovers.get(id)];
-          return isTakenOver && seconds !== undefined ? withTakeover(plain, seconds, assumptions) : plain;
-        },
-        assumptions,
-      );
-    const downtime = isOutage(status) ? undefined : estimate(false);
+    const all = search.cutSets[at] ?? [];
+    const points = all.flatMap(({ elementIds }) => (elementIds.length === 1 ? elementIds : []));
+    const takeovers = new Map(
+      points.flatMap((id) =>
+        reliabilityFor(id, true).failuresPerHour > 0 ? [[id, takeoverSeconds(subject, id)]] : [],
+      ),
+    );
+    const failures = own.map(({ recovery, ...outcome }): SingleFailure => {
+      const seconds = takeovers.get(outcome.elementId);
+      return {
+        ...outcome,
+        interruptionSeconds: recovery?.seconds ?? null,
+        ...(recovery?.isUnfenced && { isUnfenced: true }),
+        ...(seconds !== undefined && { takeoverSeconds: seconds }),
+      };
+    });
+    const counted = countedCutSets({ scenarios: all, failures });
+    const estimate = (hasSiteLoss: boolean, isTakenOver: boolean): Downtime | undefined =>
+      isOutage(status)
+        ? undefined
+        : estimateDowntime(
+            counted,
+            own.flatMap(({ elementId, recovery }) =>
+              recovery && !recovery.isUnfenced ? { componentId: elementId, ...recovery } : [],
+            ),
+            (id) => {
+              const [plain, seconds] = [reliabilityFor(id, hasSiteLoss), takeovers.get(id)];
+              return isTakenOver && seconds !== undefined ? withTakeover(plain, seconds, assumptions) : plain;
+            },
+            assumptions,
+          );
+    const downtime = estimate(false, false);
     const hasTakeover = [...takeovers.values()].some((seconds) => seconds !== undefined);
-    const { reasons, ...objectives } =
-      'required' in subject ? compositeObjectives(subject, group, own) : recoveryObjectives(subject, group, own);
-    const unavailability = downtime ? totalOf(downtime) : null;
-    const whyDown = downtime ? '' : explainOutage(subject, group);
-    const worst = downtime && worstRecovery(objectives, own, canFail);
+    const unavailability = totalOf(downtime);
+    const scenarios = all.filter(({ elementIds }) => elementIds.every(isListed));
+    const listed = own.filter(({ elementId }) => isListed(elementId));
+    const objectives = recoveryObjectives(subject, group, listed, byId);
     return {
-      id: element.id,
+      id: subject.element.id,
       name: nameOfSubject(subject, group.paths),
       role: roleOf(subject, group.paths),
       sameAs: null,
       status,
       order: search.order,
-      singlePointsOfFailure: points,
+      singlePointsOfFailure: points.filter(isListed),
       cutSets: scenarios.map(({ elementIds }) => elementIds.toSorted()),
       scenarios,
-      failures: own.map(({ recovery, ...outcome }) => {
-        const seconds = takeovers.get(outcome.elementId);
-        return {
-          ...outcome,
-          interruptionSeconds: recovery?.seconds ?? null,
-          ...(seconds !== undefined && { takeoverSeconds: seconds }),
-        };
-      }),
+      failures: failures.filter(({ elementId }) => isListed(elementId)),
       availability: unavailability === null ? null : 1 - unavailability,
       unavailability,
-      unavailabilityWithTakeover: hasTakeover ? totalOf(estimate(true)) : null,
+      unavailabilityWithSiteLoss: totalOf(estimate(true, false)),
+      unavailabilityWithTakeover: hasTakeover ? totalOf(estimate(false, true)) : null,
+      unavailabilityWithSiteLossAndTakeover: hasTakeover ? totalOf(estimate(true, true)) : null,
       staticUnavailability: downtime?.staticUnavailability ?? null,
       failoverUnavailability: downtime?.failoverUnavailability ?? null,
       truncationBound: bound,
       outagesPerYear: downtime?.outagesPerYear ?? null,
       contributions: downtime?.contributions ?? [],
-      ...objectives,
-      worstRtoSeconds: worst?.recovery?.seconds ?? null,
-      worstRtoCauseId: worst?.elementId ?? null,
-      worstRtoPhases: worst?.recovery?.phases ?? [],
-      reasons: downtime ? reasons : { unavailability: whyDown, rtoSeconds: whyDown, rpoSeconds: whyDown },
-      ...(!downtime && { rtoSeconds: null, rtoPhases: [], rpoSeconds: null }),
+      ...(downtime ? objectives : withoutBounds(objectives, explainOutage(subject, group))),
     };
   });
   return linkIdenticalClients(services, subjects, group.index);
@@ -162,90 +152,12 @@ function linkIdenticalClients(
   });
 }
 
-function totalOf({ staticUnavailability, failoverUnavailability }: Downtime): number {
-  return Math.min(1, staticUnavailability + failoverUnavailability);
+function totalOf(downtime: Downtime | undefined): number | null {
+  return downtime ? Math.min(1, downtime.staticUnavailability + downtime.failoverUnavailability) : null;
 }
 
 function explainOutage({ element: { id } }: ReportSubject, { simulation: { effects } }: GroupAnalysis): string {
   const [corrupted, stopped] = [effects['corrupts-data'].get(id), effects['prevents-start'].get(id)];
   if (corrupted !== undefined) return `Its data is corrupted even without a failure. ${corrupted}`;
   return ['It is not available even without a failure.', stopped ?? []].flat().join(' ');
-}
-
-type Objectives = Pick<ServiceResilience, 'activeServerId' | 'rtoSeconds' | 'rtoPhases' | 'rpoSeconds' | 'reasons'>;
-
-/** The single failure with the longest interruption, by default the typical failure. Undefined if the typical failure is an outage. */
-function worstRecovery(
-  { activeServerId }: Pick<Objectives, 'activeServerId'>,
-  outcomes: readonly Outcome[],
-  canFail: (id: ElementId) => boolean,
-): Outcome | undefined {
-  const typical = outcomes.find(({ elementId }) => elementId === activeServerId);
-  if (!typical?.recovery) return undefined;
-  const secondsOf = ({ recovery }: Outcome): number => recovery?.seconds ?? 0;
-  return outcomes
-    .filter(({ elementId }) => canFail(elementId))
-    .reduce((worst, next) => (secondsOf(next) > secondsOf(worst) ? next : worst), typical);
-}
-
-/** RTO for the worst loss of a server that the users or a tier rely on, and the worst RPO of the services. */
-function compositeObjectives(
-  subject: CompositeSubject,
-  group: GroupAnalysis,
-  outcomes: readonly Outcome[],
-): Objectives {
-  const { index } = group;
-  const secondsOf = ({ recovery }: Outcome): number => recovery?.seconds ?? Number.MAX_VALUE;
-  const [worst] = outcomes
-    .filter(({ elementId }) => subject.serverIds.includes(elementId))
-    .sort((a, b) => secondsOf(b) - secondsOf(a));
-  const loss = compositeLoss(subject, group, (one) => typicalLoss(one, group));
-  const whyDown = worst
-    ? `It does not recover automatically from the loss of ${formatName(index, worst.elementId)}.`
-    : 'It depends on no server of the design.';
-  return {
-    activeServerId: worst?.elementId ?? subject.element.id,
-    rtoSeconds: worst?.recovery?.seconds ?? null,
-    rtoPhases: worst?.recovery?.phases ?? [],
-    rpoSeconds: loss.ok ? loss.value : null,
-    reasons: {
-      ...(!worst?.recovery && { rtoSeconds: whyDown }),
-      ...(!loss.ok && { rpoSeconds: loss.error }),
-    },
-  };
-}
-
-/** RTO and RPO for the loss of the server that runs the subject. */
-function recoveryObjectives(
-  subject: ServiceSubject | StorageSubject,
-  group: GroupAnalysis,
-  outcomes: readonly Outcome[],
-): Objectives {
-  const serverId = activeServerOf(subject, group);
-  const typical = outcomes.find(({ elementId }) => elementId === serverId);
-  const recovery = typical?.recovery;
-  const server = formatName(group.index, serverId);
-  const loss = typicalLoss(subject, group);
-  return {
-    activeServerId: serverId,
-    rtoSeconds: recovery?.seconds ?? null,
-    rtoPhases: recovery?.phases ?? [],
-    rpoSeconds: loss.ok ? loss.value : null,
-    reasons: {
-      ...(!recovery && {
-        rtoSeconds: typical
-          ? `It does not recover automatically from the loss of ${server}.`
-          : 'The imported files do not show what serves it.',
-      }),
-      ...(!loss.ok && { rpoSeconds: loss.error }),
-    },
-  };
-}
-
-function activeServerOf(subject: ServiceSubject | StorageSubject, group: GroupAnalysis): ElementId {
-  return hostOf(subject, group) ?? subject.serverIds[0] ?? subject.element.id;
-}
-
-function typicalLoss(subject: ServiceSubject | StorageSubject, group: GroupAnalysis): Estimate {
-  return subjectLoss(subject, group, (id) => storageLoss(id, activeServerOf(subject, group), group));
 }

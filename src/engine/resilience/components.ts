@@ -42,23 +42,38 @@ export function isPlaceholderHardware(element: ElementBase, index: DesignIndex):
   return isAssumed(element, index.design) && classOf(element, index) !== 'array';
 }
 
+/** True for an element that only the analysis has. */
+function isImplied(element: ElementBase): boolean {
+  return 'isImplied' in element;
+}
+
 export function classOf(element: ElementBase, index: DesignIndex): ComponentClass | undefined {
   return resilienceOfKinds.flatMap((kind) => kind.componentClass(element, index) ?? [])[0];
 }
 
-/** Everything that the search tries: the elements, then the network partitions. */
-export function describeComponents(group: GroupAnalysis, assumptions: Assumptions): readonly Component[] {
+/** Everything that the search tries: the elements, then the network partitions. `splitIds` are those that cause a split brain. */
+export function describeComponents(
+  group: GroupAnalysis,
+  assumptions: Assumptions,
+  splitIds: readonly string[] = [],
+): readonly Component[] {
   return [
     ...componentsOf(group).map((element) => toComponent(element, group.index, assumptions)),
-    ...isolationsOf(group.paths).map((isolation) => partitionComponent(isolation, group.index, assumptions)),
+    ...isolationsOf(group.paths).map((isolation) => partitionComponent(isolation, group.index, assumptions, splitIds)),
   ];
 }
 
-/** A partition has no failure rate: the server's links already account for the probability that it is cut off. */
-function partitionComponent(isolation: Isolation, index: DesignIndex, assumptions: Assumptions): Component {
+/** The links of a server already account for the outage when it is cut off. Its isolation has a rate only if it causes a split brain. */
+function partitionComponent(
+  isolation: Isolation,
+  index: DesignIndex,
+  assumptions: Assumptions,
+  splitIds: readonly string[],
+): Component {
   const { elementId, fromId } = isolation;
   const scale = index.find(Site, elementId)?.scale;
-  const componentClass = scale && (scale === 'site' ? 'siteLink' : 'link');
+  const hasRate = scale !== undefined || splitIds.includes(isolationId(isolation));
+  const componentClass = hasRate ? (scale === 'site' ? 'siteLink' : 'link') : undefined;
   const own = formatName(index, elementId);
   return {
     id: isolationId(isolation),
@@ -74,7 +89,7 @@ function toComponent(element: ElementBase, index: DesignIndex, assumptions: Assu
   const { unavailability } = reliabilityOf(componentClass, assumptions);
   const type = index.catalog.get(element.type);
   const isMachine = type?.isShared === false && !type.isDescriptive && Object.hasOwn(type.fields, 'siteId');
-  const lacksSite = isMachine && !locationsOf(element, index).some(({ scale }) => scale === 'site');
+  const lacksSite = isMachine && !locationsOf(element, index).some((one) => one.scale === 'site' && !isImplied(one));
   const remark = remarkOn(element, index);
   return {
     id: element.id,
@@ -82,6 +97,7 @@ function toComponent(element: ElementBase, index: DesignIndex, assumptions: Assu
     class: componentClass ?? null,
     unavailability,
     ...(stated !== undefined && { unavailability: (100 - stated) / 100, isStated: true }),
+    ...(isImplied(element) && { isImplied: true }),
     ...(lacksSite && { lacksSite }),
     ...(remark !== undefined && { remark }),
   };
@@ -96,8 +112,11 @@ function remarkOn(element: ElementBase, index: DesignIndex): string | undefined 
 }
 
 function componentName(element: ElementBase, index: DesignIndex): string {
-  if (isA(Address, element))
-    return `${formatName(index, element.networkId)} link of ${formatName(index, element.serverId)}`;
+  if (isA(Address, element)) {
+    const network = index.find(Network, element.networkId);
+    const name = network && isImplied(network) ? network.purpose : formatName(index, element.networkId);
+    return `${isImplied(element) ? 'implied ' : ''}${name} link of ${formatName(index, element.serverId)}`;
+  }
   // The location is left out, so that a machine has the same name in designs that are compared.
   if (!index.catalog.get(element.type)?.isShared && isA(Site, index.parentOf(element))) return element.name;
   return isA(Network, element) && !/net/i.test(element.name)

@@ -12,7 +12,7 @@ import type { Estimate, Subject } from '#kinds/contract/kindResilience.ts';
 import { kinds } from '#kinds/index.ts';
 import type { Analysis, GroupAnalysis } from '../analysis.ts';
 import { standbyStates, type StandbyState } from '../standbyStates.ts';
-import { compositeLoss, storageLoss, subjectLoss, worstOf } from './dataLoss.ts';
+import { compositeLoss, storageLoss, subjectLoss, UNFENCED, worstOf } from './dataLoss.ts';
 import { createRecoveryTimer } from './recoveryTime.ts';
 import { dependencyStatusIn, statusOf } from './serviceStatus.ts';
 import { reportSubjectsOf, type ReportSubject } from './subjects.ts';
@@ -43,7 +43,8 @@ export function recoverFrom(
   return (subject) => {
     const [before, after] = [healthy.groupOf(subject.element.id), failed.groupOf(subject.element.id)];
     if (isOutage(statusOf(subject, after))) return manualComeback(subject, incident());
-    const { seconds, isFailover } = createRecoveryTimer(before, after, assumptions)(subject);
+    const { seconds, isFailover, isUnfenced } = createRecoveryTimer(before, after, assumptions)(subject);
+    if (isUnfenced) return { outcome: 'failover', standbyIds: [], rto: fail(UNFENCED), rpo: fail(UNFENCED) };
     const rpo = lossOf(subject, { lostId: event.elementId, healthy, taken: failed, standbys: [] });
     return { outcome: isFailover ? 'failover' : 'continues', standbyIds: [], rto: succeed(seconds), rpo };
   };

@@ -25,6 +25,8 @@ export interface RecoveryTime {
   readonly phases: readonly RecoveryPhase[];
   readonly seconds: number;
   readonly isFailover: boolean;
+  /** True if nothing makes sure that a server which it has left is off. */
+  readonly isUnfenced?: boolean;
 }
 
 const NO_WAIT: RecoveryTime = { phases: [], seconds: 0, isFailover: false };
@@ -64,7 +66,9 @@ export function createRecoveryTimer(
     const needed = new Set([element]);
     // The loop also visits the elements that it adds.
     for (const one of needed) for (const other of neededBy(one)) needed.add(other);
-    return [...needed].map(ownTimeOf).reduce((a, b) => (b.seconds > a.seconds ? b : a));
+    const times = [...needed].map(ownTimeOf);
+    const longest = times.reduce((a, b) => (b.seconds > a.seconds ? b : a));
+    return { ...longest, isUnfenced: times.some(({ isUnfenced }) => isUnfenced) };
   };
 }
 
@@ -97,7 +101,8 @@ function ownRecoveryTime(
     withRemainingLease(longest.filter(({ phase }) => phase !== 'stall')),
   ];
   const phases = total(stall) > total(chain) ? stall : chain;
-  return { phases, seconds: total(phases), isFailover: moves.length > 0 };
+  const isUnfenced = resilienceOfKinds.some((kind) => kind.isUnfenced?.(recovery));
+  return { phases, seconds: total(phases), isFailover: moves.length > 0, isUnfenced };
 }
 
 /** The lease of a dead host's locks runs from the failure, so only what the earlier phases leave of it is a wait. */

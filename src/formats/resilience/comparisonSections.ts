@@ -1,7 +1,6 @@
 import {
   NO_DATA,
   type Capacity,
-  type ComparedReport,
   type ResilienceReport,
   type ServiceResilience,
   type SiteLoss,
@@ -9,14 +8,17 @@ import {
 import { mainSubjects } from '#core/resilience/reportRows.ts';
 import type { ServiceStatus } from '#core/resilience/serviceStatus.ts';
 import type { Block, Section } from '../document.ts';
+import { describeUnlike, type NamedReport } from './describeUnlike.ts';
 import { explainDifferences } from './downtimeDifferences.ts';
-import { formatAvailability, formatCapacity, formatDowntime, formatDuration, createNameLookup } from './figures.ts';
+import {
+  afterTakeover,
+  formatAvailability,
+  formatCapacity,
+  formatDowntime,
+  formatDuration,
+  createNameLookup,
+} from './figures.ts';
 import { ESTIMATE_NOTE } from './reportSections.ts';
-
-export interface NamedReport {
-  readonly name: string;
-  readonly report: ComparedReport;
-}
 
 const TAKEOVER = 'with a takeover';
 
@@ -40,14 +42,7 @@ export function comparisonSections(designs: readonly NamedReport[]): Section[] {
   const notes = [
     ...designs.flatMap(({ name, report }) => report.warnings.map((warning) => `${name}: ${warning}`)),
     ESTIMATE_NOTE,
-    `All designs are analyzed with the assumptions of ${designs[0]?.name}.`,
-    ...designs.flatMap(({ name, report: { implied, hadOtherAssumptions } }) => {
-      const terms = [
-        ...(hadOtherAssumptions ? ['Its own assumptions are not used.'] : []),
-        ...implied.map(({ message }) => message),
-      ];
-      return terms.length === 0 ? [] : [`${name}: ${terms.join(' ')}`];
-    }),
+    ...describeUnlike(designs),
   ];
   const byService = common.flatMap((name) =>
     serviceRows(`${name}: `, ({ services }) => services.filter((service) => service.name === name)),
@@ -100,7 +95,9 @@ function serviceRows(prefix: string, pick: (report: ResilienceReport) => readonl
       (value) => formatAvailability(value === null ? null : 1 - value),
     ),
     row('downtime per year', (one) => one.unavailability, formatDowntime),
-    row(`downtime per year ${TAKEOVER}`, (one) => one.unavailabilityWithTakeover ?? one.unavailability, formatDowntime),
+    row('downtime with site loss', (one) => one.unavailabilityWithSiteLoss, formatDowntime),
+    row(`downtime per year ${TAKEOVER}`, (one) => afterTakeover(one).unavailability, formatDowntime),
+    row(`downtime with site loss, ${TAKEOVER}`, (one) => afterTakeover(one).unavailabilityWithSiteLoss, formatDowntime),
     row('RTO', (one) => one.rtoSeconds, formatDuration),
     row('worst RTO', (one) => one.worstRtoSeconds, formatDuration),
     row('RPO', (one) => one.rpoSeconds, formatDuration),
@@ -144,7 +141,7 @@ function sumOf(capacity: readonly Capacity[], key: 'rawBytes' | 'usableBytes'): 
 
 /** The figures that decide between types of storage, a row each. */
 export function storageFigures(reports: readonly (ResilienceReport | undefined)[]): string[][] {
-  return DESIGN_ROWS.filter(([label]) => /per year$|: RTO|Single points|capacity/.test(label)).map(
+  return DESIGN_ROWS.filter(([label]) => /(per year|with site loss)$|: RTO|Single points|capacity/.test(label)).map(
     ([label, valueOf]) => [label, ...reports.map((report) => (report ? valueOf(report) : '…'))],
   );
 }

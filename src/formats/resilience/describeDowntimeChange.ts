@@ -1,15 +1,16 @@
-import type { ComparedReport, ServiceResilience } from '#core/resilience/report.ts';
+import type { ResilienceReport, ServiceResilience } from '#core/resilience/report.ts';
 import { mainSubjects } from '#core/resilience/reportRows.ts';
+import { describeUnlike } from './describeUnlike.ts';
 import { worstServiceOf } from './downtimeDifferences.ts';
-import { formatDowntime } from './figures.ts';
+import { afterTakeover, formatDowntime } from './figures.ts';
 
 type Services = readonly ServiceResilience[];
 
 const BEFORE = 'Before the change';
 const AFTER = 'After the change';
 
-/** The change in downtime as sentences, from the reports of a like-for-like comparison of the earlier and the later design. */
-export function describeDowntimeChange(before: ComparedReport, after: ComparedReport): string[] {
+/** The change in downtime as sentences, from the reports of the earlier and the later design. */
+export function describeDowntimeChange(before: ResilienceReport, after: ResilienceReport): string[] {
   const [old, now] = [worstServiceOf(before), worstServiceOf(after)];
   if (!old || !now || old.unavailability === null || now.unavailability === null)
     return ['The downtime cannot be compared.', ...whyUnknown(BEFORE, old), ...whyUnknown(AFTER, now)];
@@ -30,12 +31,10 @@ export function describeDowntimeChange(before: ComparedReport, after: ComparedRe
       : `The longest estimated downtime, that of ${names},`;
   return [
     ...(old.name !== now.name && byName.length > 0 ? byName : describeServices(subject, oldMain, main)),
-    ...describeTerms(before, after),
-    ...[before, after].flatMap(({ unknownClasses }, at) =>
-      unknownClasses.length === 0
-        ? []
-        : `${at === 0 ? BEFORE : AFTER}, the figure leaves out hardware that the imported files do not describe.`,
-    ),
+    ...describeUnlike([
+      { name: 'the earlier design', report: before },
+      { name: 'the later design', report: after },
+    ]),
   ];
 }
 
@@ -46,7 +45,7 @@ function whyUnknown(when: string, worst: ServiceResilience | undefined): string[
     : [];
 }
 
-/** Compares the largest downtime among some services, and also that with a takeover if it differs. */
+/** Compares the largest downtime among some services, without and with site loss, and with a takeover if that differs. */
 function describeServices(subject: string, before: Services, after: Services): string[] {
   const trend = (valueOf: (service: ServiceResilience) => number | null): string => {
     const [old = null, now = null] = [before, after].map((services) => {
@@ -59,25 +58,11 @@ function describeServices(subject: string, before: Services, after: Services): s
       ? `stays at about ${to} per year`
       : `${now < old ? 'falls' : 'rises'} from ${from} to ${to} per year`;
   };
-  const [plain, withTakeover] = [
-    trend((one) => one.unavailability),
-    trend((one) => one.unavailabilityWithTakeover ?? one.unavailability),
-  ];
+  const both = (pick: typeof afterTakeover): string =>
+    `${trend((one) => pick(one).unavailability)}. With site loss, it ${trend((one) => pick(one).unavailabilityWithSiteLoss)}`;
+  const [plain, withTakeover] = [both((one) => one), both(afterTakeover)];
   return [
     `${subject} ${plain}.`,
     ...(withTakeover === plain ? [] : [`If an operator switches to the standby, it ${withTakeover}.`]),
   ];
-}
-
-/** Why the figures may differ from those of each design's own analysis. */
-function describeTerms(before: ComparedReport, after: ComparedReport): string[] {
-  const [old, now] = [before, after].map(({ implied }) => implied.map(({ message }) => message).join(' '));
-  const terms = [
-    after.hadOtherAssumptions && 'Both figures use the failure rates and other assumptions of the earlier design.',
-    ...(old === now ? [now] : [old && `${BEFORE}: ${old}`, now && `${AFTER}: ${now}`]),
-  ].filter(Boolean);
-  const implies =
-    old || now ? ' A location or power feed that a design does not specify is implied, and its loss is counted.' : '';
-  const reason = `The designs are compared like for like, so a figure can differ from the estimate for one design alone.${implies}`;
-  return terms.length === 0 ? [] : [[reason, ...terms].join(' ')];
 }

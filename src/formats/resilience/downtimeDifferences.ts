@@ -2,20 +2,15 @@ import { groupBy } from '#core/model/groupBy.ts';
 import type { ResilienceReport, ServiceResilience } from '#core/resilience/report.ts';
 import { mainSubjects } from '#core/resilience/reportRows.ts';
 import { joinFirstNames } from '#core/rules/formatNames.ts';
+import type { NamedReport } from './describeUnlike.ts';
 import { formatDowntime, createNameLookup } from './figures.ts';
 
 const MAX_CAUSES = 3;
 /** A cause that explains less than this share of the difference is not named. */
 const MIN_SHARE = 0.02;
 
-/** A report with the name of its design. */
-interface Side {
-  readonly name: string;
-  readonly report: ResilienceReport;
-}
-
 /** For each design except the best, names the components that give its worst service more downtime than the best design's. */
-export function explainDifferences(designs: readonly Side[]): string[] {
+export function explainDifferences(designs: readonly NamedReport[]): string[] {
   const [best, ...others] = designs
     .flatMap((side) => {
       const service = worstServiceOf(side.report);

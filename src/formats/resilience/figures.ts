@@ -74,6 +74,22 @@ export function formatDowntime(unavailability: number | null): string {
   return unavailability === null ? UNKNOWN : `${formatNumber(unavailability * HOURS_PER_YEAR * 60)} min`;
 }
 
+type Downtimes = Pick<ServiceResilience, 'unavailability' | 'unavailabilityWithSiteLoss'>;
+
+/** The two downtimes of a service: "65 min (210 min with site loss)". */
+export function formatDowntimes({ unavailability, unavailabilityWithSiteLoss }: Downtimes): string {
+  if (unavailability === null) return UNKNOWN;
+  return `${formatDowntime(unavailability)} (${formatDowntime(unavailabilityWithSiteLoss)} with site loss)`;
+}
+
+/** The downtimes if an operator switches to a standby wherever that ends an outage. */
+export function afterTakeover(service: ServiceResilience): Downtimes {
+  return {
+    unavailability: service.unavailabilityWithTakeover ?? service.unavailability,
+    unavailabilityWithSiteLoss: service.unavailabilityWithSiteLossAndTakeover ?? service.unavailabilityWithSiteLoss,
+  };
+}
+
 export function formatCapacity(bytes: number | null): string {
   if (bytes === null) return UNKNOWN;
   const power = Math.max(

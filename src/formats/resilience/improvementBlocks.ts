@@ -8,7 +8,7 @@ const NOT_COUNTED =
 
 /** The verdict, each step with its gain and hardware, and what limits a goal that is out of reach. */
 export function improvementBlocks(improvement: Improvement): readonly Block[] {
-  const { defects, before, steps, limits, warnings } = improvement;
+  const { defects, before, steps, limits, omissions, warnings } = improvement;
   const rows = steps.map(({ label, hardware, savedMinutes, after }, at) => [
     `${at + 1}. ${label}`,
     hardware.join(', ') || 'none',
@@ -20,12 +20,14 @@ export function improvementBlocks(improvement: Improvement): readonly Block[] {
     'Added hardware',
     'Saved per year',
     'Downtime per year',
+    'With site loss',
     'Worst RTO',
     'Single points of failure',
   ];
   return [
     ...describeDefects(defects).map(paragraph),
     paragraph(verdictOf(improvement)),
+    ...(omissions === '' ? [] : [paragraph(omissions)]),
     { type: 'table', rows: [header, ['Now', '', '', ...metricCells(before)], ...rows] },
     ...[...limits, ...warnings, NOT_COUNTED].map(paragraph),
   ];
@@ -39,9 +41,12 @@ function verdictOf({ isMet, isSmallest, steps: { length } }: Improvement): strin
   return `The goal is met after ${steps}. ${isSmallest ? 'No fewer steps meet it.' : 'None can be left out, but there were too many other combinations to try them all.'}`;
 }
 
-function metricCells({ downtimeMinutes, worstRtoSeconds, singlePointsOfFailure }: Metrics): readonly string[] {
+function metricCells(metrics: Metrics): readonly string[] {
+  const { downtimeMinutes, downtimeWithSiteLossMinutes, worstRtoSeconds, singlePointsOfFailure } = metrics;
   return [
-    downtimeMinutes === null ? 'unknown' : `${formatNumber(downtimeMinutes)} min`,
+    ...[downtimeMinutes, downtimeWithSiteLossMinutes].map((one) =>
+      one === null ? 'unknown' : `${formatNumber(one)} min`,
+    ),
     formatDuration(worstRtoSeconds),
     String(singlePointsOfFailure),
   ];

@@ -1,3 +1,4 @@
+import { countedCutSets } from '#core/resilience/countedCutSets.ts';
 import type { ResilienceReport, ServiceResilience } from '#core/resilience/report.ts';
 import { quoteXml } from '../xml.ts';
 
@@ -6,14 +7,21 @@ import { quoteXml } from '../xml.ts';
  * the format allows few characters; labels hold the real names.
  */
 export function printOpenPsa({ title, services, components }: ResilienceReport): string {
-  const usedIds = new Set(services.flatMap(({ cutSets }) => cutSets.flat()));
+  const siteIds = new Set(components.flatMap((one) => (one.class === 'site' ? one.id : [])));
+  const trees = services.map((service) => ({
+    ...service,
+    cutSets: countedCutSets(service)
+      .map(({ elementIds }) => elementIds.toSorted())
+      .filter((ids) => !ids.some((id) => siteIds.has(id))),
+  }));
+  const usedIds = new Set(trees.flatMap(({ cutSets }) => cutSets.flat()));
   const used = components.filter(({ id }) => usedIds.has(id));
   const names = new Map(used.map(({ id }, at) => [id, `component-${at + 1}`]));
   const lines = [
     '<?xml version="1.0" encoding="UTF-8"?>',
     '<opsa-mef>',
     `  ${label(title)}`,
-    ...services.flatMap((service, at) => faultTree(service, at + 1, (id) => `<basic-event name="${names.get(id)}"/>`)),
+    ...trees.flatMap((service, at) => faultTree(service, at + 1, (id) => `<basic-event name="${names.get(id)}"/>`)),
     '  <model-data>',
     ...used.map(
       ({ id, name, unavailability }) =>

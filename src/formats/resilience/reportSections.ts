@@ -4,12 +4,15 @@ import { COMPONENTS, RECOVERY } from '#core/resilience/assumptions.ts';
 import { HOURS_PER_YEAR } from '#core/resilience/downtime.ts';
 import type { ResilienceReport, ServiceResilience } from '#core/resilience/report.ts';
 import { reportRows } from '#core/resilience/reportRows.ts';
+import { joinNames } from '#core/rules/formatNames.ts';
 import { paragraph, table, type Block, type Section } from '../document.ts';
 import { CUT_SET_HEADER, cutSetRows, ORDER_NOTE } from './cutSetRows.ts';
 import {
   formatAvailability,
   formatCapacity,
+  afterTakeover,
   formatDowntime,
+  formatDowntimes,
   formatDuration,
   formatOutageInterval,
   formatOutcome,
@@ -25,6 +28,9 @@ export const ESTIMATE_NOTE =
 
 export const CLIENT_NOTE =
   'The figures of a client include the failures of its own server. Those of its storage do not.';
+
+export const UNFENCED_NOTE =
+  'Without fencing, a dead server looks like one that still writes, so each failover is counted as a split brain.';
 
 /** The most components that are listed for a service. The JSON output lists all. */
 const MAX_RANKED = 5;
@@ -84,11 +90,21 @@ export function cutSetSection(report: ResilienceReport): Section {
   };
 }
 
-/** Notes on machines without a site, whose figures are not comparable with a design that specifies sites. */
-export function siteNotes({ components }: ResilienceReport): readonly string[] {
-  return components.some((component) => component.class === 'site')
-    ? []
-    : ['The design specifies no site, so the loss of the site is not counted. A comparison of designs counts it.'];
+/** What the figures assume about the locations and power feeds that the design does not specify. */
+export function siteNotes(report: ResilienceReport): readonly string[] {
+  const lacking = unspecifiedDomains(report);
+  return [
+    ...report.implied.map(({ message }) => `${message} Only the downtime with site loss includes it.`),
+    ...(lacking.length > 0
+      ? [`Failures of ${joinNames(lacking)} are not counted, because the design specifies none.`]
+      : []),
+  ];
+}
+
+const DOMAINS = { room: 'rooms', rack: 'racks', powerFeed: 'power feeds' } as const;
+
+export function unspecifiedDomains({ components }: ResilienceReport): readonly string[] {
+  return Object.entries(DOMAINS).flatMap(([sort, name]) => (components.some((one) => one.class === sort) ? [] : name));
 }
 
 /** One row of figures for each service, storage and set of identical clients. Equal rows are merged. */
@@ -99,6 +115,7 @@ export function summaryBlocks(report: ResilienceReport, rows = reportRows(report
     'Service',
     'Availability',
     'Downtime per year',
+    'With site loss',
     ...(hasTakeover ? ['With a takeover'] : []),
     'An outage',
     'Typical RTO',
@@ -109,7 +126,8 @@ export function summaryBlocks(report: ResilienceReport, rows = reportRows(report
     service.name,
     formatAvailability(service.availability),
     formatDowntime(service.unavailability),
-    ...(hasTakeover ? [formatDowntime(service.unavailabilityWithTakeover ?? service.unavailability)] : []),
+    formatDowntime(service.unavailabilityWithSiteLoss),
+    ...(hasTakeover ? [formatDowntimes(afterTakeover(service))] : []),
     formatOutageInterval(service.outagesPerYear),
     formatDuration(service.rtoSeconds),
     formatWorstRto(service, nameOf),
@@ -123,8 +141,8 @@ export function summaryBlocks(report: ResilienceReport, rows = reportRows(report
 }
 
 /** What a standby gains, for a service that has a downtime with a takeover. */
-export function describeTakeover({ unavailability, unavailabilityWithTakeover }: ServiceResilience): string {
-  return `If an operator switches to the standby wherever that ends an outage, the downtime is ${formatDowntime(unavailabilityWithTakeover)} per year instead of ${formatDowntime(unavailability)}.`;
+export function describeTakeover(service: ServiceResilience): string {
+  return `If an operator switches to the standby wherever that ends an outage, the downtime per year is ${formatDowntimes(afterTakeover(service))}.`;
 }
 
 /** How the downtime is made up, and how much the search may have missed. */
@@ -133,11 +151,12 @@ export function explainDowntime(service: ServiceResilience): string {
   if (reasons.unavailability !== undefined) return reasons.unavailability;
   const splits = scenarios.filter(({ status }) => status === 'split-brain').length;
   return (
-    `Per year: ${formatDowntime(staticUnavailability)} waiting for repairs, and ${formatDowntime(failoverUnavailability)} in failovers and stalls. ` +
+    `Per year: ${formatDowntime(staticUnavailability)} waiting for repairs, and ${formatDowntime(failoverUnavailability)} in failovers, stalls and manual recoveries. ` +
     `More than ${order === 1 ? 'one failure' : `${order} failures`} at once can add at most ${formatDuration(truncationBound * HOURS_PER_YEAR * 3_600)}.` +
     (splits === 0
       ? ''
-      : ` ${splits === 1 ? '1 cut set causes' : `${splits} cut sets cause`} a split brain, whose manual recovery is not included.`)
+      : ` ${splits === 1 ? '1 cut set causes' : `${splits} cut sets cause`} a split brain, which adds a manual recovery.`) +
+    (service.failures.some(({ isUnfenced }) => isUnfenced) ? ` ${UNFENCED_NOTE}` : '')
   );
 }
 
@@ -217,8 +236,9 @@ export function capacitySections({ capacity }: ResilienceReport): Section[] {
   ];
 }
 
-export function usedClasses({ components }: ResilienceReport): readonly ComponentClass[] {
-  return COMPONENT_CLASSES.filter((name) => components.some((component) => component.class === name));
+export function usedClasses({ components, implied }: ResilienceReport): readonly ComponentClass[] {
+  const used = new Set([...components.map((one) => one.class), ...implied.map(({ sort }) => sort)]);
+  return COMPONENT_CLASSES.filter((name) => used.has(name));
 }
 
 export function assumptionSection(report: ResilienceReport): Section {

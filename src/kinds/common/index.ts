@@ -132,7 +132,7 @@ export {
   otherSoftwareOf,
 } from './model/services/otherFailover.ts';
 export { placeByOtherSoftware } from './simulation/placeByOtherSoftware.ts';
-export { hostOfAddress } from './simulation/serviceEndpoints.ts';
+export { clientFacing, hostOfAddress } from './simulation/serviceEndpoints.ts';
 export { requireMonitoredLink } from './simulation/manageLinkMonitors.ts';
 export {
   clonedServiceNeeds,

@@ -57,9 +57,19 @@ export interface CapacityFigures {
 /** The state of stored data. `degraded` means that it has lost some redundancy. */
 export type DataStatus = Exclude<ServiceStatus, 'unavailable'>;
 
+/** Servers that the simulation takes as connected, even if the design gives them no network or no link to it. */
+export interface AssumedConnection {
+  readonly serverIds: readonly ElementId[];
+  readonly networkIds: readonly ElementId[];
+  readonly purpose: 'replication' | 'storage';
+  /** The fields by which the element names a network, if it has none. */
+  fieldsFor(networkId: ElementId): Readonly<Record<string, unknown>>;
+}
+
 /** What a kind adds to the resilience analysis. Each function returns nothing for the elements of other kinds. */
 export interface KindResilience {
   componentClass(element: ElementBase, index: DesignIndex): ComponentClass | undefined;
+  assumedConnection?(element: ElementBase, index: DesignIndex): AssumedConnection | undefined;
   servedStorage?(element: ElementBase, paths: PathContext): ServedStorage | undefined;
   /** By default, storage has the worst status of the layers below it. `statusOf` returns the status of other storage. */
   dataStatus?(storage: ElementBase, view: ViewContext, statusOf: (id: ElementId) => DataStatus): DataStatus | undefined;
@@ -67,6 +77,8 @@ export interface KindResilience {
   isDegraded?(subject: Subject, view: ViewContext): boolean;
   /** Consecutive recovery phases. A `stall` phase runs in parallel with the others. */
   recoveryPhases?(recovery: Recovery): readonly RecoveryPhase[];
+  /** True if the subject moves although nothing makes sure that its old server has stopped. */
+  isUnfenced?(recovery: Recovery): boolean;
   peerLossPhases?(serverId: ElementId, recovery: Recovery): readonly RecoveryPhase[];
   /** Why losing the server can lose an unknown amount of acknowledged writes. */
   whyWritesAreLost?(storage: ElementBase, lostServerId: ElementId, view: ViewContext): string | undefined;

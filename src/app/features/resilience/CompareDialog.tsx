@@ -1,9 +1,8 @@
-import { useEffect, useMemo, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { shownTitle, type Design } from '#core/model/design.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
 import { engine } from '#engine/editorEngine.ts';
 import type { Order } from '#engine/resilience/analyzeResilience.ts';
-import { makeComparable } from '#engine/resilience/makeComparable.ts';
 import { printHtml } from '#formats/printers/printHtml.ts';
 import { comparisonSections } from '#formats/resilience/comparisonSections.ts';
 import { readDesignInput } from '#import/readInput.ts';
@@ -23,7 +22,7 @@ import { INPUT_CLASSES } from '../inspector/TextBox.tsx';
 import { ReportProgress } from './ReportProgress.tsx';
 import { useReport } from './useReport.ts';
 
-/** Compares the open design with a template, a saved design or a file. Both use the open design's assumptions. */
+/** Compares the open design with a template, a saved design or a file. */
 export function CompareDialog({
   report,
   order,
@@ -34,19 +33,12 @@ export function CompareDialog({
   readonly onClose: () => void;
 }) {
   const [chosen, setChosen] = useState<{ readonly key: string; readonly design: Design }>();
-  const design = useEditor((state) => state.history.present);
-  const [open, other] = useMemo(
-    () => (chosen ? makeComparable([design, chosen.design], (one) => engine.analyze(one).index) : []),
-    [design, chosen],
-  );
-  const first = useReport(open?.design, order);
-  const second = useReport(other?.design, order);
-  const live = first.phase === 'ready' ? second : first;
+  const live = useReport(chosen?.design, order);
   const sections =
-    open && other && live.phase === 'ready' && first.report && second.report
+    live.phase === 'ready' && live.report
       ? comparisonSections([
-          { name: `${report.title} (open)`, report: { ...first.report, ...open } },
-          { name: second.report.title, report: { ...second.report, ...other } },
+          { name: `${report.title} (open)`, report },
+          { name: live.report.title, report: live.report },
         ])
       : undefined;
   const download = (): void =>
@@ -62,7 +54,7 @@ export function CompareDialog({
         <Button disabled={!sections} onClick={download}>
           Download as HTML
         </Button>
-        {other && <ReportProgress live={live} />}
+        {chosen && <ReportProgress live={live} />}
       </div>
       {sections && <DocumentSections sections={sections} />}
     </Dialog>

@@ -99,7 +99,11 @@ export function ScenarioPlayer({ scenario, onClose }: { readonly scenario: Scena
 
 /** For each failure: the failure, its consequences one by one, and the resulting status. */
 function framesOf(design: Design, defects: readonly Defect[], { serviceId, elementIds }: Scenario): readonly Frame[] {
-  const all = elementIds.map(eventOfComponent).filter(({ elementId }) => Object.hasOwn(design.elements, elementId));
+  const all = elementIds.map(eventOfComponent);
+  if (all.some(({ elementId }) => !Object.hasOwn(design.elements, elementId))) {
+    const text = 'This failure cannot be played, because its element is not in the design.';
+    return [{ events: [], text, details: [], elementIds: [] }];
+  }
   return all.flatMap((event, at): Frame[] => {
     const events = all.slice(0, at + 1);
     const group = engine.analyze(design, events, defects).groupOf(serviceId);

@@ -1,6 +1,7 @@
 import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { ServiceResilience } from '#core/resilience/report.ts';
+import { eventOfComponent } from '#core/simulation/isolations.ts';
 import { setLayersShown } from '#diagram/model/setLayers.ts';
 import { engine } from '#engine/editorEngine.ts';
 import {
@@ -71,6 +72,7 @@ export function ServiceSummary({ services, service, nameOf, remarkOf, onChoose, 
         <span>
           Estimated availability: <strong>{formatAvailability(service.availability)}</strong>, downtime{' '}
           <strong data-test={testIds.downtime}>{formatDowntime(service.unavailability)}</strong> per year
+          {service.availability !== null && ` (${formatDowntime(service.unavailabilityWithSiteLoss)} with site loss)`}
           {Boolean(outagesPerYear) && `, an outage ${formatOutageInterval(outagesPerYear)}`}
         </span>
       </div>
@@ -133,9 +135,11 @@ function SinglePoint({
     <li className="flex flex-wrap items-center gap-x-1">
       <span className="font-medium text-bad">{name}</span>
       {remark !== undefined && <span className="text-xs text-muted">({remark})</span>}
-      <Button look="word" size="small" aria-label={`Play the failure of ${name}`} onClick={onPlay}>
-        Play
-      </Button>
+      {Object.hasOwn(design.elements, eventOfComponent(id).elementId) && (
+        <Button look="word" size="small" aria-label={`Play the failure of ${name}`} onClick={onPlay}>
+          Play
+        </Button>
+      )}
       {hidden.includes(layer) && (
         <Button look="word" size="small" onClick={() => commit(`Show ${name} in the diagram`, show)}>
           Show in diagram

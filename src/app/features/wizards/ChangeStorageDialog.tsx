@@ -7,7 +7,6 @@ import type { ElementId } from '#core/model/element.ts';
 import { joinNames } from '#core/rules/formatNames.ts';
 import { engine } from '#engine/engine.ts';
 import { changedMaterials } from '#engine/resilience/billOfMaterials.ts';
-import { makeComparable } from '#engine/resilience/makeComparable.ts';
 import { describeDefects } from '#core/model/defect.ts';
 import { storageFigures } from '#formats/resilience/comparisonSections.ts';
 import { newId } from '#platform/newId.ts';
@@ -86,11 +85,7 @@ export function ChangeStorageDialog({
 
 function StoragePreview({ before, after }: { readonly before: Design; readonly after: Design }) {
   const { changes, come } = useMemo(() => planOf(engine, '', before, after), [before, after]);
-  const [old, now] = useMemo(
-    () => makeComparable([before, after], (one) => engine.analyze(one).index),
-    [before, after],
-  );
-  const reports = [useReport(old?.design, 2), useReport(now?.design, 2)];
+  const reports = [useReport(before, 2), useReport(after, 2)];
   const failed = reports.find(({ phase }) => phase === 'failed');
   const figures = storageFigures(reports.map(({ phase, report }) => (phase === 'ready' ? report : undefined)));
   const hardware = changedMaterials(engine.analyze(before).index, engine.analyze(after).index);

@@ -7,10 +7,11 @@ import type { KindResilience } from '#kinds/contract/kindResilience.ts';
 import { Address, isSeparated, Server, wiringOf } from '#kinds/common/index.ts';
 import { Cluster, FenceDevice, Member, QuorumDevice } from '../model/elements.ts';
 import { isPdu } from '../model/fenceMethod.ts';
+import { isReactor } from '../model/managers.ts';
 import { clusterState } from '../simulation/facts.ts';
 import { o2cbPhases } from './o2cbPhases.ts';
 import { phasesUntilFenced } from './peerLossPhases.ts';
-import { recoveryPhases } from './recoveryPhases.ts';
+import { isUnfenced, recoveryPhases } from './recoveryPhases.ts';
 import { remedies } from './remedies.ts';
 
 export const resilience: KindResilience = {
@@ -20,6 +21,15 @@ export const resilience: KindResilience = {
     index.all(FenceDevice).flatMap((device) => (isPdu(device) ? [device.id, ...device.targetIds] : [])),
   // SBD and storage fencing have no hardware of their own.
   componentClass: (element) => (isA(FenceDevice, element) && element.ip !== '' ? 'fenceDevice' : undefined),
+  assumedConnection: (cluster, index) =>
+    isA(Cluster, cluster) && !isReactor(cluster)
+      ? {
+          serverIds: index.by(Member, 'clusterId', cluster.id).map(({ serverId }) => serverId),
+          networkIds: cluster.ringNetworkIds,
+          purpose: 'replication',
+          fieldsFor: (id) => ({ ringNetworkIds: [id] }),
+        }
+      : undefined,
   isDegraded: ({ serverIds: [serverId = ''] }, { index, simulation }) =>
     index.by(Member, 'serverId', serverId).some(({ clusterId }) => {
       const parts = partsByCluster(index).get(clusterId) ?? [];
@@ -29,6 +39,7 @@ export const resilience: KindResilience = {
       return voters.some((a) => voters.some((b) => isSeparated(wiringOf(index, simulation), a, b)));
     }),
   recoveryPhases: (recovery) => [...recoveryPhases(recovery), ...o2cbPhases(recovery)],
+  isUnfenced,
   peerLossPhases: phasesUntilFenced,
   describeDivision: describePartitions,
 };

@@ -42,6 +42,16 @@ export function recoveryPhases(recovery: Recovery): readonly RecoveryPhase[] {
   ];
 }
 
+/** True if Pacemaker starts resources elsewhere after it has lost a node, with fencing off. */
+export function isUnfenced(recovery: Recovery): boolean {
+  const { index } = recovery.after;
+  return recovery.moves.some(({ element, toId }) => {
+    const cluster = index.find(Cluster, index.by(Member, 'serverId', toId)[0]?.clusterId);
+    if (cluster?.fencing !== 'off' || isReactor(cluster) || otherSoftwareOf(element, index)) return false;
+    return peerLossPhases(toId, recovery).length > 0;
+  });
+}
+
 /** OCFS2 with O2CB does not block with DLM, even if DLM runs for its volume group or for another filesystem. */
 function isOnDlmFilesystem({ subject }: Recovery): boolean {
   return subject.stack.some((storage) => isA(Filesystem, storage) && usesDlm(storage));

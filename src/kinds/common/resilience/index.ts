@@ -1,10 +1,12 @@
 import type { ComponentClass } from '#core/model/assumptions.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA } from '#core/model/element.ts';
 import type { RecoveryPhase } from '#core/resilience/report.ts';
 import type { KindResilience, Recovery } from '#kinds/contract/kindResilience.ts';
 import {
   Subnet,
   Address,
+  Box,
   Disk,
   FailureDomain,
   Mount,
@@ -14,6 +16,8 @@ import {
   Site,
 } from '../model/elements/index.ts';
 import { isBonded } from '../model/links/links.ts';
+import { directUsersOf, tiersOf } from '../model/services/dependencies.ts';
+import { otherSoftwareOf } from '../model/services/otherFailover.ts';
 import { groupOf } from '../model/services/serviceGroups.ts';
 import { switchesOf } from '../model/links/switchesOf.ts';
 import { activeHosts } from '../simulation/currentHost.ts';
@@ -39,6 +43,8 @@ export const resilience: KindResilience = {
     if (isA(FailureDomain, element)) return DOMAIN_CLASSES[element.sort];
     // If the design lists a network's switches, their failures are counted instead of the network's.
     if (isA(Network, element)) return switchesOf(element, index).length === 0 ? 'network' : undefined;
+    if (isA(Box, element))
+      return element.availabilityPercent === undefined && isNeeded(element, index) ? 'box' : undefined;
     if (!isA(Disk, element)) return undefined;
     if (![undefined, 'none', 'raid-0'].includes(element.raid)) return 'raid';
     return element.purpose === 'os' ? 'osDisk' : 'disk';
@@ -49,7 +55,14 @@ export const resilience: KindResilience = {
   isDegraded: ({ serverIds }, { index, simulation: { failed } }) =>
     serverIds.some((id) => failed.has(id) || index.by(Address, 'serverId', id).some((link) => failed.has(link.id))),
   recoveryPhases: (recovery) => [...recoveryPhases(recovery), ...lockPhases(recovery), ...takeoverPhases(recovery)],
+  // Two instances of a service without data do no harm to each other.
+  isUnfenced: ({ subject, moves, after }) =>
+    subject.storageIds.length > 0 && moves.some(({ element }) => otherSoftwareOf(element, after.index)?.lacksFencing),
 };
+
+function isNeeded(box: Box, index: DesignIndex): boolean {
+  return directUsersOf(box, index).length + tiersOf(box, index).length > 0;
+}
 
 function recoveryPhases({
   subject: { element },

@@ -11,7 +11,7 @@ import { wiringOf } from '../model/servers/isConnected.ts';
 import { ANY_CLIENT, isSeparated } from '../model/servers/isSeparated.ts';
 import { rawStorageOf } from '../model/storage/rawVolumes.ts';
 import { activeHosts } from './currentHost.ts';
-import { isMountCutOff, serviceEndpoints } from './serviceEndpoints.ts';
+import { isMountCutOff, movedWithoutAddress, serviceEndpoints } from './serviceEndpoints.ts';
 import { spreadOutages, type Outages, type SeparationTest } from './spreadOutages.ts';
 import { hasStorage } from './standby.ts';
 import { isServedByStandby } from '../model/services/standbys.ts';
@@ -108,7 +108,11 @@ function isCutOff(element: Service | Box | Mount, placeId: ElementId, { index, s
 
 /** True if the service or mount is running in more than one cluster partition. */
 export function runsInSeveralPartitions({ id }: Service | Mount, state: State): boolean {
-  return inSeveralPartitions(state).has(id);
+  // Other software has its placements under the id of the service.
+  return (
+    inSeveralPartitions(state).has(id) ||
+    (state.index.find(Service, id)?.failoverBy !== undefined && placementOf(state.simulation, id).apart === true)
+  );
 }
 
 const inSeveralPartitions = memoize(({ managed, simulation }: State): ReadonlySet<ElementId> => {
@@ -116,9 +120,10 @@ const inSeveralPartitions = memoize(({ managed, simulation }: State): ReadonlySe
   return new Set(apart.flatMap(({ elementIds }) => elementIds));
 });
 
-/** The services whose addresses are all cut off. A service without addresses counts as reachable. */
+/** The services whose addresses are all cut off or left behind. */
 const unreachableIn = memoize((state: State): ReadonlySet<ElementId> => {
   const endpoints = serviceEndpoints(state);
   const open = new Set(endpoints.filter(({ closedWhile }) => closedWhile === undefined).map(({ service }) => service));
-  return new Set(endpoints.filter(({ service }) => !open.has(service)).map(({ service }) => service.id));
+  const closed = endpoints.flatMap(({ service }) => (open.has(service) ? [] : service));
+  return new Set([...closed, ...movedWithoutAddress(state)].map(({ id }) => id));
 });

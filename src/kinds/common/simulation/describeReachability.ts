@@ -1,19 +1,21 @@
 import { groupBy } from '#core/model/groupBy.ts';
 import { joinNames } from '#core/rules/formatNames.ts';
 import type { EventDescription, Reaction, SimulationContext } from '#core/simulation/behavior.ts';
-import { Address, Network } from '../model/elements/index.ts';
-import { serviceEndpoints, type ServiceEndpoint } from './serviceEndpoints.ts';
+import { Address, Network, type Service } from '../model/elements/index.ts';
+import { movedWithoutAddress, serviceEndpoints, type ServiceEndpoint } from './serviceEndpoints.ts';
 
 /** Logs the services that became unreachable or reachable again. The saved state is the keys of the unreachable endpoints. */
 export function describeReachability(before: readonly string[], context: SimulationContext): Reaction {
+  const moved = movedWithoutAddress(context);
   // Fast path: most simulations lose no network, and they run after every edit.
-  if (before.length === 0 && !hasLostAddresses(context)) return { facts: before, steps: [] };
+  if (before.length + moved.length === 0 && !hasLostAddresses(context)) return { facts: before, steps: [] };
   const ways = serviceEndpoints(context);
   const closed = ways.filter(({ closedWhile }) => closedWhile !== undefined);
   const reopened = ways.filter(({ key, closedWhile }) => closedWhile === undefined && before.includes(key));
   return {
-    facts: closed.map(({ key }) => key),
+    facts: [...closed.map(({ key }) => key), ...moved.map(({ id }) => id)],
     steps: [
+      ...describeMoved(moved.filter(({ id }) => !before.includes(id))),
       ...describeUnreachable(closed.filter(({ key }) => !before.includes(key))),
       ...describeByAddress(reopened, (services, ip, { length }) => ({
         text: `${services} ${length === 1 ? 'is' : 'are'} reachable at ${ip} again.`,
@@ -22,6 +24,12 @@ export function describeReachability(before: readonly string[], context: Simulat
       })),
     ],
   };
+}
+
+export function describeMoved(services: readonly Service[]): readonly EventDescription[] {
+  const text = `Clients cannot reach ${joinNames(services.map(({ name }) => name))} after the failover.`;
+  const why = 'No virtual IP address has moved, so they still connect to the preferred server.';
+  return services.length === 0 ? [] : [{ elementIds: services.map(({ id }) => id), text, why, mood: 'bad' }];
 }
 
 function hasLostAddresses({ index, simulation }: SimulationContext): boolean {

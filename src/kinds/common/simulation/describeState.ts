@@ -9,22 +9,22 @@ import { isCloned } from '../model/services/servicePlacement.ts';
 import { activeHosts, currentHost } from './currentHost.ts';
 import { isCorrupted } from './availability.ts';
 import { describeDependencies } from './describeDependencies.ts';
-import { describeUnreachable } from './describeReachability.ts';
+import { describeMoved, describeUnreachable } from './describeReachability.ts';
 import { isExternal, sourceOffer } from './externalStorage.ts';
-import { serviceEndpoints } from './serviceEndpoints.ts';
+import { movedWithoutAddress, serviceEndpoints } from './serviceEndpoints.ts';
 import { hasStorage, standbyOf } from './standby.ts';
 import { describeAssumedFailovers } from '../model/services/otherFailover.ts';
 
 /** Describes which servers are up, what is mounted where, where services run, and which are unreachable. */
 export function describeState(context: ViewContext): readonly string[] {
-  const unreached = describeUnreachable(serviceEndpoints(context)).map(({ text }) => text);
+  const unreached = [...describeUnreachable(serviceEndpoints(context)), ...describeMoved(movedWithoutAddress(context))];
   return [
     ...describeIsolations(context),
     ...describeServers(context),
     ...describeMounts(context),
     ...describeServices(context),
     ...describeAssumedFailovers(context.index),
-    ...unreached,
+    ...unreached.map(({ text }) => text),
     ...describeDependencies(context).map(({ text }) => text),
   ];
 }

@@ -1,6 +1,6 @@
 import type { ElementId } from '#core/model/element.ts';
 import { placementOf, type Placement } from '#core/model/simulationState.ts';
-import { formatName } from '#core/rules/formatNames.ts';
+import { formatAllNames, formatName } from '#core/rules/formatNames.ts';
 import type { Reaction, SimulationContext } from '#core/simulation/behavior.ts';
 import type { Service } from '../model/elements/index.ts';
 import { wiringOf } from '../model/servers/isConnected.ts';
@@ -14,7 +14,8 @@ import { hasStorage } from './standby.ts';
 
 /**
  * Where other software runs its services, by the id of the service. A service stays where it works, and otherwise restarts on the first of its
- * servers that has its storage. The software is assumed to stop the old instance first.
+ * servers that has its storage. The software is assumed to stop the old instance first. If it has no fencing, each server that
+ * hears no active one starts the service.
  */
 export function placeByOtherSoftware(context: SimulationContext): Map<string, Placement> {
   const { index, simulation } = context;
@@ -30,11 +31,21 @@ export function placeByOtherSoftware(context: SimulationContext): Map<string, Pl
         ),
     );
     const current = placementOf(simulation, service.id).startedOn.filter((id) => allowed.includes(id));
+    const wiring = wiringOf(index, simulation);
     const working = [...current, ...allowed].filter(
-      (id) => hasStorage(service, id, context) && !isSeparated(wiringOf(index, simulation), id, ANY_CLIENT),
+      (id) => hasStorage(service, id, context) && !isSeparated(wiring, id, ANY_CLIENT),
     );
-    const startedOn = isCloned(service, index) ? allowed : [...working, ...current].slice(0, 1);
-    placements.set(service.id, { startedOn, promotedOn: [] });
+    const ranked = [...working, ...current];
+    const masters = otherSoftwareOf(service, index)?.lacksFencing
+      ? ranked.reduce<ElementId[]>(
+          (some, id) => (some.every((other) => other !== id && isSeparated(wiring, id, other)) ? [...some, id] : some),
+          [],
+        )
+      : ranked.slice(0, 1);
+    const placement = isCloned(service, index)
+      ? { startedOn: allowed }
+      : { startedOn: masters, ...(masters.length > 1 && { apart: true }) };
+    placements.set(service.id, { ...placement, promotedOn: [] });
   }
   return placements;
 }
@@ -52,6 +63,11 @@ export function describeOtherFailovers(before: LoggedHosts, context: SimulationC
     if (hostIds.length === 0 && old.length > 0) {
       const text = `${service.name} is stopped.`;
       return [{ elementIds: [service.id], text, why: 'None of its servers can run it.', mood: 'bad' }];
+    }
+    if (placementOf(context.simulation, service.id).apart && hostIds.some((id) => !old.includes(id))) {
+      const text = `${service.name} runs on ${formatAllNames(index, hostIds)} at the same time (split brain).`;
+      const cause = `These servers cannot hear each other, and ${otherSoftwareOf(service, index)?.name} has no fencing.`;
+      return [{ elementIds: [service.id, ...hostIds], text, why: cause, mood: 'bad' }];
     }
     return hostIds
       .filter((id) => !old.includes(id))

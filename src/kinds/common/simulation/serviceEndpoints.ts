@@ -41,6 +41,15 @@ export function serviceEndpoints(
   });
 }
 
+/** The services that have failed over, while their clients still use the address of the preferred server. */
+export function movedWithoutAddress(context: PlacementContext & { readonly index: DesignIndex }): readonly Service[] {
+  return [...context.simulation.effects['loses-clients'].keys()].flatMap((id) => {
+    const service = context.index.find(Service, id);
+    const hostIds = service ? activeHosts(service, context) : [];
+    return service && hostIds.length > 0 && hostIds.every((one) => service.standbyIds.includes(one)) ? service : [];
+  });
+}
+
 /** True if a mount has virtual IP addresses, as an NFS server's mount does, and all of them are cut off. */
 export function isMountCutOff(mount: Mount, context: PlacementContext & { readonly index: DesignIndex }): boolean {
   const group = groupOf(mount.id, context.index);
@@ -63,7 +72,7 @@ export function hostOfAddress(
 }
 
 /** The addresses in client networks. If there are none, a sole address counts as client-facing, but several addresses do not. */
-function clientFacing(addresses: readonly (Address | FloatingAddress)[], index: DesignIndex): typeof addresses {
+export function clientFacing(addresses: readonly (Address | FloatingAddress)[], index: DesignIndex): typeof addresses {
   const specified = addresses.filter(({ networkId }) => index.find(Network, networkId)?.purpose === 'client');
   return specified.length > 0 || addresses.length > 1 ? specified : addresses;
 }

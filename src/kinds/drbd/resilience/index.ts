@@ -8,11 +8,12 @@ import type { ViewContext } from '#kinds/contract/kind.ts';
 import type { CapacityFigures, DataStatus, KindResilience, ServedStorage } from '#kinds/contract/kindResilience.ts';
 import { deviceSize } from '../model/deviceSize.ts';
 import { diskfulReplicas } from '../model/diskfulReplicas.ts';
-import { Resource, Volume } from '../model/elements.ts';
+import { Replica, Resource, Volume } from '../model/elements.ts';
 import { resyncLimit } from '../model/initialSync.ts';
 import { pairsOf } from '../model/pairs.ts';
 import { slowestLink } from '../model/slowestLink.ts';
 import { storageUnder } from '../model/storageUnder.ts';
+import { usedNetworkIds } from '../model/usedNetworkIds.ts';
 import { factsOfVolumes, resourceFacts, volumeFacts, type ResourceFacts } from '../simulation/facts.ts';
 import { primariesOf } from '../simulation/primaries.ts';
 import { recoveryPhases } from './recoveryPhases.ts';
@@ -23,6 +24,15 @@ import { isServing } from '../simulation/remoteStates.ts';
 export const resilience: KindResilience = {
   remedies,
   componentClass: () => undefined,
+  assumedConnection: (resource, index) =>
+    isA(Resource, resource)
+      ? {
+          serverIds: index.by(Replica, 'resourceId', resource.id).map(({ serverId }) => serverId),
+          networkIds: usedNetworkIds(resource),
+          purpose: 'replication',
+          fieldsFor: (id) => ({ networkIds: [id] }),
+        }
+      : undefined,
   servedStorage: (element, paths) => (isA(Volume, element) ? servedVolume(element, paths) : undefined),
   dataStatus: (storage, view, statusOf) => (isA(Volume, storage) ? volumeStatus(storage, view, statusOf) : undefined),
   recoveryPhases,

@@ -1,13 +1,15 @@
 import type { Assumptions } from '#core/model/assumptions.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import type { RecoveryPhase } from '#core/resilience/report.ts';
 import { worstOf } from '#core/resilience/serviceStatus.ts';
 import { fail, succeed } from '#core/result.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import type { PathContext } from '#core/storage/offer.ts';
-import { ANY_CLIENT, isConnected, Network, wiringOf } from '#kinds/common/index.ts';
+import { Address, ANY_CLIENT, candidateServersOf, isConnected, Mount, Network, wiringOf } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import type {
+  AssumedConnection,
   CapacityFigures,
   DataStatus,
   Estimate,
@@ -16,7 +18,7 @@ import type {
   ServedStorage,
 } from '#kinds/contract/kindResilience.ts';
 import { brickSetsOf, bricksOf, type BrickSet } from '../model/brickSets.ts';
-import { GlusterVolume, Pool } from '../model/elements.ts';
+import { GlusterVolume, Peer, Pool } from '../model/elements.ts';
 import { TCP_TIMEOUT } from '../model/timeouts.ts';
 import { usableSize } from '../model/usableSize.ts';
 import { blameIn, isSplitBrain, healSourcesAmong } from '../simulation/blame.ts';
@@ -25,6 +27,7 @@ import { remedies } from './remedies.ts';
 export const resilience: KindResilience = {
   remedies,
   componentClass: () => undefined,
+  assumedConnection: (element, index) => (isA(Pool, element) ? assumedConnection(element, index) : undefined),
   servedStorage: (element, paths) => (isA(GlusterVolume, element) ? servedVolume(element, paths) : undefined),
   dataStatus: (storage, view, statusOf) =>
     isA(GlusterVolume, storage)
@@ -35,6 +38,22 @@ export const resilience: KindResilience = {
     isA(GlusterVolume, element) ? capacityOf(element, paths, assumptions) : undefined,
   describeDivision,
 };
+
+/** Without a network, the servers of a pool use any that they share. Only one without addresses is taken as connected. */
+function assumedConnection({ id, networkId }: Pool, index: DesignIndex): AssumedConnection | undefined {
+  const serverIds = [
+    ...index.by(Peer, 'poolId', id).map(({ serverId }) => serverId),
+    ...index
+      .by(GlusterVolume, 'poolId', id)
+      .flatMap((volume) => [
+        ...[volume.thinArbiterId ?? []].flat(),
+        ...index.by(Mount, 'sourceId', volume.id).flatMap(candidateServersOf),
+      ]),
+  ];
+  if (networkId !== undefined || serverIds.every((one) => index.by(Address, 'serverId', one).length > 0))
+    return undefined;
+  return { serverIds, networkIds: [], purpose: 'storage', fieldsFor: (implied) => ({ networkId: implied }) };
+}
 
 function servedVolume(volume: GlusterVolume, { index }: PathContext): ServedStorage {
   const serverIds = [...new Set(bricksOf(index, volume).map(({ serverId }) => serverId))];

@@ -10,6 +10,15 @@ import { sharedDaemonOf } from '../model/sharedDaemon.ts';
 
 export const resilience: KindResilience = {
   componentClass: (element) => (isA(Filer, element) ? (element.heads === 'pair' ? 'array' : 'controller') : undefined),
+  assumedConnection: (filer, index) =>
+    isA(Filer, filer) && filer.networkId === undefined
+      ? {
+          serverIds: index.by(Export, 'filerId', filer.id).flatMap(({ clientIds }) => clientIds),
+          networkIds: [],
+          purpose: 'storage',
+          fieldsFor: (networkId) => ({ networkId }),
+        }
+      : undefined,
   servedStorage: (element, { index }) => (isA(Export, element) ? servedExport(element, index) : undefined),
   recoveryPhases: ({ subject, after, moves, assumptions }) =>
     subject.stack.flatMap((storage): RecoveryPhase[] => {

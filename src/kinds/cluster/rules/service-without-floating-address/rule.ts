@@ -23,6 +23,7 @@ export const rule = defineRule({
   id: 'cluster/service-without-floating-address',
   title: 'Failover service has no virtual IP address',
   severity: 'warning',
+  effect: 'loses-clients',
   remedy: 'Add a virtual IP address that is colocated with the service.',
   sources: [{ title: 'Clusters from Scratch, active/passive' }, { title: 'ocf_heartbeat_IPaddr2(7)' }],
   appliesTo: [Service],

@@ -7,6 +7,8 @@ export interface OtherSoftware {
   readonly takeoverSeconds: number;
   /** True if it can move an address by changing routes, so that the address need not be in the subnet of its servers. */
   readonly changesRoutes?: true;
+  /** True if a server takes over as soon as it hears nothing from the active one, which may still run (RFC 5798, 6.4.2). */
+  readonly lacksFencing?: true;
 }
 
 export const OTHER_SOFTWARE_IDS = ['ovirt', 'vsphere', 'proxmox', 'keepalived', 'cloud', 'other'] as const;
@@ -15,7 +17,7 @@ export const OTHER_SOFTWARE: Readonly<Record<(typeof OTHER_SOFTWARE_IDS)[number]
   ovirt: { name: 'oVirt', takeoverSeconds: 120 },
   vsphere: { name: 'vSphere', takeoverSeconds: 120 },
   proxmox: { name: 'Proxmox VE', takeoverSeconds: 120 },
-  keepalived: { name: 'keepalived', takeoverSeconds: 5 },
+  keepalived: { name: 'keepalived', takeoverSeconds: 5, lacksFencing: true },
   cloud: { name: 'the cloud platform', label: 'Cloud platform', takeoverSeconds: 60, changesRoutes: true },
   other: { name: 'other software', label: 'Other software', takeoverSeconds: 60, changesRoutes: true },
 };

@@ -1,0 +1,123 @@
+// Removing a safeguard, or something that clients need, never improves a figure or meets a goal.
+import { patchElement } from '../../src/core/edits/edit.ts';
+import { memoize } from '../../src/core/lazy.ts';
+import type { Design } from '../../src/core/model/design.ts';
+import { SURVIVABLE } from '../../src/core/model/goal.ts';
+import { NO_DATA } from '../../src/core/resilience/report.ts';
+import { mainSubjects } from '../../src/core/resilience/reportRows.ts';
+import { findShortfalls } from '../../src/core/resilience/shortfalls.ts';
+import { engine } from '../../src/engine/engine.ts';
+import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
+import { variantFor } from './designFacts.ts';
+import type { Law } from './laws.ts';
+import { reportOf } from './reportOf.ts';
+
+/** For each type of element, the values that turn a safeguard off. */
+const OFF: Record<string, Record<string, unknown>> = {
+  cluster: { fencing: 'off', noQuorumPolicy: 'ignore', waitForAll: 'off' },
+  'drbd-resource': { fencing: 'dont-care', quorum: 'off', protocol: 'A' },
+  'gluster-volume': { quorumType: 'none', serverQuorum: 'off', selfHeal: 'off', backupServers: 'none' },
+  'san-array': { multipath: 'off' },
+  filer: { heads: 'single' },
+  export: { commit: 'async', recovery: 'soft' },
+  'floating-address': { monitor: undefined, followsId: undefined },
+  address: { linkType: undefined },
+  disk: { raid: undefined },
+  box: { availabilityPercent: undefined },
+  service: { standbyIds: [], failoverBy: 'keepalived' },
+  mount: { standbyIds: [] },
+};
+
+const isDowntime = (figure: string) => figure.startsWith('unavailability');
+const isRto = (figure: string) => /rtoSeconds/i.test(figure);
+
+/** The gains that are real, because what is removed is neither a safeguard nor needed, or because it has a price. */
+const EXCEPTIONS: Record<string, (gain) => boolean> = {
+  'A service, tier or box is work or a dependency. Without it, less has to start and less has to work.': ({
+    lostTypes,
+  }) => ['service', 'tier', 'box'].some((type) => lostTypes.has(type)),
+  'A service that leaves a resource group no longer delays the others.': ({ element, was }) =>
+    element.type === 'service' && was.role === 'service' && was.id !== element.id,
+  'A location or failure domain states a shared risk. Reports and goals say which ones a design does not specify.': ({
+    element,
+  }) => ['site', 'failure-domain'].includes(element.type) && element.sort !== 'switch',
+  'What has no rate or duration at all is broken, and removing the cause is its repair.': ({ was }) =>
+    was.unavailability === null,
+  'Fewer nodes have a shorter token timeout, and need no vote of a quorum device.': ({ lostTypes, figure }) =>
+    isRto(figure) && (lostTypes.has('member') || lostTypes.has('quorum-device')),
+  'The worst RTO covers the failures that are survived. One is gone, or is now an outage, which the goal names.': ({
+    figure,
+    was,
+    is,
+  }) =>
+    figure === 'worstRtoSeconds' &&
+    is.failures.every((one) => one.elementId !== was.worstRtoCauseId || one.interruptionSeconds === null),
+};
+
+/** Each reduction costs an analysis, so the law tries this many for a design. `allReductions` tries all. */
+const TRIED = 3;
+
+export const law: Law = (design) => {
+  const all = reductionsOf(design);
+  const first = variantFor(design, [...all.keys()]) ?? 0;
+  const step = Math.ceil(all.length / TRIED);
+  return all.filter((_, at) => at % step === first % step).flatMap((one) => violationsBy(one, design));
+};
+
+export const allReductions: Law = (design) => reductionsOf(design).flatMap((one) => violationsBy(one, design));
+
+function reductionsOf(design: Design) {
+  if (mainSubjects(reportOf(design)).length === 0) return [];
+  return Object.values(design.elements).flatMap((element) => [
+    { element, label: `Removing ${element.type} ${element.id}`, reduce: () => engine.remove(design, [element.id]) },
+    ...Object.entries(OFF[element.type] ?? {})
+      .filter(([field, value]) => JSON.stringify(element[field]) !== JSON.stringify(value))
+      .map(([field, value]) => ({
+        element,
+        field,
+        label: `Setting ${element.type}.${field} of ${element.id}`,
+        reduce: () => patchElement(design, element.id, { [field]: value }),
+      })),
+  ]);
+}
+
+function violationsBy({ element, field, label, reduce }, design: Design): string[] {
+  const less = reduce();
+  const lostTypes = new Set(Object.values(design.elements).flatMap(({ id, type }) => (less.elements[id] ? [] : type)));
+  const open = (before, after) =>
+    gains(before, after).filter(
+      (gain) =>
+        !Object.values(EXCEPTIONS).some((applies) => applies({ ...gain, element, field, lostTypes, design, less })),
+    );
+  let found = open(reportOf(design), reportOf(less));
+  // Redundancy shows its worth only in pairs of failures.
+  if (found.some(({ figure }) => isDowntime(figure))) found = open(pairReportOf(design), pairReportOf(less));
+  return found.map(
+    ({ figure, was, is }) => `${label} improves ${figure} of ${was.name} from ${was[figure]} to ${is[figure]}.`,
+  );
+}
+
+const pairReportOf = memoize((design: Design) => analyzeResilience(engine.simulate(design), 2));
+
+const FIGURES = ['unavailability', 'unavailabilityWithSiteLoss', 'rtoSeconds', 'worstRtoSeconds', 'rpoSeconds'];
+
+/** Reports round to two digits. */
+const PRECISION = 0.01;
+
+function gains(before, after) {
+  const missedIn = (report) =>
+    findShortfalls({ survives: SURVIVABLE }, report).map((one) => `${one.service.id} ${one.criterion}`);
+  const [old, now] = [before, after].map(missedIn);
+  const valueOf = (service, figure) =>
+    figure === 'rpoSeconds' && service.reasons.rpoSeconds === NO_DATA ? 0 : (service[figure] ?? Infinity);
+  return mainSubjects(before).flatMap((was) => {
+    const is = mainSubjects(after).find(({ id }) => id === was.id);
+    if (!is) return [];
+    return [
+      ...FIGURES.filter((figure) => valueOf(is, figure) < valueOf(was, figure) * (1 - PRECISION)),
+      ...SURVIVABLE.filter((loss) => old.includes(`${was.id} ${loss}`) && !now.includes(`${was.id} ${loss}`)).map(
+        (loss) => `survives-${loss}`,
+      ),
+    ].map((figure) => ({ figure, was, is, after }));
+  });
+}

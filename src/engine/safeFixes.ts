@@ -6,6 +6,7 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { addedProblems } from '#core/rules/diffFindings.ts';
 import { fixDesign, type Fixer, type FixResult } from '#core/rules/fixDesign.ts';
 import { joinNames } from '#core/rules/formatNames.ts';
+import { isolationId } from '#core/simulation/isolations.ts';
 import { runSteps } from '#core/steps.ts';
 import type { Analysis } from './analysis.ts';
 import type { GroupAnalysis } from './groupAnalysis.ts';
@@ -50,8 +51,11 @@ export function addedOutages(before: Analysis, after: Analysis): readonly string
   const kept = changedGroups(after, before)
     .flatMap(exposuresOf)
     .filter(({ id }) => old.get(id)?.works && !isSplitMount(id, before.index, after.index));
+  // The isolation of a server is searched only once it has a partner. It is nothing new if the loss of the server was fatal.
+  const isKnown = ({ id }: Named, known: readonly Named[] = []): boolean =>
+    known.some((one) => one.id === id || isolationId({ elementId: one.id }) === id);
   const added = kept.flatMap(({ id, name, points }) =>
-    points.filter((point) => !old.get(id)?.points.some((one) => one.id === point.id)).map((point) => ({ point, name })),
+    points.filter((point) => !isKnown(point, old.get(id)?.points)).map((point) => ({ point, name })),
   );
   const namesOf = (some: readonly { readonly name: string }[]): string =>
     joinNames([...new Set(some.map(({ name }) => name))]);

@@ -22,7 +22,7 @@ describe('the summary', () => {
     expect(summary).toMatch(/^The design runs LDAP, Database, IMAP and SMTP on 3 servers.*North, South and East/);
     expect(summary).toMatch(/It survives the failure of any one server, server disk, site.*longest pause is 148 s/);
     expect(summary).toMatch(/It does not survive .*: client network; client link of alice\./);
-    expect(summary).toMatch(/72 min per year.*99\.98\d%[^]*The goal is not met: at most 30 min/);
+    expect(summary).toMatch(/71 min per year.*99\.98\d%.*site, it is 72 min[^]*The goal is not met: at most 30 min/);
     expect(document.sections[0]!.blocks.filter(({ type }) => type === 'figure')).toHaveLength(1);
     expect(rowsOf(document, 'The largest causes')).toEqual([
       ['client network', '53 min', 'Connect the network through two switches, and each server to both with a bond.'],
@@ -53,7 +53,7 @@ describe('the summary', () => {
       /A client of the storage \(Web\) .*\nIt does not survive .*client network/,
     );
     expect(await summaryOf('drbd-recovery-site')).toMatch(
-      /Production, an operator can switch[^]*59 min per year instead/,
+      /Production, an operator can switch[^]*56 min \(59 min with site loss/,
     );
   });
 });

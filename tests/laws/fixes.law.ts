@@ -116,7 +116,8 @@ function outagesAdded(before: Design, after: Design): readonly string[] {
     const old = servicesOf(before).find((one) => one.id === id);
     if (!old || isOutage(old.status) || isNowMountedEverywhere(id, before, after)) return [];
     if (isOutage(status)) return `an outage of ${name}`;
-    const points = singlePointsOfFailure.filter((point) => !old.singlePointsOfFailure.includes(point));
+    const known = old.singlePointsOfFailure.flatMap((point) => [point, `isolate:${point}`]);
+    const points = singlePointsOfFailure.filter((point) => !known.includes(point) && !point.startsWith('implied'));
     return points.length > 0 ? `${points.join(', ')} as a single point of failure of ${name}` : [];
   });
 }

@@ -76,14 +76,17 @@ test('a value that is not entered yet is no defect', () => {
 
 test('a takeover shortens an outage to its stated time, unless it fails', () => {
   const { services, assumptions } = reportOf(RECOVERY());
-  const [{ unavailability, unavailabilityWithTakeover, failures }] = services;
-  const covered = failures.filter(({ takeoverSeconds }) => takeoverSeconds === 1_800);
+  const [own] = services;
+  const covered = own.failures.filter(({ takeoverSeconds }) => takeoverSeconds === 1_800);
   expect(covered.map(({ elementId }) => elementId)).toEqual(['address-alice-client', 'site-production']);
   const gainOf = (name) => {
     const [mtbf, mttr] = [assumptions[`${name}MtbfHours`], assumptions[`${name}MttrHours`]];
     return (0.99 * (mttr - 0.5)) / (mtbf + mttr);
   };
-  expect(minutes(unavailability - unavailabilityWithTakeover)).toBe(minutes(gainOf('site') + gainOf('link')));
+  expect(minutes(own.unavailability - own.unavailabilityWithTakeover)).toBe(minutes(gainOf('link')));
+  expect(minutes(own.unavailabilityWithSiteLoss - own.unavailabilityWithSiteLossAndTakeover)).toBe(
+    minutes(gainOf('site') + gainOf('link')),
+  );
 });
 
 describe('the cases of agreement', () => {
@@ -105,7 +108,9 @@ describe('the cases of agreement', () => {
     const [plain, own] = compareResilience([caseDesign('trial/grommunio'), caseDesign('trial/recovery')], 1);
     expect(minutes(own.services[0].unavailability)).toBe(minutes(plain.services[0].unavailability));
     const document = await documentOf(caseDesign('trial/recovery'), { report: own });
-    expect(textIn(document, 'Summary')).toMatch(/switches to the standby.* 59 min per year instead of 200 min/);
+    expect(textIn(document, 'Summary')).toMatch(
+      /site, it is 200 min.*switches to the standby.* \(59 min with site loss\)/,
+    );
     expect(textIn(document)).not.toContain('Spread the nodes');
   });
 });

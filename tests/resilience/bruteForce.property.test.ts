@@ -7,6 +7,7 @@ import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience
 import { isolationsOf } from '../../src/engine/resilience/isolationsOf.ts';
 import { statusOf } from '../../src/engine/resilience/serviceStatus.ts';
 import { reportSubjectsOf } from '../../src/engine/resilience/subjects.ts';
+import { isOfImpliedSite, withImplied } from '../../src/engine/resilience/withImplied.ts';
 import { designNear } from '../arbitraries/nearDesign.ts';
 import { change } from '../rules/designs.ts';
 import { designOf } from '../support/designOf.ts';
@@ -24,15 +25,15 @@ const describeCutSet = ({ elementIds, status, dependsOnOrder }) =>
 
 /** Simulates every sequence of distinct failures as a scenario of the whole design, and keeps the minimal sets. */
 function bruteForce(design, order) {
-  const healthy = engine.analyze(design);
+  const healthy = withImplied(engine.analyze(design));
   const ids = [
     ...healthy.index.elements.filter(({ type }) => engine.catalog.get(type).canFail).map(({ id }) => id),
     ...new Set(healthy.groups.flatMap(({ paths }) => isolationsOf(paths).map(isolationId))),
-  ];
+  ].filter((id) => !isOfImpliedSite(id));
   const subjects = healthy.groups.flatMap(({ paths }) => reportSubjectsOf(paths));
   const outcomes = new Map();
   const visit = (sequence) => {
-    const analysis = engine.analyze(design, sequence.map(eventOfComponent));
+    const analysis = healthy.replay(sequence.map(eventOfComponent));
     const key = sequence.toSorted().join(' ');
     outcomes.set(
       key,

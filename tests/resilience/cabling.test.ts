@@ -160,7 +160,7 @@ describe('the Kolab example, improved to 30 minutes a year', () => {
     const summary = textOf(document, 'Summary');
     expect(summary).toContain('The goal is met:');
     expect(summary).toMatch(
-      /loss of the whole site is not counted[^]*leaves out the clients.*Archive of \w+ with \d+ min/,
+      /With the loss of a site, it is 170 min.*leaves out the clients.*Archive of \w+ with \d+ min/,
     );
     expect(summary).toContain('client network (only a fault of the whole network; its switches are redundant)');
     expect(textOf(document)).toMatch(/leave out planned maintenance.*whole bond or switched network/);

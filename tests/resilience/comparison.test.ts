@@ -3,16 +3,15 @@ import { expect, test } from 'vitest';
 import { compareResilience } from '../../src/api/compareResilience.ts';
 import * as api from '../../src/api/index.ts';
 import type { Design } from '../../src/core/model/design.ts';
-import { printDesign } from '../../src/core/model/printDesign.ts';
-import type { ComparedReport } from '../../src/core/resilience/report.ts';
+import type { ResilienceReport } from '../../src/core/resilience/report.ts';
 import { mainSubjects } from '../../src/core/resilience/reportRows.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { makeComparable } from '../../src/engine/resilience/makeComparable.ts';
 import { printDocumentText } from '../../src/formats/printers/printText.ts';
 import { comparisonSections } from '../../src/formats/resilience/comparisonSections.ts';
+import { describeUnlike } from '../../src/formats/resilience/describeUnlike.ts';
 import { explainDifferences } from '../../src/formats/resilience/downtimeDifferences.ts';
 import { Cluster, QuorumDevice } from '../../src/kinds/cluster/index.ts';
-import { Address, FailureDomain, Network, Site } from '../../src/kinds/common/index.ts';
+import { Address, Network, Site } from '../../src/kinds/common/index.ts';
 import { change, extend } from '../rules/designs.ts';
 import { designOf } from '../support/designOf.ts';
 import { sampleRuns } from '../support/full.ts';
@@ -20,9 +19,9 @@ import { sampleRuns } from '../support/full.ts';
 const twoSites = designOf('drbd-two-sites');
 const noSites = change(() => twoSites, { 'site-north': null, 'site-south': null, 'site-east': null })();
 
-const downtimeOf = (report: ComparedReport): number =>
+const downtimeOf = (report: ResilienceReport): number =>
   Math.max(...mainSubjects(report).map(({ unavailability }) => unavailability ?? 1));
-const named = (reports: readonly ComparedReport[]) => reports.map((report, at) => ({ name: 'AB'[at]!, report }));
+const named = (reports: readonly ResilienceReport[]) => reports.map((report, at) => ({ name: 'AB'[at]!, report }));
 
 const inOneRoom = change(
   extend(
@@ -38,42 +37,25 @@ test.each([
   ['a plain pair', designOf('drbd-single-primary')],
 ])('two sites beat %s', (_name, other) => {
   const reports = compareResilience([twoSites, other], 2);
-  expect(downtimeOf(reports[0]!)).toBeLessThan(downtimeOf(reports[1]!) / 2);
+  const [first, second] = reports.map((report) => mainSubjects(report)[0]!.unavailabilityWithSiteLoss!);
+  expect(first).toBeLessThan(second! / 2);
   const text = printDocumentText('Comparison', comparisonSections(named(reports)));
-  expect(text).toContain('B: One implied site is counted for alice');
-  expect(text).toMatch(/B has \d+ min more downtime per year than A. Largest causes: implied site/);
+  expect(text).toMatch(/Worst service: downtime with site loss +72 min +2\d0 min/);
+  expect(text).toMatch(/With site loss, B has \d+ min more downtime per year than A/);
 });
 
-test('racks and power feeds are implied only if a design specifies them, once for each site', () => {
-  const sortsOf = (designs: readonly Design[]): string[][] =>
-    makeComparable(designs, (one) => engine.analyze(one).index).map(({ design, implied }) => {
-      expect(engine.load(printDesign(design)).ok).toBe(true);
-      return implied.map(({ sort }) => sort);
-    });
-  const powered = change(
-    extend(
-      () => noSites,
-      (build) => void build.add(FailureDomain, 'feed', 'Feed', { sort: 'power-feed' }),
-    ),
-    { 'server-alice': { domainIds: ['feed'] } },
-  )();
-  expect(sortsOf([twoSites, noSites])).toEqual([[], ['site']]);
-  expect(sortsOf([designOf('drbd-tie-breaker'), designOf('san')])).toEqual([['site'], ['site', 'rack']]);
-  expect(sortsOf([twoSites, powered])).toEqual([
-    ['power-feed', 'power-feed', 'power-feed'],
-    ['site', 'power-feed'],
-  ]);
+test('a comparison names the failure domains that only some of the designs specify', () => {
+  const reports = compareResilience([designOf('drbd-tie-breaker'), designOf('san')], 1);
+  expect(describeUnlike(named(reports))).toEqual(['Failures of racks are not counted for B, which specifies none.']);
 });
 
-test('all designs get the assumptions of the first', () => {
-  const [first, second] = api.compare([{ ...noSites, assumptions: { serverMttrHours: 1 } } as Design, noSites], {
-    order: 1,
-  });
-  expect(second).toMatchObject({
-    assumptions: first!['assumptions'],
-    services: first!.services,
-    hadOtherAssumptions: true,
-  });
+test('each design keeps its assumptions, and a comparison says that they differ', () => {
+  const designs = [{ ...noSites, assumptions: { serverMttrHours: 1 } } as Design, noSites];
+  const reports = api.compare(designs, { order: 1 });
+  expect(reports).toEqual(
+    designs.map((one, at) => ({ ...api.analyze(one, { order: 1 }), hadOtherAssumptions: at === 1 })),
+  );
+  expect(describeUnlike(named(reports))).toEqual(['The assumptions differ between A and B.']);
 });
 
 /** Each adds redundant hardware, chosen by a number. Undefined if the design has no place for it. */

@@ -34,12 +34,13 @@ describe('the web application', () => {
     expect(findShortfalls({ survives: ['server'] }, report)).toEqual([]);
   });
 
-  test('counts a stated availability, and names a box without one', () => {
+  test('counts a stated availability, and assumes one for a box without it', () => {
     const without = reportOf(
       change(() => designOf('web-application'), { 'box-firewall': { availabilityPercent: undefined } })(),
     );
-    expect(users.staticUnavailability - rowOf(without, 'box-users').staticUnavailability).toBeCloseTo(0.00005, 7);
-    expect(without.warnings.join()).toContain('Failures of Firewall are not counted');
+    const added = rowOf(without, 'box-users').staticUnavailability - users.staticUnavailability;
+    expect(added).toBeCloseTo(8 / 8_768 - 0.00005, 6);
+    expect(without.warnings.join()).toContain('No availability is stated for Firewall');
     expect(report.warnings).toEqual([
       'Replication and load balancing within Load balancers and Web tier are assumed. Quorate does not configure them.',
     ]);
@@ -111,7 +112,8 @@ test('tiers agree with a truth table of their servers and boxes', async () => {
   await fc.assert(
     fc.property(tierModels, (model) => {
       const { design, causes } = tierDesign(model);
-      const report = reportOf(design, 3);
+      // The table has no implied networks and links.
+      const report = reportOf({ ...design, assumptions: { networkMtbfHours: 0, linkMtbfHours: 0 } }, 3);
       const users = rowOf(report, 'box-users');
       const subsets = Array.from({ length: 2 ** causes.length }, (_, bits) =>
         causes.filter((_id, at) => bits & (1 << at)),

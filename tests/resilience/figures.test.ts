@@ -166,16 +166,26 @@ describe('the RTO', () => {
   test.each([
     ['a stated consensus', { cluster: { consensus: 5_000 } }, PAIR_FAILOVER + 1.4],
     ['half of a random delay', { 'fence-alice': { randomDelay: 8 } }, PAIR_FAILOVER + 4],
-    [
-      'no fencing if it is off',
-      { cluster: { fencing: 'off' }, 'drbd-resource': { fencing: 'dont-care' } },
-      PAIR_FAILOVER - 15,
-    ],
   ])('of a failover has %s', (_what, changes, seconds) => {
     expect(comeback(changed('postgresql-drbd', changes), 'server-alice')).toEqual({
       outcome: 'failover',
       rto: close(seconds),
       rpo: 0,
+    });
+  });
+
+  test('is unknown without fencing, although the pause is shorter', () => {
+    const design = changed('postgresql-drbd', {
+      cluster: { fencing: 'off' },
+      'drbd-resource': { fencing: 'dont-care' },
+    });
+    const why = expect.stringContaining('without fencing');
+    expect(comeback(design, 'server-alice')).toEqual({ outcome: 'failover', rto: why, rpo: why });
+    const [{ failures, rtoSeconds, worstRtoSeconds }] = reportOf(design).services;
+    expect([rtoSeconds, worstRtoSeconds]).toEqual([null, null]);
+    expect(failures.find(({ elementId }) => elementId === 'server-alice')).toMatchObject({
+      interruptionSeconds: close(PAIR_FAILOVER - 15),
+      isUnfenced: true,
     });
   });
 
@@ -781,7 +791,8 @@ describe('after the loss of a site', () => {
   });
 
   test('racks have no row', () => {
-    expect(reportOf(designOf('gluster-arbiters')).siteLosses).toEqual([]);
+    const names = reportOf(designOf('gluster-arbiters')).siteLosses.map(({ siteName }) => siteName);
+    expect(new Set(names)).toEqual(new Set(['implied site']));
   });
 });
 

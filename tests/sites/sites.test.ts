@@ -185,6 +185,7 @@ describe('a standby link', () => {
     expect(siteRows(design)).toEqual([
       expect.stringMatching(/^North.*an operator switches.*assumed.*20 min.*30 s/),
       expect.stringMatching(/^South.*keeps running/),
+      ...(type === 'gluster-volume' ? [expect.stringMatching(/^implied site.*rebuilds/)] : []),
     ]);
     expect(simulateDesign(design, { fail: ['North'] }).report).toMatch(/An operator can let .* take over/);
   });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { estimateDowntime, reliabilityOf, statedReliability, withTakeover } from './downtime.ts';
+import { componentReliability, estimateDowntime, reliabilityOf, withTakeover } from './downtime.ts';
 
 test.each([
   [100, 0.04],
@@ -9,10 +9,9 @@ test.each([
   const server = () => ({ unavailability: 0.01, failuresPerHour: 2 / 8760 });
   const failover = { componentId: 'active', seconds: 30, isFailover: true };
   const assumptions = { coveragePercent, manualRecoveryHours: 1 };
-  expect(estimateDowntime([['active', 'standby']], [failover], server, assumptions).outagesPerYear).toBeCloseTo(
-    outages,
-    9,
-  );
+  expect(
+    estimateDowntime([{ elementIds: ['active', 'standby'] }], [failover], server, assumptions).outagesPerYear,
+  ).toBeCloseTo(outages, 9);
 });
 
 const close = (value) => expect.closeTo(value, 12);
@@ -27,7 +26,9 @@ test.each([
   [4, 0.005],
   [0, 0.02],
 ])('with a manual recovery of %d h, an unavailability of 0.02 is %d failures per hour', (manualRecoveryHours, rate) => {
-  expect(statedReliability(0.02, { manualRecoveryHours }).failuresPerHour).toBe(rate);
+  expect(componentReliability({ unavailability: 0.02, isStated: true }, { manualRecoveryHours }).failuresPerHour).toBe(
+    rate,
+  );
 });
 
 test.each([
@@ -46,10 +47,7 @@ test('failovers and stalls add to the downtime, and contributions come largest f
     { componentId: 'active', seconds: 1_800, isFailover: true },
     { componentId: 'fence', seconds: 0, isFailover: false },
   ];
-  const cutSets = [
-    ['standby', 'active'],
-    ['perfect', 'other'],
-  ];
+  const cutSets = [{ elementIds: ['standby', 'active'] }, { elementIds: ['perfect', 'other'] }];
   // Per failure, the stall costs 0.1 h, and the failover 0.8 × 0.5 h + 0.2 × 3 h = 1 h.
   expect(
     estimateDowntime(cutSets, interruptions, reliability, { coveragePercent: 80, manualRecoveryHours: 3 }),
@@ -61,5 +59,22 @@ test('failovers and stalls add to the downtime, and contributions come largest f
       { elementId: 'active', birnbaum: close(0.1), unavailability: close(0.01 + 0.01) },
       { elementId: 'standby', birnbaum: close(0.1), unavailability: close(0.01 + 0.001) },
     ],
+  });
+});
+
+test('a split brain lasts until the repair, and then for a manual recovery', () => {
+  const link = () => ({ unavailability: 0.04, failuresPerHour: 0.01 });
+  const cutSets = [{ elementIds: ['link'], status: 'split-brain' }];
+  expect(estimateDowntime(cutSets, [], link, { coveragePercent: 99, manualRecoveryHours: 3 })).toMatchObject({
+    staticUnavailability: close(0.04),
+    failoverUnavailability: close(0.03),
+  });
+});
+
+test('a server without an OS disk has the failures of one', () => {
+  const assumptions = { serverMtbfHours: 90, serverMttrHours: 10, osDiskMtbfHours: 198, osDiskMttrHours: 2 };
+  expect(componentReliability({ class: 'server', lacksOsDisk: true }, assumptions)).toEqual({
+    unavailability: close(1 - 0.9 * 0.99),
+    failuresPerHour: close(0.015),
   });
 });

@@ -10,6 +10,17 @@ export interface Reliability {
   readonly failuresPerHour: number;
 }
 
+/** What determines the reliability of a component. */
+export interface RatedComponent {
+  /** The hardware class. Null for a logical element, such as a LUN, whose failure is simulated but has no probability. */
+  readonly class: ComponentClass | null;
+  readonly unavailability: number;
+  /** Present for a box with a stated availability. It has no class, but a probability. */
+  readonly isStated?: true;
+  /** Present for a server without an OS disk. It has the failures of one besides its own. */
+  readonly lacksOsDisk?: true;
+}
+
 /** The unavailability and failure rate of a component class. A component without a class, or with an MTBF of 0, never fails. */
 export function reliabilityOf(componentClass: ComponentClass | undefined, assumptions: Assumptions): Reliability {
   const mtbf = componentClass ? assumptions[`${componentClass}MtbfHours`] : 0;
@@ -18,9 +29,17 @@ export function reliabilityOf(componentClass: ComponentClass | undefined, assump
   return { unavailability: mttr / (mtbf + mttr), failuresPerHour: 1 / (mtbf + mttr) };
 }
 
-/** The reliability of something of which only the unavailability is known. Each outage is taken to last as long as a manual recovery. */
-export function statedReliability(unavailability: number, { manualRecoveryHours }: Assumptions): Reliability {
-  return { unavailability, failuresPerHour: unavailability / (manualRecoveryHours || 1) };
+/** The reliability of one component. If only its unavailability is stated, each outage is taken to last as long as a manual recovery. */
+export function componentReliability(component: RatedComponent, assumptions: Assumptions): Reliability {
+  const { unavailability, isStated, lacksOsDisk } = component;
+  if (isStated) return { unavailability, failuresPerHour: unavailability / (assumptions.manualRecoveryHours || 1) };
+  const own = reliabilityOf(component.class ?? undefined, assumptions);
+  if (!lacksOsDisk) return own;
+  const disk = reliabilityOf('osDisk', assumptions);
+  return {
+    unavailability: 1 - (1 - own.unavailability) * (1 - disk.unavailability),
+    failuresPerHour: own.failuresPerHour + disk.failuresPerHour,
+  };
 }
 
 /** The reliability of a component as a service sees it, if a takeover ends each outage after some seconds. One that fails leaves it to the repair. */

@@ -3,7 +3,7 @@ import type { Defect } from '../model/defect.ts';
 import type { ElementId } from '../model/element.ts';
 import type { Caveat } from '../simulation/caveat.ts';
 import type { CutSet } from './cutSets.ts';
-import type { Contribution } from './downtime.ts';
+import type { Contribution, RatedComponent } from './downtime.ts';
 import type { ServiceStatus } from './serviceStatus.ts';
 
 /** The phases of a recovery, in order. A `stall` is an I/O pause without a failover. */
@@ -54,15 +54,10 @@ export interface ResilienceReport {
 }
 
 /** An element that can fail, or a network partition, whose id is `isolate:ID` or `isolate:ID:ID`. */
-export interface Component {
+export interface Component extends RatedComponent {
   readonly id: ElementId;
   readonly name: string;
-  /** The hardware class. Null for a logical element, such as a LUN, whose failure is simulated but has no probability. */
-  readonly class: ComponentClass | null;
-  readonly unavailability: number;
-  /** Present for a box with a stated availability. It has no class, but a probability. */
-  readonly isStated?: true;
-  /** Present for an OS disk, link or client network that the design leaves out, and cannot work without. */
+  /** Present for a network or link that the design leaves out, and cannot work without. */
   readonly isImplied?: true;
   /** Present for a server or storage system that is in no site. */
   readonly lacksSite?: true;

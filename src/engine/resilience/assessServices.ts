@@ -3,9 +3,9 @@ import type { Assumptions } from '#core/model/assumptions.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { countedCutSets } from '#core/resilience/countedCutSets.ts';
 import {
+  componentReliability,
   estimateDowntime,
   reliabilityOf,
-  statedReliability,
   withTakeover,
   type Downtime,
   type Reliability,
@@ -57,9 +57,8 @@ export function assessServices(
   const isListed = memoizeText((id) => !isOfImpliedSite(id));
   const reliabilityFor = (id: string, hasSiteLoss: boolean): Reliability => {
     const one = byId.get(id);
-    if (one?.isStated) return statedReliability(one.unavailability, assumptions);
-    const isCounted = hasSiteLoss || (one?.class !== 'site' && isListed(id));
-    return reliabilityOf((isCounted && one?.class) || undefined, assumptions);
+    const isCounted = one && (hasSiteLoss || (one.class !== 'site' && isListed(id)));
+    return isCounted ? componentReliability(one, assumptions) : reliabilityOf(undefined, assumptions);
   };
   const bound = truncationBound(
     components.map(({ id }) => reliabilityFor(id, false).unavailability),

@@ -3,18 +3,20 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
 import type { Isolation } from '#core/model/simulationState.ts';
 import { isAssumed } from '#core/model/unknownFields.ts';
-import { reliabilityOf } from '#core/resilience/downtime.ts';
+import { componentReliability, reliabilityOf, type RatedComponent } from '#core/resilience/downtime.ts';
 import type { Component } from '#core/resilience/report.ts';
 import { formatName, formatQualifiedName } from '#core/rules/formatNames.ts';
 import { isolationId } from '#core/simulation/isolations.ts';
 import {
   Address,
   Box,
+  Disk,
   hasRedundantSwitches,
   isBonded,
   isEntryPoint,
   Network,
   locationsOf,
+  Server,
   Site,
   switchesOf,
 } from '#kinds/common/index.ts';
@@ -84,9 +86,15 @@ function partitionComponent(
 }
 
 function toComponent(element: ElementBase, index: DesignIndex, assumptions: Assumptions): Component {
-  const componentClass = classOf(element, index);
   const stated = isA(Box, element) ? element.availabilityPercent : undefined;
-  const { unavailability } = reliabilityOf(componentClass, assumptions);
+  const lacksOsDisk =
+    isA(Server, element) && index.by(Disk, 'serverId', element.id).every(({ purpose }) => purpose !== 'os');
+  const rated: RatedComponent = {
+    class: classOf(element, index) ?? null,
+    unavailability: (100 - (stated ?? 100)) / 100,
+    ...(stated !== undefined && { isStated: true }),
+    ...(lacksOsDisk && { lacksOsDisk }),
+  };
   const type = index.catalog.get(element.type);
   const isMachine = type?.isShared === false && !type.isDescriptive && Object.hasOwn(type.fields, 'siteId');
   const lacksSite = isMachine && !locationsOf(element, index).some((one) => one.scale === 'site' && !isImplied(one));
@@ -94,9 +102,8 @@ function toComponent(element: ElementBase, index: DesignIndex, assumptions: Assu
   return {
     id: element.id,
     name: componentName(element, index),
-    class: componentClass ?? null,
-    unavailability,
-    ...(stated !== undefined && { unavailability: (100 - stated) / 100, isStated: true }),
+    ...rated,
+    unavailability: componentReliability(rated, assumptions).unavailability,
     ...(isImplied(element) && { isImplied: true }),
     ...(lacksSite && { lacksSite }),
     ...(remark !== undefined && { remark }),

@@ -22,9 +22,9 @@ export function dependencyWarnings(index: DesignIndex): string[] {
   );
   const boxes = index.all(Box);
   const required = boxes.filter((box) => directUsersOf(box, index).length + tiersOf(box, index).length > 0);
-  const uncounted = [...required, ...boxes.filter((box) => box.icon !== 'users' && isEntryPoint(box, index))].filter(
-    ({ availabilityPercent }) => availabilityPercent === undefined,
-  );
+  const isUnstated = ({ availabilityPercent }: Box): boolean => availabilityPercent === undefined;
+  const assumed = required.filter(isUnstated);
+  const uncounted = boxes.filter((box) => box.icon !== 'users' && isEntryPoint(box, index) && isUnstated(box));
   // A chain that goes on only as a drawing looks more complete than it is.
   const deadEnds = [...new Set([...required, ...boxes.filter(({ icon }) => icon === 'users')])]
     .filter((box) => dependenciesOf(box, index).length === 0)
@@ -41,6 +41,9 @@ export function dependencyWarnings(index: DesignIndex): string[] {
       ? [
           `The takeover time of ${formatNames([...new Set(untimed)])} is not specified, so the downtime with a takeover assumes ${assumptionsOf(index.design).manualRecoveryHours} h.`,
         ]
+      : []),
+    ...(assumed.length > 0
+      ? [`No availability is stated for ${formatNames(assumed, MAX_LISTED)}, so the assumption for a box applies.`]
       : []),
     ...(uncounted.length > 0
       ? [

@@ -8,7 +8,6 @@ import {
   Address,
   candidateServersOf,
   clientFacing,
-  Disk,
   FailureDomain,
   floatingAddressesOf,
   groupOf,
@@ -38,7 +37,7 @@ const NETWORKS = Object.fromEntries(
 ) as Readonly<Record<'client' | AssumedConnection['purpose'], Network>>;
 
 /**
- * The analysis of a design together with what it leaves out and cannot work without: a site, OS disks, and the networks and links that its
+ * The analysis of a design together with what it leaves out and cannot work without: a site, and the networks and links that its
  * servers and clients use. Otherwise these would never fail. The added elements are cached, so that an edit changes only its own group.
  */
 export function withImplied({ index, defects }: Analysis): Analysis {
@@ -67,16 +66,12 @@ const completed = memoize((index: DesignIndex) => {
     ]),
   );
   const outermost = new Set(withoutSite(index).map((machine) => locationsOf(machine, index).at(-1) ?? machine));
-  const bare = index
-    .all(Server)
-    .filter(({ id }) => !index.by(Disk, 'serverId', id).some((one) => one.purpose === 'os'));
   return putElements(index.design, [
     ...(outermost.size > 0 ? [IMPLIED_SITE] : []),
     ...Object.values(NETWORKS).filter(({ id }) => used.has(id)),
     ...connected.values(),
     ...[...outermost].map((one) => patched(connected.get(one) ?? one, JSON.stringify({ siteId: IMPLIED_SITE.id }))),
     ...links,
-    ...bare.map(osDiskOf),
   ]);
 });
 
@@ -159,14 +154,4 @@ const linkOf = memoizeFor(({ id }: ElementBase, networkId: ElementId): Address =
   serverId: id,
   networkId,
   ip: '',
-}));
-
-const osDiskOf = memoize(({ id }: Server): Disk => ({
-  ...IMPLIED,
-  id: `implied+${id}`,
-  type: 'disk',
-  name: 'implied OS disk',
-  serverId: id,
-  purpose: 'os',
-  device: '',
 }));

@@ -9,8 +9,29 @@ const MAX_CAUSES = 3;
 /** A cause that explains less than this share of the difference is not named. */
 const MIN_SHARE = 0.02;
 
-/** For each design except the best, names the components that give its worst service more downtime than the best design's. */
+/** How much more downtime than the best design each other one has, without and with site loss. */
 export function explainDifferences(designs: readonly NamedReport[]): string[] {
+  return [...differencesByCause(designs), ...differencesWithSiteLoss(designs)];
+}
+
+/** Empty if the loss of a site costs all designs the same. */
+function differencesWithSiteLoss(designs: readonly NamedReport[]): string[] {
+  const [best, ...others] = designs
+    .flatMap(({ name, report }) => {
+      const worst = worstServiceOf(report)?.unavailability ?? null;
+      const total = Math.max(...mainSubjects(report).map((one) => one.unavailabilityWithSiteLoss ?? 1));
+      return worst === null ? [] : { name, total, cost: formatDowntime(total - worst) };
+    })
+    .sort((a, b) => a.total - b.total);
+  return others.flatMap(({ name, total, cost }) =>
+    best && cost !== best.cost
+      ? `With site loss, ${name} has ${formatDowntime(total - best.total)} more downtime per year than ${best.name}.`
+      : [],
+  );
+}
+
+/** For each design except the best, names the components that give its worst service more downtime than the best design's. */
+function differencesByCause(designs: readonly NamedReport[]): string[] {
   const [best, ...others] = designs
     .flatMap((side) => {
       const service = worstServiceOf(side.report);

@@ -237,7 +237,11 @@ export function capacitySections({ capacity }: ResilienceReport): Section[] {
 }
 
 export function usedClasses({ components, implied }: ResilienceReport): readonly ComponentClass[] {
-  const used = new Set([...components.map((one) => one.class), ...implied.map(({ sort }) => sort)]);
+  const used = new Set([
+    ...components.map((one) => one.class),
+    ...components.map(({ lacksOsDisk }) => lacksOsDisk && 'osDisk'),
+    ...implied.map(({ sort }) => sort),
+  ]);
   return COMPONENT_CLASSES.filter((name) => used.has(name));
 }
 

@@ -1,17 +1,13 @@
-import { collectConfigs } from '../../src/bundle/files/collectConfigs.ts';
-import { sequentialIds } from '../../src/core/edits/sequentialIds.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import type { Finding, Rule } from '../../src/core/rules/rule.ts';
 import { runRules, withoutSuperseded } from '../../src/core/rules/runRules.ts';
 import { runSteps } from '../../src/core/steps.ts';
 import { contextOf } from '../../src/engine/contextOf.ts';
-import { hostNames } from '../../src/engine/designFiles.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { importConfig } from '../../src/engine/importConfig.ts';
 import { withoutUncertain } from '../../src/engine/withoutUncertain.ts';
 import { FloatingAddress } from '../../src/kinds/common/index.ts';
-import { generators } from '../../src/kinds/generators.ts';
 import { variantFor } from './designFacts.ts';
+import { importOf } from './importOf.ts';
 import type { Law } from './laws.ts';
 import { typedValues } from './typedValues.ts';
 
@@ -107,15 +103,4 @@ function without(some: readonly Finding[], others: readonly Finding[]): readonly
 
 function describe(side: string, { ruleId, message }: Finding): string {
   return `Only the ${side} has ${ruleId}: ${message}`;
-}
-
-function importOf(design: Design): Design | undefined {
-  const { view, index } = engine.analyze(design);
-  const fragments = generators.flatMap((kind) => kind.configs(view));
-  const files = collectConfigs(fragments, hostNames(index))
-    .filter(({ path }) => /^(?:hosts|cluster|gluster)\//.test(path))
-    .map(({ path, lines }) => ({ name: path, text: lines.map(({ text }) => text).join('\n'), isFound: true }));
-  const result = importConfig(files, { newId: sequentialIds(), targetOs: design.targetOs });
-  // Files that describe no storage and no cluster are refused.
-  return result.ok ? { ...result.value.design, profile: design.profile } : undefined;
 }

@@ -7,6 +7,7 @@ import { law as fixes } from './fixes.law.ts';
 import { law as harmfulValues } from './harmfulValues.law.ts';
 import { law as importAgrees } from './importAgrees.law.ts';
 import { law as lessIsNotBetter } from './lessIsNotBetter.law.ts';
+import { law as knownState } from './knownState.law.ts';
 import { law as linksShareNoPort } from './linksShareNoPort.law.ts';
 import { law as namesAreLocal } from './namesAreLocal.law.ts';
 import { law as recovery } from './recovery.law.ts';
@@ -26,6 +27,7 @@ export const laws = Object.entries({
   waiver,
   lessIsNotBetter,
   sameFigures,
+  knownState,
   // Independence is physical.
   fencingStopsTheNode,
   linksShareNoPort,

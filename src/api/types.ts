@@ -92,7 +92,14 @@ export interface Defect {
       | 'prevents-fencing'
       | 'fakes-fencing'
       | 'corrupts-data'
-      | 'risks-data';
+      | 'risks-data'
+      | 'starts-down'
+      | 'starts-unfenced'
+      | 'starts-disconnected'
+      | 'starts-inconsistent'
+      | 'starts-outdated'
+      | 'starts-split'
+      | 'starts-blocked';
     readonly elementIds: readonly string[];
   };
   /** The reason of its waiver. */

@@ -19,8 +19,7 @@ export function findCaveats({ design, groups, index, defects }: Analysis): reado
 /** A design from Quorate 0.2.0 has no imported statements, so none of its mistakes are simulated. */
 function mistakesOf({ id, imported }: ElementBase, keepsStatements: boolean): readonly Caveat[] {
   return (imported?.mistakes ?? []).flatMap(({ ruleId, message, file, line, isStatus }) => {
-    if (keepsStatements && !NOT_SIMULATED.has(ruleId)) return [];
-    const lead = isStatus ? 'The simulation starts without this fault' : 'This mistake is simulated as corrected';
-    return { message: `${lead}: ${message}`, elementIds: [id], origin: { file, line } };
+    if (isStatus || (keepsStatements && !NOT_SIMULATED.has(ruleId))) return [];
+    return { message: `This mistake is simulated as corrected: ${message}`, elementIds: [id], origin: { file, line } };
   });
 }

@@ -9,7 +9,7 @@ import {
 } from '#core/model/simulationState.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import { propagateFailures } from '#core/simulation/propagateFailures.ts';
-import { applyEvent, type Simulator } from '#core/simulation/simulate.ts';
+import { applyEvent, initialState, type Simulator } from '#core/simulation/simulate.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 
 /** A group, or a part of one, in one state. */
@@ -29,7 +29,7 @@ export function joinSimulations(
 ): SimulationState {
   const states = (): readonly SimulationState[] => groups.map(({ simulation }) => simulation);
   const joined: SimulationState = lazyObject<SimulationState>({
-    broken: () => events.reduce(applyEvent, INITIAL_STATE).broken,
+    broken: () => events.reduce(applyEvent, initialState(joined.effects)).broken,
     isolations: () => events.reduce(applyEvent, INITIAL_STATE).isolations,
     fenced: () => new Set(states().flatMap(({ fenced }) => [...fenced])),
     revoked: () => new Map(states().flatMap(({ revoked }) => [...revoked])),

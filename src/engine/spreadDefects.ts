@@ -1,7 +1,15 @@
 import { ancestorsOf } from '#core/model/ancestorsOf.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
-import { collectEffects, NO_EFFECTS, type Defect, type Effect, type Effects } from '#core/model/defect.ts';
+import {
+  collectEffects,
+  connectionKey,
+  isStartingState,
+  NO_EFFECTS,
+  type Defect,
+  type Effect,
+  type Effects,
+} from '#core/model/defect.ts';
 import { Mount, mountsOfService, rawStorageOf, Service } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 
@@ -11,10 +19,16 @@ type Structure = Pick<ViewContext, 'index' | 'paths' | 'managed' | 'managers'>;
 export function spreadDefects(defects: readonly Defect[], structure: Structure): Effects {
   if (defects.length === 0) return NO_EFFECTS;
   return collectEffects((type) => {
-    const named = defects.flatMap(({ effect, message }) =>
-      effect?.type === type ? effect.elementIds.map((id) => [id, message] as const) : [],
-    );
-    return named.length === 0 ? [] : spread(type, new Map(named.toReversed()), structure);
+    const named = defects.flatMap(({ effect, message }) => {
+      if (effect?.type !== type) return [];
+      const [first = '', ...others] = effect.elementIds;
+      const keys =
+        type === 'starts-disconnected'
+          ? others.map((id) => connectionKey(first, id))
+          : effect.elementIds.filter((id) => structure.index.get(id));
+      return keys.map((key) => [key, message] as const);
+    });
+    return named.length === 0 || isStartingState(type) ? named : spread(type, new Map(named.toReversed()), structure);
   });
 }
 

@@ -1,8 +1,12 @@
 import { describe, expect, test } from 'vitest';
 import { simulateDesign } from '../../src/api/simulateDesign.ts';
 import { compareMistakes } from '../../src/compare/compareMistakes.ts';
-import type { Design } from '../../src/core/model/design.ts';
+import { sequentialIds } from '../../src/core/edits/sequentialIds.ts';
+import { waiverKey, type Design } from '../../src/core/model/design.ts';
+import { printDesign } from '../../src/core/model/printDesign.ts';
+import { engine } from '../../src/engine/engine.ts';
 import { findingsAsText } from '../../src/formats/findings/printFindings.ts';
+import { reportOf } from '../laws/reportOf.ts';
 import { findingsOf } from './findingsOf.ts';
 import { FORMAT_SAMPLES } from './formatSamples.ts';
 import { importedCluster, importFiles, tryImport } from './runningCluster.ts';
@@ -10,8 +14,12 @@ import { importedCluster, importFiles, tryImport } from './runningCluster.ts';
 const observed = (design: Design): string[] =>
   findingsOf(design).flatMap(({ isObserved, message }) => (isObserved ? message : []));
 const faultsIn = (paste: string): string[] => observed(importFiles({ paste }).design);
-const serversOf = (design: Design, name: string): string[] =>
-  simulateDesign(design, {})
+const repaired = (design: Design): Design =>
+  findingsOf(design)
+    .find(({ isObserved }) => isObserved)!
+    .suggestions![0]!.edit(design, sequentialIds());
+const serversOf = (design: Design, name: string, fail: string[] = []): string[] =>
+  simulateDesign(design, { fail })
     .placements.find((one) => one.name === name)!
     .serverIds.map((id) => design.elements[id]!.name);
 
@@ -88,11 +96,36 @@ Failed Resource Actions:
     expect(serversOf(importedCluster({ status: `${FAILED}* fs ${failure}\n` }), '/srv/db')).toEqual(servers);
   });
 
-  test('a resource that is stopped for no visible reason has a caveat', () => {
+  test('a resource that is stopped for no visible reason stays stopped', () => {
     const design = importedCluster({ status: 'Online: [ oak elm ]\n db (systemd:mariadb): Stopped\n' });
-    expect(simulateDesign(design, {}).caveats).toMatchObject([
-      { message: expect.stringContaining('do not run according to') },
+    expect([serversOf(design, 'db'), serversOf(design, '/srv/db')]).toEqual([[], ['oak']]);
+    expect(serversOf(repaired(design), 'db')).toEqual(['oak']);
+  });
+
+  test('a repair clears the ban of a failed start', () => {
+    const design = importedCluster({ status: `${FAILED}* fs start on oak returned 'not configured'\n` });
+    expect(serversOf(repaired(design), '/srv/db')).toEqual(['oak']);
+  });
+
+  test('an offline node takes over only after it has recovered', () => {
+    const design = importedCluster({ status: 'Online: [ oak ]\nOFFLINE: [ elm ]\n' });
+    expect([serversOf(design, 'db'), serversOf(design, 'db', ['oak'])]).toEqual([['oak'], []]);
+    const idOf = (name: string): string =>
+      Object.values(design.elements).find((one) => one.type === 'server' && one.name === name)!.id;
+    const { simulation } = engine.simulate(design, [
+      { type: 'recover', elementId: idOf('elm') },
+      { type: 'fail', elementId: idOf('oak') },
     ]);
+    expect([...simulation.failed]).not.toContain(idOf('elm'));
+    expect(simulation.steps.map(({ text }) => text)).toContainEqual(expect.stringContaining('elm fences oak'));
+  });
+
+  test.each([
+    ['', []],
+    [' (a later attempt from elm succeeded)', ['elm']],
+  ])('failed fencing prevents a failover, unless it worked later (%#)', (more, servers) => {
+    const status = `Online: [ oak elm ]\nFailed Fencing Actions:\n  * reboot of oak failed: delegate=elm${more}\n`;
+    expect(serversOf(importedCluster({ status }), 'db', ['oak'])).toEqual(servers);
   });
 
   test('a CIB shows stopped resources and unclean nodes, and a probe of a stopped resource is no failure', () => {
@@ -135,10 +168,40 @@ describe('DRBD', () => {
       expect(faults).toContainEqual(expect.stringContaining('r0 is primary on both oak and elm'));
   });
 
-  test('the simulation has a caveat', () => {
-    expect(simulateDesign(importedCluster({ status: alone('oak', 'elm') }), {}).caveats).toMatchObject([
-      { message: expect.stringContaining('starts without this fault: r0 on oak is not connected to elm') },
-    ]);
+  const INCONSISTENT =
+    'root@oak:~# drbdadm status\nr0 role:Primary\n  disk:UpToDate\n  elm role:Secondary\n    peer-disk:Inconsistent\n';
+
+  test('the simulation starts with the split brain', () => {
+    const design = importedCluster({ status: alone('oak', 'elm') + alone('elm', 'oak') });
+    expect(reportOf(design).services).toMatchObject([{ status: 'split-brain' }]);
+  });
+
+  test.each([
+    INCONSISTENT,
+    ' 0: cs:SyncSource ro:Primary/Secondary ds:UpToDate/Inconsistent C r-----\n',
+    alone('oak', 'elm'),
+  ])('a replica without the data takes over only when it is repaired (%#)', (status) => {
+    const design = importedCluster({ status });
+    expect(reportOf(design).services).toMatchObject([{ status: 'degraded', rtoSeconds: null, rpoSeconds: null }]);
+    expect([design, repaired(design)].map((one) => serversOf(one, '/srv/db', ['oak']))).toEqual([[], ['elm']]);
+    expect(observed(repaired(design))).toEqual([]);
+    expect(engine.load(printDesign(design))).toEqual({ ok: true, value: design });
+  });
+
+  test('neither a waiver nor a safe fix repairs a fault', () => {
+    const design = importedCluster({ status: INCONSISTENT });
+    const { ruleId, elementId } = findingsOf(design)[0]!;
+    const waived = { ...design, waivers: { [waiverKey(ruleId, elementId)]: { ruleId, elementId, reason: 'Known.' } } };
+    for (const one of [waived, engine.applySafeFixes(design, { newId: sequentialIds() }).design])
+      expect(serversOf(one, '/srv/db', ['oak'])).toEqual([]);
+  });
+
+  test('a fault that was stored without its effect prevents a failover', () => {
+    const stored = JSON.stringify(importedCluster({ status: INCONSISTENT }), (key, value) =>
+      key === 'effect' ? undefined : value,
+    );
+    const design = JSON.parse(stored) as Design;
+    expect([serversOf(design, '/srv/db'), serversOf(design, '/srv/db', ['oak'])]).toEqual([['oak'], []]);
   });
 
   test('each volume counts, and a running resynchronization is mentioned', () => {
@@ -157,6 +220,14 @@ describe('GlusterFS', () => {
     const { design, remarks } = importFiles({ paste: INFO + HEALTHY });
     expect([observed(design), remarks]).toEqual([[], importFiles({ paste: INFO }).remarks]);
     expect(JSON.stringify(tryImport({ paste: HEALTHY }))).toContain('Add the output of gluster volume info');
+  });
+
+  test('a brick that has entries to heal is the only source', () => {
+    const { design } = importFiles({ paste: `${INFO}Brick oak:/b/docs\nStatus: Connected\nNumber of entries: 3\n` });
+    expect(simulateDesign(design, {}).defects).toContainEqual(
+      expect.objectContaining({ effect: expect.objectContaining({ type: 'starts-outdated' }) }),
+    );
+    expect(reportOf(design).services).toMatchObject([{ status: 'degraded', rpoSeconds: null }]);
   });
 
   test('a wrapped name is joined', () => {
@@ -201,11 +272,15 @@ describe('multipath', () => {
     ]);
   });
 
-  test('a mount of one path is an error, and the simulation has a caveat', () => {
+  test('a mount of one path is an error, and the simulation uses only that path', () => {
     const paste = `${map('4:0:0:4 sde 8:64 active ready running')}root@oak:~# cat /etc/fstab\n/dev/sde /srv/logs xfs defaults 0 0\n`;
     const { design } = importFiles({ paste });
     expect(findingsOf(design)[0]).toMatchObject({ ruleId: 'san/multipath-bypassed', origin: { line: 7 } });
     expect(Object.values(design.elements).filter(({ type }) => type === 'disk')).toEqual([]);
-    expect(simulateDesign(design, {}).caveats).toMatchObject([{ message: expect.stringContaining('/dev/sde') }]);
+    expect(
+      reportOf(design)
+        .services[0]!.failures.filter(({ elementId }) => elementId.startsWith('san-path'))
+        .map(({ status }) => status === 'unavailable'),
+    ).toEqual([false, true]);
   });
 });

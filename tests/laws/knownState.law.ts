@@ -26,7 +26,22 @@ const NOT_A_STATE: Readonly<Record<string, RegExp>> = {
 };
 
 /** The exceptions among the mistakes in files: those that are simulated as corrected, with a caveat. */
-const UNDECIDED: Readonly<Record<string, readonly string[]>> = {};
+const UNDECIDED: Readonly<Record<string, readonly string[]>> = {
+  'The files contradict each other, and none shows which one is in use.': [
+    'common/copies-differ',
+    'common/host-name-differs',
+  ],
+  'The host is not part of the design, or only displayed the file.': ['common/file-omits-own-host'],
+  'Pacemaker rejects or ignores the statement, and the simulation leaves it out too.': [
+    'cluster/configuration-invalid',
+  ],
+  'It has an effect unless the quorum after the loss of one node is the same, as with two_node.': [
+    'cluster/expected-votes-wrong',
+  ],
+  'It has an effect on a shared disk. Elsewhere it delays a boot, which is not simulated.': [
+    'cluster/mount-also-in-fstab',
+  ],
+};
 
 interface Fault {
   readonly element: ElementBase;
@@ -65,7 +80,8 @@ const SHOWN: Readonly<Record<string, readonly [{ readonly type: string }, (fault
       const ids = replicasOf(fault).map(({ serverId }) => serverId);
       const { replicas } = resourceFacts(fault.start.simulation, fault.element.id)!;
       const id = ids.find(
-        (one) => replicas[one]!.disk !== 'UpToDate' && (!/ is \w+ on \S+\./.test(fault.message) || fault.hosts[0] === one),
+        (one) =>
+          replicas[one]!.disk !== 'UpToDate' && (!/ is \w+ on \S+\./.test(fault.message) || fault.hosts[0] === one),
       );
       const others = ids.filter((one) => one !== id);
       return id !== undefined && !serves(after(fault.start, others), fault.element, id);
@@ -114,7 +130,8 @@ const SHOWN: Readonly<Record<string, readonly [{ readonly type: string }, (fault
   ],
   'gluster/peer-disconnected': [
     Server,
-    ({ start, element }) => start.index.by(Peer, 'serverId', element.id).every(({ id }) => start.simulation.failed.has(id)),
+    ({ start, element }) =>
+      start.index.by(Peer, 'serverId', element.id).every(({ id }) => start.simulation.failed.has(id)),
   ],
   'gluster/heal-incomplete': [
     Brick,
@@ -129,7 +146,8 @@ const SHOWN: Readonly<Record<string, readonly [{ readonly type: string }, (fault
   ],
   'san/path-failed': [
     Lun,
-    ({ start, element, hosts }) => !/^(\d+) of \1 paths are up/.test(start.view.offerOf(element.id, hosts[0]!).why ?? ''),
+    ({ start, element, hosts }) =>
+      !/^(\d+) of \1 paths are up/.test(start.view.offerOf(element.id, hosts[0]!).why ?? ''),
   ],
 };
 
@@ -160,12 +178,15 @@ export const law: Law = (original) => {
 
 function withFault(design: Design): Design | undefined {
   const status = variantFor(design, statusesOf(design));
-  return status === undefined || engine.analyze(design).findings.some(isBlocking) ? undefined : importOf(design, status);
+  return status === undefined || engine.analyze(design).findings.some(isBlocking)
+    ? undefined
+    : importOf(design, status);
 }
 
 /** Output of the status commands, each with one fault of the design's first resource, cluster or volume. */
 function statusesOf(design: Design): readonly string[] {
-  const hostOf = ({ serverId }: { readonly serverId: string }): string => (design.elements[serverId] as Server).hostName;
+  const hostOf = ({ serverId }: { readonly serverId: string }): string =>
+    (design.elements[serverId] as Server).hostName;
   const [resource, cluster, volume] = [
     allOf(design, Resource)[0],
     allOf(design, Cluster).find(({ manager }) => manager !== 'drbd-reactor'),
@@ -184,7 +205,9 @@ function statusesOf(design: Design): readonly string[] {
   return [
     ...(primary && secondary
       ? [
-          ...['Inconsistent', 'Outdated', 'Diskless'].map((disk) => drbd('UpToDate', `role:Secondary\n    peer-disk:${disk}`)),
+          ...['Inconsistent', 'Outdated', 'Diskless'].map((disk) =>
+            drbd('UpToDate', `role:Secondary\n    peer-disk:${disk}`),
+          ),
           drbd('UpToDate', 'connection:StandAlone'),
           drbd('UpToDate quorum:no', 'connection:Connecting'),
         ]

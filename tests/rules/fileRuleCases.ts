@@ -4,7 +4,6 @@ import type { Rule } from '../../src/core/rules/rule.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { editedFiles, type FileEdits } from '../import/editedFiles.ts';
 import { importedCluster } from '../import/runningCluster.ts';
-import { law as errors } from '../laws/errors.law.ts';
 import { law as knownState } from '../laws/knownState.law.ts';
 
 interface FileRuleTable {
@@ -27,7 +26,7 @@ export function fileRuleCases(rule: Rule, { bad, good }: FileRuleTable): void {
         ({ origin }) => editedFiles(edits)[origin!.file]!.split('\n')[origin!.line - 1],
       );
       expect(lines).toEqual([expect.stringContaining(text)]);
-      expect([errors, knownState].flatMap((law) => law(designOf(edits)))).toEqual([]);
+      expect(knownState(designOf(edits))).toEqual([]);
       for (const { edit } of findingsOf(edits)[0]!.alternatives ?? []) {
         const { findings } = engine.analyze(edit(designOf(edits), () => 'unused'));
         expect(findings.filter(({ ruleId }) => ruleId === rule.id)).toEqual([]);

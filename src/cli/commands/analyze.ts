@@ -13,7 +13,7 @@ import { resilienceSections } from '#formats/resilience/reportSections.ts';
 import { siteSections } from '#formats/resilience/siteSections.ts';
 import { choiceOption, readArguments, textOption, UsageError } from '../arguments.ts';
 import { EXIT, printError, type Command } from '../command.ts';
-import { readDesignFile } from '../io/input.ts';
+import { readSimulatedDesign } from '../io/input.ts';
 import { refuseToReplaceInput, writeOutput } from '../io/output.ts';
 import { progress } from '../progress.ts';
 
@@ -21,12 +21,13 @@ const FORMATS = ['text', 'json', 'html', 'open-psa'] as const;
 type Format = (typeof FORMATS)[number];
 
 export const analyze: Command = {
-  usage: 'analyze FILE… [--order 1|2|3] [--format text|json|html|open-psa] [-o FILE]',
+  usage: 'analyze FILE… [--order 1|2|3] [--repaired] [--format text|json|html|open-psa] [-o FILE]',
   summary:
-    'Find the single points of failure and the minimal cut sets of each service, up to --order failures (default: 2), and estimate availability, RTO, RPO and capacity. Several files are compared, with the assumptions of the first.',
+    'Find the single points of failure and the minimal cut sets of each service, up to --order failures (default: 2), and estimate availability, RTO, RPO and capacity. Several files are compared, with the assumptions of the first. --repaired starts without the faults that an imported status shows.',
   run: async (args) => {
     const read = readArguments(args, {
       order: { type: 'string' },
+      repaired: { type: 'boolean' },
       format: { type: 'string' },
       output: { type: 'string', short: 'o' },
     });
@@ -38,7 +39,7 @@ export const analyze: Command = {
     refuseToReplaceInput(read.words, output, 'the analysis');
     // Read all files first, so that an unreadable file is reported before the slow analysis starts.
     const inputs: { readonly name: string; readonly design: Design }[] = [];
-    for (const name of read.words) inputs.push({ name, design: (await readDesignFile(name)).design });
+    for (const name of read.words) inputs.push({ name, design: await readSimulatedDesign(name, read) });
     const [only] = inputs;
     const showProgress = (at: number, done: number): void => progress.show(`Analyzing ${inputs[at]?.name}`, done);
     if (only && inputs.length === 1) {

@@ -5,7 +5,7 @@ import { DOCUMENT_FORMATS } from '#formats/printers/printDocument.ts';
 import { listOption, readArguments, singleArgument, textOption, UsageError } from '../arguments.ts';
 import { EXIT, printError, type Command } from '../command.ts';
 import { readDesignOrConfig } from '../io/givenFiles.ts';
-import { readDesignFile } from '../io/input.ts';
+import { readSimulatedDesign } from '../io/input.ts';
 import { readFont } from '../io/readFont.ts';
 import { readLookOption } from '../io/readLookOption.ts';
 import { refuseToReplaceInput, writeOutput } from '../io/output.ts';
@@ -13,9 +13,9 @@ import { progress } from '../progress.ts';
 
 export const document: Command = {
   usage:
-    'document FILE -o NAME.docx|.html|.md|.rst [--customer TEXT] [--author TEXT] [--revision TEXT] [--date YYYY-MM-DD] [--paper a4|letter] [--look modern|kolab|FILE] [--sections LIST] [--appendix] [--since FILE] [--font FILE]',
+    'document FILE -o NAME.docx|.html|.md|.rst [--customer TEXT] [--author TEXT] [--revision TEXT] [--date YYYY-MM-DD] [--paper a4|letter] [--look modern|kolab|FILE] [--sections LIST] [--appendix] [--repaired] [--since FILE] [--font FILE]',
   summary:
-    'Write the design document for a customer. The figures of Markdown and reST are written beside it. The options replace the settings in the design. --sections chooses from summary, design, failures, requirements, risks and appendix. --since adds what has changed since an earlier design.',
+    'Write the design document for a customer. The figures of Markdown and reST are written beside it. The options replace the settings in the design. --sections chooses from summary, design, failures, requirements, risks and appendix. --since adds what has changed since an earlier design. --repaired starts without the faults that an imported status shows.',
   run: async (args) => {
     const text = { type: 'string' } as const;
     const read = readArguments(args, {
@@ -27,6 +27,7 @@ export const document: Command = {
       look: text,
       sections: text,
       appendix: { type: 'boolean' },
+      repaired: { type: 'boolean' },
       since: text,
       font: text,
       output: { type: 'string', short: 'o' },
@@ -40,7 +41,7 @@ export const document: Command = {
       const pdf = /\.pdf$/i.test(output) ? ' For a PDF, print the HTML file or export the Word file.' : '';
       throw new UsageError(`Expected -o with a name that ends in .docx, .html, .md or .rst.${pdf}`);
     }
-    const { design } = await readDesignFile(path);
+    const design = await readSimulatedDesign(path, read);
     const sections = listOption(read, 'sections');
     const files = await writeDocument(design, {
       ...Object.fromEntries(

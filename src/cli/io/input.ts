@@ -9,6 +9,8 @@ import { decodeFile, type DecodedFile } from '#platform/decodeFile.ts';
 import { Failure } from '../command.ts';
 import { reasonOf } from './systemError.ts';
 import { streams } from '../streams.ts';
+import { markRepaired } from '#core/edits/markRepaired.ts';
+import type { Arguments } from '../arguments.ts';
 
 /** A design and the file that it was read from. */
 export interface DesignFile {
@@ -46,6 +48,12 @@ export function decodeText(path: string, bytes: Uint8Array): DecodedFile {
  */
 export async function readDesignFile(path: string): Promise<DesignFile> {
   return parseDesignFile(path, await readFileBytes(path));
+}
+
+/** The design in a file. With `--repaired`, it lacks the faults that an imported status shows. @throws Failure */
+export async function readSimulatedDesign(path: string, { options }: Arguments): Promise<Design> {
+  const { design } = await readDesignFile(path);
+  return options['repaired'] === true ? markRepaired(design, engine.catalog) : design;
 }
 
 /** Like `readDesignFile`, for a file that has already been read. @throws Failure */

@@ -68,6 +68,8 @@ export interface ElementType<T extends ElementBase = ElementBase> {
   /** For a container that lists its members in `field`: it is drawn around them, or around what their field `through` names. See `containerMembers`. */
   readonly surrounds: { readonly field: string; readonly through: string } | undefined;
   readonly references: readonly ReferencePath[];
+  /** The element without what the faults in an imported status have left in its statements. */
+  readonly asRepaired: ((element: ElementBase) => ElementBase) | undefined;
   /** How the element is nested as a box. Undefined for a relation, such as an address or a brick, which has no box. */
   boxOf(element: T): Box | undefined;
 }
@@ -88,6 +90,7 @@ interface ElementWords<Fields> {
   readonly isNameIdentifier?: boolean;
   /** The schema of `imported.statements`. Without a schema, elements of this type keep no imported statements. */
   readonly statements?: z.ZodType;
+  readonly asRepaired?: ElementType['asRepaired'];
   readonly box?: Box | ((fields: Fields) => Box | undefined);
 }
 
@@ -130,6 +133,7 @@ export function defineElement<const N extends string, S extends Record<string, z
     parents: words.parents ?? [],
     namedAfter: words.namedAfter,
     surrounds: words.surrounds,
+    asRepaired: words.asRepaired,
     canFail: words.canFail ?? false,
     isShared: words.isShared ?? false,
     isDescriptive: words.isDescriptive ?? false,

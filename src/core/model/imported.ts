@@ -1,4 +1,5 @@
 import { z } from '../schema.ts';
+import { EFFECTS, type AppliedEffect } from './defect.ts';
 
 /** A line of an imported configuration file. Its text has no secrets. */
 export interface SourceLine {
@@ -13,7 +14,12 @@ export interface FileMistake extends SourceLine {
   readonly message: string;
   /** Present for a fault in status output. It is not configuration, so comparisons and plans ignore it. */
   readonly isStatus?: true;
+  /** What the import found it to do, or null for nothing. Without it, the rule decides. */
+  readonly effect?: AppliedEffect | null;
 }
+
+/** Ends the message of a fault that is gone in a later status. */
+export const SUPERSEDED = ' A later status does not show this.';
 
 /** A setting that has another value in the imported files than in the bundle of the design. */
 export interface Deviation extends SourceLine {
@@ -105,6 +111,10 @@ export const elementOriginSchema = z.strictObject({
         ruleId: z.string().max(120),
         message: z.string().max(MAX_MISTAKE_MESSAGE),
         isStatus: z.literal(true).exactOptional(),
+        effect: z
+          .strictObject({ type: z.enum(EFFECTS), elementIds: z.array(z.string()) })
+          .nullable()
+          .exactOptional(),
       }),
     )
     .max(MAX_MISTAKES)

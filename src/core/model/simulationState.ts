@@ -52,7 +52,7 @@ export interface SimulationStep {
 
 /** The state of the deployment after the events so far. */
 export interface SimulationState {
-  /** Elements that the events broke directly. */
+  /** Elements that the events broke directly, or that start down. */
   readonly broken: ReadonlySet<ElementId>;
   /** All elements that are down, including indirect failures such as the servers in a failed rack, and fenced servers. */
   readonly failed: ReadonlySet<ElementId>;

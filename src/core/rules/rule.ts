@@ -74,6 +74,8 @@ export interface Violation {
   readonly isMissingValue?: true;
   /** Replaces the rule's effect. Null if this violation has none. */
   readonly effect?: Effect | null;
+  /** The elements that suffer the effect, instead of those that the rule names. */
+  readonly affected?: readonly ElementId[];
   /** The field of the element in which the user can resolve it. Default: that of the rule. */
   readonly field?: string;
 }

@@ -17,7 +17,8 @@ export function checkElement(rule: Rule, element: ElementBase, context: RuleCont
 export function toFinding(rule: Rule, element: ElementBase, violation: Violation, design: Design): Finding {
   const field = violation.field ?? rule.field;
   const { effect = rule.effect } = violation;
-  const affected = rule.affects === 'related' ? violation.related : fieldValue(element, rule.affects ?? 'id');
+  const affected =
+    violation.affected ?? (rule.affects === 'related' ? violation.related : fieldValue(element, rule.affects ?? 'id'));
   return {
     ruleId: rule.id,
     title: rule.title,

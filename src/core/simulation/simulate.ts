@@ -26,9 +26,15 @@ export interface Simulator {
   readonly isQuiet?: boolean;
 }
 
-/** The state of a deployment that has started without failures. */
+/** The state of a deployment that has started, before any event. */
 export function simulateStart(engine: Simulator): SimulationState {
-  return advance(engine, { ...INITIAL_STATE, effects: engine.effects ?? NO_EFFECTS }, undefined, -1);
+  return advance(engine, initialState(engine.effects ?? NO_EFFECTS), undefined, -1);
+}
+
+/** The state in which nothing has started, and the elements that are known to be down have failed. */
+export function initialState(effects: Effects): SimulationState {
+  const broken = new Set([...effects['starts-down'].keys(), ...effects['starts-unfenced'].keys()]);
+  return { ...INITIAL_STATE, effects, broken };
 }
 
 /** The state after one more event, which is at index `at` of the scenario. */

@@ -62,9 +62,9 @@ export interface ConfigDraft {
   setUnmanaged(mount: ElementBase, isUnmanaged: boolean): void;
   isUnknown<T extends ElementBase>(element: T, field: FieldName<T>): boolean;
   /** Records a mistake for a rule made by `defineFileRule`. */
-  mistake(element: ElementBase, ruleId: string, at: SourceLine, message: string): void;
+  mistake(element: ElementBase, ruleId: string, at: SourceLine, found: string | Found): void;
   /** Like `mistake`, for a fault that status output shows. */
-  fault(element: ElementBase, ruleId: string, at: SourceLine, message: string): void;
+  fault(element: ElementBase, ruleId: string, at: SourceLine, found: string | Found): void;
   /** Records where the files set the options of the element, and how they differ from its bundle. */
   annotate(element: ElementBase, annotations: Annotations): void;
   /** Stores the imported statements that no field represents. */
@@ -74,6 +74,11 @@ export interface ConfigDraft {
   all<T extends ElementBase>(type: ElementType<T>): readonly T[];
   get(id: ElementId | undefined): ElementBase | undefined;
   finish(): { readonly elements: readonly ElementBase[]; readonly remarks: readonly Remark[] };
+}
+
+interface Found {
+  readonly message: string;
+  readonly effect?: FileMistake['effect'] | undefined;
 }
 
 type Annotations = Pick<ElementOrigin, 'inherited' | 'nested' | 'deviations'>;
@@ -122,11 +127,12 @@ export function createConfigDraft(newId: NewId): ConfigDraft {
     const reason = assign(element, field, value, at);
     if (reason !== undefined) report(at, reason);
   };
-  const record = (element: ElementBase, at: SourceLine, found: Omit<FileMistake, keyof SourceLine>): void => {
+  const record = (element: ElementBase, at: Omit<FileMistake, keyof Found>, found: string | Found): void => {
     const { mistakes } = entryOf(element);
-    const text = found.message;
+    const { message: text, effect }: Found = typeof found === 'string' ? { message: found } : found;
     const message = text.length > MAX_MISTAKE_MESSAGE ? `${text.slice(0, MAX_MISTAKE_MESSAGE - 2)}….` : text;
-    if (mistakes.size < MAX_MISTAKES) mistakes.set(message, mistakes.get(message) ?? { ...at, ...found, message });
+    if (mistakes.size < MAX_MISTAKES)
+      mistakes.set(message, mistakes.get(message) ?? { ...at, message, ...(effect !== undefined && { effect }) });
     else report(at, message);
   };
   return {
@@ -189,8 +195,8 @@ export function createConfigDraft(newId: NewId): ConfigDraft {
       entryOf(mount).isUnmanaged = isUnmanaged;
     },
     isUnknown: (element, field) => entryOf(element).unknown.has(field),
-    mistake: (element, ruleId, at, message) => record(element, at, { ruleId, message }),
-    fault: (element, ruleId, at, message) => record(element, at, { ruleId, message, isStatus: true }),
+    mistake: (element, ruleId, at, found) => record(element, { ...at, ruleId }, found),
+    fault: (element, ruleId, at, found) => record(element, { ...at, ruleId, isStatus: true }, found),
     annotate: (element, annotations) => {
       const given = Object.entries(annotations).filter(([, list]) => list.length > 0);
       entryOf(element).annotations = { ...entryOf(element).annotations, ...Object.fromEntries(given) };

@@ -31,12 +31,6 @@ export const gluster = defineKind({
   placeholderCandidates,
   unlistedElements,
   connections,
-  unsimulatedMistakes: [
-    'gluster/brick-offline',
-    'gluster/heal-incomplete',
-    'gluster/peer-disconnected',
-    'gluster/split-brain',
-  ],
   migrations: [],
 });
 

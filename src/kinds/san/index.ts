@@ -30,7 +30,7 @@ export const san = defineKind({
   managed,
   placeholderCandidates,
   unlistedElements,
-  unsimulatedMistakes: ['san/multipath-bypassed', 'san/path-failed'],
+  unsimulatedMistakes: ['san/multipath-bypassed'],
   migrations: [],
 });
 

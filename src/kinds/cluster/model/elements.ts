@@ -3,7 +3,7 @@ import { field } from '#core/model/field.ts';
 import { EXTRA_OPTIONS_HELP, optionList } from '#core/model/optionList.ts';
 import { ref } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
-import { importedCibSchema } from './importedCib.ts';
+import { asRepaired, importedCibSchema } from './importedCib.ts';
 
 /** The condition for fields that apply only to Pacemaker and Corosync, not to drbd-reactor. */
 const UNDER_PACEMAKER = { field: 'manager', isNot: ['drbd-reactor'] } as const;
@@ -27,6 +27,7 @@ export const Cluster = defineElement(
     summary: 'A group of servers that fail over services, managed by Pacemaker and Corosync or by drbd-reactor.',
     box: { form: 'container', followsMembers: true },
     statements: importedCibSchema,
+    asRepaired,
   },
   {
     manager: field(z.enum(['pacemaker', 'drbd-reactor']).optional(), {

@@ -53,6 +53,14 @@ export function withImportedCib<T extends ElementBase>(cluster: T, statements: I
   return { ...cluster, imported: { ...origin, ...(statements && { statements }) } };
 }
 
+/** The cluster without the fail counts and promotion scores of its status, which keep resources off the nodes that had faults. */
+export function asRepaired(cluster: ElementBase): ElementBase {
+  const cib = importedCibOf(cluster);
+  if (!cib?.status) return cluster;
+  const attributes = cib.status.attributes.filter(({ name }) => !/^(?:fail-count|master)-/.test(name));
+  return withImportedCib(cluster, { ...cib, status: { ...cib.status, attributes } });
+}
+
 /** The ids of the fence devices, and of the resources that would start at boot, whose elements have been deleted. */
 export function deletedIds({ resources }: ImportedCib, hasElement: (id: string) => boolean): ReadonlySet<string> {
   return new Set(

@@ -54,7 +54,9 @@ function decideRound(cluster: Cluster, context: SimulationContext): ClusterDecis
   const running = partitions.flatMap(serversOf);
   const { counts, ...poll } = countPartitions({ cluster, members, partitions, before, index, simulation });
   const quorate = partitions.filter((_, at) => counts[at]?.quorate === true || cluster.noQuorumPolicy === 'ignore');
-  const off = (before?.off ?? []).filter((serverId) => !running.includes(serverId));
+  // A node that starts offline has left the cluster, and needs no fencing.
+  const left = before?.off ?? memberIds.filter((id) => simulation.effects['starts-down'].has(id));
+  const off = left.filter((serverId) => !running.includes(serverId));
   const unsure = before?.unclean ?? [];
   const contest = { cluster, quorate, memberIds, off, unclean: unsure, index, simulation, managed, offerOf };
   const { fenced, revoked, unclean, steps } = fenceAll(contest);

@@ -1,7 +1,6 @@
 import { createDisjointSets } from '#core/model/disjointSets.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
-import { placementOf } from '#core/model/simulationState.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import { joinFirstNames } from '#core/rules/formatNames.ts';
 import type { Caveat } from '#core/simulation/caveat.ts';
@@ -34,7 +33,7 @@ interface Doubt {
 }
 
 /** Warns of imported statements that are not simulated but are tied by constraints to a mount, a service or other storage. */
-export function findCaveats({ index, managed, simulation }: ViewContext): readonly Caveat[] {
+export function findCaveats({ index, managed }: ViewContext): readonly Caveat[] {
   return index.all(Cluster).flatMap((cluster) => {
     if (!importedCibOf(cluster)) return [];
     const memberIds = index
@@ -53,11 +52,7 @@ export function findCaveats({ index, managed, simulation }: ViewContext): readon
     }
     const linked = [...linkedResources(merged, units)];
     const connected = groupBy(linked, ([id]) => sets.find(id));
-    const isPlaced = (id: string): boolean =>
-      placementOf(simulation, linkedResources(merged, units).get(id)?.id ?? '').startedOn.length > 0;
-    const shownStopped = (): readonly Doubt[] => stoppedInStatus(cluster, cib, isPlaced);
     return [
-      shownStopped,
       otherStatements,
       remoteNodes,
       unknownState,
@@ -73,16 +68,6 @@ export function findCaveats({ index, managed, simulation }: ViewContext): readon
         return elementIds.length > 0 ? [{ message, elementIds, ...(at && { origin: at }) }] : [];
       });
   });
-}
-
-/** A caveat for the resources that crm_mon shows as stopped, if the simulation starts them. */
-function stoppedInStatus(cluster: Cluster, cib: Cib, isPlaced: (id: string) => boolean): readonly Doubt[] {
-  const fault = cluster.imported?.mistakes?.find(({ ruleId }) => ruleId === 'cluster/resource-not-running');
-  if (!fault || !cib.status?.isSummary) return [];
-  const running = new Set(cib.status.running.map(({ id }) => id));
-  const resourceIds = cib.resources.flatMap(({ id }) => (!running.has(id) && isPlaced(id) ? id : []));
-  const message = 'The simulation starts resources that do not run according to the imported status.';
-  return [{ message, at: { file: fault.file, line: fault.line }, resourceIds }];
 }
 
 function otherStatements({ others }: Cib): readonly Doubt[] {

@@ -52,6 +52,9 @@ export function findFence(
   const name = index.get(target)?.name ?? target;
   const alternatives = fenceAlternatives(cluster.id, target, index);
   if (alternatives.length === 0) return { ok: false, why: `No fence device is configured for ${name}.` };
+  const { effects } = state.simulation;
+  const known = effects['starts-unfenced'].get(target) ?? effects['prevents-fencing'].get(target);
+  if (known !== undefined) return { ok: false, why: known };
   const runners = survivors.filter((serverId) => serverId !== target);
   const reasons: string[] = [];
   for (const devices of alternatives) {

@@ -1,3 +1,4 @@
+import { startsDisconnected } from '#core/model/defect.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { SimulationState } from '#core/model/simulationState.ts';
@@ -19,6 +20,7 @@ export function findPartitions(
 ): readonly Partition[] {
   const rest = members.filter((member) => !simulation.failed.has(member.serverId)).sort((a, b) => a.nodeId - b.nodeId);
   const hears = (a: Member, b: Member): boolean =>
+    !startsDisconnected(simulation.effects, a.serverId, b.serverId) &&
     isLinked({ between: [a.serverId, b.serverId], networkIds: cluster.ringNetworkIds }, index, simulation);
   const wiring = wiringOf(index, simulation);
   const partitions: Partition[] = [];

@@ -50,7 +50,8 @@ export function countPartitions(assembly: QuorumInput): PartitionVotes {
     // Assume that the last_man_standing window (10 s) expires before the next event.
     const next = options.lastManStanding && count.quorate ? present : memberVotes;
     for (const { serverId } of partition) expected[serverId] = next;
-    return count;
+    const isBlocked = partition.some(({ serverId }) => assembly.simulation.effects['starts-blocked'].has(serverId));
+    return isBlocked ? { ...count, quorate: false } : count;
   });
   return { counts, waiting, cameFrom, expected };
 }

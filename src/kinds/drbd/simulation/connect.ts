@@ -1,10 +1,11 @@
+import { startsDisconnected } from '#core/model/defect.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { isLinked } from '#kinds/common/index.ts';
 import { hasFencedTieBreaker } from '../model/fencedTieBreaker.ts';
 import { pairsOf } from '../model/pairs.ts';
 import { storageUnder } from '../model/storageUnder.ts';
 import { usedNetworkIds } from '../model/usedNetworkIds.ts';
-import { pairOf } from './facts.ts';
+import { pairOf, type DiskState } from './facts.ts';
 import { isAhead } from './isAhead.ts';
 import { isManaged } from './primaries.ts';
 import { diskful, logEvent, replicaOn, serverName, updateReplica, type ResourceContext } from './resourceContext.ts';
@@ -44,7 +45,20 @@ export function isUp(scene: ResourceContext, serverId: ElementId): boolean {
 function hears(scene: ResourceContext, a: ElementId, b: ElementId): boolean {
   const { resource, context } = scene;
   if (context.simulation.failed.has(resource.id) || scene.facts.splitBrain.includes(pairOf(a, b))) return false;
+  if (startsDisconnected(context.simulation.effects, replicaIdOn(scene, a), replicaIdOn(scene, b))) return false;
   return isLinked({ between: [a, b], networkIds: usedNetworkIds(resource) }, context.index, context.simulation);
+}
+
+function replicaIdOn({ replicas }: ResourceContext, serverId: ElementId): ElementId {
+  return replicas.find((one) => one.serverId === serverId)?.id ?? '';
+}
+
+/** The disk state that an imported status shows for the replica on a server, if it is not up to date. No resync changes it. */
+export function knownDiskState(scene: ResourceContext, serverId: ElementId): DiskState | undefined {
+  const { effects } = scene.context.simulation;
+  const id = replicaIdOn(scene, serverId);
+  if (effects['starts-inconsistent'].has(id)) return 'Inconsistent';
+  return effects['starts-outdated'].has(id) ? 'Outdated' : undefined;
 }
 
 const ON_IO_ERROR = {
@@ -55,12 +69,12 @@ const ON_IO_ERROR = {
 
 /** Updates each replica's disk state. After a disk failure it has no usable local data, whatever the policy (drbd.conf(5), on-io-error). */
 function checkDisks(scene: ResourceContext): void {
-  const { offerOf } = scene.context;
+  const { offerOf, simulation } = scene.context;
   for (const replica of diskful(scene).filter(({ serverId }) => isUp(scene, serverId))) {
     const { serverId } = replica;
-    const works = replica.disks
-      .flatMap((disk) => storageUnder(disk))
-      .every((id) => offerOf(id, serverId).access === 'read-write');
+    const works =
+      !simulation.failed.has(replica.id) &&
+      replica.disks.flatMap((disk) => storageUnder(disk)).every((id) => offerOf(id, serverId).access === 'read-write');
     const { disk } = replicaOn(scene, serverId);
     const name = serverName(scene, serverId);
     if (!works && disk !== 'Diskless') {
@@ -68,8 +82,10 @@ function checkDisks(scene: ResourceContext): void {
       const text = `${name} has lost its backing disk for ${scene.name}.`;
       logEvent(scene, { text, why: ON_IO_ERROR[scene.resource.onIoError ?? 'detach'], mood: 'bad' }, [serverId]);
     }
+    const known = knownDiskState(scene, serverId);
+    if (works && known) updateReplica(scene, serverId, { disk: known });
     // The kernel refuses to attach data older than what the peers have seen (drbd_nl.c, exposed data generation).
-    if (works && disk === 'Diskless') {
+    else if (works && disk === 'Diskless') {
       updateReplica(scene, serverId, { disk: isBehind(scene, serverId) ? 'Outdated' : 'UpToDate' });
     }
   }

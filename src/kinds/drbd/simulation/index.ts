@@ -1,4 +1,3 @@
-import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { SimulationState } from '#core/model/simulationState.ts';
 import type { Reaction, SimulationBehavior, SimulationContext } from '#core/simulation/behavior.ts';
@@ -57,7 +56,7 @@ function settle(scene: ResourceContext): void {
 }
 
 function play(context: SimulationContext, act: (scene: ResourceContext) => void, started: boolean): Reaction {
-  const before = drbdFacts(context.simulation) ?? initialFacts(context.index);
+  const before = drbdFacts(context.simulation) ?? initialFacts(context);
   let lastGeneration = before.lastGeneration;
   const played = context.index.all(Resource).map((resource) => {
     const scene: ResourceContext = {
@@ -80,19 +79,22 @@ function play(context: SimulationContext, act: (scene: ResourceContext) => void,
 }
 
 /** The state after the initial sync: all disks up to date and connected. Replicas that the design marks as primary count as promoted by hand. */
-function initialFacts(index: DesignIndex): DrbdFacts {
-  const resources = index.all(Resource).map((resource) => [resource.id, startResource(resource, index)] as const);
+function initialFacts(context: SimulationContext): DrbdFacts {
+  const resources = context.index
+    .all(Resource)
+    .map((resource) => [resource.id, startResource(resource, context)] as const);
   return { resources: Object.fromEntries(resources), lastGeneration: 0, at: -1, started: false };
 }
 
-function startResource(resource: Resource, index: DesignIndex): ResourceFacts {
+function startResource(resource: Resource, { index, simulation }: SimulationContext): ResourceFacts {
   const replicas = index.by(Replica, 'resourceId', resource.id);
   const servers = replicas.map((replica) => replica.serverId);
-  const facts = replicas.map((replica): [string, ReplicaFacts] => [
+  const facts = replicas.map((replica, at): [string, ReplicaFacts] => [
     replica.serverId,
     {
       disk: replica.role === 'tie-breaker' ? 'Diskless' : 'UpToDate',
-      generations: [0],
+      // Later generations count up from 1, and -1 stands for none.
+      generations: simulation.effects['starts-split'].has(replica.id) ? [0, -2 - at] : [0],
       quorate: true,
       quorumWith: servers,
     },

@@ -45,7 +45,7 @@ export function replicaProblemsOf(serverId: ElementId, now: ResourceStatus): rea
     const missed = missedBy(serverId, now);
     return missed === '' ? quorum : [...quorum, `is missing writes present on ${missed}`];
   }
-  const own = disk === 'Diskless' ? 'has lost its disk' : 'has outdated data';
+  const own = disk === 'Diskless' ? 'has lost its disk' : `has ${disk.toLowerCase()} data`;
   const sources = Object.keys(now.facts.replicas).filter(
     (id) => now.facts.connected.includes(pairOf(id, serverId)) && replicaOn(now, id).disk === 'UpToDate',
   );

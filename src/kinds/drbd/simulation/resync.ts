@@ -1,7 +1,7 @@
 import type { ElementId } from '#core/model/element.ts';
 import { pairsOf } from '../model/pairs.ts';
 import { splitBrainPolicies } from '../model/splitBrainPolicies.ts';
-import { isConnectedTo } from './connect.ts';
+import { isConnectedTo, knownDiskState } from './connect.ts';
 import { pairOf } from './facts.ts';
 import { isAhead } from './isAhead.ts';
 import { primariesOf } from './primaries.ts';
@@ -85,7 +85,7 @@ function outdateByDisklessPeer(scene: ResourceContext, ...pair: readonly [Elemen
 /** Resynchronizes the replica on `target` from `source`, and returns whether it did. An outdated node cannot be a sync source. */
 function copy(scene: ResourceContext, source: ElementId, target: ElementId): boolean {
   const { disk, generations } = replicaOn(scene, source);
-  if (disk !== 'UpToDate') return false;
+  if (disk !== 'UpToDate' || knownDiskState(scene, target)) return false;
   updateReplica(scene, target, { disk: 'UpToDate', generations, syncedAt: scene.context.at });
   const text = `${serverName(scene, target)} resyncs ${scene.name} from ${serverName(scene, source)}.`;
   logEvent(scene, { text, why: 'It receives the writes that it missed.', mood: 'good' }, [target, source]);

@@ -71,6 +71,8 @@ function refusalOf(
   if (!primariesOf(resource, simulation).includes(serverId)) {
     return `${server} is secondary for ${resource.resourceName} and cannot open the device.`;
   }
+  const blocked = simulation.effects['starts-blocked'].get(replica.id);
+  if (blocked !== undefined) return blocked;
   const facts = volumeFacts(simulation, resource.id, volume.id);
   if (facts?.replicas[serverId]?.quorate === false) {
     const effect = resource.onNoQuorum === 'suspend-io' ? 'writes are suspended' : 'writes fail with I/O errors';

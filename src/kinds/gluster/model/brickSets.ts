@@ -32,6 +32,12 @@ export function brickSetsOf(index: DesignIndex, volume: GlusterVolume): readonly
   });
 }
 
+/** The set that a brick is in. */
+export function setOf(brickId: string, index: DesignIndex): BrickSet | undefined {
+  const volume = index.find(GlusterVolume, index.find(Brick, brickId)?.volumeId);
+  return volume && brickSetsOf(index, volume).find(({ bricks }) => bricks.some(({ id }) => id === brickId));
+}
+
 const arbiters = memoizePerIndex((index) => {
   const sets = index.all(GlusterVolume).flatMap((volume) => brickSetsOf(index, volume));
   return new Set(sets.flatMap(({ arbiter }) => (arbiter === undefined ? [] : arbiter.id)));

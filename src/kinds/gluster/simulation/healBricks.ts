@@ -36,7 +36,7 @@ export function healBricks(before: Blame, returned: ReturnedBricks, context: Sto
       }
       for (const brick of set.bricks) {
         const sources = sourcesFor(brick, { volume, set, blame: before }, context);
-        if (!sources) continue;
+        if (!sources || context.simulation.effects['starts-outdated'].has(brick.id)) continue;
         const from = sources.map((source) => source.name).join(', ');
         const elementIds = [brick.id, volume.id];
         const isHealing = healsItself(volume);

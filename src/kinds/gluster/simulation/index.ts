@@ -33,9 +33,27 @@ function spread(element: ElementBase, index: DesignIndex): readonly ElementId[] 
 /** Logs losses before the cluster manager reacts to them. At the start nothing is placed, so nothing is lost. */
 function react(before: unknown, context: SimulationContext): Reaction {
   const known = readFacts(before);
+  if (before === undefined) return { facts: { ...known, blame: knownBlame(context) }, steps: [] };
   if (context.event === undefined || context.isQuiet) return { facts: known, steps: [] };
   const { reported, steps } = describeChanges(known.reported, volumeStatuses(context));
   return { facts: { ...known, reported }, steps };
+}
+
+/** The pending heals that an imported status shows. */
+function knownBlame({ index, simulation: { effects } }: SimulationContext): Blame {
+  const [stale, split] = [effects['starts-outdated'], effects['starts-split']];
+  if (stale.size + split.size === 0) return {};
+  const sets = index.all(GlusterVolume).flatMap((volume) => brickSetsOf(index, volume));
+  return Object.fromEntries(
+    sets.flatMap(({ bricks }) =>
+      bricks.flatMap(({ id }) => {
+        const blamed = bricks.filter(
+          (one) => one.id !== id && (split.has(one.id) || (stale.has(one.id) && !stale.has(id))),
+        );
+        return blamed.length > 0 ? [[id, blamed.map((one) => one.id)]] : [];
+      }),
+    ),
+  );
 }
 
 function settle(before: unknown, context: SimulationContext): Reaction {

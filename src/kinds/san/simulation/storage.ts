@@ -1,4 +1,5 @@
 import type { ConnectivityState } from '#kinds/common/index.ts';
+import { startsDisconnected } from '#core/model/defect.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import {
@@ -66,7 +67,7 @@ const waitsFor = memoizeFor((index: DesignIndex, array: SanArray) =>
 const pathCounter = memoizeFor((wiring: ConnectivityState, arrayId: ElementId) =>
   memoizeText((serverId) => {
     const paths = pathsTo(wiring.index, arrayId, serverId);
-    return { total: paths.length, alive: paths.filter((path) => isAlive(path, wiring)).length };
+    return { total: paths.length, working: paths.filter((path) => isAlive(path, wiring)) };
   }),
 );
 
@@ -107,7 +108,8 @@ function offerDevice(
   if (mapped.length === 0) return noOffer('block', `${element.name} is not mapped to the server.`);
   const stopped = simulation.effects['prevents-start'];
   if (mapped.every(({ id }) => failed.has(id) || stopped.has(id))) return noOffer('block', 'The initiator is down.');
-  const { total, alive } = pathCounter(wiringOf(index, simulation), element.arrayId)(serverId);
+  const { total, working } = pathCounter(wiringOf(index, simulation), element.arrayId)(serverId);
+  const alive = working.filter(({ id }) => !startsDisconnected(simulation.effects, element.id, id)).length;
   if (alive === 0) return noOffer('block', `All paths to ${element.name} are down (${total} configured).`);
   if (simulation.revoked.get(serverId)?.includes(element.id)) {
     return { medium: 'block', access: 'read-only', concurrent: true, why: 'A SCSI reservation rejects its writes.' };

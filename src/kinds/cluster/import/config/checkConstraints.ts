@@ -38,12 +38,13 @@ export function checkFilesystems(scope: ClusterScope, filesystems: readonly Impo
       );
     }
     if (fsType === 'gfs2' && dlm.length === 0 && !parameterOf(primitive, 'options')?.includes('lock_nolock')) {
-      scope.draft.mistake(
-        mount,
-        'cluster/lock-manager-missing',
-        primitive.at,
-        `${primitive.id} mounts GFS2, but the cluster does not run the lock manager (ocf:pacemaker:controld).`,
-      );
+      scope.draft.mistake(mount, 'cluster/lock-manager-missing', primitive.at, {
+        message: `${primitive.id} mounts GFS2, but the cluster does not run the lock manager (ocf:pacemaker:controld).`,
+        // A lock manager outside the cluster may exist if the filesystem is mounted.
+        effect: scope.config.status?.running.some(({ id }) => id === primitive.id)
+          ? undefined
+          : { type: 'prevents-start', elementIds: filesystem.mounts.map(({ id }) => id) },
+      });
     } else if ((fsType === 'gfs2' || fsType === 'ocfs2') && dlm.length > 0) {
       requireDependency(scope, filesystem, mount, { families: dlm, action: 'start', what: 'the lock manager' });
       const { clone } = filesystem.family;

@@ -1,3 +1,4 @@
+import type { AppliedEffect, Effect } from '#core/model/defect.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { MAX_LISTED, joinFirstNames } from '#core/rules/formatNames.ts';
@@ -7,18 +8,27 @@ import type { HostDocument } from '#import/config/documents.ts';
 import { PACEMAKER_FORMATS } from '#import/config/pacemakerFormats.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import { recordFaults, type Fault } from '#kinds/common/import/config/recordFaults.ts';
+import type { Server } from '#kinds/common/index.ts';
 import { Cluster, Member } from '../../index.ts';
 import { compileCib, type Item } from '../../simulation/scheduler/compileCib.ts';
 import { describeFailedAction } from './describeFailedAction.ts';
 
 type StatusDocument = HostDocument<(typeof PACEMAKER_FORMATS)[number]>;
-type Described = Pick<Fault, 'ruleId' | 'message' | 'at'>;
+type Described = Pick<Fault, 'ruleId' | 'message' | 'at' | 'effect'>;
 
 /** What the configuration asks for. Without one, the status alone decides. */
 interface Intent {
   readonly hasFencing: boolean;
   shouldRun(id: string): boolean;
   shouldBePromoted(id: string): boolean;
+}
+
+/** The nodes of a cluster, as one of its statuses and the others show them. */
+interface Nodes {
+  readonly online: readonly string[];
+  /** The nodes that another current status shows as online. */
+  readonly onlineElsewhere: ReadonlySet<string>;
+  effectOn(type: Effect, names: readonly string[]): AppliedEffect | undefined;
 }
 
 /** Records the faults in the status of each cluster. Without a configuration, a node gets the findings. */
@@ -38,12 +48,28 @@ export function checkStatus(context: ImportContext): void {
     const withStatus = group.filter(({ content }) => content.status);
     // The status of a CIB repeats that of crm_mon.
     const printed = withStatus.filter(({ format }) => format !== 'cib');
-    const faults = (printed.length > 0 ? printed : withStatus).flatMap((document) => {
+    const shown = printed.length > 0 ? printed : withStatus;
+    const names = draft
+      .all(Member)
+      .flatMap(({ clusterId, serverId }) =>
+        clusterId === cluster?.id ? (draft.get(serverId) as Server).hostName : [],
+      );
+    const effectOn: Nodes['effectOn'] = (type, some) => {
+      const elementIds = some.flatMap((name) => hosts.find(name)?.id ?? []);
+      return elementIds.length > 0 ? { type, elementIds } : undefined;
+    };
+    const faults = shown.flatMap((document) => {
       const { status } = document.content;
       const node = firstNodeIn(document);
       const element = (): ElementBase => cluster ?? (node ? hosts.named(node.name, node.at) : hosts.of(document));
       if (!status) return [];
-      return describeFaults(status, intentOf(document, configured, cluster)).map((one) => ({
+      const others = shown.filter((one) => one !== document && one.content.status?.use !== 'past-faults');
+      const nodes = {
+        online: document.content.nodes.length > 0 ? onlineIn(document) : names,
+        onlineElsewhere: new Set(others.flatMap(onlineIn)),
+        effectOn,
+      };
+      return describeFaults(status, intentOf(document, configured, cluster), nodes).map((one) => ({
         ...one,
         element,
         isSuperseded: status.use === 'past-faults',
@@ -53,11 +79,18 @@ export function checkStatus(context: ImportContext): void {
   }
 }
 
+function onlineIn({ content: { nodes, status } }: StatusDocument): readonly string[] {
+  return nodes.flatMap(({ name }) => (status?.offline.some((one) => one.name === name) ? [] : name));
+}
+
+/** An effect on resources by their Pacemaker ids, which the rule resolves. */
+const stops = (elementIds: readonly string[]): AppliedEffect => ({ type: 'prevents-start', elementIds });
+
 function checkAgents({ draft }: ImportContext, cluster: Cluster, config: StatusDocument['content']): void {
   const ids = new Set(config.resources.map(({ id }) => id));
   for (const { name, value, at } of config.missingAgents?.filter((one) => ids.has(one.name)) ?? []) {
     const message = `pcs reports that the agent ${value} is not installed, so ${name} cannot start on the node where it was created.`;
-    draft.fault(cluster, 'cluster/resource-not-running', at, message);
+    draft.fault(cluster, 'cluster/resource-not-running', at, { message, effect: stops([name]) });
   }
 }
 
@@ -90,8 +123,14 @@ function intentOf({ format }: StatusDocument, items: ReturnType<typeof itemsIn>,
   };
 }
 
-function describeFaults({ faults, offline }: Status, intent: Intent): readonly Described[] {
-  const as = (ruleId: string, { at }: Located, message: string): Described => ({ ruleId, at, message });
+function describeFaults({ faults, offline }: Status, intent: Intent, nodes: Nodes): readonly Described[] {
+  const as = (ruleId: string, { at }: Located, message: string, effect?: Fault['effect']): Described => ({
+    ruleId,
+    at,
+    message,
+    effect,
+  });
+  const { online, onlineElsewhere, effectOn } = nodes;
   const explained = new Set(faults.actions.map(({ resourceId }) => resourceId));
   const stopped = faults.stopped.filter(({ id }) => intent.shouldRun(id));
   const names = [...new Set(stopped.map(({ id }) => id))];
@@ -102,6 +141,7 @@ function describeFaults({ faults, offline }: Status, intent: Intent): readonly D
         'cluster/fencing-failed',
         one,
         `Fencing ${one.node} failed. Pacemaker does not recover the resources of a lost node until it is fenced.`,
+        LATER_FENCED.test(one.at.text) ? null : effectOn('prevents-fencing', [one.node]),
       ),
     ),
     ...faults.noQuorum.map((one) =>
@@ -109,16 +149,26 @@ function describeFaults({ faults, offline }: Status, intent: Intent): readonly D
         'cluster/quorum-lost',
         one,
         'The partition that printed this status has no quorum. By default, Pacemaker then stops all its resources.',
+        effectOn('starts-blocked', online),
       ),
     ),
-    ...offline.map((one) =>
-      as('cluster/node-offline', one, `${one.name} ${NODE_STATES[intent.hasFencing ? one.state : 'offline']}.`),
-    ),
+    ...offline.map((one) => {
+      const state = intent.hasFencing ? one.state : 'offline';
+      const effect = onlineElsewhere.has(one.name)
+        ? effectOn('starts-disconnected', [one.name, ...online])
+        : effectOn(state === 'unclean' ? 'starts-unfenced' : 'starts-down', [one.name]);
+      return as('cluster/node-offline', one, `${one.name} ${NODE_STATES[state]}.`, effect);
+    }),
     ...faults.failed
       .filter(({ id, isBlocked }) => isBlocked || !explained.has(id))
       .map(({ id, node, isBlocked, at }) => {
         const blocked = isBlocked ? ' It is blocked, so Pacemaker does not start it on another node.' : '';
-        return as('cluster/resource-not-running', { at }, `${id} has failed${node && ` on ${node}`}.${blocked}`);
+        return as(
+          'cluster/resource-not-running',
+          { at },
+          `${id} has failed${node && ` on ${node}`}.${blocked}`,
+          isBlocked ? stops([id]) : null,
+        );
       }),
     ...stopped
       .slice(0, 1)
@@ -127,13 +177,16 @@ function describeFaults({ faults, offline }: Status, intent: Intent): readonly D
           'cluster/resource-not-running',
           one,
           `${joinFirstNames(names, MAX_LISTED)} ${names.length === 1 ? 'runs' : 'run'} on no node.`,
+          stops(names),
         ),
       ),
     ...faults.unpromoted
       .filter(({ id }) => intent.shouldBePromoted(id))
-      .map((one) => as('cluster/resource-not-running', one, `${one.id} is promoted on no node.`)),
+      .map((one) => as('cluster/resource-not-running', one, `${one.id} is promoted on no node.`, stops([one.id]))),
   ];
 }
+
+const LATER_FENCED = /a later attempt (?:from \S+ )?succeeded/;
 
 const NODE_STATES = {
   offline: 'is offline',

@@ -1,3 +1,4 @@
+import type { AppliedEffect } from '#core/model/defect.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { CorosyncConfig, CorosyncNode } from '#formats/corosync/parseCorosync.ts';
 import type { ClusterNode } from '#formats/pacemaker/pacemakerConfig.ts';
@@ -192,12 +193,10 @@ function checkVotes(
   const expected = settingOf(settings, 'quorum.expected_votes');
   const votes = nodes.reduce((sum, { member }) => sum + member.votes, 0);
   if (expected && nodes.length > 0 && !hasDevice && Number(expected.value) !== votes) {
-    draft.mistake(
-      cluster,
-      'cluster/expected-votes-wrong',
-      expected.at,
-      `${cluster.name} sets expected_votes to ${quoted(expected.value)}, but its nodes have ${votes} votes.`,
-    );
+    draft.mistake(cluster, 'cluster/expected-votes-wrong', expected.at, {
+      message: `${cluster.name} sets expected_votes to ${quoted(expected.value)}, but its nodes have ${votes} votes.`,
+      effect: effectOfVotes(cluster, Number(expected.value), votes, Boolean(twoNode)),
+    });
   }
 }
 
@@ -208,4 +207,19 @@ export function corosyncSettingsToCompare({ at, settings, nodes }: CorosyncConfi
     return node.settings.map((one) => ({ ...one, name: `${one.name} of ${name}` }));
   });
   return { at, facts: [...settings.filter(({ name }) => !/^logging\.|bindnetaddr$/.test(name)), ...ofNodes] };
+}
+
+/** What a wrong number of expected votes does. With two_node, one vote is a quorum. */
+function effectOfVotes(
+  { id }: Cluster,
+  expected: number,
+  votes: number,
+  isTwoNode: boolean,
+): AppliedEffect | undefined {
+  const [quorum, usual] = [expected, votes].map((total) => Math.floor(total / 2) + 1) as [number, number];
+  if (isTwoNode || quorum === usual) return undefined;
+  if (quorum < usual) return { type: 'risks-data', elementIds: [id] };
+  return quorum < votes
+    ? undefined
+    : { type: quorum > votes ? 'prevents-start' : 'prevents-failover', elementIds: [id] };
 }

@@ -1,3 +1,4 @@
+import type { AppliedEffect } from '#core/model/defect.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { isTrue, matchOf, type Primitive } from '#formats/pacemaker/pacemakerConfig.ts';
 import { settingOf, type Located } from '#formats/config/source.ts';
@@ -51,13 +52,13 @@ export function importDrbdAgents(scope: ClusterScope, place: (family: Family) =>
 const MAX_NODES = 32;
 
 function checkClone(
-  { draft, servers }: ClusterScope,
+  { draft, servers, config }: ClusterScope,
   primitive: Primitive,
   { clone }: Family,
   { resource, replicas, isDefined }: ReplicatedResource,
 ): void {
-  const wrong = ({ at }: Located, message: string): void =>
-    draft.mistake(resource, 'cluster/drbd-clone-misconfigured', at, message);
+  const wrong = ({ at }: Located, message: string, effect?: AppliedEffect): void =>
+    draft.mistake(resource, 'cluster/drbd-clone-misconfigured', at, { message, effect });
   if (!clone || !isPromotable(clone)) {
     wrong(
       clone ?? primitive,
@@ -66,7 +67,13 @@ function checkClone(
     return;
   }
   const meta = [...clone.meta, ...primitive.meta];
-  if (!isTrue(settingOf(meta, 'notify'))) wrong(clone, `${clone.id} lacks notify=true, which the DRBD agent requires.`);
+  const isRunning = config.status?.running.some(({ id }) => id === primitive.id);
+  if (!isTrue(settingOf(meta, 'notify')))
+    wrong(
+      clone,
+      `${clone.id} lacks notify=true, which the DRBD agent requires.`,
+      isRunning ? undefined : { type: 'prevents-start', elementIds: [resource.id] },
+    );
   const [instances, promoted] = [settingOf(meta, 'clone-max'), settingOf(meta, 'promoted-max', 'master-max')];
   const nodes = replicas.filter(({ server }) => servers.includes(server)).length;
   if (isDefined && instances && Number(instances.value) < nodes) {

@@ -1,3 +1,4 @@
+import type { Effect } from '#core/model/defect.ts';
 import type { Primitive } from '#formats/pacemaker/pacemakerConfig.ts';
 import { quoted } from '#formats/config/source.ts';
 import type { Filesystem, Mount, Server } from '#kinds/common/index.ts';
@@ -71,12 +72,10 @@ export function importFilesystem(
   if (first && device) checkSameDevice(scope, request, first, servers);
   if (first && !storage && !isLocal) explainMissingDevice(scope, request, first, user);
   if (first && fsType === 'glusterfs' && source.startsWith('/dev/')) {
-    draft.mistake(
-      first,
-      'cluster/filesystem-device-wrong',
-      at,
-      `${id} mounts the block device ${source} as glusterfs, which is a network filesystem and not GFS2.`,
-    );
+    draft.mistake(first, 'cluster/filesystem-device-wrong', at, {
+      message: `${id} mounts the block device ${source} as glusterfs, which is a network filesystem and not GFS2.`,
+      effect: { type: 'prevents-start', elementIds: mounts.map((one) => one.id) },
+    });
   }
   return { primitive, family, mounts, device };
 }
@@ -106,26 +105,27 @@ function checkSameDevice(
   });
   const other = rest.find(({ uuid }) => uuid !== first?.uuid);
   if (!first || !other) return;
-  draft.mistake(
-    mount,
-    'cluster/filesystem-device-wrong',
-    at,
-    `${source} has different filesystems on ${first.server.name} and ${other.server.name}, so the data of ${mount.path} does not fail over.`,
-  );
+  draft.mistake(mount, 'cluster/filesystem-device-wrong', at, {
+    message: `${source} has different filesystems on ${first.server.name} and ${other.server.name}, so the data of ${mount.path} does not fail over.`,
+    effect: { type: 'prevents-failover', elementIds: [mount.id] },
+  });
 }
 
 function explainMissingDevice(scope: ClusterScope, request: MountRequest, mount: Mount, user: DeviceUser): void {
   const { source, at } = request;
   const { draft } = scope;
   const linked = drbdUnder(scope, user.family);
-  const wrong = (message: string): void => draft.mistake(mount, 'cluster/filesystem-device-wrong', at, message);
+  const wrong = (message: string, type: Effect): void =>
+    draft.mistake(mount, 'cluster/filesystem-device-wrong', at, { message, effect: { type, elementIds: [mount.id] } });
   if (isBackingDisk(scope, source, user))
     wrong(
       `${mount.path} is mounted from ${source}, the backing disk of a DRBD resource, so its writes are not replicated.`,
+      'prevents-failover',
     );
   else if (isBlockDevice(source) && linked.length > 0) {
     wrong(
       `${mount.path} is mounted from ${source}, which is not a device of ${linked.map(({ resource }) => resource.name).join(' or ')}.`,
+      'prevents-start',
     );
   } else draft.report(at, externalMessage(request));
 }

@@ -27,8 +27,6 @@ export function keepConfiguration(
   const ids = uniqueNames([...config.resources, ...config.others].map(({ id }) => id));
   const { status } = config;
   const known = new Set(config.resources.map(({ id }) => id));
-  for (const { name, at } of status?.offline ?? [])
-    draft.report(at, `${name} was offline. The simulation starts with all nodes online.`, 'note');
   const kept = {
     nodes: servers.map((server) => ({
       name: server.hostName,

@@ -1,3 +1,4 @@
+import type { AppliedEffect, Effect } from '#core/model/defect.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import {
@@ -11,6 +12,7 @@ import type { HostDocument } from '#import/config/documents.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import { recordFaults, type Fault } from '#kinds/common/import/config/recordFaults.ts';
 import type { Server } from '#kinds/common/index.ts';
+import type { Replica } from '../../index.ts';
 import type { ImportedResource } from './importedResource.ts';
 
 /** A status with the resource that it belongs to, if a file defines or mentions it. */
@@ -22,7 +24,7 @@ export interface MatchedSighting {
   readonly servers: ReadonlyMap<DrbdNodeState, Server | undefined>;
 }
 
-type Described = Pick<Fault, 'ruleId' | 'message' | 'at'>;
+type Described = Pick<Fault, 'ruleId' | 'message' | 'at' | 'effect'>;
 
 /** What the disk states mean (DRBD 9 User's Guide, Disk States). */
 const DISK_STATES: Readonly<Record<string, string>> = {
@@ -31,6 +33,12 @@ const DISK_STATES: Readonly<Record<string, string>> = {
   Consistent: 'DRBD cannot determine whether it has the latest writes until it connects to a peer.',
   Failed: 'Its backing device reported an I/O error.',
   Diskless: 'Its backing device is not attached, or was detached after an I/O error.',
+};
+
+const DISK_EFFECTS: Readonly<Record<string, Effect>> = {
+  Inconsistent: 'starts-inconsistent',
+  Failed: 'starts-down',
+  Diskless: 'starts-down',
 };
 
 /** Records the lost connections, the degraded disks and the blocked I/O that the status of DRBD shows. */
@@ -60,7 +68,11 @@ export function checkStatus(context: ImportContext, sightings: readonly MatchedS
       const [a, b] = [ownName(first), second && ownName(second)];
       if (!second || a === undefined || b === undefined) return [];
       const message = `${nameOf(first)} is primary on both ${a} and ${b} without a connection. This is a split brain, and their data diverges.`;
-      return faultOf(second, { ruleId: 'drbd/peer-disconnected', message, at: second.state.own.at });
+      const effect = effectOn(
+        'starts-split',
+        [first, second].map((one) => replicaIdOf(one, one.state.own)),
+      );
+      return faultOf(second, { ruleId: 'drbd/peer-disconnected', message, at: second.state.own.at, effect });
     }),
   ]);
 }
@@ -76,6 +88,23 @@ const ownName = ({ servers, state, document }: MatchedSighting): string | undefi
 const nodeKey = (sighting: MatchedSighting, { name }: DrbdNodeState): string =>
   `${keyOf(sighting)} ${name ?? ownName(sighting)}`;
 
+/** The replica of a host in a status. Hosts without a name are matched with the remaining replicas by their roles. */
+function replicaIdOf({ imported, servers, state }: MatchedSighting, node: DrbdNodeState): string | undefined {
+  const replicas = imported?.replicas ?? [];
+  const server = servers.get(node);
+  if (server) return replicas.find((one) => one.server === server)?.replica.id;
+  const nodes = [state.own, ...state.peers].filter((one) => !servers.get(one));
+  const left = replicas.flatMap((one) => ([...servers.values()].includes(one.server) ? [] : one.replica));
+  const primaryFirst = (a: Pick<DrbdNodeState | Replica, 'role'>, b: typeof a): number =>
+    Number(b.role === 'primary') - Number(a.role === 'primary');
+  if (nodes.length !== left.length) return undefined;
+  return left.toSorted(primaryFirst)[nodes.toSorted(primaryFirst).findIndex((one) => one === node)]?.id;
+}
+
+function effectOn(type: Effect, ids: readonly (string | undefined)[]): AppliedEffect | undefined {
+  return ids.every((id) => id !== undefined) ? { type, elementIds: ids } : undefined;
+}
+
 function isIsolatedPrimary({ state: { own, peers } }: MatchedSighting): boolean {
   return own.role === 'primary' && peers.length > 0 && peers.every(({ disconnection }) => disconnection);
 }
@@ -86,6 +115,11 @@ function describeFaults(sighting: MatchedSighting, clients: ReadonlySet<string>)
   const [name, here] = [nameOf(sighting), ownName(sighting) ?? 'this host'];
   const hostOf = (node: DrbdNodeStatus): string =>
     node === own ? here : (node.name ?? (servers.get(node)?.hostName || `the peer of ${here}`));
+  const on = (type: Effect, ...nodes: readonly DrbdNodeState[]): AppliedEffect | undefined =>
+    effectOn(
+      type,
+      nodes.map((node) => replicaIdOf(sighting, node)),
+    );
   const describeDisk = (node: DrbdNodeStatus, { state: disk, isClient }: DrbdDiskState): string | undefined => {
     const replica =
       imported?.isDefined && imported.replicas.find(({ server }) => server === servers.get(node))?.replica;
@@ -109,12 +143,13 @@ function describeFaults(sighting: MatchedSighting, clients: ReadonlySet<string>)
           : 'The peer is down, unreachable or StandAlone.';
       const other = peer.name ?? (servers.get(peer)?.hostName || 'its peer');
       const message = `${name} on ${here} is not connected to ${other} (${peer.disconnection}). ${meaning}`;
-      return { ruleId: 'drbd/peer-disconnected', message, at: peer.at };
+      return { ruleId: 'drbd/peer-disconnected', message, at: peer.at, effect: on('starts-disconnected', own, peer) };
     }),
     ...[own, ...peers].flatMap((node) =>
       node.disks.filter(isDegraded).flatMap((disk) => {
         const message = describeDisk(node, disk);
-        return message === undefined ? [] : { ruleId: 'drbd/disk-not-up-to-date', message, at: disk.at };
+        const effect = on(DISK_EFFECTS[disk.state] ?? 'starts-outdated', node);
+        return message === undefined ? [] : { ruleId: 'drbd/disk-not-up-to-date', message, at: disk.at, effect };
       }),
     ),
     ...(blocked ? [blocked] : []).map(({ reason, at }) => ({
@@ -124,6 +159,7 @@ function describeFaults(sighting: MatchedSighting, clients: ReadonlySet<string>)
           ? `${name} has no quorum on ${here}, so it cannot be written there.`
           : `${name} has suspended I/O on ${here} (${reason}).`,
       at,
+      effect: on('starts-blocked', own),
     })),
   ];
 }

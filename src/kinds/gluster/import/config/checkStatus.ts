@@ -117,6 +117,19 @@ function healsOf(scope: Scope, { heals, volumes }: GlusterStatus): readonly Obse
 
 function peersOf(scope: Scope, { peers }: GlusterStatus): readonly Observation[] {
   const viewer = scope.document.host;
+  const countLost = (some: GlusterStatus['peers']): number =>
+    some.filter(({ isConnected }) => isConnected === false).length;
+  // If the peer has lost fewer peers than the viewer, it is the viewer that is cut off.
+  const isOutvoted = (host: string): boolean =>
+    scope
+      .documents('gluster-text')
+      .some(
+        (other) =>
+          other.host !== undefined &&
+          scope.hosts.findOf(other) === scope.hosts.find(host) &&
+          other.content.status.peers.length > 0 &&
+          countLost(other.content.status.peers) < countLost(peers),
+      );
   return peers.map(({ host, state = 'Peer in Cluster', isConnected, at }) => {
     const message =
       state === 'Peer Rejected'
@@ -127,6 +140,13 @@ function peersOf(scope: Scope, { peers }: GlusterStatus): readonly Observation[]
             ? undefined
             : `The peer ${host} has not joined the pool. Its state is ${quoted(state)}.`;
     const element = elementOf(scope, { host, path: '', at });
-    return { ruleId: 'gluster/peer-disconnected', subject: host, message, at, element };
+    return {
+      ruleId: 'gluster/peer-disconnected',
+      subject: host,
+      message,
+      at,
+      element,
+      effect: message !== undefined && isOutvoted(host) ? null : undefined,
+    };
   });
 }

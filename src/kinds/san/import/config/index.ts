@@ -17,7 +17,10 @@ export const configImporter: ConfigImporter<ImportContext> = {
           ...importSan(context, paths),
           mounted: (fact) => checkNetdev(context, fact),
         }),
-      finish: () => paths.checkUsers(),
+      finish: () => {
+        paths.checkPaths();
+        paths.checkUsers();
+      },
     };
   },
   comparisons: { storage: sanComparisons },

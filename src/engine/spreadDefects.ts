@@ -15,12 +15,16 @@ import type { ViewContext } from '#kinds/contract/kind.ts';
 
 type Structure = Pick<ViewContext, 'index' | 'paths' | 'managed' | 'managers'>;
 
+const IMPLIED: Readonly<Partial<Record<Effect, readonly Effect[]>>> = {
+  'strands-data': ['prevents-failover', 'risks-data'],
+};
+
 /** Spreads the effect of each defect to the parts of its element, and up the storage stack to the mounts and services. */
 export function spreadDefects(defects: readonly Defect[], structure: Structure): Effects {
   if (defects.length === 0) return NO_EFFECTS;
   return collectEffects((type) => {
     const named = defects.flatMap(({ effect, message }) => {
-      if (effect?.type !== type) return [];
+      if (!effect || (effect.type !== type && !IMPLIED[effect.type]?.includes(type))) return [];
       const [first = '', ...others] = effect.elementIds;
       const keys =
         type === 'starts-disconnected'
@@ -46,7 +50,13 @@ function spread(
   const first = (ids: readonly ElementId[]): string | undefined => ids.map(causeOf).find((one) => one !== undefined);
   const inherited = (id: ElementId): string | undefined => {
     const element = index.get(id);
-    if (isA(Mount, element)) return first([element.sourceId ?? []].flat());
+    if (isA(Mount, element)) {
+      // The client of a share can move, even if the share cannot.
+      const pins = type === 'prevents-failover' || type === 'strands-data';
+      return pins && paths.systemPath(element.sourceId, element.serverId)?.share
+        ? undefined
+        : first([element.sourceId ?? []].flat());
+    }
     if (isA(Service, element))
       return first([
         ...mountsOfService(element, element.serverId, index).map((one) => one.id),

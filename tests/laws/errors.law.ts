@@ -19,31 +19,27 @@ const CLAIMS = {
 };
 
 /** The rules whose page seems to make such a claim, but whose error is only named, and why. */
-const ONE_SERVER = 'The claim is about one server. The simulation does not run it there, and the cluster uses another.';
 const EXCEPTIONS: Record<string, string> = {
   'cluster/last-man-standing-without-wait-for-all':
-    'Corosync refuses only a combination with auto_tie_breaker. Otherwise it takes nodes that restart while cut off.',
-  'common/ip-version-mismatch':
-    'The finding does not say which address version is meant, so it is not known who is cut off.',
-  'common/raw-volume-inaccessible': ONE_SERVER,
+    'Only a combination with auto_tie_breaker keeps Corosync from starting. Otherwise it takes nodes that restart while cut off.',
   'drbd/mount-on-secondary':
     'Pacemaker promotes that replica or mounts on the primary, and the simulation does the same.',
-  'drbd/mount-without-replica': ONE_SERVER,
   'drbd/service-on-secondary':
     'Pacemaker promotes that replica or starts on the primary, and the simulation does the same.',
-  'drbd/two-primaries-in-single-primary-mode': ONE_SERVER,
+  'drbd/two-primaries-in-single-primary-mode': 'Pacemaker promotes only one of them, and the simulation does the same.',
   'gluster/brick-on-kept-data':
     'The scripts refuse to format the disk. What is at risk is data from before the deployment.',
-  'gluster/brick-ports-short': 'Which brick gets no port depends on the order in which they start.',
   'gluster/extra-option-invalid':
-    'The page lists several outcomes, and most options are only refused when they are set.',
+    'Only a timeout with a unit keeps the bricks from starting. The volume refuses the other options, and runs without them.',
   'san/thin-pool-without-alert':
     'It happens when the pool is full, which depends on growth that the design does not state.',
 };
 
-/** Their pages say that it fails on some of the servers. */
+/** Their pages say that it fails on some of the servers, so the loss of another one must be an outage. */
 const isConditional = (ruleId: string) =>
-  /across-subnets|journals-fewer|export-outside-mount|initiator-of-other/.test(ruleId);
+  /across-subnets|journals-fewer|export-outside-mount|initiator-of-other|ip-version|raw-volume-inaccessible|mount-without-replica|brick-ports/.test(
+    ruleId,
+  );
 
 const claimsOf = memoizeText((ruleId) => {
   const page = readFileSync(`src/kinds/${ruleId.replace('/', '/rules/')}/README.md`, 'utf8');
@@ -72,10 +68,7 @@ export const law: Law = (design) => {
       // What cannot start on a standby server turns the loss of the active one into an outage.
       start: () =>
         isDown ||
-        (subjects.some(
-          ({ reasons }) => reasons.rtoSeconds?.includes('does not recover') || reasons.rpoSeconds?.includes(message),
-        ) &&
-          isConditional(ruleId)),
+        (subjects.some(({ reasons }) => reasons.rtoSeconds?.includes('does not recover')) && isConditional(ruleId)),
       // What only a failure corrupts has no RPO.
       corruption: () =>
         isDown ||

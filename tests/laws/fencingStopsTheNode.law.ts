@@ -35,7 +35,7 @@ export const law: Law = (original) => {
   const cluster = allOf(original, Cluster).find(
     ({ manager, fencing }) => manager !== 'drbd-reactor' && fencing === 'on',
   );
-  if (!cluster || original.imported) return [];
+  if (!cluster) return [];
   const members = allOf(original, Member).filter(({ clusterId }) => clusterId === cluster.id);
   const nodes = allOf(original, Server).filter(({ id }) => members.some(({ serverId }) => serverId === id));
   if (nodes.length < 2 || nodes.length !== members.length) return [];

@@ -8,7 +8,7 @@ const findingsOf = findingsMatching(
 
 /** A typed value that defeats fencing, failover, writing or access control gets an error or a warning that names it. */
 export const law: Law = (design) => {
-  const value = design.imported ? undefined : variantFor(design, typedValues(design));
+  const value = variantFor(design, typedValues(design));
   if (!value) return [];
   const isNamed = findingsOf({ ...value.apply(), profile: 'production' }).some(
     ({ severity, message }) => severity !== 'info' && message.includes(value.word),

@@ -24,7 +24,7 @@ const findingsOf = findingsMatching(/rings-share-fate|paths-share/);
  * Exception: links on one bond, which survives the loss of a port or a cable.
  */
 export const law: Law = (design) =>
-  (design.imported ? [] : [...rings(design), ...replication(design), ...fabrics(design)]).flatMap(
+  [...rings(design), ...replication(design), ...fabrics(design)].flatMap(
     ({ ruleId, elementId, serverId, networkIds }) => {
       const links = allOf(design, Address).filter(
         (one) => one.serverId === serverId && networkIds.includes(one.networkId),

@@ -99,7 +99,7 @@ function siteLoss(design: Design): string[] {
   const sites = index.all(Site).filter(({ scale }) => scale === 'site');
   if (sites.length < 2) return [];
   const report = reportOf(design);
-  const has = (...ruleIds: string[]) => findings.some(({ ruleId, waived }) => ruleIds.includes(ruleId) && !waived);
+  const has = (...ruleIds: string[]) => findings.some(({ ruleId }) => ruleIds.includes(ruleId));
   const working = mainSubjects(report).filter(
     ({ id, availability }) => availability !== null && index.find(Service, id),
   );

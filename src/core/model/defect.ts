@@ -25,7 +25,8 @@ const STATES = [
  * - `prevents-fencing`: the fence device cannot fence, or the server cannot be fenced;
  * - `fakes-fencing`: it reports success without stopping its target, so no further fencing level is tried;
  * - `corrupts-data`: the data is corrupted even without a failure;
- * - `risks-data`: a failure corrupts the data or loses an unknown amount of it.
+ * - `risks-data`: a failure corrupts the data or loses an unknown amount of it;
+ * - `strands-data`: the data stays on the preferred server, which implies `prevents-failover` and `risks-data`.
  */
 export const EFFECTS = [
   'prevents-start',
@@ -35,6 +36,7 @@ export const EFFECTS = [
   'fakes-fencing',
   'corrupts-data',
   'risks-data',
+  'strands-data',
   ...STATES,
 ] as const;
 export type Effect = (typeof EFFECTS)[number];
@@ -89,6 +91,7 @@ const CONSEQUENCES: Readonly<Partial<Record<Effect, string>>> = {
   'fakes-fencing': 'Fencing with this device does not stop the node.',
   'corrupts-data': 'The data is corrupted.',
   'risks-data': 'A failure can lose an unknown amount of data.',
+  'strands-data': 'No other server has the data, so there is no failover.',
 };
 
 /** The most defects that a text names. JSON lists all. */

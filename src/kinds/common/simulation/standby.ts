@@ -15,6 +15,7 @@ export function hasStorage(
   const rawIds = isA(Service, element) ? rawStorageOf(element) : [];
   if (rawIds.some((id) => context.offerOf(id, serverId).access === 'none')) return false;
   if (isA(Service, element) && serverId !== element.serverId && hasLocalLog(element, context.index)) return false;
+  if (serverId !== element.serverId && context.simulation.effects['strands-data'].has(element.id)) return false;
   // A server outside the cluster has no mounts of its own. A takeover starts those of the preferred server there.
   const ownId = candidateServersOf(element).includes(serverId) ? serverId : element.serverId;
   const mountsOn = (id: ElementId): readonly Mount[] =>

@@ -107,7 +107,7 @@ function checkSameDevice(
   if (!first || !other) return;
   draft.mistake(mount, 'cluster/filesystem-device-wrong', at, {
     message: `${source} has different filesystems on ${first.server.name} and ${other.server.name}, so the data of ${mount.path} does not fail over.`,
-    effect: { type: 'prevents-failover', elementIds: [mount.id] },
+    effect: { type: 'strands-data', elementIds: [mount.id] },
   });
 }
 
@@ -120,7 +120,7 @@ function explainMissingDevice(scope: ClusterScope, request: MountRequest, mount:
   if (isBackingDisk(scope, source, user))
     wrong(
       `${mount.path} is mounted from ${source}, the backing disk of a DRBD resource, so its writes are not replicated.`,
-      'prevents-failover',
+      'strands-data',
     );
   else if (isBlockDevice(source) && linked.length > 0) {
     wrong(

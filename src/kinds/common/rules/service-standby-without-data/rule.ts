@@ -16,6 +16,7 @@ export const rule = defineRule({
   id: 'common/service-standby-without-data',
   title: 'Standby server has no access to the data',
   severity: 'error',
+  effect: 'strands-data',
   remedy: 'Add the standby server to the mount that holds the data, or mount the same source on that server.',
   sources: [
     { title: 'Pacemaker Explained, colocation constraints' },
@@ -40,7 +41,9 @@ export const rule = defineRule({
     return [
       ...lackingMount(service, context),
       ...(hasLogMount ? lackingMount({ ...service, dataPath: logPath }, context) : []),
-      ...(others.length > 0 && hasLocalLog(service, index) ? [{ message: message(), field: 'logPath' }] : []),
+      ...(others.length > 0 && hasLocalLog(service, index)
+        ? [{ message: message(), field: 'logPath', effect: null }]
+        : []),
     ];
   },
 });
@@ -56,6 +59,8 @@ function lackingMount(service: Service, context: RuleContext): readonly Violatio
     {
       message: `${service.name} can fail over to ${names}, where the data of ${home.name} is not mounted.`,
       related: [home.id, ...bare],
+      // The simulation sees that the mount is missing, and the other standby servers can take over.
+      effect: null,
       fix: extendMount(service, { home, serverIds: bare }, context) ?? stayOff(service, bare, index),
     },
   ];

@@ -16,6 +16,7 @@ export const rule = defineRule({
   id: 'common/service-without-mount',
   title: 'Service stores its data on the OS disk',
   severity: 'warning',
+  effect: 'strands-data',
   remedy: 'Mount storage at or above the data directory, or move the data directory under a mount point.',
   sources: [
     { title: 'systemd.unit(5), RequiresMountsFor=' },
@@ -40,6 +41,8 @@ export const rule = defineRule({
       {
         message: `${service.name} stores its data in ${service.dataPath || 'an unspecified directory'}, which is not on any mount of ${formatName(index, service.serverId)}.`,
         related: [service.serverId],
+        // Only a service that runs on several servers has a failover to lose. Static content is deployed to each.
+        ...((!isFloating(service) || presetOf(service).data === 'static') && { effect: null }),
         ...(fix ? { fix } : offerStorage(service, context)),
       },
     ];

@@ -5,20 +5,22 @@ import { defineRule } from '#core/rules/rule.ts';
 import { Server } from '#kinds/common/index.ts';
 import { Brick, GlusterVolume, Pool } from '../../model/elements.ts';
 import { brickPorts } from '../../model/ports.ts';
+import { groupBy } from '#core/model/groupBy.ts';
+
+/** The bricks of the pool on each server. The last ones are assumed to start last. */
+function bricksByServer(pool: Pool, index: DesignIndex): ReadonlyMap<string, readonly Brick[]> {
+  const bricks = index.by(GlusterVolume, 'poolId', pool.id).flatMap(({ id }) => index.by(Brick, 'volumeId', id));
+  return groupBy(bricks, ({ serverId }) => serverId);
+}
 
 /** The highest number of the pool's bricks on any server, and the servers with that many, sorted by name. */
 function busiestPeers(
   pool: Pool,
   index: DesignIndex,
 ): { readonly servers: readonly Server[]; readonly bricks: number } {
-  const counts = new Map<string, number>();
-  for (const volume of index.by(GlusterVolume, 'poolId', pool.id)) {
-    for (const { serverId } of index.by(Brick, 'volumeId', volume.id)) {
-      counts.set(serverId, (counts.get(serverId) ?? 0) + 1);
-    }
-  }
-  const bricks = [...counts.values()].reduce((most, count) => Math.max(most, count), 0);
-  const busiest = [...counts].filter(([, count]) => count === bricks);
+  const counts = [...bricksByServer(pool, index)].map(([id, { length }]) => [id, length] as const);
+  const bricks = counts.reduce((most, [, count]) => Math.max(most, count), 0);
+  const busiest = counts.filter(([, count]) => count === bricks);
   const servers = byName(busiest.flatMap(([id]) => index.find(Server, id) ?? [])).slice(0, MAX_NAMES);
   return { servers, bricks };
 }
@@ -27,6 +29,7 @@ export const rule = defineRule({
   id: 'gluster/brick-ports-short',
   title: 'Not enough brick ports',
   severity: 'error',
+  effect: 'starts-down',
   remedy: 'Set “First brick port” and “Last brick port” to a range with at least one port for each brick on a server.',
   sources: [
     {
@@ -47,6 +50,7 @@ export const rule = defineRule({
       {
         message: `${pool.name} has ${ports} brick ${ports === 1 ? 'port' : 'ports'} (${first} to ${Math.min(last, LAST_PORT)})${need}.`,
         related: servers.map(({ id }) => id),
+        affected: [...bricksByServer(pool, index).values()].flatMap((own) => own.slice(ports).map(({ id }) => id)),
         fix:
           bricks <= DEFAULT_PORTS
             ? {

@@ -8,7 +8,7 @@ export const rule = defineRule({
   id: 'nas/export-outside-mount',
   title: 'Export path outside the mount of the NFS server',
   severity: 'error',
-  effect: 'risks-data',
+  effect: 'strands-data',
   remedy: 'Choose a directory within the mount that the NFS server exports.',
   sources: [{ title: 'exports(5)' }, { title: 'ocf_heartbeat_exportfs(7), directory' }],
   field: 'path',
@@ -16,11 +16,12 @@ export const rule = defineRule({
   check(element, { index }) {
     const server = nfsHostOf(element, index);
     const mount = isA(NfsServer, server) ? index.find(Mount, server.mountId) : undefined;
-    if (!mount || element.path === '' || isBelow(element.path, mount.path)) return [];
+    if (!server || !mount || element.path === '' || isBelow(element.path, mount.path)) return [];
     return [
       {
         message: `The path of ${element.name}, ${element.path}, is outside ${mount.path}, the mount that fails over with its NFS server.`,
         related: [mount.id],
+        affected: [element.id, server.id],
       },
     ];
   },

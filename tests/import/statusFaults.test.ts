@@ -10,6 +10,11 @@ import { reportOf } from '../laws/reportOf.ts';
 import { findingsOf } from './findingsOf.ts';
 import { FORMAT_SAMPLES } from './formatSamples.ts';
 import { importedCluster, importFiles, tryImport } from './runningCluster.ts';
+import { RemoteCopy, Replica, type Resource } from '../../src/kinds/drbd/index.ts';
+import type { Server } from '../../src/kinds/common/index.ts';
+import { allOf } from '../laws/designFacts.ts';
+import { importOf } from '../laws/importOf.ts';
+import { caseDesign } from '../support/caseDesigns.ts';
 
 const observed = (design: Design): string[] =>
   findingsOf(design).flatMap(({ isObserved, message }) => (isObserved ? message : []));
@@ -202,6 +207,26 @@ describe('DRBD', () => {
     );
     const design = JSON.parse(stored) as Design;
     expect([serversOf(design, '/srv/db'), serversOf(design, '/srv/db', ['oak'])]).toEqual([['oak'], []]);
+  });
+
+  test.each([
+    ['role:Secondary\n    peer-disk:Inconsistent', 'prevents-start'],
+    ['connection:Connecting', 'risks-data'],
+  ])('a fault of a remote copy affects only that copy (%#)', (peer, type) => {
+    const drawn = caseDesign('trial/recovery');
+    const [copy, primary] = [
+      allOf(drawn, RemoteCopy)[0]!,
+      allOf(drawn, Replica).find(({ role }) => role === 'primary')!,
+    ];
+    const [there, here] = [copy, primary].map(({ serverId }) => (drawn.elements[serverId] as Server).hostName);
+    const { resourceName } = drawn.elements[copy.resourceId] as Resource;
+    const design = importOf(
+      drawn,
+      `root@${here}:~# drbdadm status\n${resourceName} role:Primary\n  disk:UpToDate\n  ${there} ${peer}\n`,
+    )!;
+    expect(simulateDesign(design, {}).defects.flatMap(({ effect }) => effect ?? [])).toEqual([
+      { type, elementIds: [allOf(design, RemoteCopy)[0]!.id] },
+    ]);
   });
 
   test('each volume counts, and a running resynchronization is mentioned', () => {

@@ -64,11 +64,18 @@ export const law: Law = (design) => {
     const isDown = subjects.some(({ status }) => isOutage(status));
     const servers = groups.flatMap(({ index }) => index.elements.filter(({ type }) => type === 'server'));
     const memberServerId = analysis.index.find(Member, elementId)?.serverId;
+    const isRemoteLink = analysis.index.get(elementId)?.type === 'subnet';
     const isShown = {
       // What cannot start on a standby server turns the loss of the active one into an outage.
       start: () =>
         isDown ||
-        (subjects.some(({ reasons }) => reasons.rtoSeconds?.includes('does not recover')) && isConditional(ruleId)),
+        (subjects.some(
+          ({ reasons }) =>
+            reasons.rtoSeconds?.includes('does not recover') ||
+            (isRemoteLink &&
+              report.siteLosses.some(({ reasons: lost }) => lost.rpoSeconds?.includes('receives no writes'))),
+        ) &&
+          isConditional(ruleId)),
       // What only a failure corrupts has no RPO.
       corruption: () =>
         isDown ||

@@ -127,6 +127,7 @@ function lossOf(subject: ReportSubject, incident: Incident): Estimate {
   if ('required' in subject) return compositeLoss(subject, group, (one) => lossOf(one, incident));
   const lagOf = (storageId?: ElementId): Estimate | undefined => {
     const standby = standbyFor(subject, storageId, incident);
+    if (standby?.isBehind?.(group)) return fail(`${standby.standby.name} receives no writes, so its lag has no limit.`);
     const risk = standby && group.simulation.effects['risks-data'].get(standby.element.id);
     return risk === undefined
       ? standby && stated(standby, 'replication lag', 1, standby.element.lagSeconds)

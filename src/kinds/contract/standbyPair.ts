@@ -1,4 +1,6 @@
 import type { ElementBase } from '#core/model/element.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
+import type { SimulationState } from '#core/model/simulationState.ts';
 
 /** Something that takes over from production when an operator decides so. */
 export interface StandbyPair {
@@ -11,4 +13,6 @@ export interface StandbyPair {
   readonly standby: ElementBase;
   /** False if the bundle leaves the replication and the takeover to the user. */
   readonly isConfigured: boolean;
+  /** True if production writes without the standby in this state. */
+  isBehind?(state: { readonly index: DesignIndex; readonly simulation: SimulationState }): boolean;
 }

@@ -15,6 +15,7 @@ import { managed } from './simulation/managed.ts';
 import { primariesOf } from './simulation/primaries.ts';
 import { noStorage, storage } from './simulation/storage.ts';
 import { remoteStandbys } from './model/remoteCopies.ts';
+import { isBehind } from './simulation/remoteStates.ts';
 
 export const drbd = defineKind({
   id: 'drbd',
@@ -35,7 +36,8 @@ export const drbd = defineKind({
   placeholderCandidates,
   roleOf,
   connections,
-  standbys: remoteStandbys,
+  standbys: (index) =>
+    remoteStandbys(index).map((pair) => ({ ...pair, isBehind: (state) => isBehind(pair.element, state) })),
   migrations: [],
 });
 

@@ -38,7 +38,7 @@ export function isReceiving(copy: RemoteCopy, state: State): boolean {
 }
 
 /** True if production has written without the copy, which then lacks more than its usual lag. */
-export function isBehind({ id }: RemoteCopy, { simulation }: State): boolean {
+export function isBehind({ id }: ElementBase, { simulation }: State): boolean {
   return drbdFacts(simulation)?.behindIds?.includes(id) === true;
 }
 

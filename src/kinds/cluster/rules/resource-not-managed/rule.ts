@@ -27,7 +27,7 @@ export const rule = defineFileRule({
     if (!hasMeta(element)) return [];
     const cluster = pacemakerOf(element, context);
     // The import records the mistakes of all resources on their cluster.
-    const isRecorded = element.imported !== undefined && hasMistake(cluster, ID);
+    const isRecorded = element.imported?.fields?.['metaOptions'] !== undefined && hasMistake(cluster, ID);
     return cluster && !isRecorded ? reportUnsafeOptions(element, 'metaOptions', META) : [];
   },
 });

@@ -1,5 +1,5 @@
 import type { AppliedEffect, Effect } from '#core/model/defect.ts';
-import type { ElementBase } from '#core/model/element.ts';
+import { isA, type ElementBase } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import {
   isDegraded,
@@ -12,7 +12,7 @@ import type { HostDocument } from '#import/config/documents.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import { recordFaults, type Fault } from '#kinds/common/import/config/recordFaults.ts';
 import type { Server } from '#kinds/common/index.ts';
-import type { Replica } from '../../index.ts';
+import { RemoteCopy, type Replica } from '../../model/elements.ts';
 import type { ImportedResource } from './importedResource.ts';
 
 /** A status with the resource that it belongs to, if a file defines or mentions it. */
@@ -70,7 +70,7 @@ export function checkStatus(context: ImportContext, sightings: readonly MatchedS
       const message = `${nameOf(first)} is primary on both ${a} and ${b} without a connection. This is a split brain, and their data diverges.`;
       const effect = effectOn(
         'starts-split',
-        [first, second].map((one) => replicaIdOf(one, one.state.own)),
+        [first, second].map((one) => holderOf(one, one.state.own)),
       );
       return faultOf(second, { ruleId: 'drbd/peer-disconnected', message, at: second.state.own.at, effect });
     }),
@@ -88,21 +88,31 @@ const ownName = ({ servers, state, document }: MatchedSighting): string | undefi
 const nodeKey = (sighting: MatchedSighting, { name }: DrbdNodeState): string =>
   `${keyOf(sighting)} ${name ?? ownName(sighting)}`;
 
-/** The replica of a host in a status. Hosts without a name are matched with the remaining replicas by their roles. */
-function replicaIdOf({ imported, servers, state }: MatchedSighting, node: DrbdNodeState): string | undefined {
+/** The replica or remote copy of a host in a status. Hosts without a name are matched with the remaining replicas by their roles. */
+function holderOf({ imported, servers, state }: MatchedSighting, node: DrbdNodeState): ElementBase | undefined {
   const replicas = imported?.replicas ?? [];
   const server = servers.get(node);
-  if (server) return replicas.find((one) => one.server === server)?.replica.id;
+  if (server)
+    return (
+      replicas.find((one) => one.server === server)?.replica ??
+      imported?.copies?.find(({ serverId }) => serverId === server.id)
+    );
   const nodes = [state.own, ...state.peers].filter((one) => !servers.get(one));
   const left = replicas.flatMap((one) => ([...servers.values()].includes(one.server) ? [] : one.replica));
   const primaryFirst = (a: Pick<DrbdNodeState | Replica, 'role'>, b: typeof a): number =>
     Number(b.role === 'primary') - Number(a.role === 'primary');
   if (nodes.length !== left.length) return undefined;
-  return left.toSorted(primaryFirst)[nodes.toSorted(primaryFirst).findIndex((one) => one === node)]?.id;
+  return left.toSorted(primaryFirst)[nodes.toSorted(primaryFirst).findIndex((one) => one === node)];
 }
 
-function effectOn(type: Effect, ids: readonly (string | undefined)[]): AppliedEffect | undefined {
-  return ids.every((id) => id !== undefined) ? { type, elementIds: ids } : undefined;
+/** A remote copy that is cut off or outdated can still take over, with an unknown loss. */
+function effectOn(type: Effect, holders: readonly (ElementBase | undefined)[]): AppliedEffect | undefined {
+  const copy = holders.find((one) => isA(RemoteCopy, one));
+  if (copy) {
+    const isUsable = type !== 'starts-down' && type !== 'starts-inconsistent';
+    return { type: isUsable ? 'risks-data' : 'prevents-start', elementIds: [copy.id] };
+  }
+  return holders.every((one) => one !== undefined) ? { type, elementIds: holders.map(({ id }) => id) } : undefined;
 }
 
 function isIsolatedPrimary({ state: { own, peers } }: MatchedSighting): boolean {
@@ -118,7 +128,7 @@ function describeFaults(sighting: MatchedSighting, clients: ReadonlySet<string>)
   const on = (type: Effect, ...nodes: readonly DrbdNodeState[]): AppliedEffect | undefined =>
     effectOn(
       type,
-      nodes.map((node) => replicaIdOf(sighting, node)),
+      nodes.map((node) => holderOf(sighting, node)),
     );
   const describeDisk = (node: DrbdNodeStatus, { state: disk, isClient }: DrbdDiskState): string | undefined => {
     const replica =

@@ -95,6 +95,7 @@ function importResource(
   applyOptions(draft, resource, resolved);
   importPaths(context, resource, definition, nodes);
   const volumes = importVolumes(context, resource, nodes);
+  const copies: RemoteCopy[] = [];
   const replicas = nodes.flatMap(({ host, server }, index) => {
     const lower = earlier.get(host.lowerResource ?? '');
     const disks = lower
@@ -115,6 +116,7 @@ function importResource(
         ['nodeId'],
       );
       if (host.nodeId) draft.take(copy, 'nodeId', host.nodeId, Number);
+      copies.push(copy);
       return [];
     }
     const role = isDiskless(host) ? ('tie-breaker' as const) : ('secondary' as const);
@@ -133,7 +135,7 @@ function importResource(
     else if (resource.generation === '9') draft.markUnknown(replica, 'nodeId');
     return { replica, server };
   });
-  const result = { resource, volumes: [...volumes.values()], replicas, isDefined: true };
+  const result = { resource, volumes: [...volumes.values()], replicas, copies, isDefined: true };
   const primary = settingOf(definition.options, 'become-primary-on');
   const named = nodes.filter(({ host }) => primary && (primary.value === 'both' || primary.value === host.name));
   setPrimaries(

@@ -5,12 +5,14 @@ import { Replica, Resource, Volume } from '../../index.ts';
 import type { ConfigDraft } from '#import/config/configDraft.ts';
 import type { ImportContext } from '#kinds/common/import/config/context.ts';
 import type { ReplicatedResource } from '#kinds/common/import/config/storageProviders.ts';
+import type { RemoteCopy } from '../../model/elements.ts';
 
 /** A DRBD resource in the draft. */
 export interface ImportedResource {
   readonly resource: Resource;
   readonly volumes: Volume[];
   readonly replicas: readonly { readonly replica: Replica; readonly server: Server }[];
+  readonly copies?: readonly RemoteCopy[];
   /** False if no file defines the resource and only a cluster manager's configuration mentions it. */
   readonly isDefined: boolean;
 }

@@ -1,5 +1,5 @@
 import { isA } from '#core/model/element.ts';
-import { defineFileRule, hasMistake } from '#core/rules/defineFileRule.ts';
+import { defineFileRule } from '#core/rules/defineFileRule.ts';
 import { reportUnsafeOptions, switched, type UnsafeOption } from '#core/rules/unsafeOptions.ts';
 import { Cluster } from '../../model/elements.ts';
 import { isReactor } from '../../model/managers.ts';
@@ -26,8 +26,13 @@ export const rule = defineFileRule({
       return isReactor(element) ? [] : reportUnsafeOptions(element, 'extraProperties', PROPERTIES);
     if (!hasMeta(element)) return [];
     const cluster = pacemakerOf(element, context);
-    // The import records the mistakes of all resources on their cluster.
-    const isRecorded = element.imported?.fields?.['metaOptions'] !== undefined && hasMistake(cluster, ID);
+    // The import records the mistakes of all resources on their cluster. Imported options have a line of their own, or that of the element.
+    const origin = element.imported;
+    const isRecorded = cluster?.imported?.mistakes?.some(
+      ({ ruleId, file, line }) =>
+        ruleId === ID &&
+        (origin?.fields?.['metaOptions'] !== undefined || (file === origin?.file && line === origin.line)),
+    );
     return cluster && !isRecorded ? reportUnsafeOptions(element, 'metaOptions', META) : [];
   },
 });

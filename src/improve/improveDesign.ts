@@ -3,11 +3,10 @@ import { once } from '#core/lazy.ts';
 import { describeDefects } from '#core/model/defect.ts';
 import { withGoal, type Design } from '#core/model/design.ts';
 import type { Goal } from '#core/model/goal.ts';
-import { countedPoints } from '#core/resilience/countedCutSets.ts';
 import type { Metrics, Improvement, ImprovementStep } from '#core/resilience/improvement.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
 import { mainSubjects } from '#core/resilience/reportRows.ts';
-import { largestRisks, REMEDIES } from '#core/resilience/risks.ts';
+import { largestRisks, ratedPoints, REMEDIES } from '#core/resilience/risks.ts';
 import { findShortfalls, MINUTES_PER_YEAR } from '#core/resilience/shortfalls.ts';
 import { findSmallestSet } from '#core/resilience/smallestSet.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
@@ -100,7 +99,6 @@ function stepTo(variant: Variant, before: Variant, label: string): ImprovementSt
 
 function metricsOf(report: ResilienceReport): Metrics {
   const services = mainSubjects(report);
-  const points = new Set(services.flatMap(countedPoints));
   const worst = (values: readonly (number | null)[], unit: number): number | null =>
     values.includes(null) ? null : Math.max(0, ...values.map(Number)) * unit;
   return {
@@ -116,8 +114,7 @@ function metricsOf(report: ResilienceReport): Metrics {
       services.map(({ worstRtoSeconds }) => worstRtoSeconds),
       1,
     ),
-    singlePointsOfFailure: report.components.filter(({ id, unavailability }) => unavailability > 0 && points.has(id))
-      .length,
+    singlePointsOfFailure: ratedPoints(report).length,
   };
 }
 
@@ -129,7 +126,7 @@ function explainUnknownRto(report: ResilienceReport): readonly string[] {
   const known = services.flatMap(({ worstRtoSeconds }) => worstRtoSeconds ?? []);
   const sentences = [
     `The worst RTO is unknown because ${first.name} has no RTO.`,
-    first.reasons.rtoSeconds ?? [],
+    first.reasons.worstRtoSeconds ?? first.reasons.rtoSeconds ?? [],
     more.length === 0 ? [] : `${more.length} more ${more.length === 1 ? 'has' : 'have'} none either.`,
     known.length === 0 ? [] : `The worst RTO of the others is ${formatDuration(Math.max(...known))}.`,
   ];

@@ -8,6 +8,7 @@ import { mainSubjects } from '../../src/core/resilience/reportRows.ts';
 import { findShortfalls } from '../../src/core/resilience/shortfalls.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
+import { dataMountOf, presetOf } from '../../src/kinds/common/index.ts';
 import { variantFor } from './designFacts.ts';
 import type { Law } from './laws.ts';
 import { reportOf } from './reportOf.ts';
@@ -36,22 +37,48 @@ const EXCEPTIONS: Record<string, (gain) => boolean> = {
   'A service, tier or box is work or a dependency. Without it, less has to start and less has to work.': ({
     lostTypes,
   }) => ['service', 'tier', 'box'].some((type) => lostTypes.has(type)),
-  'A service that leaves a resource group no longer delays the others.': ({ element, was }) =>
-    element.type === 'service' && was.role === 'service' && was.id !== element.id,
+  'A service that leaves a resource group no longer delays the others.': ({ element, figure, was }) =>
+    element.type === 'service' && was.id !== element.id && (was.role === 'service' || isRto(figure)),
+  'Static content can be on each server, and a service that keeps no data needs no storage.': ({
+    lostTypes,
+    is,
+    less,
+  }) =>
+    ['mount', 'drbd-volume', 'lun'].some((type) => lostTypes.has(type)) &&
+    (is.reasons.rpoSeconds === NO_DATA ||
+      Object.values(less.elements).some(
+        (one) =>
+          one.type === 'service' &&
+          presetOf(one).data === 'static' &&
+          !dataMountOf(one, one.serverId, engine.analyze(less).index) &&
+          is.role !== 'service',
+      )),
   'A location or failure domain states a shared risk. Reports and goals say which ones a design does not specify.': ({
     element,
   }) => ['site', 'failure-domain'].includes(element.type) && element.sort !== 'switch',
-  'What has no rate or duration at all is broken, and removing the cause is its repair.': ({ was }) =>
-    was.unavailability === null,
-  'Fewer nodes have a shorter token timeout, and need no vote of a quorum device.': ({ lostTypes, figure }) =>
-    isRto(figure) && (lostTypes.has('member') || lostTypes.has('quorum-device')),
-  'The worst RTO covers the failures that are survived. One is gone, or is now an outage, which the goal names.': ({
-    figure,
-    was,
-    is,
-  }) =>
+  'Removing what keeps a service from starting is a repair.': ({ was }) => was.unavailability === null,
+  'Fewer nodes have a shorter token timeout and need no quorum device vote, and fewer fence devices are tried in less time.':
+    ({ lostTypes, figure }) =>
+      isRto(figure) && ['member', 'quorum-device', 'fence-device'].some((type) => lostTypes.has(type)),
+  'The RTO is that of the failures that are survived. Where fewer are, the downtime rises, and an RTO goal names them.':
+    ({ figure, was, is }) =>
+      isRto(figure) && is.singlePointsOfFailure.some((id) => !was.singlePointsOfFailure.includes(id)),
+  'The failure with the longest pause was that of the element itself.': ({ figure, was, less }) =>
     figure === 'worstRtoSeconds' &&
-    is.failures.every((one) => one.elementId !== was.worstRtoCauseId || one.interruptionSeconds === null),
+    was.worstRtoCauseId !== null &&
+    !was.worstRtoCauseId.includes(':') &&
+    !less.elements[was.worstRtoCauseId],
+  'If Corosync and the clients share their only network, the loss of a link causes a failover instead of an outage.': ({
+    lostTypes,
+    less,
+  }) =>
+    lostTypes.has('network') &&
+    Object.values(less.elements).some(({ ringNetworkIds }) => ringNetworkIds?.length === 1) &&
+    Object.values(less.elements).filter(({ type, purpose }) => type === 'network' && purpose !== 'management')
+      .length === 1,
+  'The fence-peer handler of DRBD pauses writes. Without it, a design is wrong in a way that meets no goal, or has DRBD quorum.':
+    ({ element, field, figure, was, is }) =>
+      element.type === 'drbd-resource' && field === 'fencing' && (isRto(figure) || is[figure] > was[figure] * 0.95),
 };
 
 /** Each reduction costs an analysis, so the law tries this many for a design. `allReductions` tries all. */

@@ -57,7 +57,7 @@ export interface ResilienceReport {
 export interface Component extends RatedComponent {
   readonly id: ElementId;
   readonly name: string;
-  /** Present for a network or link that the design leaves out, and cannot work without. */
+  /** Present for a network, link or storage system that the design leaves out, and cannot work without. */
   readonly isImplied?: true;
   /** Present for a server or storage system that is in no site. */
   readonly lacksSite?: true;
@@ -143,13 +143,15 @@ export interface ServiceResilience {
   readonly activeServerId: ElementId;
   readonly rtoSeconds: number | null;
   readonly rtoPhases: readonly RecoveryPhase[];
-  /** The longest interruption from a single failure that the service survives. Null if `rtoSeconds` is null. */
+  /** The longest interruption from a single failure that the service survives. Null if `rtoSeconds` is null, or if a failover is blocked. */
   readonly worstRtoSeconds: number | null;
   /** The component whose failure causes `worstRtoSeconds`. */
   readonly worstRtoCauseId: ElementId | null;
   readonly worstRtoPhases: readonly RecoveryPhase[];
   readonly rpoSeconds: number | null;
-  readonly reasons: Partial<Readonly<Record<'unavailability' | 'rtoSeconds' | 'rpoSeconds', string>>>;
+  readonly reasons: Partial<
+    Readonly<Record<'unavailability' | 'rtoSeconds' | 'worstRtoSeconds' | 'rpoSeconds', string>>
+  >;
 }
 
 /** The reason given for a service without an RPO. Such a service cannot miss an RPO goal. */

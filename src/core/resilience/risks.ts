@@ -1,6 +1,8 @@
 import type { ComponentClass } from '../model/assumptions.ts';
 import type { ElementId } from '../model/element.ts';
-import type { ResilienceReport, ServiceResilience } from './report.ts';
+import { countedPoints } from './countedCutSets.ts';
+import type { Component, ResilienceReport, ServiceResilience } from './report.ts';
+import { mainSubjects } from './reportRows.ts';
 
 /** A component that causes downtime, and what reduces it. */
 export interface Risk {
@@ -56,6 +58,12 @@ const IF_REDUNDANT: Partial<Record<ComponentClass, string>> = {
   path: SPARES,
   powerFeed: 'Back up the power feed with a UPS or a generator.',
 };
+
+/** The single points of failure of the main subjects that have a failure rate. */
+export function ratedPoints(report: ResilienceReport): readonly Component[] {
+  const ids = new Set(mainSubjects(report).flatMap(countedPoints));
+  return report.components.filter(({ id, unavailability }) => unavailability > 0 && ids.has(id));
+}
 
 /** The components that cause downtime for some services, largest first. */
 export function largestRisks(

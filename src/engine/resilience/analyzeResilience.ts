@@ -49,7 +49,7 @@ export function analyzeResilience(
   const warnings = [
     ...describeDefects(healthy.defects),
     ...caveats.map(describeCaveat),
-    ...dependencyWarnings(healthy.index),
+    ...dependencyWarnings(given.index),
   ];
   const incomplete = incompleteElements(healthy.index);
   if (incomplete.length > 0)

@@ -50,6 +50,7 @@ export function assessServices(
         elementId,
         status,
         recovery: isOutage(status) ? undefined : recoveryTime(subject),
+        lostIds: subject.serverIds.filter((id) => after.simulation.failed.has(id)),
       };
     });
   });
@@ -74,10 +75,11 @@ export function assessServices(
         reliabilityFor(id, true).failuresPerHour > 0 ? [[id, takeoverSeconds(subject, id)]] : [],
       ),
     );
-    const failures = own.map(({ recovery, ...outcome }): SingleFailure => {
-      const seconds = takeovers.get(outcome.elementId);
+    const failures = own.map(({ elementId, status: after, recovery }): SingleFailure => {
+      const seconds = takeovers.get(elementId);
       return {
-        ...outcome,
+        elementId,
+        status: after,
         interruptionSeconds: recovery?.seconds ?? null,
         ...(recovery?.isUnfenced && { isUnfenced: true }),
         ...(seconds !== undefined && { takeoverSeconds: seconds }),

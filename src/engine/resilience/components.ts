@@ -90,7 +90,7 @@ function toComponent(element: ElementBase, index: DesignIndex, assumptions: Assu
   const lacksOsDisk =
     isA(Server, element) && index.by(Disk, 'serverId', element.id).every(({ purpose }) => purpose !== 'os');
   const rated: RatedComponent = {
-    class: classOf(element, index) ?? null,
+    class: isA(Box, element) && isImplied(element) ? 'array' : (classOf(element, index) ?? null),
     unavailability: (100 - (stated ?? 100)) / 100,
     ...(stated !== undefined && { isStated: true }),
     ...(lacksOsDisk && { lacksOsDisk }),

@@ -3,7 +3,7 @@ import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import { NO_DATA } from '#core/resilience/report.ts';
 import { fail, succeed } from '#core/result.ts';
 import { formatName } from '#core/rules/formatNames.ts';
-import { failedWith, isStateless, Server, Service, Site, stackOf, tiersOf } from '#kinds/common/index.ts';
+import { failedWith, isStateless, presetOf, Server, Service, Site, stackOf, tiersOf } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import type { Estimate, Subject } from '#kinds/contract/kindResilience.ts';
 import { resilienceOfKinds } from '#kinds/resilience.ts';
@@ -44,8 +44,16 @@ export function subjectLoss(
   lossOf: (storageId: ElementId) => Estimate,
 ): Estimate {
   const risk = simulation.effects['risks-data'].get(element.id);
-  if (storageIds.length === 0) return fail(NO_DATA);
+  if (storageIds.length === 0) return fail(keepsData(element) ? DATA_ELSEWHERE : NO_DATA);
   return risk === undefined ? worstOf(storageIds.map(lossOf)) : fail(risk);
+}
+
+const DATA_ELSEWHERE = 'Its data is not on the storage of the design, so its loss depends on the last backup.';
+
+/** Static content can be deployed again. */
+function keepsData(element: ElementBase): boolean {
+  if (!isA(Service, element)) return true;
+  return element.role === 'guest' || (!isStateless(element) && presetOf(element).data !== 'static');
 }
 
 /** The worst RPO of the services behind the users or a tier. */

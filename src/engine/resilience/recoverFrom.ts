@@ -133,10 +133,8 @@ function lossOf(subject: ReportSubject, incident: Incident): Estimate {
       ? standby && stated(standby, 'replication lag', 1, standby.element.lagSeconds)
       : fail(risk);
   };
-  if (subject.storageIds.length === 0) {
-    const lag = lagOf();
-    return lag?.ok ? lag : fail(NO_DATA);
-  }
+  const lag = subject.storageIds.length === 0 ? lagOf() : undefined;
+  if (lag?.ok) return lag;
   return subjectLoss(subject, group, (id) => lagOf(id) ?? storageLoss(id, incident.lostId, group));
 }
 

@@ -14,6 +14,8 @@ export interface Outcome {
   readonly elementId: ElementId;
   readonly status: ServiceStatus;
   readonly recovery: RecoveryTime | undefined;
+  /** The servers of the subject that are down. */
+  readonly lostIds: readonly ElementId[];
 }
 
 type Typical = Pick<ServiceResilience, 'activeServerId' | 'rtoSeconds' | 'rtoPhases' | 'rpoSeconds' | 'reasons'>;
@@ -42,6 +44,15 @@ export function recoveryObjectives(
   }
   const first = outcomes.find(({ elementId }) => elementId === typical.activeServerId);
   if (!first?.recovery) return { ...typical, ...NO_WORST };
+  // Otherwise a design would get a better figure by giving up its slowest failover.
+  const blocked = rated.find(
+    ({ recovery, lostIds }) =>
+      !recovery && lostIds.includes(typical.activeServerId) && lostIds.length < subject.serverIds.length,
+  );
+  if (blocked) {
+    const worstRtoSeconds = `It does not recover automatically from the loss of ${components.get(blocked.elementId)?.name}, although one of its servers is left.`;
+    return { ...typical, ...NO_WORST, reasons: { ...typical.reasons, worstRtoSeconds } };
+  }
   const secondsOf = ({ recovery }: Outcome): number => recovery?.seconds ?? 0;
   const worst = rated.reduce((a, b) => (secondsOf(b) > secondsOf(a) ? b : a), first);
   return {

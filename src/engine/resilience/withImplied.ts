@@ -11,11 +11,15 @@ import {
   FailureDomain,
   floatingAddressesOf,
   groupOf,
+  isExternal,
   locationsOf,
   Mount,
+  mountsOfService,
   Network,
+  rawStorageOf,
   Server,
   Service,
+  type Box,
   type Site,
 } from '#kinds/common/index.ts';
 import type { AssumedConnection } from '#kinds/contract/kindResilience.ts';
@@ -37,7 +41,7 @@ const NETWORKS = Object.fromEntries(
 ) as Readonly<Record<'client' | AssumedConnection['purpose'], Network>>;
 
 /**
- * The analysis of a design together with what it leaves out and cannot work without: a site, and the networks and links that its
+ * The analysis of a design together with what it leaves out and cannot work without: a site, storage that it only names, and the networks and links that its
  * servers and clients use. Otherwise these would never fail. The added elements are cached, so that an edit changes only its own group.
  */
 export function withImplied({ index, defects }: Analysis): Analysis {
@@ -72,6 +76,7 @@ const completed = memoize((index: DesignIndex) => {
     ...connected.values(),
     ...[...outermost].map((one) => patched(connected.get(one) ?? one, JSON.stringify({ siteId: IMPLIED_SITE.id }))),
     ...links,
+    ...index.all(Service).flatMap((service) => (usesUnknownStorage(service, index) ? withStorage(service) : [])),
   ]);
 });
 
@@ -139,6 +144,20 @@ function missingLinks(
     return server ? missing.map((id) => linkOf(server, id)) : [];
   });
 }
+
+function usesUnknownStorage(service: Service, index: DesignIndex): boolean {
+  const mounts = mountsOfService(service, service.serverId, index);
+  return mounts.some(isExternal) || (service.role === 'guest' && mounts.length + rawStorageOf(service).length === 0);
+}
+
+/** The service, dependent on a box that stands for its storage. */
+const withStorage = memoize((service: Service): readonly [Service, Box] => {
+  const id = `implied+${service.id}`;
+  return [
+    { ...service, callsIds: [...(service.callsIds ?? []), id] },
+    { ...IMPLIED, id, type: 'box', name: `implied storage of ${service.name}`, icon: 'storage' },
+  ];
+});
 
 /** The fields are JSON, so that they can be the key of the cache. */
 const patched = memoizeFor((element: ElementBase, fields: string): ElementBase => ({

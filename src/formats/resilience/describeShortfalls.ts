@@ -38,7 +38,8 @@ function predicateOf(shortfall: Shortfall, nameOf: NameOf, isOne: boolean): stri
   }
   const { criterion, actual, limit } = shortfall;
   if (actual === null) {
-    return `${has} no known ${criterion.toUpperCase()}. ${service.reasons[criterion === 'rto' ? 'rtoSeconds' : 'rpoSeconds']}`;
+    const { rtoSeconds, worstRtoSeconds = rtoSeconds, rpoSeconds } = service.reasons;
+    return `${has} no known ${criterion.toUpperCase()}. ${criterion === 'rto' ? worstRtoSeconds : rpoSeconds}`;
   }
   // The usual rounding could make the value look as if it met the goal.
   const amount = Number(formatNumber(actual)) > limit ? formatNumber(actual) : `just over ${limit}`;

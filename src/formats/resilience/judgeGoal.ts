@@ -1,7 +1,7 @@
 import type { Goal } from '#core/model/goal.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
 import { mainSubjects } from '#core/resilience/reportRows.ts';
-import { largestRisks } from '#core/resilience/risks.ts';
+import { ratedPoints } from '#core/resilience/risks.ts';
 import { findShortfalls } from '#core/resilience/shortfalls.ts';
 import { joinFirstNames, joinNames } from '#core/rules/formatNames.ts';
 import type { Finding } from '#core/rules/rule.ts';
@@ -37,14 +37,14 @@ function describeOmissions(goal: Goal, report: ResilienceReport): string {
     .filter(({ role, isStandby }) => role === 'client' && !isStandby)
     .toSorted((a, b) => (b.unavailability ?? 1) - (a.unavailability ?? 1));
   const withSite = Math.max(0, ...main.map(({ unavailabilityWithSiteLoss }) => unavailabilityWithSiteLoss ?? 0));
-  const points = largestRisks(main, report).flatMap(({ name, isSinglePoint }) => (isSinglePoint ? name : []));
+  const points = ratedPoints(report).map(({ name }) => name);
   const domains = unspecifiedDomains(report);
   const hasDowntime = goal.maxDowntimeMinutes !== undefined;
   const parts = [
     hasDowntime && withSite > 0 && `the loss of a site (with it, up to ${formatDowntime(withSite)} per year)`,
     hasDowntime && domains.length > 0 && `the failures of ${joinNames(domains)}, which the design does not specify`,
     goal.maxRtoSeconds !== undefined && points.length > 0 && `the time to repair ${joinFirstNames(points)}`,
-    goal.maxRpoSeconds !== undefined && 'the data that the loss of a site destroys',
+    goal.maxRpoSeconds !== undefined && 'the data that is lost with a whole site',
     client && `the clients of the storage, such as ${client.name} (${formatDowntime(client.unavailability)} per year)`,
   ].filter(Boolean);
   return parts.length === 0 ? '' : `The goal leaves out ${parts.join('; ')}.`;

@@ -177,7 +177,8 @@ export function explainRecovery(
 
 /** Describes the single failure that interrupts a service longest, unless that is the typical failure. */
 export function explainWorstRecovery(service: ServiceResilience, nameOf: NameOf): string | undefined {
-  const { worstRtoCauseId, worstRtoSeconds, activeServerId } = service;
+  const { worstRtoCauseId, worstRtoSeconds, activeServerId, reasons } = service;
+  if (reasons.worstRtoSeconds !== undefined) return `Worst RTO unknown. ${reasons.worstRtoSeconds}`;
   if (worstRtoCauseId === null || worstRtoCauseId === activeServerId) return undefined;
   return `Worst single failure that it survives: ${nameOf(worstRtoCauseId)}, RTO ${formatDuration(worstRtoSeconds)}.`;
 }
@@ -195,7 +196,8 @@ function serviceBlocks(service: ServiceResilience, nameOf: NameOf, describePoint
     ...table(['Fix first', 'Downtime per year that it causes'], ranked),
     paragraph(explainRecovery(service, nameOf)),
     ...(service.rtoPhases.length > 0 ? [rtoBar(service.rtoPhases)] : []),
-    ...(worst === undefined ? [] : [paragraph(worst), rtoBar(service.worstRtoPhases)]),
+    ...(worst === undefined ? [] : [paragraph(worst)]),
+    ...(worst !== undefined && service.worstRtoPhases.length > 0 ? [rtoBar(service.worstRtoPhases)] : []),
   ];
 }
 

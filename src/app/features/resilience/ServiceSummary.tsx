@@ -106,7 +106,7 @@ export function ServiceSummary({ services, service, nameOf, remarkOf, onChoose, 
       {worst !== undefined && (
         <>
           <p>{worst}</p>
-          <DocumentBlock block={rtoBar(service.worstRtoPhases)} />
+          {service.worstRtoPhases.length > 0 && <DocumentBlock block={rtoBar(service.worstRtoPhases)} />}
         </>
       )}
     </>

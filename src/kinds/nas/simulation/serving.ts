@@ -52,12 +52,17 @@ export function servingNodes(
   if (managedId === undefined || !mount || (mount.sourceId === undefined && !isExternal(mount))) {
     return { places: [], why: `The mount that ${server.name} exports is not managed by a cluster.` };
   }
-  if (!floatingAddressOf(server, index)) return { places: [], why: `${server.name} has no virtual IP address.` };
+  const address = floatingAddressOf(server, index);
+  if (!address) return { places: [], why: `${server.name} has no virtual IP address.` };
   // A shared daemon runs on all nodes, but the exports and the address run on the node that has the mount.
   const group = sharedDaemonOf(server, index) && groupOf(mount.id, index);
   const mountId = group && identify(index, group.mounts.slice(0, 1), 'resource', `p_fs_${group.name}`).id;
   const { startedOn } = placementOf(simulation, mountId ?? managedId);
   const running = startedOn.filter((serverId) => !simulation.failed.has(serverId));
+  const { effects } = simulation;
+  const isPinned = effects['prevents-failover'].has(address.id) && !running.includes(mount.serverId);
+  if (running.length > 0 && (isPinned || effects['prevents-start'].has(address.id)))
+    return { places: [], why: `The virtual IP address of ${server.name} cannot start.` };
   const isReadOnly = mount.options.includes('ro');
   const offers = running.map((serverId) => ({
     serverId,

@@ -60,7 +60,7 @@ const completed = memoize((index: DesignIndex) => {
   );
   const links = new Set([...inner, ...clientLinks(index, new Set(inner.map(({ serverId }) => serverId)))]);
   const used = new Set([
-    ...links.values().map(({ networkId }) => networkId),
+    ...[...links].map(({ networkId }) => networkId),
     ...unnamed.map(({ purpose }) => NETWORKS[purpose].id),
   ]);
   const connected = new Map(

@@ -3,6 +3,7 @@ import { printDescription, sentenceOf } from '#engine/describeTopology.ts';
 import { engine } from '#engine/engine.ts';
 import { findCaveats } from '#engine/findCaveats.ts';
 import { uncertainElements, uncertainStatements } from '#engine/findUncertain.ts';
+import { listStandbys } from '#engine/standbyStates.ts';
 import { activeHosts, Mount, Service } from '#kinds/common/index.ts';
 import { scenarioOf } from './scenarioOf.ts';
 import type { SimulateOptions, Simulation } from './types.ts';
@@ -12,9 +13,10 @@ export function simulateDesign(design: Design, options: SimulateOptions): Simula
   const events = scenarioOf(design, options);
   const analysis = engine.simulate(design, events.length === 0 ? undefined : events);
   const { failed, fenced, revoked, steps } = analysis.simulation;
+  const standbyIds = new Set(listStandbys(engine.kinds, analysis.index).map(({ element }) => element.id));
   const uncertain = uncertainStatements(analysis, (one) => one.simulation.steps.map(sentenceOf));
   return {
-    failed: [...failed],
+    failed: [...failed].filter((id) => !standbyIds.has(id)),
     fenced: [...fenced, ...revoked.keys()],
     events: steps.map((step) => ({
       elementIds: [...step.elementIds],

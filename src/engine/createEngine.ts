@@ -28,6 +28,7 @@ import { readPart } from '#clipboard/partText.ts';
 import { createGestures, type Gestures } from './createGestures.ts';
 import { markUncertain, uncertainStatements } from './findUncertain.ts';
 import { describeEdit, type EditEffects, type Request } from './describeEdit.ts';
+import { describeStateChanges } from './describeStateChanges.ts';
 import { describeTopology, type DescriptionSection } from './describeTopology.ts';
 import { docsViewOf, indexesOf } from './docsView.ts';
 import { drawDiagram } from './drawDiagram.ts';
@@ -92,7 +93,7 @@ export function createEngine(kinds: readonly Kind[], templates: readonly Templat
   const isStorage = (type: string): boolean => Object.hasOwn(layers, type);
   const versions = Object.fromEntries(kinds.map((kind) => [kind.id, kind.version]));
   const behaviors = kinds.flatMap(({ id, simulation }) => (simulation ? [{ kindId: id, simulation }] : []));
-  const analyze = createAnalyzer({ kinds, catalog, layers, behaviors });
+  const analyze = createAnalyzer({ kinds, catalog, layers, behaviors, describeChanges: describeStateChanges });
   const nesting = createNesting(analyze);
   const drawer = createDrawer(kinds);
   // Each undo step has an analysis, and its diagram would double its size.

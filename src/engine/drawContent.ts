@@ -19,6 +19,7 @@ import { leftToRight } from '#diagram/model/readingOrder.ts';
 import type { DrawContext, Kind } from '#kinds/contract/kind.ts';
 import { collectNotes, type ElementNote } from './collectNotes.ts';
 import type { DocsView } from './docsView.ts';
+import { elementState } from './elementStates.ts';
 import { createPositionFinder } from './findPositions.ts';
 import { markPlaceholders, type ImportRecord } from './markPlaceholders.ts';
 import { withIdleCards } from '#diagram/cards/withIdleCards.ts';
@@ -159,12 +160,17 @@ function drawDocsContent(
   };
 }
 
-function mergeStatus(marks: readonly DiagramMark[], { simulation, index, settings }: DrawContext): Diagram['status'] {
+function mergeStatus(marks: readonly DiagramMark[], context: DrawContext): Diagram['status'] {
+  const { simulation, index, settings } = context;
   const status = new Map<ElementId, DiagramStatus>();
   const add = (id: ElementId, more: DiagramStatus): unknown => status.set(id, { ...status.get(id), ...more });
   for (const { part: _part, elementId, ...mark } of marks) add(elementId, mark);
-  for (const id of simulation.failed) add(id, { failed: true });
-  for (const id of simulation.fenced) add(id, { fenced: true });
+  for (const element of index.elements) {
+    const { loss, outage } = elementState(element, context);
+    if (loss)
+      add(element.id, { failed: simulation.failed.has(element.id), ...(loss === 'fenced' && { fenced: true }) });
+    if (outage !== undefined) add(element.id, { outage });
+  }
   for (const { elementId, fromId } of simulation.isolations) {
     const [one, other] = [index.get(elementId), index.get(fromId)];
     if (fromId === undefined) add(elementId, { cutOff: 'cut off' });

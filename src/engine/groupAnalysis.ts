@@ -5,6 +5,7 @@ import { indexDesign, type DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementCatalog, ElementId } from '#core/model/element.ts';
 import type { SimulationStep, ScenarioEvent, SimulationState } from '#core/model/simulationState.ts';
 import type { ManagedResource, ResourceManager } from '#core/resources/managedResource.ts';
+import type { EventDescription } from '#core/simulation/behavior.ts';
 import { toStep, type Simulator } from '#core/simulation/simulate.ts';
 import type { PathContext, StorageLayers } from '#core/storage/offer.ts';
 import { resolveOffers, resolvePaths, type Offers } from '#core/storage/resolveOffers.ts';
@@ -19,6 +20,12 @@ export interface AnalysisContext {
   readonly catalog: ElementCatalog;
   readonly layers: StorageLayers;
   readonly behaviors: Simulator['behaviors'];
+  /** The steps that follow those which the kinds have `logged` for an event. */
+  describeChanges(
+    states: readonly [before: ViewContext, after: ViewContext],
+    event: ScenarioEvent,
+    logged: readonly EventDescription[],
+  ): readonly EventDescription[];
 }
 
 /** The facts about a design, or about one of its groups, that are the same in every scenario. Each is computed on first use. */
@@ -88,23 +95,23 @@ export function analyzeGroup(
   const inState = (
     run: () => SimulationRun,
     nextPosition: number,
-    dependencyLog: readonly SimulationStep[] = [],
+    statusLog: readonly SimulationStep[] = [],
   ): GroupAnalysis => {
     const losses = new Map<ElementId, GroupAnalysis>();
     const group: GroupAnalysis = lazyObject<GroupAnalysis>({
       ...structure,
-      simulation: () => withSteps(run().simulation, dependencyLog),
+      simulation: () => withSteps(run().simulation, statusLog),
       view: () => group,
       offers: () => resolveOffers(group.index, context.layers, group.simulation),
       offerOf: () => (elementId, serverId) => group.offers.offerOf(elementId, serverId),
       after: () => (event, at) => {
         // Computed eagerly, so that the result does not keep a chain of earlier states in memory.
         const next = run().next(event, at, false);
-        const changes = describeDependencyChanges(
-          group,
-          inState(() => next, at + 1),
-        );
-        return inState(() => next, at + 1, [...dependencyLog, ...changes.map((change) => toStep(change, at))]);
+        const later = inState(() => next, at + 1);
+        const dependencies = describeDependencyChanges(group, later);
+        const logged = [...next.simulation.steps.filter((step) => step.event === at), ...dependencies];
+        const changes = [...dependencies, ...context.describeChanges([group, later], event, logged)];
+        return inState(() => next, at + 1, [...statusLog, ...changes.map((change) => toStep(change, at))]);
       },
       probe: () => (cause, at) => {
         const next = run().next(typeof cause === 'string' ? { type: 'fail', elementId: cause } : cause, at, true);
@@ -114,7 +121,7 @@ export function analyzeGroup(
         inState(
           once(() => run().withCache()),
           nextPosition,
-          dependencyLog,
+          statusLog,
         ),
       afterLossOf: () => (elementId) => {
         const later = losses.get(elementId) ?? group.after({ type: 'fail', elementId }, nextPosition);

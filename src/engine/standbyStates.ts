@@ -2,8 +2,9 @@ import type { StandbyPair } from '#kinds/contract/standbyPair.ts';
 import type { Kind } from '#kinds/contract/kind.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { Analysis } from './analysis.ts';
-import { formatNames } from '#core/rules/formatNames.ts';
+import { formatName, formatNames } from '#core/rules/formatNames.ts';
 import {
+  activeHosts,
   dependenciesOf,
   isAvailable,
   worksByItself,
@@ -11,6 +12,7 @@ import {
   Mount,
   Service,
   machinesOf,
+  riskOfTakeover,
   takeoverLabels,
 } from '#kinds/common/index.ts';
 import type { ElementBase } from '#core/model/element.ts';
@@ -21,6 +23,8 @@ import { isA } from '#core/model/element.ts';
 export interface StandbyState extends StandbyPair {
   /** `needed` if production has an outage, and the standby could take over. */
   readonly phase: 'ready' | 'needed' | 'lost' | 'taken over';
+  /** It stays true if the standby is lost afterwards. */
+  readonly hasTakenOver: boolean;
   readonly sentence: string;
 }
 
@@ -31,27 +35,58 @@ export function listStandbys(kinds: readonly Kind[], index: DesignIndex): readon
 export function standbyStates(kinds: readonly Kind[], analysis: Analysis): readonly StandbyState[] {
   return listStandbys(kinds, analysis.index).map((pair) => {
     const { element, production, standby, isConfigured } = pair;
-    const defect = analysis.simulation.effects['prevents-start'].get(element.id);
+    const [own] = kinds.flatMap((kind) => kind.stateOf?.(element, analysis.groupOf(element.id)) ?? []);
+    const { hasTakenOver = false, isBehind } = own ?? {};
+    const obstacle = obstacleOf(pair, hasTakenOver, analysis);
     const phase =
-      defect !== undefined || hasOutage(standby, analysis, isAvailable)
-        ? 'lost'
-        : analysis.simulation.failed.has(element.id)
-          ? 'taken over'
-          : hasOutage(production, analysis, worksByItself)
-            ? 'needed'
-            : 'ready';
-    const labels = [...takeoverLabels(element), ...(isConfigured ? [] : ['assumed, not configured'])];
+      obstacle !== undefined ? 'lost' : hasTakenOver ? 'taken over' : needsStandby(pair, analysis) ? 'needed' : 'ready';
+    const labels = [
+      ...(isBehind || riskOfTakeover(element, production, analysis) !== undefined
+        ? ['data loss unknown', ...takeoverLabels({ ...element, lagSeconds: undefined })]
+        : takeoverLabels(element)),
+      ...(isConfigured ? [] : ['assumed, not configured']),
+    ];
     const remark = labels.length > 0 ? ` (${labels.join(', ')})` : '';
     const sentence = {
       ready: `${standby.name} is the standby of ${production.name}${remark}.`,
       needed: `${production.name} has an outage. An operator can let ${standby.name} take over${remark}.`,
-      lost:
-        defect ??
-        `${standby.name}, the standby of ${production.name}, ${phase === 'lost' ? describeOutage(standby, analysis) : ''}.`,
+      lost: `${obstacle}${hasTakenOver ? ' Production stays off after the takeover.' : ''}`,
       'taken over': `${standby.name} has taken over from ${production.name}, and production stays off. Writes that had not reached it are lost${remark}.`,
     }[phase];
-    return { ...pair, phase, sentence };
+    return { ...pair, phase, hasTakenOver, sentence };
   });
+}
+
+/** True if production has an outage of its own. One that comes from a dependency is no reason to take over. */
+export function needsStandby({ production }: StandbyPair, analysis: Analysis): boolean {
+  return hasOutage(production, analysis, worksByItself);
+}
+
+/** Why a standby cannot serve, as a sentence. */
+export function obstacleOf(pair: StandbyPair, hasTakenOver: boolean, analysis: Analysis): string | undefined {
+  const { element, production, standby, partIds, isConfigured } = pair;
+  const { index, simulation, groupOf } = analysis;
+  const defect = simulation.effects['prevents-start'].get(element.id);
+  if (defect !== undefined) return defect;
+  const say = (what: string): string => `${standby.name}, the standby of ${production.name}, ${what}.`;
+  const takeover = { type: 'take-over', elementId: element.id } as const;
+  if (!isConfigured) {
+    // What stops production may also stop something that the standby needs.
+    const isDue = !hasTakenOver && needsStandby(pair, analysis);
+    const states = [analysis, ...(isDue ? [analysis.replay([...analysis.events, takeover])] : [])];
+    const down = states.find((state) => hasOutage(standby, state, isAvailable));
+    return down && say(down === analysis ? describeOutage(standby, down) : 'cannot work without it');
+  }
+  const lostId = partIds.find((id) => simulation.failed.has(id));
+  if (lostId !== undefined) return say(lostId === standby.id ? 'is down' : `has lost ${formatName(index, lostId)}`);
+  // The takeover is simulated, so that it is offered only if it works.
+  const group = groupOf(element.id);
+  const taken = hasTakenOver ? group : group.probe(takeover, analysis.events.length);
+  const started = group.index
+    .all(Service)
+    .filter((one) => belongsToEnd(one, production, group.index) && activeHosts(one, taken).includes(standby.id));
+  const serves = started.length === 0 || started.some((one) => worksByItself(one, taken));
+  return serves ? undefined : say(`cannot serve the clients of ${formatNames(started)}`);
 }
 
 function describeOutage(end: ElementBase, analysis: Analysis): string {

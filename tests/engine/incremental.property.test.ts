@@ -9,6 +9,7 @@ import { contextOf } from '../../src/engine/contextOf.ts';
 import { offerGestures } from '../../src/engine/offerGestures.ts';
 import { addRules, type CheckedAnalysis } from '../../src/engine/addRules.ts';
 import { createEngine } from '../../src/engine/createEngine.ts';
+import { describeStateChanges as describeChanges } from '../../src/engine/describeStateChanges.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeGroup } from '../../src/engine/groupAnalysis.ts';
 import { withDistinctNames } from '../../src/engine/withDistinctNames.ts';
@@ -102,8 +103,8 @@ describe('the groups together behave as the design does when it is not split', (
     const analysis = engine.analyze(design, events);
     // Without the split, resources with the same id would be confused. A rule reports such names as errors.
     fc.pre(!analysis.findings.some(({ ruleId }) => /(resource-name|volume-group)-duplicate/.test(ruleId)));
-    const whole = analyzeGroup({ kinds, catalog, layers, behaviors }, design);
-    const named = analyzeGroup({ kinds, catalog, layers, behaviors }, withDistinctNames(whole.index));
+    const whole = analyzeGroup({ kinds, catalog, layers, behaviors, describeChanges }, design);
+    const named = analyzeGroup({ kinds, catalog, layers, behaviors, describeChanges }, withDistinctNames(whole.index));
     const after = events.reduce((state, event, at) => state.after(event, at), whole);
     expect(summary(analysis.simulation)).toEqual(summary(after.simulation));
     expect(withoutFixes(analysis.findings)).toEqual(
@@ -136,6 +137,7 @@ test('an edit starts only its own cluster again, although dependencies join it t
   };
   const behaviors = kinds.flatMap(({ id, simulation }) => (simulation ? [{ kindId: id, simulation }] : []));
   const analyze = createAnalyzer({
+    describeChanges,
     kinds,
     catalog,
     layers,

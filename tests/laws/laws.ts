@@ -10,6 +10,7 @@ import { law as lessIsNotBetter } from './lessIsNotBetter.law.ts';
 import { law as knownState } from './knownState.law.ts';
 import { law as linksShareNoPort } from './linksShareNoPort.law.ts';
 import { law as namesAreLocal } from './namesAreLocal.law.ts';
+import { law as oneState } from './oneState.law.ts';
 import { law as recovery } from './recovery.law.ts';
 import { law as sameFigures } from './sameFigures.law.ts';
 import { law as waiver } from './waiver.law.ts';
@@ -28,6 +29,7 @@ export const laws = Object.entries({
   lessIsNotBetter,
   sameFigures,
   knownState,
+  oneState,
   // Independence is physical.
   fencingStopsTheNode,
   linksShareNoPort,

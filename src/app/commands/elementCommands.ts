@@ -6,7 +6,9 @@ import { engine } from '#engine/editorEngine.ts';
 import { canBeIsolated } from '#kinds/common/index.ts';
 import type { LineRef } from '#kinds/contract/line.ts';
 import { openMenu, openTargets, startRenaming, type Place } from '../state/elementUi.ts';
-import { toggleFailure, toggleIsolation } from '../state/scenario.ts';
+import { failureAction, partitionAction } from '#engine/offeredActions.ts';
+import { addEvents } from '../state/scenario.ts';
+import { currentSimulation } from '../state/useAnalysis.ts';
 import { selectedLine } from '../state/selectedLine.ts';
 import { selectedElement } from '../state/selection.ts';
 import { showTab, openDialog } from '../state/shellState.ts';
@@ -226,7 +228,7 @@ function openMenuOf(elementId: ElementId | undefined, place: Place): void {
 /** Isolates a server or location from the network, or reconnects it, and shows the result. */
 export function isolateOrReconnect(elementId: ElementId): void {
   if (!canBeIsolated(currentDesign().elements[elementId])) return notify('Select a server or a location first.', 'bad');
-  toggleIsolation({ elementId });
+  addEvents(partitionAction(currentSimulation(), { elementId }));
   if (isWide()) showTab('failure');
 }
 
@@ -237,7 +239,7 @@ export function failOrRecover(id: ElementId): void {
     notify(`The failure of ${element.name} cannot be simulated directly.`, 'bad');
     return;
   }
-  toggleFailure(id);
+  addEvents(failureAction(currentSimulation(), id));
   // On a narrow screen the panel would replace the diagram that shows the failure.
   if (isWide()) showTab('failure');
 }

@@ -26,7 +26,8 @@ import { shiftElement } from '../commands/shiftElement.ts';
 import { showFindingsOf } from '../commands/showFindingsOf.ts';
 import { closeMenu, openTargets, startRenaming, type MenuAt } from '../state/elementUi.ts';
 import { findingsWithin, useFindingCount } from '../state/findings/findingCounts.ts';
-import { isFailed, isIsolated } from '../state/scenario.ts';
+import { failureAction, partitionAction } from '#engine/offeredActions.ts';
+import { useAnalysis } from '../state/useAnalysis.ts';
 import { applyVerdict, useEditor } from '../state/store.ts';
 import { ElementIcon } from '../ui/ElementIcon.tsx';
 import { MenuItem } from '../ui/Menu.tsx';
@@ -106,8 +107,9 @@ function ElementItems({
   readonly onClosed: (run: () => void) => void;
 }) {
   const design = useEditor((state) => state.history.present);
-  const broken = useEditor((state) => isFailed(state.events, elementId));
-  const isCutOff = useEditor((state) => isIsolated(state.events, { elementId }));
+  const analysis = useAnalysis();
+  const broken = failureAction(analysis, elementId).type === 'recover';
+  const isCutOff = partitionAction(analysis, { elementId }).type === 'reconnect';
   const count = useEditor((state) => state.selection.length);
   const element = design.elements[elementId];
   const actions = engine.actions(design, elementId);

@@ -47,7 +47,7 @@ export function simulateNext(
   return advance(engine, applyEvent(simulation, event), event, at);
 }
 
-/** Records an event in `broken`, `fenced` and `isolations`, without its consequences. */
+/** Records an event in `broken`, `fenced`, `revoked` and `isolations`, without its consequences. */
 export function applyEvent(simulation: SimulationState, event: ScenarioEvent): SimulationState {
   if (event.type === 'promote') return simulation;
   if (event.type === 'isolate' || event.type === 'reconnect') {
@@ -55,12 +55,14 @@ export function applyEvent(simulation: SimulationState, event: ScenarioEvent): S
   }
   const broken = new Set(simulation.broken);
   const fenced = new Set(simulation.fenced);
+  const revoked = new Map(simulation.revoked);
   if (event.type === 'fail' || event.type === 'take-over') broken.add(event.elementId);
   else {
     broken.delete(event.elementId);
     fenced.delete(event.elementId);
+    revoked.delete(event.elementId);
   }
-  return { ...simulation, broken, fenced };
+  return { ...simulation, broken, fenced, ...(revoked.size < simulation.revoked.size && { revoked }) };
 }
 
 function advance(

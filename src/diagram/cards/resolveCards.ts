@@ -102,7 +102,7 @@ export function resolveCards(sources: CardSources): ResolvedCards {
     )
     .map((frame): Frame => {
       const { elementId, role, name, title, memberIds, tint } = frame;
-      const { failed: isFailed = false, cutOff, isUnavailable } = status.get(elementId) ?? {};
+      const { failed: isFailed = false, cutOff, outage } = status.get(elementId) ?? {};
       return {
         elementId,
         role,
@@ -110,7 +110,7 @@ export function resolveCards(sources: CardSources): ResolvedCards {
         title,
         memberIds: isLargeTier(frame) ? [] : memberIds,
         ...(tint !== undefined && { tint }),
-        ...(isUnavailable === true && { isUnavailable }),
+        ...(outage !== undefined && { isUnavailable: true }),
         isHidden: !isShown(frame),
         ...(frame.layer === HIDDEN_LAYER && { isUnwanted: true }),
         isFailed,
@@ -173,7 +173,7 @@ const URGENCY: readonly RowState['tone'][] = ['bad', 'caution', 'active', 'stand
 function rowState(part: RowPart, annotations: readonly AnnotationPart[], status: DiagramStatus): RowState {
   // A row that represents several elements computes its own state, because one failure may not affect it.
   if (status.failed === true && (part.alsoIds ?? []).length === 0) return { word: 'failed', tone: 'bad' };
-  if (status.isUnavailable === true && status.access !== 'none') return { word: 'unavailable', tone: 'bad' };
+  if (status.outage !== undefined) return { word: status.outage, tone: 'bad' };
   const [stated] = [...annotations, part]
     .flatMap((one) => one.state ?? [])
     .sort((a, b) => URGENCY.indexOf(a.tone) - URGENCY.indexOf(b.tone));
@@ -185,11 +185,11 @@ function rowState(part: RowPart, annotations: readonly AnnotationPart[], status:
 }
 
 /** A server without a primary replica is passive only if it runs nothing else. */
-function cardState({ fenced, failed, cutOff, isUnavailable, role }: DiagramStatus, isWorking: boolean): Card['state'] {
+function cardState({ fenced, failed, cutOff, outage, role }: DiagramStatus, isWorking: boolean): Card['state'] {
   if (fenced === true) return 'fenced';
   if (failed === true) return 'failed';
   if (cutOff !== undefined) return 'cut off';
-  if (isUnavailable === true) return 'unavailable';
+  if (outage !== undefined) return 'unavailable';
   return role === 'passive' && isWorking ? 'active' : role;
 }
 

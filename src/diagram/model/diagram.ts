@@ -31,8 +31,6 @@ export interface DiagramMark {
   readonly roleTitle?: string;
   /** The access that the element's own server currently has to the element, shown as a color and a word. */
   readonly access?: 'read-write' | 'read-only' | 'none';
-  /** True for a service, tier or box that has not failed itself, but lacks a dependency or members. */
-  readonly isUnavailable?: boolean;
   /** It belongs to a standby that has not taken over. */
   readonly isIdle?: boolean;
   /** True if the element has no access only because it is a healthy secondary. */
@@ -65,6 +63,8 @@ export interface DiagramLayer {
 export interface DiagramStatus extends Omit<DiagramMark, 'part' | 'elementId'> {
   readonly failed?: boolean;
   readonly fenced?: boolean;
+  /** Why something that has not failed itself serves nobody: "stopped", "unavailable", "split brain". */
+  readonly outage?: string;
   /** For a server or location behind a network partition: "cut off", or "cut off from South". */
   readonly cutOff?: string;
   readonly worst?: 'error' | 'warning';

@@ -66,6 +66,7 @@ function troubleOf(
   if (own.failed) return ['failed', 'failed'];
   if (home.failed) return ['failed', 'offline'];
   if (isStandby) return ['standby', 'standby'];
+  if (own.outage !== undefined) return ['unavailable', own.outage];
   const [bad, caution] = ['bad', 'caution'].map((wanted) =>
     states.find(({ tone }) => tone === wanted)?.word.toLowerCase(),
   );
@@ -75,15 +76,14 @@ function troubleOf(
   if (own.isSecondary) return ['passive', 'copy, no access'];
   if (own.access === 'none')
     return ['unavailable', shape === 'service' || shape === 'export' ? 'stopped' : 'no access'];
-  if (own.isUnavailable) return ['unavailable', 'unavailable'];
   if (own.access === 'read-only') return ['read-only', 'read-only'];
   return own.isIdle && (shape === 'service' || shape === 'mount') ? ['standby', 'standby'] : undefined;
 }
 
 function toFrame(group: DrawnGroup, diagram: Diagram): PictureFrame {
-  const { role, roleName: usual, failed, fenced, cutOff, isUnavailable } = diagram.status.get(group.elementId) ?? {};
+  const { role, roleName: usual, failed, fenced, cutOff, outage } = diagram.status.get(group.elementId) ?? {};
   const [title, roleName] = [titleOf(group, diagram), usual && roleNameIn(diagram.look, usual)];
-  const loss = fenced ? 'fenced' : failed ? 'failed' : isUnavailable ? 'unavailable' : undefined;
+  const loss = fenced ? 'fenced' : failed ? 'failed' : outage !== undefined ? 'unavailable' : undefined;
   if (loss) return { ...group, title, role: 'down', remarks: [loss] };
   return {
     ...group,

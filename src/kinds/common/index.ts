@@ -28,6 +28,7 @@ import { version } from './model/version.ts';
 import { describeState } from './simulation/describeState.ts';
 import { findCaveats } from './simulation/findCaveats.ts';
 import { simulation } from './simulation/index.ts';
+import { stateOf } from './simulation/stateOf.ts';
 import { managed } from './simulation/managed.ts';
 import { noStorage, storage } from './simulation/storage.ts';
 import { standbyPairs } from './model/services/standbys.ts';
@@ -63,6 +64,7 @@ export const common = defineKind({
   diagram,
   coloredTypes: [Network],
   describeState,
+  stateOf,
   caveats: findCaveats,
   placeholderCandidates,
   managed,
@@ -107,6 +109,7 @@ export {
   mountContaining,
   mountsOfService,
 } from './model/storage/dataMount.ts';
+export { hasStorage } from './simulation/standby.ts';
 export { activeHosts, currentHost } from './simulation/currentHost.ts';
 export { isExternal, isExternalAtBoot, sourceOffer } from './simulation/externalStorage.ts';
 export { frameMembers } from './diagram/frameMembers.ts';
@@ -283,6 +286,7 @@ export {
   belongsToEnd,
   machinesOf,
   takeoverLabels,
+  riskOfTakeover,
   isServedByStandby,
 } from './model/services/standbys.ts';
 export { addSubnet } from './edits/networks/routedSubnets.ts';

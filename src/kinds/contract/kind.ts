@@ -91,6 +91,16 @@ export interface DrawContext extends ViewContext {
   colorOf(elementId: ElementId | undefined): number;
 }
 
+/** A kind's share of the simulated state of an element. The engine completes it. */
+export interface KindState {
+  /** The servers on which it runs, if it is something that runs. */
+  readonly hostIds?: readonly ElementId[];
+  /** The role, such as "Primary", of an element that has no shape of its own in the diagram. */
+  readonly role?: string;
+  /** For the element of a standby pair: an operator has switched to it. The simulation lists it as failed until the way back. */
+  readonly hasTakenOver?: boolean;
+}
+
 /** Upgrades a kind's elements by one schema version. `elements` is plain JSON in the older form. */
 export interface Migration {
   readonly to: number;
@@ -142,8 +152,8 @@ export interface Kind {
   importedOptions?(element: ElementBase): readonly ImportedOption[];
   /** Returns updated elements, without the imported values that later edits have replaced. */
   withoutReplacedValues?(index: DesignIndex, managed: readonly ManagedResource[]): readonly ElementBase[];
-  /** The simulated role, such as "Primary", of an element that has no shape of its own in the diagram. */
-  roleOf?(element: ElementBase, context: ViewContext): string | undefined;
+  /** What only this kind knows of the simulated state of one of its elements. */
+  stateOf?(element: ElementBase, context: ViewContext): KindState | undefined;
   /** The network connections for the bundle's README. The design document takes those to external storage. */
   connections?(index: DesignIndex): readonly Connection[];
   standbys?(index: DesignIndex): readonly StandbyPair[];

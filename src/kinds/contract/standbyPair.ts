@@ -1,6 +1,6 @@
-import type { ElementBase } from '#core/model/element.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { SimulationState } from '#core/model/simulationState.ts';
+import type { ElementBase, ElementId } from '#core/model/element.ts';
 
 /** Something that takes over from production when an operator decides so. */
 export interface StandbyPair {
@@ -11,6 +11,8 @@ export interface StandbyPair {
   };
   readonly production: ElementBase;
   readonly standby: ElementBase;
+  /** What the standby cannot work without, besides its machines. */
+  readonly partIds: readonly ElementId[];
   /** False if the bundle leaves the replication and the takeover to the user. */
   readonly isConfigured: boolean;
   /** True if production writes without the standby in this state. */

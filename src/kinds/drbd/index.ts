@@ -1,5 +1,5 @@
 import { isA, type ElementBase } from '#core/model/element.ts';
-import { defineKind, type ViewContext } from '#kinds/contract/kind.ts';
+import { defineKind, type KindState, type ViewContext } from '#kinds/contract/kind.ts';
 import { layers } from './diagram/layers.ts';
 import { diagram } from './diagram/parts.ts';
 import { edits } from './edits/index.ts';
@@ -13,9 +13,9 @@ import { describeState } from './simulation/describeState.ts';
 import { simulation } from './simulation/index.ts';
 import { managed } from './simulation/managed.ts';
 import { primariesOf } from './simulation/primaries.ts';
+import { isBehind, isServing } from './simulation/remoteStates.ts';
 import { noStorage, storage } from './simulation/storage.ts';
 import { remoteStandbys } from './model/remoteCopies.ts';
-import { isBehind } from './simulation/remoteStates.ts';
 
 export const drbd = defineKind({
   id: 'drbd',
@@ -34,7 +34,7 @@ export const drbd = defineKind({
   managed,
   unlistedElements,
   placeholderCandidates,
-  roleOf,
+  stateOf,
   connections,
   standbys: (index) =>
     remoteStandbys(index).map((pair) => ({ ...pair, isBehind: (state) => isBehind(pair.element, state) })),
@@ -44,10 +44,16 @@ export const drbd = defineKind({
 export * from './model/elements.ts';
 export { splitBrainPolicies } from './model/splitBrainPolicies.ts';
 
-/** The simulated role of a replica. After a failover, it differs from the role in the design. */
-function roleOf(element: ElementBase, { index, simulation }: ViewContext): string | undefined {
+/** After a failover, the role of a replica differs from that in the design. */
+function stateOf(element: ElementBase, context: ViewContext): KindState | undefined {
+  const { index, simulation } = context;
+  if (isA(RemoteCopy, element)) {
+    const state = { hasTakenOver: simulation.failed.has(element.id) };
+    return isServing(element, context) ? { ...state, role: 'Primary' } : state;
+  }
   if (!isA(Replica, element)) return undefined;
-  if (element.role === 'tie-breaker') return 'Tiebreaker';
+  if (simulation.failed.has(element.serverId)) return { role: 'offline' };
+  if (element.role === 'tie-breaker') return { role: 'Tiebreaker' };
   const resource = index.find(Resource, element.resourceId);
-  return resource && primariesOf(resource, simulation).includes(element.serverId) ? 'Primary' : 'Secondary';
+  return { role: resource && primariesOf(resource, simulation).includes(element.serverId) ? 'Primary' : 'Secondary' };
 }

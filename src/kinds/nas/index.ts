@@ -1,3 +1,4 @@
+import { isA } from '#core/model/element.ts';
 import { defineKind } from '#kinds/contract/kind.ts';
 import { layers } from './diagram/layers.ts';
 import { diagram } from './diagram/parts.ts';
@@ -9,6 +10,7 @@ import { version } from './model/version.ts';
 import { describeState } from './simulation/describeState.ts';
 import { simulation } from './simulation/index.ts';
 import { managed } from './simulation/managed.ts';
+import { servingNodes } from './simulation/serving.ts';
 import { noStorage, storage } from './simulation/storage.ts';
 
 export const nas = defineKind({
@@ -25,6 +27,10 @@ export const nas = defineKind({
   graphName: 'nas',
   diagram,
   describeState,
+  stateOf: (element, context) =>
+    isA(NfsServer, element)
+      ? { hostIds: servingNodes(element, context).places.map(({ serverId }) => serverId) }
+      : undefined,
   managed,
   connections,
   migrations: [],

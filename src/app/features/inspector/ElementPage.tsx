@@ -13,10 +13,11 @@ import { editField } from '../../commands/editField.ts';
 import { canChangeStorage, openStorageChange } from '../../commands/elementCommands.ts';
 import { openTargets } from '../../state/elementUi.ts';
 import { useFindings } from '../../state/findings/checkedAnalysis.ts';
-import { isFailed, toggleFailure } from '../../state/scenario.ts';
+import { failureAction } from '#engine/offeredActions.ts';
+import { addEvents } from '../../state/scenario.ts';
+import { currentSimulation } from '../../state/useAnalysis.ts';
 import { showTab } from '../../state/shellState.ts';
 import { patchShownView, shownView, useShownView } from '../../state/shownView.ts';
-import { useShownEditor } from '../../state/shownEditor.ts';
 import { commit } from '../../state/store.ts';
 import { useShownState } from '../../state/useShownState.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -228,9 +229,9 @@ function ElementFindings({ elementId }: { readonly elementId: ElementId }) {
 }
 
 function FailureButton({ elementId }: { readonly elementId: ElementId }) {
-  const broken = useShownEditor((state) => isFailed(state.events, elementId));
+  const broken = failureAction(useShownState().analysis, elementId).type === 'recover';
   return (
-    <Button size="small" className={ACTION} onClick={() => toggleFailure(elementId)}>
+    <Button size="small" className={ACTION} onClick={() => addEvents(failureAction(currentSimulation(), elementId))}>
       {broken ? <HeartPulse aria-hidden="true" size={14} /> : <Zap aria-hidden="true" size={14} />}
       {broken ? 'Recover' : 'Simulate failure'}
     </Button>

@@ -124,7 +124,7 @@ const isShown = (word: string): boolean => word !== 'readable and writable';
 
 function RowState({ state }: { readonly state: ElementState }) {
   const words = stateLabels(state).filter(isShown);
-  const isBad = state.failed || state.access === 'none';
+  const isBad = state.trouble !== undefined || state.access === 'none';
   return (
     <span aria-hidden="true" className="flex min-w-0 flex-1 items-center justify-end text-xs">
       {words.length > 0 && (

@@ -1,15 +1,15 @@
 import { RotateCcw, ShieldCheck, Zap } from 'lucide-react';
-import { useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { describeDefects } from '#core/model/defect.ts';
-import type { ElementBase } from '#core/model/element.ts';
 import { NO_EVENTS } from '#core/model/simulationState.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import { describeCaveat } from '#core/simulation/caveat.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { findCaveats } from '#engine/findCaveats.ts';
 import { uncertainElements } from '#engine/findUncertain.ts';
-import { isFailed, toggleFailure } from '../../state/scenario.ts';
-import { setScenario, useEditor } from '../../state/store.ts';
+import { failureAction } from '#engine/offeredActions.ts';
+import { addEvents } from '../../state/scenario.ts';
+import { setScenario } from '../../state/store.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
@@ -20,32 +20,24 @@ import { PartitionControls } from './PartitionControls.tsx';
 import { ScenarioList } from './ScenarioList.tsx';
 import { ServiceStateList } from './ServiceStateList.tsx';
 import { TakeoverControls } from './TakeoverControls.tsx';
+import { useTarget } from './useTarget.ts';
 
 /** Simulates failures and network partitions one after the other, and lists their effects with the reasons. */
 export function FailurePanel() {
   const analysis = useAnalysis(true);
   const { index, simulation, events, groups } = analysis;
   const assumed = useMemo(() => uncertainElements(analysis).map((id) => index.get(id)), [analysis, index]);
-  const selection = useEditor((state) => state.selection);
-  const [picked, setPicked] = useState<string>();
-  const failable = useMemo(
-    () => index.elements.filter((element) => engine.catalog.get(element.type)?.canFail),
-    [index],
-  );
-  const has = (id: string | undefined): boolean => failable.some((element) => element.id === id);
-  const chosen = [
-    picked,
-    selection[0],
-    failable.find((element) => element.type === 'server')?.id,
-    failable[0]?.id,
-  ].find(has);
+  const targets = useMemo(() => {
+    const failable = index.elements.filter((element) => engine.catalog.get(element.type)?.canFail);
+    // Servers come first, because users simulate their failure most often.
+    return failable.toSorted((a, b) => Number(b.type === 'server') - Number(a.type === 'server'));
+  }, [index]);
+  const [chosen, setPicked] = useTarget(targets);
   if (chosen === undefined) {
     return <EmptyPanel icon={Zap}>There is nothing to simulate yet. Add a server first.</EmptyPanel>;
   }
-  const isServer = ({ type }: ElementBase): boolean => type === 'server';
-  // Servers come first, because users simulate their failure most often.
-  const targets = [...failable.filter(isServer), ...failable.filter((element) => !isServer(element))];
-  const broken = isFailed(events, chosen);
+  const action = failureAction(analysis, chosen);
+  const broken = action.type === 'recover';
   const caveats = [...new Set(findCaveats(analysis.replay(NO_EVENTS)).map(describeCaveat))];
   return (
     <div data-test={testIds.failure} className="flex h-full flex-col gap-2 p-3 pb-0">
@@ -74,7 +66,7 @@ export function FailurePanel() {
           value={chosen}
           onChange={(event) => setPicked(event.target.value)}
         />
-        <Button className="min-w-36" look={broken ? 'plain' : 'accent'} onClick={() => toggleFailure(chosen)}>
+        <Button className="min-w-36" look={broken ? 'plain' : 'accent'} onClick={() => addEvents(action)}>
           <Zap aria-hidden="true" size={14} />
           {broken ? 'Recover' : 'Simulate failure'}
         </Button>
@@ -82,7 +74,7 @@ export function FailurePanel() {
           <RotateCcw aria-hidden="true" size={14} /> Reset
         </Button>
       </div>
-      <PartitionControls index={index} />
+      <PartitionControls analysis={analysis} />
       <TakeoverControls analysis={analysis} />
       {events.length === 0 && (
         <EmptyPanel icon={ShieldCheck}>

@@ -1,25 +1,24 @@
 import { Unplug } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import type { DesignIndex } from '#core/model/designIndex.ts';
+import type { Analysis } from '#engine/analysis.ts';
+import { partitionAction } from '#engine/offeredActions.ts';
 import { areDisjoint, Server, Site } from '#kinds/common/index.ts';
-import { isIsolated, toggleIsolation } from '../../state/scenario.ts';
-import { useEditor } from '../../state/store.ts';
+import { addEvents } from '../../state/scenario.ts';
 import { Button } from '../../ui/Button.tsx';
 import { TargetSelect } from '../inspector/TargetSelect.tsx';
 import { INPUT_CLASSES } from '../inspector/TextBox.tsx';
+import { useTarget } from './useTarget.ts';
 
 /** Controls that cut a running server or location off from the whole network, or from one other server or location. */
-export function PartitionControls({ index }: { readonly index: DesignIndex }) {
-  const events = useEditor((state) => state.events);
-  const selectedId = useEditor((state) => state.selection[0]);
-  const [pickedId, setPickedId] = useState<string>();
+export function PartitionControls({ analysis }: { readonly analysis: Analysis }) {
+  const { index } = analysis;
   const [otherId, setOtherId] = useState('');
   const targets = useMemo(() => [...index.all(Site), ...index.all(Server)], [index]);
-  const elementId = [pickedId, selectedId, targets[0]?.id].find((id) => targets.some((one) => one.id === id));
+  const [elementId, setPickedId] = useTarget(targets);
   if (elementId === undefined) return null;
   const others = targets.filter(({ id }) => areDisjoint(id, elementId, index));
   const fromId = others.find(({ id }) => id === otherId)?.id;
-  const isolation = { elementId, ...(fromId !== undefined && { fromId }) };
+  const action = partitionAction(analysis, { elementId, ...(fromId !== undefined && { fromId }) });
   return (
     <div role="group" aria-label="Network partition" className="flex flex-wrap items-center gap-1.5 text-sm">
       <TargetSelect
@@ -41,9 +40,9 @@ export function PartitionControls({ index }: { readonly index: DesignIndex }) {
       >
         <option value="">everything</option>
       </TargetSelect>
-      <Button onClick={() => toggleIsolation(isolation)}>
+      <Button onClick={() => addEvents(action)}>
         <Unplug aria-hidden="true" size={14} />
-        {isIsolated(events, isolation) ? 'Reconnect' : 'Cut connection'}
+        {action.type === 'reconnect' ? 'Reconnect' : 'Cut connection'}
       </Button>
     </div>
   );

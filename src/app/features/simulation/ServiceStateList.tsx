@@ -1,5 +1,5 @@
 import { CircleAlert, CircleCheck, TriangleAlert } from 'lucide-react';
-import { isOutage, STATUS_LABELS } from '#core/resilience/serviceStatus.ts';
+import { isOutage } from '#core/resilience/serviceStatus.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { select } from '../../state/store.ts';
 import { STATUS_TONES } from '../../ui/statusTones.ts';
@@ -14,7 +14,7 @@ export function ServiceStateList({ groups }: Pick<Analysis, 'groups'>) {
   const down = rest.filter(({ status }) => isOutage(status)).length;
   return (
     <ul aria-label="State of the services" className="flex flex-wrap items-center gap-1.5 text-sm">
-      {states.slice(0, MAX_LISTED).map(({ id, name, status }) => {
+      {states.slice(0, MAX_LISTED).map(({ id, name, status, label }) => {
         const Icon = isOutage(status) ? CircleAlert : status === 'degraded' ? TriangleAlert : CircleCheck;
         return (
           <li key={id} className="max-w-full">
@@ -25,7 +25,7 @@ export function ServiceStateList({ groups }: Pick<Analysis, 'groups'>) {
             >
               <Icon aria-hidden="true" size={14} className="shrink-0" />
               <span className="min-w-0 wrap-anywhere">
-                <bdi className="font-semibold">{name}</bdi>: {STATUS_LABELS[status]}
+                <bdi className="font-semibold">{name}</bdi>: {label}
               </span>
             </button>
           </li>

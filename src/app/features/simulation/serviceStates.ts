@@ -1,9 +1,9 @@
 import { memoize } from '#core/lazy.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import type { SubjectRole } from '#core/resilience/report.ts';
-import { isOutage, SERVICE_STATUSES, type ServiceStatus } from '#core/resilience/serviceStatus.ts';
+import { isOutage, SERVICE_STATUSES, STATUS_LABELS, type ServiceStatus } from '#core/resilience/serviceStatus.ts';
 import type { Analysis, GroupAnalysis } from '#engine/analysis.ts';
-import { statusOf } from '#engine/resilience/serviceStatus.ts';
+import { elementState, TAKEN_OVER } from '#engine/elementStates.ts';
 import { nameOfSubject, reportSubjectsOf, roleOf, servedStorageOf } from '#engine/resilience/subjects.ts';
 import { Mount } from '#kinds/common/index.ts';
 
@@ -13,6 +13,7 @@ export interface ServiceState {
   readonly name: string;
   readonly role: SubjectRole;
   readonly status: ServiceStatus;
+  readonly label: string;
 }
 
 /** What is down in a scenario. */
@@ -53,11 +54,13 @@ const statesIn = memoize((group: GroupAnalysis): readonly ServiceState[] =>
     const isUnneeded = isA(Mount, element) && serverIds.length === 1 && group.simulation.failed.has(element.serverId);
     if (isUnneeded && subject.stack.some((storage) => servedStorageOf(storage, group.paths)?.access === 'network'))
       return [];
+    const { status = 'available', outage } = elementState(element, group);
     return {
       id: element.id,
       name: nameOfSubject(subject, group.paths),
       role: roleOf(subject, group.paths),
-      status: statusOf(subject, group),
+      status,
+      label: outage === TAKEN_OVER ? outage : STATUS_LABELS[status],
     };
   }),
 );

@@ -26,7 +26,11 @@ export function useFindings(): readonly Finding[] {
 
 /** The defects among the displayed findings. A component that does not want them is not rendered again when they change. */
 export function useDefects(isWanted = true): readonly Defect[] {
-  return useCheckedAnalysis(({ analysis }) => (analysis && isWanted ? defectsIn(analysis.findings) : NO_DEFECTS));
+  return useCheckedAnalysis(({ analysis }) => (isWanted ? defectsOf(analysis) : NO_DEFECTS));
+}
+
+export function defectsOf(analysis: CheckedAnalysis | undefined): readonly Defect[] {
+  return analysis ? defectsIn(analysis.findings) : NO_DEFECTS;
 }
 
 /** The findings of exactly this design; undefined until the rules have run on it. */

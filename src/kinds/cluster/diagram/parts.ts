@@ -142,7 +142,7 @@ function addressParts(address: FloatingAddress, context: ViewContext): DiagramPa
       label,
       technicalName: address.ip,
       details: ['VIP', ...(remark ? [remark] : [])],
-      state: current === undefined ? { word: 'stopped', tone: 'bad' } : { word: 'active', tone: 'active' },
+      state: { word: 'active', tone: 'active' },
       layer,
       docs: { description: remark ? [remark] : [] },
     },

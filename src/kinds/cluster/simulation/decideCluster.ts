@@ -35,7 +35,8 @@ export function decideCluster(cluster: Cluster, context: SimulationContext): Clu
   const { simulation } = context;
   const facts = { ...simulation.facts, cluster: { [cluster.id]: state } };
   const placements = new Map([...simulation.placements, ...decision.placements]);
-  const next = decideCluster(cluster, { ...context, simulation: { ...simulation, facts, placements } });
+  const revoked = new Map([...simulation.revoked, ...(state.revoked ?? [])]);
+  const next = decideCluster(cluster, { ...context, simulation: { ...simulation, facts, placements, revoked } });
   return { ...next, steps: [...steps, ...next.steps] };
 }
 

@@ -13,7 +13,10 @@ export function stillRevoked(
   before: ClusterState | undefined,
   { simulation }: SimulationContext,
 ): SimulationState['revoked'] {
-  return new Map([...(before?.revoked ?? [])].filter(([serverId]) => !simulation.failed.has(serverId)));
+  // A recovery restarts the node, and takes it out of `simulation.revoked`.
+  return new Map(
+    [...(before?.revoked ?? [])].filter(([id]) => !simulation.failed.has(id) && simulation.revoked.has(id)),
+  );
 }
 
 /** The event for a running node that storage fencing has isolated. */

@@ -38,9 +38,6 @@ export function dependencyParts(context: DrawContext): DiagramPart[] {
         layer,
       })),
     ),
-    ...[...outages].flatMap(([elementId, { cause }]): DiagramPart[] =>
-      cause === 'itself' ? [] : [{ part: 'mark', elementId, isUnavailable: true }],
-    ),
   ];
 }
 

@@ -316,9 +316,7 @@ function serviceParts(service: Service, context: DrawContext): DiagramPart[] {
     { elementId, section: 'service', icon: 'service', label, details, layer, docs },
     serverId,
     candidateServersOf(service),
-  )
-    .map(activeOn(activeHosts(service, context)))
-    .map(markCorrupted(service, context));
+  ).map(activeOn(activeHosts(service, context)));
   const use = {
     part: 'link',
     elementId,
@@ -369,9 +367,9 @@ function mountParts(mount: Mount, context: DrawContext): DiagramPart[] {
     usedAs: path,
     docs: { description: isShared ? details.slice(0, 1).filter((type) => !name.includes(type)) : [] },
   } as const;
-  const rows = floatingRows({ ...row, layer: 'mounts' }, serverId, candidateServersOf(mount))
-    .map(activeOn(activeHosts(mount, context)))
-    .map(markCorrupted(mount, context));
+  const rows = floatingRows({ ...row, layer: 'mounts' }, serverId, candidateServersOf(mount)).map(
+    activeOn(activeHosts(mount, context)),
+  );
   const accessOn = (hostId: ElementId): NonNullable<DiagramMark['access']> => {
     const { access } = sourceOffer(mount, hostId, context);
     return access === 'read-write' && mount.options.includes('ro') ? 'read-only' : access;
@@ -393,11 +391,6 @@ function mountParts(mount: Mount, context: DrawContext): DiagramPart[] {
     ...rows.slice(1).map(({ cardId = '' }) => arrowOn(cardId, ends)),
     ...servers.map(({ cardId = '' }) => arrowOn(cardId, { elementId, key: 'server', from: cardId, to: sourceId })),
   ];
-}
-
-function markCorrupted(element: Mount | Service, context: DrawContext): (row: RowPart) => RowPart {
-  return (row) =>
-    isCorrupted(element, context) && !row.isStandby ? { ...row, state: { word: 'corrupted', tone: 'bad' } } : row;
 }
 
 /** The logical volumes of a filesystem or service, shown only if their volume group has several. */

@@ -5,6 +5,7 @@ import { floatingAddressesOf, type FloatingAddress } from '../model/services/flo
 import { wiringOf } from '../model/servers/isConnected.ts';
 import { ANY_CLIENT, isSeparated } from '../model/servers/isSeparated.ts';
 import { groupOf } from '../model/services/serviceGroups.ts';
+import { candidateServersOf } from '../model/storage/dataMount.ts';
 import { activeHosts, currentHost, startedOn, type PlacementContext } from './currentHost.ts';
 import { otherSoftwareOf } from '../model/services/otherFailover.ts';
 
@@ -26,7 +27,8 @@ export function serviceEndpoints(
   return index.all(Service).flatMap((service) => {
     const { serverId, runs } = currentHost(service, context);
     if (!runs) return [];
-    const group = groupOf(service.id, index);
+    // A takeover leaves the virtual IP addresses in the cluster, and redirects the clients to its own server.
+    const group = candidateServersOf(service).includes(serverId) ? groupOf(service.id, index) : undefined;
     const floating = group ? floatingAddressesOf(group, index) : [];
     const addresses =
       floating.length > 0

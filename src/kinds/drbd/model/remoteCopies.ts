@@ -17,6 +17,7 @@ import {
   storageUsersOf,
   Network,
 } from '#kinds/common/index.ts';
+import { storageUnder } from './storageUnder.ts';
 import type { StandbyPair } from '#kinds/contract/standbyPair.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
@@ -43,10 +44,17 @@ export function remoteNetworkOf({ resourceId }: RemoteCopy, index: DesignIndex):
   return index.find(Network, index.find(Resource, resourceId)?.networkIds[0]);
 }
 
+/** The server of a copy and its disks. */
+export function partsOfCopy({ serverId, disks }: RemoteCopy): readonly ElementId[] {
+  return [serverId, ...disks.flatMap(storageUnder)];
+}
+
 export function remoteStandbys(index: DesignIndex): readonly StandbyPair[] {
   return index.all(RemoteCopy).flatMap((element) => {
     const [production, standby] = [index.get(element.resourceId), index.get(element.serverId)];
-    return production && standby ? { element, production, standby, isConfigured: true } : [];
+    return production && standby
+      ? { element, production, standby, partIds: partsOfCopy(element), isConfigured: true }
+      : [];
   });
 }
 

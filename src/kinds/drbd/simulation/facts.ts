@@ -44,7 +44,12 @@ export interface DrbdFacts {
   readonly started: boolean;
   /** The remote copies that have missed writes. */
   readonly behindIds?: readonly ElementId[];
+  /** The remote copies to which an operator has switched, as of the end of the last event. */
+  readonly takeovers?: Readonly<Record<ElementId, Takeover>>;
 }
+
+/** A copy is `idle` if it has not yet been able to serve, and `stopped` if it has failed since. */
+export type Takeover = 'idle' | 'serving' | 'stopped';
 
 /** The simulated state of one resource. Undefined before the start. */
 export function resourceFacts(simulation: SimulationState, resourceId: ElementId): ResourceFacts | undefined {

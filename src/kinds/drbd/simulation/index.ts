@@ -12,7 +12,7 @@ import { countQuorum } from './quorum.ts';
 import { recordWrites } from './recordWrites.ts';
 import { replicasOf, type ResourceContext } from './resourceContext.ts';
 import { discardVictims, resyncReplicas } from './resync.ts';
-import { concludeCopies, withTakeovers, spreadTakeover } from './remoteStates.ts';
+import { concludeCopies, withTakeovers, spreadTakeover, switchSites } from './remoteStates.ts';
 
 /** The simulation behavior of this kind: replicas detect lost and returning peers, and then the primaries write. */
 export const simulation: SimulationBehavior = {
@@ -44,6 +44,7 @@ function react(scene: ResourceContext): void {
   const { event } = scene.context;
   perVolume(scene, (volume) => {
     if (event?.type === 'recover' && event.elementId === scene.resource.id) discardVictims(volume);
+    switchSites(volume);
     connectReplicas(volume);
     resyncReplicas(volume);
     countQuorum(volume);

@@ -62,7 +62,7 @@ function serverParts(server: NfsServer, context: DrawContext): DiagramPart[] {
     label: server.name,
     details: [server.hostName, ...(sharedDaemonOf(server, index) ? ['cloned nfsd'] : [])],
     isGroup: true,
-    state: access === 'none' ? { word: 'stopped', tone: 'bad' } : { word: 'running', tone: 'active' },
+    state: { word: 'running', tone: 'active' },
   };
   const uses = (elementId: ElementId): DiagramPart[] =>
     candidates.map((id) => arrowOn(id, { elementId, from: elementId, to: server.mountId }));

@@ -15,7 +15,7 @@ import { takeoverFields } from '../elements/standby.ts';
 export function standbyPairs(index: DesignIndex): readonly StandbyPair[] {
   return index.all(Standby).flatMap((element) => {
     const [production, standby] = [index.get(element.productionId), index.get(element.standbyId)];
-    return production && standby ? { element, production, standby, isConfigured: false } : [];
+    return production && standby ? { element, production, standby, partIds: [], isConfigured: false } : [];
   });
 }
 
@@ -81,6 +81,20 @@ export function isServedByStandby(
     const own = machinesOf(element, index);
     return own.some((one) => !failed.has(one) || machinesOf(production, index).includes(one));
   });
+}
+
+/** The finding because of which a takeover loses an unknown amount of data, whatever the lag. It also makes the RPO unknown. */
+export function riskOfTakeover(
+  element: ElementBase,
+  production: ElementBase,
+  { index, simulation }: Pick<ViewContext, 'index' | 'simulation'>,
+): string | undefined {
+  const risks = simulation.effects['risks-data'];
+  const isAtRisk = (id: ElementId): boolean => {
+    const user = index.find(Service, id) ?? index.find(Mount, id);
+    return user !== undefined && belongsToEnd(user, production, index);
+  };
+  return risks.get(element.id) ?? [...risks].find(([id]) => isAtRisk(id))?.[1];
 }
 
 /** "lag 5 s", "takeover 30 min". */

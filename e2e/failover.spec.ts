@@ -58,3 +58,23 @@ test('a simulation leads with what is down, in the panel and on the diagram', as
   await expect(banner).toHaveCount(0);
   await expect(page.locator('[data-outage]')).toHaveCount(0);
 });
+
+test('a takeover reads the same everywhere, and the buttons follow the selection', async ({ workbench }) => {
+  await workbench.startFrom('DRBD pair with a recovery site');
+  await workbench.openTab('Simulation');
+  const panel = workbench.part(testIds.failure);
+  const target = panel.getByLabel('Element to fail');
+  const button = (name: string) => panel.getByRole('button', { name, exact: true });
+  await target.selectOption({ label: 'Production' });
+  await button('Simulate failure').click();
+  await button('Take over').click();
+  await expect(workbench.failureSteps().last()).toHaveText('PostgreSQL starts on charlie.');
+  await expect(panel.getByRole('list', { name: 'State of the services' })).toHaveText('PostgreSQL: degraded');
+  await expect(button('Go back')).toBeDisabled();
+  await button('Recover').click();
+  await button('Go back').click();
+  await expect(workbench.failureSteps().last()).toHaveText('PostgreSQL starts on alice.');
+
+  await workbench.clickCard(/^bob, /);
+  await expect(target).toHaveValue('server-bob');
+});

@@ -56,9 +56,13 @@ export function describeStateChanges(
   return [
     ...describeFutileRepair(event, after, logged),
     ...[...groupBy(changes, ({ phrase }) => phrase)].map(([[one, several, mood], alike]) => {
-      const names = [...new Set(alike.map(({ subject }) => nameOfSubject(subject, after.paths)))];
+      const subjects = alike.map(({ subject }) => subject);
+      // Storage that nothing uses is not worth naming beside the services that it is degraded with.
+      const used = subjects.filter((subject) => !('served' in subject) || subject.served.access === 'network');
+      const named = [DEGRADED, RESTORED].includes(alike[0].phrase) && used.length > 0 ? used : subjects;
+      const names = [...new Set(named.map((subject) => nameOfSubject(subject, after.paths)))];
       const text = `${joinNames(names)} ${names.length === 1 ? one : several}.`;
-      return { elementIds: alike.map(({ subject }) => subject.element.id), text, why: '', mood };
+      return { elementIds: subjects.map(({ element }) => element.id), text, why: '', mood };
     }),
   ];
 }

@@ -52,10 +52,14 @@ describe('the web application', () => {
       'The broken path is Users → Firewall → Load balancers → Web tier.',
     );
     const { status } = engine.draw(analysis);
-    const marked = [...status].flatMap(([id, { isUnavailable }]) =>
-      isUnavailable && !id.startsWith('service') ? id : [],
-    );
-    expect(marked.sort()).toEqual(['box-firewall', 'box-users', 'tier-lb', 'tier-web']);
+    const marked = [...status].flatMap(([id, { outage }]) => (outage && !id.startsWith('service') ? id : []));
+    expect(marked.sort()).toEqual([
+      'box-firewall',
+      'box-users',
+      ...[1, 2, 3].map((n) => `mount-web${n}-srv-files`),
+      'tier-lb',
+      'tier-web',
+    ]);
   });
 
   test('lists its connections, and in the document the ports to open', async () => {

@@ -177,9 +177,11 @@ function describeWorkload(serverId: ElementId, hasStopped: boolean, context: Sim
   const { index } = context;
   const host = formatName(index, serverId);
   const all = workloadAt(index.by(RemoteCopy, 'serverId', serverId), context).started.flatMap(
-    ({ elementIds, title }) => {
+    ({ elementIds, title, isAuxiliary }) => {
       const element = index.find(Mount, elementIds[0]) ?? index.find(Service, elementIds[0]);
-      return element ? { element, elementIds, title, runs: activeHosts(element, context).includes(serverId) } : [];
+      return element && !isAuxiliary
+        ? { element, elementIds, title, runs: activeHosts(element, context).includes(serverId) }
+        : [];
     },
   );
   if (!hasStopped) {

@@ -15,7 +15,7 @@ test.each<[string, readonly ScenarioEvent[], string, string]>([
   const { boxes, arrows, status } = engine.draw(engine.analyze({ ...design, view: FIXED_VIEW }, events), []);
   expect(boxes).toContainEqual(expect.objectContaining({ elementId: 'nfs-server', parentId: place }));
   expect(boxes).toContainEqual(expect.objectContaining({ elementId: 'export-www', parentId: place }));
-  expect(status.get('export-www')).toEqual({ access });
+  expect(status.get('export-www')).toEqual({ access, ...(access === 'none' && { outage: 'unavailable' }) });
   const arrow = { elementId: 'export-www', from: 'export-www', to: 'mount-alice-srv-nfs' };
   expect(arrows).toContainEqual(expect.objectContaining(arrow));
 });

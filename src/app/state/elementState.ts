@@ -44,16 +44,18 @@ export function stateOf(
   const look = lookChoiceOf(analysis.design);
   const hasRoleTitles = style === 'docs' && titles === 'roles' && baseOf(look) === 'kolab';
   const drawn = style === 'docs' ? mark?.[hasRoleTitles ? 'roleTitle' : 'roleName'] : undefined;
+  const name =
+    drawn === undefined
+      ? hasRoleTitles
+        ? undefined
+        : (role ?? drawnRoleOf(group, element, mark))
+      : roleNameIn(look, drawn);
   return {
     // A healthy secondary is a standby, and must not look like a failure.
     access: mark?.isSecondary === true ? undefined : mark?.access,
     trouble: loss ?? outage,
-    role:
-      drawn === undefined
-        ? hasRoleTitles
-          ? undefined
-          : (role ?? drawnRoleOf(group, element, mark))
-        : roleNameIn(look, drawn),
+    // As in the picture, what is down has no role.
+    role: loss ? undefined : name,
     runsOn: isAway ? formatAllNames(group.index, hostIds) : undefined,
   };
 }

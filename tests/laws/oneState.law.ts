@@ -1,5 +1,11 @@
 // One state feeds every display. After each step of a scenario, the picture in both styles, the outline, the status, the events, the
 // offered actions and the RPO agree.
+//
+// Exceptions:
+// - What an assumed standby has taken over is off, and every display says "taken over". Its status is that of its clients, and stays
+//   "degraded" if the standby's servers fail later: they are in another group, whose services have their own status.
+// - The repair of an element is offered while something else keeps it down, so that repairs can come in any order. An event says so.
+// - A change between "available" and "degraded" has its own event only if the step has no other.
 import { crc32 } from 'node:zlib';
 import { stateLabels, stateOf } from '../../src/app/state/elementState.ts';
 import { putElements } from '../../src/core/edits/edit.ts';
@@ -35,7 +41,7 @@ import { workloadAt } from '../../src/kinds/drbd/model/remoteCopies.ts';
 import type { Law } from './laws.ts';
 
 /** Thousands of examples get a short scenario each. `oneState.test.ts` runs long ones. */
-export const law: Law = (design) => violationsInScenario(design, 2);
+export const law: Law = (design) => violationsInScenario(design, 4);
 
 /** Each violation starts with its kind. The same design and seed give the same scenario. */
 export function violationsInScenario(start: Design, length: number, seed = 0): string[] {
@@ -45,7 +51,7 @@ export function violationsInScenario(start: Design, length: number, seed = 0): s
   let now: Analysis = engine.simulate(start);
   for (let step = 0; step < length; step += 1) {
     const before = now;
-    // An edit runs the rules again, which is too slow for a short scenario.
+    // An edit is of interest only once something has happened.
     const edit = step > 1 && pick([0, 1, 2, 3, 4, 5]) === 0 ? pick(editsOf(now)) : undefined;
     const events = edit ? [] : nextEvents(now, pick);
     if (edit) edits.push(edit.label);
@@ -143,7 +149,6 @@ function displays(now: Analysis): string[] {
     const goodRows = ownRows.filter(({ state }) => state.tone !== 'bad');
     const goodBoxes = ownBoxes.filter(({ role }) => role !== 'failed' && role !== 'unavailable');
     const status = statuses.get(id);
-    // What an assumed standby has taken over is off, while its status is that of its clients.
     const works =
       status && !isServedByStandby(element, group) ? !isOutage(status) : hostIds.length > 0 && goodRows.length > 0;
     const says = (display: string, isGood: boolean) =>
@@ -169,7 +174,9 @@ function displays(now: Analysis): string[] {
         goodBoxes.map(({ parentId }) => parentId),
       ),
       works && isAway && !said?.includes(index.get(hostIds[0])!.name) ? `outline: ${name} lacks its server.` : [],
-      element.type === 'service' && isUnique && isStopped !== words.includes('stopped')
+      element.type === 'service' &&
+      isUnique &&
+      isStopped !== (words.includes('stopped') || (words.includes('taken over') && hostIds.length === 0))
         ? `description: only it or the outline calls ${name} stopped.`
         : [],
     ].flat();
@@ -272,7 +279,6 @@ function outcome(now: Analysis, events: readonly ScenarioEvent[]): string[] {
       ? []
       : [`action: going back from ${name} is offered, but fails.`];
   }
-  // The repair of an element is offered even while something else keeps it down, so that repairs can come in any order.
   const isExplained = steps.some(
     ({ event, elementIds }) => event === now.events.length - 1 && elementIds.includes(elementId),
   );

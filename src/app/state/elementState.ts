@@ -52,7 +52,8 @@ export function stateOf(
       : roleNameIn(look, drawn);
   return {
     // A healthy secondary is a standby, and must not look like a failure.
-    access: mark?.isSecondary === true ? undefined : mark?.access,
+    // Neither must a mount that lacks access on only one of its servers.
+    access: mark?.isSecondary === true || (hostIds.length > 1 && mark?.access === 'none') ? undefined : mark?.access,
     trouble: loss ?? outage,
     // As in the picture, what is down has no role.
     role: loss ? undefined : name,

@@ -159,7 +159,8 @@ function toRow(part: RowPart, id: string, annotations: readonly AnnotationPart[]
     icon,
     label,
     details: [...part.details, ...annotations.map((one) => one.detail)].filter((detail) => detail !== ''),
-    state: part.isStandby === true ? standby : rowState(part, annotations, status.get(elementId) ?? {}),
+    state:
+      part.isStandby === true ? standby : rowState(part, annotations, { ...status.get(elementId), ...status.get(id) }),
     isStandby: part.isStandby === true,
     isGroup: part.isGroup === true,
     color,

@@ -40,6 +40,7 @@ export function lineLook(
     own === undefined ? usual : seriesColor(palette, own);
   if (meaning === 'plain') {
     const stroke = tint === undefined ? palette.ink : seriesColor(palette, tint);
+    if (isInterrupted) return { stroke, width, pattern: 'dotted' };
     return line === 'bold' ? { stroke, width: 2.6, pattern: 'solid' } : { stroke, width, pattern: line };
   }
   const pattern = isInterrupted ? 'dotted' : meaning === 'vote' || meaning === 'member' ? 'dashed' : 'solid';

@@ -300,7 +300,8 @@ function domainParts(domain: FailureDomain, context: DrawContext): DiagramPart[]
 }
 
 function serviceParts(service: Service, context: DrawContext): DiagramPart[] {
-  const { serverId, runs } = currentHost(service, context);
+  const { serverId } = currentHost(service, context);
+  const hostIds = activeHosts(service, context);
   const { id: elementId, name: label } = service;
   const layer = `service-${presetOf(service).layer}`;
   const details = [
@@ -316,7 +317,7 @@ function serviceParts(service: Service, context: DrawContext): DiagramPart[] {
     { elementId, section: 'service', icon: 'service', label, details, layer, docs },
     serverId,
     candidateServersOf(service),
-  ).map(activeOn(activeHosts(service, context)));
+  ).map(activeOn(hostIds));
   const use = {
     part: 'link',
     elementId,
@@ -342,7 +343,10 @@ function serviceParts(service: Service, context: DrawContext): DiagramPart[] {
     {
       part: 'mark',
       elementId,
-      access: runs && hasStorage(service, serverId, context) && !isCorrupted(service, context) ? 'read-write' : 'none',
+      access:
+        hostIds.some((id) => hasStorage(service, id, context)) && !isCorrupted(service, context)
+          ? 'read-write'
+          : 'none',
     },
   ];
 }

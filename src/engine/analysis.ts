@@ -30,6 +30,8 @@ export interface Analysis extends Structure {
   readonly defects: readonly Defect[];
   /** The same design in another scenario, by default with the same defects. */
   replay(events: readonly ScenarioEvent[], defects?: readonly Defect[]): Analysis;
+  /** Another design with the same defects, before any event. */
+  startOf(design: Design): Analysis;
   /** The independent groups. The first holds only the shared elements. Each group object is reused until an edit or event affects it. */
   readonly groups: readonly [GroupAnalysis, ...GroupAnalysis[]];
   /** The group that contains an element. For a shared or unknown element, the first group. */
@@ -88,6 +90,7 @@ export function createAnalyzer(context: AnalysisContext): Analyze {
           () =>
           (others, own = defects) =>
             analyze(design, others, own),
+        startOf: () => (other) => analyze(other, NO_EVENTS, defects),
         groups: () => [groupIn(split().shared), ...split().groups.map((group) => groupIn(group.design))],
         groupOf: () => (elementId) => groupIn(split().groupOf(elementId)?.design ?? split().shared),
         simulation: () => joinSimulations(analysis, analysis, context.behaviors),

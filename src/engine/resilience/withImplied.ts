@@ -25,7 +25,6 @@ import {
 import type { AssumedConnection } from '#kinds/contract/kindResilience.ts';
 import { resilienceOfKinds } from '#kinds/resilience.ts';
 import type { Analysis } from '../analysis.ts';
-import { engine } from '../editorEngine.ts';
 import { classOf } from './components.ts';
 
 /** After all drawn elements. Element ids have no plus sign, so the ids of implied ones are free. */
@@ -44,8 +43,8 @@ const NETWORKS = Object.fromEntries(
  * The analysis of a design together with what it leaves out and cannot work without: a site, storage that it only names, and the networks and links that its
  * servers and clients use. Otherwise these would never fail. The added elements are cached, so that an edit changes only its own group.
  */
-export function withImplied({ index, defects }: Analysis): Analysis {
-  return engine.analyze(completed(index), undefined, defects);
+export function withImplied({ index, startOf }: Analysis): Analysis {
+  return startOf(completed(index));
 }
 
 const completed = memoize((index: DesignIndex) => {

@@ -35,13 +35,13 @@ export function listStandbys(kinds: readonly Kind[], index: DesignIndex): readon
 export function standbyStates(kinds: readonly Kind[], analysis: Analysis): readonly StandbyState[] {
   return listStandbys(kinds, analysis.index).map((pair) => {
     const { element, production, standby, isConfigured } = pair;
-    const [own] = kinds.flatMap((kind) => kind.stateOf?.(element, analysis.groupOf(element.id)) ?? []);
-    const { hasTakenOver = false, isBehind } = own ?? {};
+    const group = analysis.groupOf(element.id);
+    const hasTakenOver = kinds.some((kind) => kind.stateOf?.(element, group)?.hasTakenOver);
     const obstacle = obstacleOf(pair, hasTakenOver, analysis);
     const phase =
       obstacle !== undefined ? 'lost' : hasTakenOver ? 'taken over' : needsStandby(pair, analysis) ? 'needed' : 'ready';
     const labels = [
-      ...(isBehind || riskOfTakeover(element, production, analysis) !== undefined
+      ...(pair.isBehind?.(group) || riskOfTakeover(element, production, analysis) !== undefined
         ? ['data loss unknown', ...takeoverLabels({ ...element, lagSeconds: undefined })]
         : takeoverLabels(element)),
       ...(isConfigured ? [] : ['assumed, not configured']),

@@ -3,9 +3,11 @@ import { patchElement } from '../../src/core/edits/edit.ts';
 import { memoize } from '../../src/core/lazy.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { SURVIVABLE } from '../../src/core/model/goal.ts';
+import { countedPoints } from '../../src/core/resilience/countedCutSets.ts';
 import { NO_DATA } from '../../src/core/resilience/report.ts';
 import { mainSubjects } from '../../src/core/resilience/reportRows.ts';
-import { findShortfalls } from '../../src/core/resilience/shortfalls.ts';
+import { findShortfalls, MINUTES_PER_YEAR } from '../../src/core/resilience/shortfalls.ts';
+import { diffFindings } from '../../src/core/rules/diffFindings.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
 import { dataMountOf, presetOf } from '../../src/kinds/common/index.ts';
@@ -29,6 +31,7 @@ const OFF: Record<string, Record<string, unknown>> = {
   mount: { standbyIds: [] },
 };
 
+const findingsOf = (design: Design) => engine.analyze(design).findings;
 const isDowntime = (figure: string) => figure.startsWith('unavailability');
 const isRto = (figure: string) => /rtoSeconds/i.test(figure);
 
@@ -56,7 +59,19 @@ const EXCEPTIONS: Record<string, (gain) => boolean> = {
   'A location or failure domain states a shared risk. Reports and goals say which ones a design does not specify.': ({
     element,
   }) => ['site', 'failure-domain'].includes(element.type) && element.sort !== 'switch',
-  'Removing what keeps a service from starting is a repair.': ({ was }) => was.unavailability === null,
+  'Removing what keeps a service from starting, or what an error or warning is about, is a repair.': ({
+    was,
+    field,
+    design,
+    less,
+  }) =>
+    was.unavailability === null ||
+    (field !== 'fencing' &&
+      diffFindings(findingsOf(design), findingsOf(less)).gone.some(({ severity }) => severity !== 'info')),
+  'What already stops with one of its servers gains nothing from a cluster, from further storage or from an unfenced standby.':
+    ({ element, was }) =>
+      countedPoints(was).includes(was.activeServerId) &&
+      (!['network', 'address'].includes(element.type) || was.failures.some(({ isUnfenced }) => isUnfenced)),
   'Fewer nodes have a shorter token timeout and need no quorum device vote, and fewer fence devices are tried in less time.':
     ({ lostTypes, figure }) =>
       isRto(figure) && ['member', 'quorum-device', 'fence-device'].some((type) => lostTypes.has(type)),
@@ -76,9 +91,11 @@ const EXCEPTIONS: Record<string, (gain) => boolean> = {
     Object.values(less.elements).some(({ ringNetworkIds }) => ringNetworkIds?.length === 1) &&
     Object.values(less.elements).filter(({ type, purpose }) => type === 'network' && purpose !== 'management')
       .length === 1,
-  'The fence-peer handler of DRBD pauses writes. Without it, a design is wrong in a way that meets no goal, or has DRBD quorum.':
+  'DRBD pauses writes for its peer and its fence-peer handler. Without that, the RPO is unknown, or it is an error unless there is quorum.':
     ({ element, field, figure, was, is }) =>
-      element.type === 'drbd-resource' && field === 'fencing' && (isRto(figure) || is[figure] > was[figure] * 0.95),
+      element.type === 'drbd-resource' &&
+      ['fencing', 'protocol'].includes(field) &&
+      (isRto(figure) || (was[figure] - is[figure]) * MINUTES_PER_YEAR < 2),
 };
 
 /** Each reduction costs an analysis, so the law tries this many for a design. `allReductions` tries all. */

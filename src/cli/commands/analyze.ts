@@ -23,7 +23,7 @@ type Format = (typeof FORMATS)[number];
 export const analyze: Command = {
   usage: 'analyze FILE… [--order 1|2|3] [--repaired] [--format text|json|html|open-psa] [-o FILE]',
   summary:
-    'Find the single points of failure and the minimal cut sets of each service, up to --order failures (default: 2), and estimate availability, RTO, RPO and capacity. Several files are compared, with the assumptions of the first. --repaired starts without the faults that an imported status shows.',
+    'Find the single points of failure and the minimal cut sets of each service, up to --order failures (default: 2), and estimate availability, RTO, RPO and capacity. Several files are compared. --repaired starts without the faults that an imported status shows.',
   run: async (args) => {
     const read = readArguments(args, {
       order: { type: 'string' },

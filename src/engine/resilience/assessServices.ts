@@ -43,6 +43,7 @@ export function assessServices(
   const start = group.withProbeCache();
   const outcomes = components.map(({ id: elementId }) => {
     const after = start.probe(eventOfComponent(elementId), 0);
+    const { failed, fenced } = after.simulation;
     const recoveryTime = createRecoveryTimer(group, after, assumptions);
     return subjects.map((subject): Outcome => {
       const status = statusOf(subject, after);
@@ -50,7 +51,7 @@ export function assessServices(
         elementId,
         status,
         recovery: isOutage(status) ? undefined : recoveryTime(subject),
-        lostIds: subject.serverIds.filter((id) => after.simulation.failed.has(id)),
+        lostIds: subject.serverIds.filter((id) => failed.has(id) && !fenced.has(id)),
       };
     });
   });

@@ -14,7 +14,7 @@ export interface Outcome {
   readonly elementId: ElementId;
   readonly status: ServiceStatus;
   readonly recovery: RecoveryTime | undefined;
-  /** The servers of the subject that are down. */
+  /** The servers of the subject that the failure itself takes down. */
   readonly lostIds: readonly ElementId[];
 }
 

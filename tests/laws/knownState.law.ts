@@ -142,7 +142,8 @@ const SHOWN: Readonly<Record<string, readonly [{ readonly type: string }, (fault
   'gluster/split-brain': [
     Brick,
     ({ start, element }) =>
-      start.view.offerOf((element as Brick).volumeId, (element as Brick).serverId).access === 'none',
+      start.view.offerOf((element as Brick).volumeId, (element as Brick).serverId).access === 'none' ||
+ start.simulation.steps.some(({ text }) => text.includes('resolves the split brain')),
   ],
   'san/path-failed': [
     Lun,

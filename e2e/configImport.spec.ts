@@ -55,6 +55,26 @@ test('the preview marks each line of a message as used, prose or left out', asyn
   await expect(lines).toHaveText([/^3left out/]);
 });
 
+test('the simulation starts with an imported fault, until it is marked as repaired', async ({ workbench, page }) => {
+  const status =
+    'root@oak:~# drbdadm status\nr0 role:Primary\n  disk:UpToDate\n  elm role:Secondary\n    peer-disk:Inconsistent\n';
+  await dropFiles(workbench.part(testIds.start), editedFiles({ status }));
+  await page.getByRole('button', { name: 'Replace design' }).click();
+  await workbench.openTab('Simulation');
+  const panel = workbench.part(testIds.failure);
+  await expect(panel).toContainText('The simulation starts with this fault.');
+  await panel.getByRole('button', { name: 'Simulate failure' }).click();
+  await expect(panel).toContainText('The replica of r0 on elm is Inconsistent.');
+
+  await workbench.openTab('Findings');
+  const finding = page.locator('[data-rule="drbd/disk-not-up-to-date"]');
+  await finding.getByRole('button', { name: /Mark all faults in the status as repaired/ }).click();
+  await page.getByRole('button', { name: 'Apply', exact: true }).click();
+  await expect(finding).toHaveCount(0);
+  await workbench.openTab('Simulation');
+  await expect(panel).toContainText('elm is promoted for r0.');
+});
+
 test('the preview starts with the faults that a status shows', async ({ workbench, page }) => {
   const status = 'root@oak:~# drbdadm status\nr0 role:Primary\n  disk:UpToDate\n  elm connection:StandAlone\n';
   await dropFiles(

@@ -91,6 +91,7 @@ export function summaryBlocks(facts: Facts): { readonly before: readonly Block[]
       ...(note ? [paragraph(note)] : []),
     ],
     after: [
+      ...describeFaults(facts),
       ...describeStopped(facts),
       ...describeSurvival(facts),
       ...describeDowntime(facts),
@@ -131,6 +132,15 @@ function describeDesign(facts: Facts): string {
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+function describeFaults({ analysis }: Facts): readonly Passage[] {
+  const messages = analysis.findings.flatMap(({ isObserved, effect, message }) =>
+    isObserved && effect ? message : [],
+  );
+  const more = messages.length > MAX_ERRORS ? [`These are the first ${MAX_ERRORS} of ${messages.length}.`] : [];
+  const text = [...messages.slice(0, MAX_ERRORS), ...more].join(' ');
+  return messages.length === 0 ? [] : [{ lead: 'What follows starts from the faults of the running system:', text }];
 }
 
 function describeStopped({ report }: Facts): readonly Passage[] {

@@ -52,3 +52,24 @@ test('quorate diff names the files that it could not compare', async ({ folder, 
   folder.writeAll('after', { ...RUNNING_CLUSTER, 'dlm.conf': 'enable_fencing=0\n' });
   expect((await quorate('diff before after')).err).toContain('after/dlm.conf: Not compared');
 });
+
+test('simulate, analyze and document start with an imported fault, unless it is repaired', async ({
+  folder,
+  quorate,
+}) => {
+  const status =
+    'root@oak:~# drbdadm status\nr0 role:Primary\n  disk:UpToDate\n  elm role:Secondary\n    peer-disk:Inconsistent\n';
+  folder.writeAll('files', { ...RUNNING_CLUSTER, status });
+  await quorate('import files -o a.quorate.json');
+  const resultsWith = async (option: string) => {
+    await quorate(`document a.quorate.json --sections summary -o a.md ${option}`);
+    return [
+      (await quorate(`simulate a.quorate.json --fail oak ${option}`)).out.includes('elm is promoted'),
+      /Single points of failure: oak/.test((await quorate(`analyze a.quorate.json --order 1 ${option}`)).out),
+      folder.read('a.md').includes('the failure of any one server'),
+      folder.read('a.md').includes('is Inconsistent on elm'),
+    ];
+  };
+  expect(await resultsWith('')).toEqual([false, true, false, true]);
+  expect(await resultsWith('--repaired')).toEqual([true, false, true, false]);
+});

@@ -143,7 +143,7 @@ const SHOWN: Readonly<Record<string, readonly [{ readonly type: string }, (fault
     Brick,
     ({ start, element }) =>
       start.view.offerOf((element as Brick).volumeId, (element as Brick).serverId).access === 'none' ||
- start.simulation.steps.some(({ text }) => text.includes('resolves the split brain')),
+      start.simulation.steps.some(({ text }) => text.includes('resolves the split brain')),
   ],
   'san/path-failed': [
     Lun,

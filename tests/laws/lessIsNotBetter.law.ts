@@ -96,6 +96,23 @@ const EXCEPTIONS: Record<string, (gain) => boolean> = {
       element.type === 'drbd-resource' &&
       ['fencing', 'protocol'].includes(field) &&
       (isRto(figure) || (was[figure] - is[figure]) * MINUTES_PER_YEAR < 2),
+  'What is left with one copy or one server cannot have a split brain. Its downtime rises instead.': ({
+    figure,
+    was,
+    is,
+  }) =>
+    figure === 'rpoSeconds' &&
+    was.failures.some(({ status }) => status === 'split-brain') &&
+    is.unavailability > was.unavailability,
+  'Storage that is in no site counts as remote from servers that are in one. Without it, they need one site fewer.': ({
+    lostTypes,
+    design,
+  }) =>
+    ['export', 'mount', 'lun'].some((type) => lostTypes.has(type)) &&
+    reportOf(design).implied.length > 0 &&
+    reportOf(design).components.some((one) => one.class === 'site'),
+  'The loss of each node pauses the others for some minutes a year in all.': ({ lostTypes, figure, was, is }) =>
+    isDowntime(figure) && lostTypes.has('member') && (was[figure] - is[figure]) * MINUTES_PER_YEAR < 5,
 };
 
 /** Each reduction costs an analysis, so the law tries this many for a design. `allReductions` tries all. */

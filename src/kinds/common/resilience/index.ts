@@ -19,6 +19,7 @@ import { isBonded } from '../model/links/links.ts';
 import { directUsersOf, tiersOf } from '../model/services/dependencies.ts';
 import { otherSoftwareOf } from '../model/services/otherFailover.ts';
 import { groupOf } from '../model/services/serviceGroups.ts';
+import { isCloned } from '../model/services/servicePlacement.ts';
 import { switchesOf } from '../model/links/switchesOf.ts';
 import { activeHosts } from '../simulation/currentHost.ts';
 import { lockPhases } from './lockPhases.ts';
@@ -55,9 +56,13 @@ export const resilience: KindResilience = {
   isDegraded: ({ serverIds }, { index, simulation: { failed } }) =>
     serverIds.some((id) => failed.has(id) || index.by(Address, 'serverId', id).some((link) => failed.has(link.id))),
   recoveryPhases: (recovery) => [...recoveryPhases(recovery), ...lockPhases(recovery), ...takeoverPhases(recovery)],
-  // Two instances of a service without data do no harm to each other.
-  isUnfenced: ({ subject, moves, after }) =>
-    subject.storageIds.length > 0 && moves.some(({ element }) => otherSoftwareOf(element, after.index)?.lacksFencing),
+  // Two instances do no harm to each other if they have no data, or are meant to run at the same time.
+  isUnfenced: ({ subject, moves, after: { index } }) =>
+    subject.storageIds.length > 0 &&
+    moves.some(
+      ({ element }) =>
+        isA(Service, element) && !isCloned(element, index) && otherSoftwareOf(element, index)?.lacksFencing,
+    ),
 };
 
 function isNeeded(box: Box, index: DesignIndex): boolean {

@@ -58,13 +58,7 @@ export function comparisonSections(designs: readonly NamedReport[]): Section[] {
 
 const DESIGN_ROWS: readonly Row[] = [
   ...serviceRows('Worst service: ', mainSubjects),
-  [
-    'Single points of failure',
-    (report) =>
-      [...new Set(mainSubjects(report).flatMap((one) => one.singlePointsOfFailure))]
-        .map(createNameLookup(report))
-        .join(', ') || 'none',
-  ],
+  ['Single points of failure', (report) => namePoints(report).join(', ') || 'none'],
   ['Cut sets that lose data', (report) => countCutSets(report, 'data-lost')],
   ['Cut sets that cause a split brain', (report) => countCutSets(report, 'split-brain')],
   ['Servers', ({ components }) => String(components.filter((one) => one.class === 'server').length)],
@@ -114,6 +108,18 @@ function serviceRows(prefix: string, pick: (report: ResilienceReport) => readonl
       formatDuration,
     ),
   ];
+}
+
+/** They include an implied site, so that no design looks better for not naming its own. */
+function namePoints(report: ResilienceReport): readonly string[] {
+  const [main, nameOf] = [mainSubjects(report), createNameLookup(report)];
+  const sites = main
+    .flatMap(({ id }) => siteLossesOf(id, report))
+    .filter(
+      ({ siteId, outcome }) =>
+        report.implied.some(({ id }) => id === siteId) && !['continues', 'failover'].includes(outcome),
+    );
+  return [...new Set(main.flatMap((one) => one.singlePointsOfFailure))].map(nameOf).concat(sites[0]?.siteName ?? []);
 }
 
 function siteLossesOf(id: string, { siteLosses }: ResilienceReport): readonly SiteLoss[] {

@@ -205,14 +205,14 @@ describe('the change in downtime', () => {
   const design = templateNamed('postgresql-drbd');
   const downtimeOf = (earlier, later) => summarizeInputs(input(earlier), input(later)).downtime;
 
-  test('has the figures of the comparison, and says why they differ from those of one design', () => {
-    const later = { ...converted(design, 'nas'), assumptions: { manualRecoverySeconds: 1 } };
+  test('has the figures of the comparison, and says that the assumptions differ', () => {
+    const later = { ...converted(design, 'nas'), assumptions: { manualRecoveryHours: 2 } };
     const reports = compareResilience([design, later], 2).map((report) => ({ name: '', report }));
     const { rows } = comparisonSections(reports)[0].blocks.find(({ type }) => type === 'table');
     const [, from, to] = rows.find(([label]) => label === 'Worst service: downtime per year');
     const [trend, terms] = downtimeOf(design, later);
     expect(trend).toContain(`from ${from} to ${to} per year.`);
-    expect(terms).toMatch(/like for like.*assumptions of the earlier design\..*One implied site/);
+    expect(terms).toBe('The assumptions differ between the earlier design and the later design.');
   });
 
   test('follows a service that has lost its standby', () => {

@@ -139,6 +139,9 @@ test('a failure that splits a card of identical clients gets its own layout, wit
   const design = withGlusterClients(templateNamed('glusterfs'), 8);
   const client = Object.values(design.elements).findLast(({ type }) => type === 'server')!;
   const { svg, warnings } = await render(design, { style: 'workbench', fail: [client.id] });
-  expect(warnings).toEqual([expect.stringContaining('not where they are in the healthy figure')]);
+  expect(warnings).toEqual([
+    expect.stringContaining('gluster/replica-2-without-arbiter'),
+    expect.stringContaining('not where they are in the healthy figure'),
+  ]);
   expect(svg).toContain(`id="group-${client.id}"`);
 });

@@ -58,7 +58,9 @@ function drawnClients(design: Design): string[] {
     const rows = reports.flatMap(({ services }) =>
       services.filter((one) => one.id === id && one.availability !== null),
     );
-    const values = rows.map(({ rpoSeconds }) => String(rpoSeconds));
+    // Whether a partition splits the clients does depend on where they are.
+    const whole = rows.filter(({ failures }) => failures.every(({ status }) => status !== 'split-brain'));
+    const values = whole.map(({ rpoSeconds }) => String(rpoSeconds));
     return new Set(values).size > 1 ? `The RPO of ${name} depends on its clients: ${values.join(', ')}.` : [];
   });
 }

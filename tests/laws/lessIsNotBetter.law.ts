@@ -3,16 +3,14 @@ import { patchElement } from '../../src/core/edits/edit.ts';
 import { memoize } from '../../src/core/lazy.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { SURVIVABLE } from '../../src/core/model/goal.ts';
-import { countedPoints } from '../../src/core/resilience/countedCutSets.ts';
 import { NO_DATA } from '../../src/core/resilience/report.ts';
 import { mainSubjects } from '../../src/core/resilience/reportRows.ts';
-import { findShortfalls, MINUTES_PER_YEAR } from '../../src/core/resilience/shortfalls.ts';
-import { diffFindings } from '../../src/core/rules/diffFindings.ts';
+import { findShortfalls } from '../../src/core/resilience/shortfalls.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
-import { dataMountOf, presetOf } from '../../src/kinds/common/index.ts';
 import { variantFor } from './designFacts.ts';
 import type { Law } from './laws.ts';
+import { isRealGain } from './realGains.ts';
 import { reportOf } from './reportOf.ts';
 
 /** For each type of element, the values that turn a safeguard off. */
@@ -29,90 +27,6 @@ const OFF: Record<string, Record<string, unknown>> = {
   box: { availabilityPercent: undefined },
   service: { standbyIds: [], failoverBy: 'keepalived' },
   mount: { standbyIds: [] },
-};
-
-const findingsOf = (design: Design) => engine.analyze(design).findings;
-const isDowntime = (figure: string) => figure.startsWith('unavailability');
-const isRto = (figure: string) => /rtoSeconds/i.test(figure);
-
-/** The gains that are real, because what is removed is neither a safeguard nor needed, or because it has a price. */
-const EXCEPTIONS: Record<string, (gain) => boolean> = {
-  'A service, tier or box is work or a dependency. Without it, less has to start and less has to work.': ({
-    lostTypes,
-  }) => ['service', 'tier', 'box'].some((type) => lostTypes.has(type)),
-  'A service that leaves a resource group no longer delays the others.': ({ element, figure, was }) =>
-    element.type === 'service' && was.id !== element.id && (was.role === 'service' || isRto(figure)),
-  'Static content can be on each server, and a service that keeps no data needs no storage.': ({
-    lostTypes,
-    is,
-    less,
-  }) =>
-    ['mount', 'drbd-volume', 'lun'].some((type) => lostTypes.has(type)) &&
-    (is.reasons.rpoSeconds === NO_DATA ||
-      Object.values(less.elements).some(
-        (one) =>
-          one.type === 'service' &&
-          presetOf(one).data === 'static' &&
-          !dataMountOf(one, one.serverId, engine.analyze(less).index) &&
-          is.role !== 'service',
-      )),
-  'A location or failure domain states a shared risk. Reports and goals say which ones a design does not specify.': ({
-    element,
-  }) => ['site', 'failure-domain'].includes(element.type) && element.sort !== 'switch',
-  'Removing what keeps a service from starting, or what an error or warning is about, is a repair.': ({
-    was,
-    field,
-    design,
-    less,
-  }) =>
-    was.unavailability === null ||
-    (field !== 'fencing' &&
-      diffFindings(findingsOf(design), findingsOf(less)).gone.some(({ severity }) => severity !== 'info')),
-  'What already stops with one of its servers gains nothing from a cluster, from further storage or from an unfenced standby.':
-    ({ element, was }) =>
-      countedPoints(was).includes(was.activeServerId) &&
-      (!['network', 'address'].includes(element.type) || was.failures.some(({ isUnfenced }) => isUnfenced)),
-  'Fewer nodes have a shorter token timeout and need no quorum device vote, and fewer fence devices are tried in less time.':
-    ({ lostTypes, figure }) =>
-      isRto(figure) && ['member', 'quorum-device', 'fence-device'].some((type) => lostTypes.has(type)),
-  'The RTO is that of the failures that are survived. Where fewer are, the downtime rises, and an RTO goal names them.':
-    ({ figure, was, is }) =>
-      isRto(figure) && is.singlePointsOfFailure.some((id) => !was.singlePointsOfFailure.includes(id)),
-  'The failure with the longest pause was that of the element itself.': ({ figure, was, less }) =>
-    figure === 'worstRtoSeconds' &&
-    was.worstRtoCauseId !== null &&
-    !was.worstRtoCauseId.includes(':') &&
-    !less.elements[was.worstRtoCauseId],
-  'If Corosync and the clients share their only network, the loss of a link causes a failover instead of an outage.': ({
-    lostTypes,
-    less,
-  }) =>
-    lostTypes.has('network') &&
-    Object.values(less.elements).some(({ ringNetworkIds }) => ringNetworkIds?.length === 1) &&
-    Object.values(less.elements).filter(({ type, purpose }) => type === 'network' && purpose !== 'management')
-      .length === 1,
-  'DRBD pauses writes for its peer and its fence-peer handler. Without that, the RPO is unknown, or it is an error unless there is quorum.':
-    ({ element, field, figure, was, is }) =>
-      element.type === 'drbd-resource' &&
-      ['fencing', 'protocol'].includes(field) &&
-      (isRto(figure) || (was[figure] - is[figure]) * MINUTES_PER_YEAR < 2),
-  'What is left with one copy or one server cannot have a split brain. Its downtime rises instead.': ({
-    figure,
-    was,
-    is,
-  }) =>
-    figure === 'rpoSeconds' &&
-    was.failures.some(({ status }) => status === 'split-brain') &&
-    is.unavailability > was.unavailability,
-  'Storage that is in no site counts as remote from servers that are in one. Without it, they need one site fewer.': ({
-    lostTypes,
-    design,
-  }) =>
-    ['export', 'mount', 'lun'].some((type) => lostTypes.has(type)) &&
-    reportOf(design).implied.length > 0 &&
-    reportOf(design).components.some((one) => one.class === 'site'),
-  'The loss of each node pauses the others for some minutes a year in all.': ({ lostTypes, figure, was, is }) =>
-    isDowntime(figure) && lostTypes.has('member') && (was[figure] - is[figure]) * MINUTES_PER_YEAR < 5,
 };
 
 /** Each reduction costs an analysis, so the law tries this many for a design. `allReductions` tries all. */
@@ -144,15 +58,12 @@ function reductionsOf(design: Design) {
 
 function violationsBy({ element, field, label, reduce }, design: Design): string[] {
   const less = reduce();
-  const lostTypes = new Set(Object.values(design.elements).flatMap(({ id, type }) => (less.elements[id] ? [] : type)));
   const open = (before, after) =>
-    gains(before, after).filter(
-      (gain) =>
-        !Object.values(EXCEPTIONS).some((applies) => applies({ ...gain, element, field, lostTypes, design, less })),
-    );
+    gains(before, after).filter((gain) => !isRealGain({ ...gain, element, field, design, less }));
   let found = open(reportOf(design), reportOf(less));
   // Redundancy shows its worth only in pairs of failures.
-  if (found.some(({ figure }) => isDowntime(figure))) found = open(pairReportOf(design), pairReportOf(less));
+  if (found.some(({ figure }) => figure.startsWith('unavailability')))
+    found = open(pairReportOf(design), pairReportOf(less));
   return found.map(
     ({ figure, was, is }) => `${label} improves ${figure} of ${was.name} from ${was[figure]} to ${is[figure]}.`,
   );
@@ -179,6 +90,6 @@ function gains(before, after) {
       ...SURVIVABLE.filter((loss) => old.includes(`${was.id} ${loss}`) && !now.includes(`${was.id} ${loss}`)).map(
         (loss) => `survives-${loss}`,
       ),
-    ].map((figure) => ({ figure, was, is, after }));
+    ].map((figure) => ({ figure, was, is }));
   });
 }

@@ -1,4 +1,5 @@
 import type { Effect } from '#core/model/defect.ts';
+import { kindOf } from '#formats/pacemaker/agents.ts';
 import type { Primitive } from '#formats/pacemaker/pacemakerConfig.ts';
 import { quoted } from '#formats/config/source.ts';
 import type { Filesystem, Mount, Server } from '#kinds/common/index.ts';
@@ -52,6 +53,9 @@ export function importFilesystem(
   const device = isBlock && !isLocal ? resolveDevice(scope, source, user) : undefined;
   const filesystemOn = (below: Device): Filesystem => scope.devices.filesystem(below, request.fsType, at);
   const storage = onNetwork ?? (device && filesystemOn(device));
+  // Without the lock manager among the resources, OCFS2 can only be on its own cluster stack.
+  const hasDlm = scope.graph.families.some(({ primitives }) => primitives.some((one) => kindOf(one) === 'dlm'));
+  if (device && fsType === 'ocfs2' && !hasDlm) draft.set(filesystemOn(device), 'clusterStack', 'o2cb', at);
   if (device) scope.storage.connect(device.storage, servers, at);
   if (isLocal) draft.report(at, `${id} is a clone, so ${quoted(source)} was assumed to be a local disk of each node.`);
   const mounts = family.clone

@@ -9,7 +9,7 @@ test.each(sample(spreadTemplates, everyNth(13, 2)))('the laws hold for %s', (_, 
 });
 
 test.each(sample(spreadTemplates, ([name]) => name === 'postgresql-drbd'))(
-  'nothing that is taken from %s improves it',
+  'the laws hold for every removal from %s',
   (_, make) => {
     expect(allReductions(make())).toEqual([]);
   },

@@ -77,14 +77,19 @@ function recoveryCopy(design: Design): string[] {
   if (findings.some(({ ruleId }) => ruleId === 'common/production-needs-standby')) return [];
   const plain = engine.remove(design, [...pairs.map(({ element }) => element.id), ...spare]);
   const [without, own] = compareResilience([plain, design], 1).map(mainSubjects);
-  const worst = (services) => Math.max(0, ...services.map(({ unavailability }) => unavailability ?? 1));
+  const factor = Math.max(
+    ...['unavailability', 'unavailabilityWithSiteLoss'].map((key) => {
+      const worst = (services) => Math.max(0, ...services.map((one) => one[key] ?? 1));
+      return worst(own) / worst(without);
+    }),
+  );
   const isSound =
     findings.every(({ severity }) => severity === 'info') && pairs.every(({ element }) => element.takeoverMinutes);
-  const hasGain = own!.some((one) => (one.unavailabilityWithTakeover ?? 1) < one.unavailability!);
+  const hasGain = own!.some(
+    (one) => (one.unavailabilityWithSiteLossAndTakeover ?? 1) < one.unavailabilityWithSiteLoss!,
+  );
   return [
-    ...(worst(own) > worst(without) * 1.001
-      ? [`The copy raises the downtime by a factor of ${worst(own) / worst(without)}.`]
-      : []),
+    ...(factor > 1.001 ? [`The copy raises the downtime by a factor of ${factor}.`] : []),
     ...(isSound && !hasGain ? ['No downtime with the takeover is given.'] : []),
   ];
 }

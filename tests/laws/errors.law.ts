@@ -7,6 +7,7 @@ import { isOutage } from '../../src/core/resilience/serviceStatus.ts';
 import { isBlocking } from '../../src/core/rules/runRules.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { Member } from '../../src/kinds/cluster/index.ts';
+import { Address, Mount, worksByItself } from '../../src/kinds/common/index.ts';
 import type { Law } from './laws.ts';
 import { reportOf } from './reportOf.ts';
 
@@ -65,10 +66,13 @@ export const law: Law = (design) => {
     const servers = groups.flatMap(({ index }) => index.elements.filter(({ type }) => type === 'server'));
     const memberServerId = analysis.index.find(Member, elementId)?.serverId;
     const isRemoteLink = analysis.index.get(elementId)?.type === 'subnet';
+    // A mount of storage that services use has no figures of its own.
+    const mount = isConditional(ruleId) ? analysis.index.find(Mount, elementId) : undefined;
     const isShown = {
       // What cannot start on a standby server turns the loss of the active one into an outage.
       start: () =>
         isDown ||
+        (mount !== undefined && !worksByItself(mount, engine.simulate(design).groupOf(elementId))) ||
         (subjects.some(
           ({ reasons }) =>
             reasons.rtoSeconds?.includes('does not recover') ||
@@ -93,7 +97,9 @@ export const law: Law = (design) => {
               text.includes(' fences ') && (elementIds.includes(elementId) || elementIds[0] === memberServerId),
           ),
     };
-    const claims = ruleId in EXCEPTIONS ? [] : claimsOf(ruleId);
+    // If all addresses of a network agree, only its subnet is wrong, and the servers reach each other.
+    const isOnlySubnet = ruleId === 'common/ip-version-mismatch' && versionsIn(design, elementId) === 1;
+    const claims = ruleId in EXCEPTIONS || isOnlySubnet ? [] : claimsOf(ruleId);
     return [
       ...(report.defects.some((one) => one.message === message) ? [] : [`${ruleId} is not named by the analysis.`]),
       ...(simulation.defects.some((one) => one.message === message)
@@ -105,3 +111,9 @@ export const law: Law = (design) => {
     ];
   });
 };
+
+function versionsIn(design, addressId: string): number {
+  const { index } = engine.analyze(design);
+  const addresses = index.by(Address, 'networkId', index.find(Address, addressId)?.networkId ?? '');
+  return new Set(addresses.map(({ ip }) => ip.includes(':'))).size;
+}

@@ -25,7 +25,7 @@ export function isRealGain({ figure, was, is, element, field, design, less }): b
     // Static content can be on each server, a service without data needs no storage, and a mount without an address has no clients.
     (lost('mount', 'drbd-volume', 'lun') &&
       (is.reasons.rpoSeconds === NO_DATA || (is.role !== 'service' && hasLocalContent(less)))) ||
-    (design.elements[was.id].type === 'mount' && was.id !== element.id && losesAddress(design, less)) ||
+    (design.elements[was.id].type === 'mount' && losesAddress(design, less)) ||
     // A location or failure domain states a shared risk. Reports and goals say which ones a design does not specify.
     (['site', 'failure-domain'].includes(element.type) && element.sort !== 'switch') ||
     // Storage that is in no site counts as remote from servers that are in one.
@@ -34,15 +34,20 @@ export function isRealGain({ figure, was, is, element, field, design, less }): b
     was.unavailability === null ||
     (field !== 'fencing' && isRepair(design, less)) ||
     // What already stops with one of its servers gains nothing from a cluster, from further storage or from an unfenced standby.
-    (countedPoints(was).includes(was.activeServerId) &&
-      (!['network', 'address'].includes(element.type) || was.failures.some(({ isUnfenced }) => isUnfenced))) ||
+    (countedPoints(was).some((id) => design.elements[id]?.type === 'server') &&
+      (linksOf(is, less) >= linksOf(was, design) ||
+        !['network', 'address'].includes(element.type) ||
+        was.failures.some(({ isUnfenced }) => isUnfenced))) ||
     // A redundant part costs a pause: for its own failure, for its share of the token timeout, for its vote, or for its attempt to fence.
     (lost('member', 'quorum-device', 'fence-device', 'san-path') && isRto) ||
     (lost('member', 'san-path') && minutes < 5) ||
     (figure === 'worstRtoSeconds' && design.elements[was.worstRtoCauseId] && !less.elements[was.worstRtoCauseId]) ||
     // DRBD pauses writes for its peer and its fence-peer handler. Without that, the RPO is unknown, or it is an error unless there is quorum.
     (element.type === 'drbd-resource' && ['fencing', 'protocol'].includes(field) && (isRto || minutes < 2)) ||
+    // DRBD quorum stops a node that fencing would keep safe as well.
+    (field === 'quorum' && element.fencing !== 'dont-care') ||
     // The RTO is that of the failures that are survived. Where fewer are, the downtime rises, and an RTO goal names them.
+    (isRto && is.unavailability > was.unavailability * 1.01) ||
     (isRto && is.singlePointsOfFailure.some((id) => !was.singlePointsOfFailure.includes(id))) ||
     // What is left with one copy or one server cannot have a split brain. Its downtime rises instead.
     (figure === 'rpoSeconds' &&
@@ -55,13 +60,20 @@ export function isRealGain({ figure, was, is, element, field, design, less }): b
   );
 }
 
+/** How many links and networks, drawn or implied, are single points of failure. */
+function linksOf({ singlePointsOfFailure }, design: Design): number {
+  const { components } = reportOf(design);
+  return components.filter((one) => ['link', 'network'].includes(one.class!) && singlePointsOfFailure.includes(one.id))
+    .length;
+}
+
 function hasLocalContent(design: Design): boolean {
   const { index } = engine.analyze(design);
   return index.all(Service).some((one) => presetOf(one).data === 'static' && !dataMountOf(one, one.serverId, index));
 }
 
 function losesAddress(design: Design, less: Design): boolean {
-  return Object.values(design.elements).some(({ followsId }) => followsId && !less.elements[followsId]);
+  return Object.values(design.elements).some(({ id, followsId }) => followsId && !less.elements[id]?.followsId);
 }
 
 function isPartlyInSites(design: Design): boolean {

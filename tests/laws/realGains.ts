@@ -49,6 +49,8 @@ export function isRealGain({ figure, was, is, element, field, design, less }): b
     // The RTO is that of the failures that are survived. Where fewer are, the downtime rises, and an RTO goal names them.
     (isRto && is.unavailability > was.unavailability * 1.01) ||
     (isRto && is.singlePointsOfFailure.some((id) => !was.singlePointsOfFailure.includes(id))) ||
+    // The typical failure is that of a server which is already out of use. The status shows that.
+    (figure === 'rtoSeconds' && was.status === 'available' && is.status === 'degraded') ||
     // What is left with one copy or one server cannot have a split brain. Its downtime rises instead.
     (figure === 'rpoSeconds' &&
       was.failures.some(({ status }) => status === 'split-brain') &&

@@ -51,10 +51,9 @@ export function isRealGain({ figure, was, is, element, field, design, less }): b
     (isRto && is.singlePointsOfFailure.some((id) => !was.singlePointsOfFailure.includes(id))) ||
     // The typical failure is that of a server which is already out of use. The status shows that.
     (figure === 'rtoSeconds' && was.status === 'available' && is.status === 'degraded') ||
-    // What is left with one copy or one server cannot have a split brain. Its downtime rises instead.
-    (figure === 'rpoSeconds' &&
-      was.failures.some(({ status }) => status === 'split-brain') &&
-      is.unavailability > was.unavailability) ||
+    // What is left with one copy, one server or one writer cannot have a split brain. Its downtime rises instead, or a client is down.
+    (was.failures.some(({ status }) => status === 'split-brain') &&
+      ((figure === 'rpoSeconds' && is.unavailability > was.unavailability) || clientsIn(less) < clientsIn(design))) ||
     // If Corosync and the clients share their only network, the loss of a link causes a failover instead of an outage.
     (lost('network') &&
       left.some(({ ringNetworkIds }) => ringNetworkIds?.length === 1) &&
@@ -66,6 +65,11 @@ export function isRealGain({ figure, was, is, element, field, design, less }): b
 function linksOf({ singlePointsOfFailure }, design: Design): number {
   const { components } = reportOf(design);
   return components.filter((one) => ['link', 'network'].includes(one.class!) && singlePointsOfFailure.includes(one.id))
+    .length;
+}
+
+function clientsIn(design: Design): number {
+  return reportOf(design).services.filter(({ role, availability }) => role === 'client' && availability !== null)
     .length;
 }
 

@@ -17,6 +17,7 @@ import { generate } from '../support/generate.ts';
 const designs = [
   ...[...engine.templates, ...productionExamples].map(({ id }) => [id, () => designOf(id)]),
   ['names with markup', change('nas', { 'filer-nas1': { name: '<a b="&">' }, 'service-imap': { name: ' ' } })],
+  ['a pair without fencing', change('drbd-single-primary', { 'cluster-kolab': { fencing: 'off' } })],
   ['a service that is down from the start', change('nas', { 'export-kolab': { clientIds: [] } })],
 ];
 
@@ -74,7 +75,9 @@ function faultTreeOf(model, components) {
 
 test.skipIf(!hasTools('scram'))('SCRAM gives the same probability for tiers as k-of-n gates', () => {
   for (const model of generate(tierModels, sampleRuns(20, 5), 56)) {
-    const { services, components } = analyzeResilience(engine.analyze(tierDesign(model).design), 3);
+    // The model has no implied networks and links.
+    const design = { ...tierDesign(model).design, assumptions: { networkMtbfHours: 0, linkMtbfHours: 0 } };
+    const { services, components } = analyzeResilience(engine.analyze(design), 3);
     const { staticUnavailability, truncationBound } = services.find(({ role }) => role === 'users');
     const output = withFolder((folder) => {
       writeFileSync(join(folder, 'model.xml'), faultTreeOf(model, components));

@@ -3,6 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { simulateDesign } from '../../../src/api/simulateDesign.ts';
+import { markRepaired } from '../../../src/core/edits/markRepaired.ts';
 import type { Design } from '../../../src/core/model/design.ts';
 import { isA } from '../../../src/core/model/element.ts';
 import type { CibPrimitive } from '../../../src/formats/pacemaker/cib.ts';
@@ -118,11 +119,13 @@ export function compareWithPacemaker(cib: string, design: Design): Outcome[] {
         );
       })
       .map(({ id }) => id);
+  // crm_simulate brings all nodes up, and every start succeeds. Without a catalog, the fail counts and scores stay, as they do for it.
+  const repaired = markRepaired(design, new Map());
   let before = new Map<string, string[]>();
   let state = healthy;
   return [undefined, ...nodes.keys()].flatMap((lostId): Outcome[] => {
     const lost = lostId && nodes.get(lostId)!;
-    const { placements, caveats } = simulateDesign(design, lostId ? { fail: [lostId] } : {});
+    const { placements, caveats } = simulateDesign(repaired, lostId ? { fail: [lostId] } : {});
     const ours = new Map<string, string[]>();
     for (const { elementId, serverIds } of placements)
       for (const id of primitivesOf(design.elements[elementId] as Mount | Service))

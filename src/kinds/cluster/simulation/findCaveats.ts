@@ -1,5 +1,5 @@
 import { createDisjointSets } from '#core/model/disjointSets.ts';
-import type { ElementId } from '#core/model/element.ts';
+import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import { joinFirstNames } from '#core/rules/formatNames.ts';
@@ -32,8 +32,20 @@ interface Doubt {
   readonly resourceIds: readonly string[];
 }
 
+export function findCaveats(context: ViewContext): readonly Caveat[] {
+  return [...unsimulatedStatements(context), ...context.index.elements.flatMap(lockManagerCaveats)];
+}
+
+/** The files of a cluster do not show whether the hosts start DLM at boot. */
+function lockManagerCaveats({ id, imported }: ElementBase): readonly Caveat[] {
+  const message = 'The simulation assumes that no lock manager runs outside the cluster.';
+  return (imported?.mistakes ?? []).flatMap(({ ruleId, effect, file, line }) =>
+    ruleId === 'cluster/lock-manager-missing' && effect ? { message, elementIds: [id], origin: { file, line } } : [],
+  );
+}
+
 /** Warns of imported statements that are not simulated but are tied by constraints to a mount, a service or other storage. */
-export function findCaveats({ index, managed }: ViewContext): readonly Caveat[] {
+function unsimulatedStatements({ index, managed }: ViewContext): readonly Caveat[] {
   return index.all(Cluster).flatMap((cluster) => {
     if (!importedCibOf(cluster)) return [];
     const memberIds = index

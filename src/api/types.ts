@@ -93,6 +93,7 @@ export interface Defect {
       | 'fakes-fencing'
       | 'corrupts-data'
       | 'risks-data'
+      | 'risks-split-brain'
       | 'strands-data'
       | 'starts-down'
       | 'starts-unfenced'

@@ -6,7 +6,6 @@ import type { Design } from '#core/model/design.ts';
 import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
-import { fixDesign } from '#core/rules/fixDesign.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import { isBlocking } from '#core/rules/runRules.ts';
 import type { Engine } from '#engine/addRules.ts';
@@ -67,11 +66,7 @@ export function changeStorage(
   const keyOf = (finding: Finding): string => `${finding.ruleId} ${finding.elementId}`;
   const known = new Set(before.findings.map(keyOf));
   const wants = (finding: Finding): boolean => finding.severity !== 'info' && !known.has(keyOf(finding));
-  const { design: fixed, left } = fixDesign(builder.design, {
-    runChecks: (one) => engine.analyze(one).findings,
-    newId,
-    wants,
-  });
+  const { design: fixed, left } = engine.applySafeFixes(builder.design, { newId, wants });
   const error = left.find((finding) => wants(finding) && isBlocking(finding));
   if (error) return fail(`This would cause an error: ${error.message}`);
   const added = Object.values(fixed.elements).filter(({ id }) => !index.get(id));

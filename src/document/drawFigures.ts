@@ -46,7 +46,7 @@ interface Drawn {
 }
 
 export function createIllustrator(
-  { engine, analysis, examples }: Facts,
+  { engine, analysis, healthy: { defects }, examples }: Facts,
   page: Room,
   layOut: LayOut,
   onFigure: () => void,
@@ -54,12 +54,18 @@ export function createIllustrator(
   const { design } = analysis;
   const { width: pageWidth } = page;
   const inWorkbench = new Set<string>();
+  const observed = new Set(analysis.findings.flatMap(({ isObserved, message }) => (isObserved ? message : [])));
+  const faults = defects.filter(({ message, effect }) => effect && observed.has(message));
+  const captionOf = ({ view: { caption, name }, scenario }: Figure): string => {
+    const usual = faults.length > 0 ? 'The running system, with its faults' : 'The design in normal operation';
+    return caption?.trim() || `${name ?? (scenario === '' ? usual : 'The design after a failure')}.`;
+  };
   const figureFor = (view: View): Figure =>
     figureOf(
       engine,
       withoutFootnotes(design, view),
       { ...view, pageWidth: Math.floor(pageWidth) },
-      { hasBadges: false },
+      { hasBadges: false, ...(faults.length > 0 && { faults }) },
     );
   const withMarks = (diagram: Diagram, { style }: Figure): Diagram =>
     patchDiagram(
@@ -187,10 +193,4 @@ function withoutFootnotes(design: Design, { appearance }: View): Design {
         rest,
         annotated.map((element) => ({ ...element, note: '' })),
       );
-}
-
-function captionOf({ view: { caption, name }, scenario }: Figure): string {
-  return (
-    caption?.trim() || `${name ?? (scenario === '' ? 'The design in normal operation' : 'The design after a failure')}.`
-  );
 }

@@ -1,3 +1,4 @@
+import type { Defect } from '#core/model/defect.ts';
 import { once } from '#core/lazy.ts';
 import { describeDefects } from '#core/model/defect.ts';
 import { describeScenario } from '#core/model/describeScenario.ts';
@@ -34,6 +35,8 @@ export interface Figure {
 
 /** What replaces the view's own values. */
 export interface FigureOptions {
+  /** The faults of a running system, which a figure without a scenario is to show. */
+  readonly faults?: readonly Defect[];
   readonly style?: DrawingStyle | undefined;
   readonly events?: readonly ScenarioEvent[] | undefined;
   readonly only?: readonly ElementId[] | undefined;
@@ -55,7 +58,8 @@ export function figureOf(engine: FigureEngine, design: Design, view: View, optio
     only = view.selection,
   } = options;
   // Without a scenario, a figure shows the design as it is meant, and badges mark its errors.
-  const analysis = events.length === 0 ? engine.analyze(design) : engine.simulate(design, events);
+  const analysis =
+    events.length === 0 ? engine.analyze(design, undefined, options.faults) : engine.simulate(design, events);
   const draw = (state: Analysis, hasBadges: boolean): Diagram => {
     const whole = engine.draw(state, hasBadges ? undefined : NO_FINDINGS, view);
     return only === undefined ? whole : (drawPart(whole, state.index, only) ?? emptyPart(whole));

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { changeStorage } from '#convert/changeStorage.ts';
 import { mountedStorageAt } from '#convert/mountedStorageAt.ts';
 import { patchElement } from '#core/edits/edit.ts';
+import { applySafeFixes } from '../../src/engine/safeFixes.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { engine } from '#engine/engine.ts';
@@ -319,13 +320,21 @@ test('a network for clients stays, although only the former storage used it', ()
   expect(elementsOf(after, 'address').filter(({ networkId }) => networkId === 'network-storage')).toHaveLength(2);
 });
 
+/** The engine with other findings for every design that has a LUN. */
+function findingOnSan(findingsOf) {
+  const runChecks = (one) => (elementsOf(one, 'lun').length === 0 ? engine.analyze(one).findings : findingsOf(one));
+  return {
+    ...engine,
+    applySafeFixes: (one, options) => applySafeFixes(one, { ...options, runChecks }, engine.analyze),
+  };
+}
+
 test('a conversion that would cause an error is refused', () => {
   const design = designOf('nas');
   const finding = { ruleId: 'test/no-lun', elementId: 'lun', severity: 'error', message: 'No LUNs.', fixes: [] };
-  const analyze = (one) => (elementsOf(one, 'lun').length === 0 ? engine.analyze(one) : { findings: [finding] });
   const type = storageTypes.find(({ id }) => id === 'san');
   const result = changeStorage(
-    { ...engine, analyze },
+    findingOnSan(() => [finding]),
     design,
     { elementId: 'cluster-kolab', type },
     sequentialIds(design.elements),
@@ -345,10 +354,9 @@ test.each([
   const design = designOf('nas');
   const fix = { label: 'Rename', edit: (one) => ({ ...one, title: 'Fixed' }) };
   const finding = { ruleId: 'test/title', elementId: 'lun', severity, message: 'Rename it.', fix };
-  const analyze = (one) =>
-    elementsOf(one, 'lun').length === 0 ? engine.analyze(one) : { findings: one.title === 'Fixed' ? [] : [finding] };
+  const checked = findingOnSan((one) => (one.title === 'Fixed' ? [] : [finding]));
   const wanted = { elementId: 'cluster-kolab', type: storageTypes.find(({ id }) => id === 'san') };
-  expect(changeStorage({ ...engine, analyze }, design, wanted, sequentialIds(design.elements)).value.title).toBe(title);
+  expect(changeStorage(checked, design, wanted, sequentialIds(design.elements)).value.title).toBe(title);
 });
 
 test('an OS disk stays when its data moves away', () => {

@@ -1,16 +1,19 @@
 // Removing a safeguard, or something that clients need, never improves a figure or meets a goal.
+import { hash } from 'node:crypto';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import { memoize } from '../../src/core/lazy.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { SURVIVABLE } from '../../src/core/model/goal.ts';
+import { printDesign } from '../../src/core/model/printDesign.ts';
 import { NO_DATA } from '../../src/core/resilience/report.ts';
 import { mainSubjects } from '../../src/core/resilience/reportRows.ts';
 import { findShortfalls } from '../../src/core/resilience/shortfalls.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
+import { isFull } from '../support/full.ts';
 import { variantFor } from './designFacts.ts';
 import type { Law } from './laws.ts';
-import { isRealGain } from './realGains.ts';
+import { whyReal } from './realGains.ts';
 import { reportOf } from './reportOf.ts';
 
 /** For each type of element, the values that turn a safeguard off. */
@@ -29,17 +32,24 @@ const OFF: Record<string, Record<string, unknown>> = {
   mount: { standbyIds: [] },
 };
 
-/** Each reduction costs an analysis, so the law tries this many for a design. `allReductions` tries all. */
+/** Each reduction costs an analysis, so the law tries this many for a design, unless the run is full. */
 const TRIED = 3;
 
 export const law: Law = (design) => {
+  if (isFull) return allReductions(design);
   const all = reductionsOf(design);
   const first = variantFor(design, [...all.keys()]) ?? 0;
   const step = Math.ceil(all.length / TRIED);
   return all.filter((_, at) => at % step === first % step).flatMap((one) => violationsBy(one, design));
 };
 
-export const allReductions: Law = (design) => reductionsOf(design).flatMap((one) => violationsBy(one, design));
+/** Many examples are the same design. */
+const known = new Map<string, readonly string[]>();
+
+export const allReductions: Law = (design) =>
+  known.getOrInsertComputed(hash('sha256', printDesign(design)), () =>
+    reductionsOf(design).flatMap((one) => violationsBy(one, design)),
+  );
 
 function reductionsOf(design: Design) {
   if (mainSubjects(reportOf(design)).length === 0) return [];
@@ -59,29 +69,41 @@ function reductionsOf(design: Design) {
 function violationsBy({ element, field, label, reduce }, design: Design): string[] {
   const less = reduce();
   const open = (before, after) =>
-    gains(before, after).filter((gain) => !isRealGain({ ...gain, element, field, design, less }));
+    gains(before, after).filter((gain) => !whyReal({ ...gain, element, field, design, less }));
   let found = open(reportOf(design), reportOf(less));
   // Redundancy shows its worth only in pairs of failures.
   if (found.some(({ figure }) => figure.startsWith('unavailability')))
     found = open(pairReportOf(design), pairReportOf(less));
   return found.map(
-    ({ figure, was, is }) => `${label} improves ${figure} of ${was.name} from ${was[figure]} to ${is[figure]}.`,
+    ({ figure, was, is }) =>
+      `${label} improves ${figure} of ${was.name} from ${valueOf(was, figure)} to ${valueOf(is, figure)}.`,
   );
 }
 
 const pairReportOf = memoize((design: Design) => analyzeResilience(engine.simulate(design), 2));
 
-const FIGURES = ['unavailability', 'unavailabilityWithSiteLoss', 'rtoSeconds', 'worstRtoSeconds', 'rpoSeconds'];
+const FIGURES = [
+  'unavailability',
+  'unavailabilityWithSiteLoss',
+  'rtoSeconds',
+  'worstRtoSeconds',
+  'rtoGoal',
+  'rpoSeconds',
+];
 
 /** Reports round to two digits. */
 const PRECISION = 0.01;
+
+/** `rtoGoal` is the strictest RTO goal that the service meets. */
+function valueOf(service, figure: string): number {
+  if (figure === 'rtoGoal') return service.missedFailovers.length > 0 ? Infinity : valueOf(service, 'worstRtoSeconds');
+  return figure === 'rpoSeconds' && service.reasons.rpoSeconds === NO_DATA ? 0 : (service[figure] ?? Infinity);
+}
 
 function gains(before, after) {
   const missedIn = (report) =>
     findShortfalls({ survives: SURVIVABLE }, report).map((one) => `${one.service.id} ${one.criterion}`);
   const [old, now] = [before, after].map(missedIn);
-  const valueOf = (service, figure) =>
-    figure === 'rpoSeconds' && service.reasons.rpoSeconds === NO_DATA ? 0 : (service[figure] ?? Infinity);
   return mainSubjects(before).flatMap((was) => {
     const is = mainSubjects(after).find(({ id }) => id === was.id);
     if (!is) return [];

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { designOf } from '../support/designOf.ts';
 import { everyNth, sample } from '../support/full.ts';
 import { violationsOf } from './laws.ts';
 import { allReductions } from './lessIsNotBetter.law.ts';
@@ -8,9 +9,6 @@ test.each(sample(spreadTemplates, everyNth(13, 2)))('the laws hold for %s', (_, 
   expect(violationsOf(make())).toEqual([]);
 });
 
-test.each(sample(spreadTemplates, ([name]) => name === 'postgresql-drbd'))(
-  'the laws hold for every removal from %s',
-  (_, make) => {
-    expect(allReductions(make())).toEqual([]);
-  },
-);
+test('nothing that is taken from a pair improves it', () => {
+  expect(allReductions(designOf('postgresql-drbd'))).toEqual([]);
+});

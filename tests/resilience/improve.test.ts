@@ -235,7 +235,10 @@ describe('a goal that is out of reach', () => {
   });
 
   test('names the longest phase of the RTO, and adds no hardware that does not help', () => {
-    const { steps, limits } = improve(designOf('postgresql-drbd'), { maxRtoSeconds: 5 });
+    const { steps, limits } = improve(
+      change(() => designOf('postgresql-drbd'), { 'address-alice-client': { linkType: 'bond' } })(),
+      { maxRtoSeconds: 5 },
+    );
     expect(limits).toEqual([expect.stringContaining('The longest phase is')]);
     expect(steps.every(({ after }) => after.worstRtoSeconds! < 61)).toBe(true);
   });

@@ -107,3 +107,24 @@ test('improve leaves an error whose fix check --fix refuses', () => {
   expect(result.limits).toContainEqual(expect.stringContaining('no safe automatic fix'));
   expect(api.analyze(design, { order: 1 }).services[0].singlePointsOfFailure).toContain('server-alice');
 });
+
+test('an RTO goal is not met by removing a link monitor', () => {
+  const [address] = engine.analyze(designOf('postgresql-drbd')).index.all({ type: 'floating-address' });
+  const monitored = changed('postgresql-drbd', {
+    [address.id]: { monitor: 'ethmonitor' },
+    'address-alice-client': { interfaceName: 'eno1' },
+    'address-bob-client': { interfaceName: 'eno1' },
+  });
+  const missesIn = (design, maxRtoSeconds) => findShortfalls({ maxRtoSeconds }, reportOf(design)).length;
+  expect([missesIn(monitored, 90), missesIn(monitored, 70)]).toEqual([0, 1]);
+  expect([missesIn(designOf('postgresql-drbd'), 90), missesIn(designOf('postgresql-drbd'), 70)]).toEqual([1, 1]);
+});
+
+test('DRBD without fencing or quorum has the downtime of its split brains, and no RTO', () => {
+  const [fenced, unfenced] = [
+    designOf('drbd-two-sites'),
+    changed('drbd-two-sites', { 'drbd-groupware': { fencing: 'dont-care' } }),
+  ].map((design) => reportOf(design).services[0]);
+  expect(minutes(unfenced.unavailability - fenced.unavailability)).toBe(25);
+  expect([unfenced.rtoSeconds, unfenced.rpoSeconds]).toEqual([null, null]);
+});

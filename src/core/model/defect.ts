@@ -26,6 +26,7 @@ const STATES = [
  * - `fakes-fencing`: it reports success without stopping its target, so no further fencing level is tried;
  * - `corrupts-data`: the data is corrupted even without a failure;
  * - `risks-data`: a failure corrupts the data or loses an unknown amount of it;
+ * - `risks-split-brain`: a server that is cut off goes on writing, and nothing keeps an outdated copy from taking over;
  * - `strands-data`: the data stays on the preferred server, which implies `prevents-failover` and `risks-data`.
  */
 export const EFFECTS = [
@@ -36,6 +37,7 @@ export const EFFECTS = [
   'fakes-fencing',
   'corrupts-data',
   'risks-data',
+  'risks-split-brain',
   'strands-data',
   ...STATES,
 ] as const;
@@ -91,6 +93,7 @@ const CONSEQUENCES: Readonly<Partial<Record<Effect, string>>> = {
   'fakes-fencing': 'Fencing with this device does not stop the node.',
   'corrupts-data': 'The data is corrupted.',
   'risks-data': 'A failure can lose an unknown amount of data.',
+  'risks-split-brain': 'A server that is cut off can cause a split brain.',
   'strands-data': 'No other server has the data, so there is no failover.',
 };
 

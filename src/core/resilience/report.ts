@@ -71,7 +71,7 @@ export interface SingleFailure {
   readonly status: ServiceStatus;
   /** How long the failure interrupts the service. Null if the service does not come back by itself. */
   readonly interruptionSeconds: number | null;
-  /** Present for a failover that nothing fences. It can corrupt the data, so the figures count it as a split brain. */
+  /** Present for a failover or an isolation that nothing fences. It can corrupt the data, so the figures count it as a split brain. */
   readonly isUnfenced?: true;
   /** Present if an operator can end the outage by switching to a standby: the stated takeover time, or else that of a manual recovery. */
   readonly takeoverSeconds?: number;
@@ -148,6 +148,8 @@ export interface ServiceResilience {
   /** The component whose failure causes `worstRtoSeconds`. */
   readonly worstRtoCauseId: ElementId | null;
   readonly worstRtoPhases: readonly RecoveryPhase[];
+  /** The single points of failure that affect only its active server, such as an unmonitored link. They miss an RTO goal. Empty without a worst RTO. */
+  readonly missedFailovers: readonly ElementId[];
   readonly rpoSeconds: number | null;
   readonly reasons: Partial<
     Readonly<Record<'unavailability' | 'rtoSeconds' | 'worstRtoSeconds' | 'rpoSeconds', string>>

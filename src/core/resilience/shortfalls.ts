@@ -40,6 +40,8 @@ export function findShortfalls(goal: Goal, report: ResilienceReport): readonly S
     const figures = [
       ['downtime', goal.maxDowntimeMinutes, unavailability === null ? null : unavailability * MINUTES_PER_YEAR],
       ['rto', goal.maxRtoSeconds, worstRtoSeconds],
+      // Otherwise a design would meet the goal by giving up a slow failover.
+      ['rto', goal.maxRtoSeconds, service.missedFailovers.length > 0 ? null : 0],
       ['rpo', goal.maxRpoSeconds, reasons.rpoSeconds === NO_DATA ? 0 : rpoSeconds],
     ] as const;
     const isUnknown: Readonly<Record<Survivable, boolean>> = {

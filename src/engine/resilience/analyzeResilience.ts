@@ -22,7 +22,7 @@ import { classOf, describeComponents, isPlaceholderHardware } from './components
 import { dependencyWarnings } from './dependencyWarnings.ts';
 import { recoverFrom, type Comeback } from './recoverFrom.ts';
 import { searchGroup, searchSize } from './searchGroup.ts';
-import { isStandby, reportSubjectsOf, type ReportSubject } from './subjects.ts';
+import { isStandby, reportSubjectsOf, unfencedIsolationsOf, type ReportSubject } from './subjects.ts';
 import { describeImpliedSite, isOfImpliedSite, withImplied } from './withImplied.ts';
 
 export type Order = 1 | 2 | 3;
@@ -65,7 +65,10 @@ export function analyzeResilience(
     const splitIds = search.cutSets
       .flat()
       .flatMap(({ elementIds, status }) => (status === 'split-brain' && elementIds.length === 1 ? elementIds : []));
-    const own = describeComponents(group, assumptions, splitIds);
+    const own = describeComponents(group, assumptions, [
+      ...splitIds,
+      ...reportSubjectsOf(group.paths).flatMap((subject) => unfencedIsolationsOf(subject, group)),
+    ]);
     for (const component of own) if (!isOfImpliedSite(component.id)) components.set(component.id, component);
     const names = formatNames(reportSubjectsOf(group.paths).map(({ element }) => element));
     if (search.order < order) {

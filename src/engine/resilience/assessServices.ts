@@ -1,6 +1,8 @@
 import { memoizeText } from '#core/lazy.ts';
+import { ancestorsOf } from '#core/model/ancestorsOf.ts';
 import type { Assumptions } from '#core/model/assumptions.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
+import { isA } from '#core/model/element.ts';
 import { countedCutSets } from '#core/resilience/countedCutSets.ts';
 import {
   componentReliability,
@@ -14,13 +16,13 @@ import { truncationBound } from '#core/resilience/faultTree.ts';
 import type { Component, ServiceResilience, SingleFailure } from '#core/resilience/report.ts';
 import { isOutage } from '#core/resilience/serviceStatus.ts';
 import { eventOfComponent } from '#core/simulation/isolations.ts';
-import { tiersOf } from '#kinds/common/index.ts';
+import { Server, tiersOf } from '#kinds/common/index.ts';
 import type { GroupAnalysis } from '../groupAnalysis.ts';
 import { recoveryObjectives, withoutBounds, type Outcome } from './recoveryObjectives.ts';
 import { createRecoveryTimer } from './recoveryTime.ts';
 import type { GroupSearch } from './searchGroup.ts';
 import { statusOf } from './serviceStatus.ts';
-import { nameOfSubject, reportSubjectsOf, roleOf, type ReportSubject } from './subjects.ts';
+import { nameOfSubject, reportSubjectsOf, roleOf, unfencedIsolationsOf, type ReportSubject } from './subjects.ts';
 import { isOfImpliedSite } from './withImplied.ts';
 
 type Assessment = Omit<ServiceResilience, 'group'>;
@@ -41,17 +43,24 @@ export function assessServices(
   const subjects = reportSubjectsOf(group.paths);
   // Assess one component at a time, so that only one simulated state is in memory.
   const start = group.withProbeCache();
+  const splitIds = subjects.map((subject) => unfencedIsolationsOf(subject, group));
+  const serverOf = memoizeText((id) => ancestorsOf(group.index, id).find((one) => isA(Server, one))?.id ?? id);
   const outcomes = components.map(({ id: elementId }) => {
     const after = start.probe(eventOfComponent(elementId), 0);
     const { failed, fenced } = after.simulation;
     const recoveryTime = createRecoveryTimer(group, after, assumptions);
-    return subjects.map((subject): Outcome => {
+    const down = [...failed].filter((id) => !fenced.has(id));
+    const hit = new Set(down.flatMap((id) => (fenced.has(serverOf(id)) ? [] : serverOf(id))));
+    return subjects.map((subject, at): Outcome => {
       const status = statusOf(subject, after);
+      const recovery = isOutage(status) ? undefined : recoveryTime(subject);
       return {
         elementId,
         status,
-        recovery: isOutage(status) ? undefined : recoveryTime(subject),
-        lostIds: subject.serverIds.filter((id) => failed.has(id) && !fenced.has(id)),
+        recovery,
+        isUnfenced: recovery?.isUnfenced === true || splitIds[at]?.includes(elementId) === true,
+        lostIds: subject.serverIds.filter((id) => down.includes(id)),
+        hitIds: subject.serverIds.filter((id) => hit.has(id)),
       };
     });
   });
@@ -76,13 +85,13 @@ export function assessServices(
         reliabilityFor(id, true).failuresPerHour > 0 ? [[id, takeoverSeconds(subject, id)]] : [],
       ),
     );
-    const failures = own.map(({ elementId, status: after, recovery }): SingleFailure => {
+    const failures = own.map(({ elementId, status: after, recovery, isUnfenced }): SingleFailure => {
       const seconds = takeovers.get(elementId);
       return {
         elementId,
         status: after,
         interruptionSeconds: recovery?.seconds ?? null,
-        ...(recovery?.isUnfenced && { isUnfenced: true }),
+        ...(isUnfenced && { isUnfenced }),
         ...(seconds !== undefined && { takeoverSeconds: seconds }),
       };
     });
@@ -92,8 +101,8 @@ export function assessServices(
         ? undefined
         : estimateDowntime(
             counted,
-            own.flatMap(({ elementId, recovery }) =>
-              recovery && !recovery.isUnfenced ? { componentId: elementId, ...recovery } : [],
+            own.flatMap(({ elementId, recovery, isUnfenced }) =>
+              recovery && !isUnfenced ? { componentId: elementId, ...recovery } : [],
             ),
             (id) => {
               const [plain, seconds] = [reliabilityFor(id, hasSiteLoss), takeovers.get(id)];

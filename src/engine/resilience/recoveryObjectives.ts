@@ -16,12 +16,16 @@ export interface Outcome {
   readonly recovery: RecoveryTime | undefined;
   /** The servers of the subject that the failure itself takes down. */
   readonly lostIds: readonly ElementId[];
+  /** Those servers, and the ones that lose a part such as a link or a disk. */
+  readonly hitIds: readonly ElementId[];
+  readonly isUnfenced: boolean;
 }
 
 type Typical = Pick<ServiceResilience, 'activeServerId' | 'rtoSeconds' | 'rtoPhases' | 'rpoSeconds' | 'reasons'>;
-type Objectives = Typical & Pick<ServiceResilience, 'worstRtoSeconds' | 'worstRtoCauseId' | 'worstRtoPhases'>;
+type Objectives = Typical &
+  Pick<ServiceResilience, 'worstRtoSeconds' | 'worstRtoCauseId' | 'worstRtoPhases' | 'missedFailovers'>;
 
-const NO_WORST = { worstRtoSeconds: null, worstRtoCauseId: null, worstRtoPhases: [] } as const;
+const NO_WORST = { worstRtoSeconds: null, worstRtoCauseId: null, worstRtoPhases: [], missedFailovers: [] } as const;
 const NO_BOUNDS = { rtoSeconds: null, rtoPhases: [], rpoSeconds: null, ...NO_WORST } as const;
 
 /**
@@ -38,17 +42,18 @@ export function recoveryObjectives(
     'required' in subject ? compositeObjectives(subject, group, outcomes) : ownObjectives(subject, group, outcomes);
   const rated = outcomes.filter(({ elementId }) => components.get(elementId)?.unavailability !== 0);
   const split = components.get(rated.find(({ status }) => status === 'split-brain')?.elementId ?? '');
-  if (split || outcomes.some(({ recovery }) => recovery?.isUnfenced)) {
+  if (split || outcomes.some(({ isUnfenced }) => isUnfenced)) {
     const why = split ? `One failure causes a split brain: ${split.name}.` : UNFENCED;
     return { ...typical, ...NO_BOUNDS, reasons: { rtoSeconds: why, rpoSeconds: why, ...typical.reasons } };
   }
   const first = outcomes.find(({ elementId }) => elementId === typical.activeServerId);
   if (!first?.recovery) return { ...typical, ...NO_WORST };
   // Otherwise a design would get a better figure by giving up its slowest failover.
-  const blocked = rated.find(
-    ({ recovery, lostIds }) =>
-      !recovery && lostIds.includes(typical.activeServerId) && lostIds.length < subject.serverIds.length,
-  );
+  const missedFor = (ids: 'lostIds' | 'hitIds'): readonly Outcome[] =>
+    rated.filter(
+      (one) => !one.recovery && one[ids].includes(typical.activeServerId) && one[ids].length < subject.serverIds.length,
+    );
+  const [blocked] = missedFor('lostIds');
   if (blocked) {
     const worstRtoSeconds = `It does not recover automatically from the loss of ${components.get(blocked.elementId)?.name}, although one of its servers is left.`;
     return { ...typical, ...NO_WORST, reasons: { ...typical.reasons, worstRtoSeconds } };
@@ -60,6 +65,8 @@ export function recoveryObjectives(
     worstRtoSeconds: secondsOf(worst),
     worstRtoCauseId: worst.elementId,
     worstRtoPhases: worst.recovery?.phases ?? [],
+    // The services behind the users or a tier answer for their own servers.
+    missedFailovers: 'required' in subject ? [] : missedFor('hitIds').map(({ elementId }) => elementId),
   };
 }
 

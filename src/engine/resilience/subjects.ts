@@ -4,6 +4,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import type { SubjectRole } from '#core/resilience/report.ts';
 import { formatQualifiedName } from '#core/rules/formatNames.ts';
+import { isolationId } from '#core/simulation/isolations.ts';
 import type { PathContext } from '#core/storage/offer.ts';
 import {
   belongsToEnd,
@@ -105,4 +106,11 @@ export function nameOfSubject({ element }: ReportSubject, { index }: PathContext
 /** The server, filer or controller that runs a subject. Undefined for storage that nothing serves. */
 export function hostOf(subject: ServiceSubject | StorageSubject, view: ViewContext): ElementId | undefined {
   return 'served' in subject ? subject.served.hostsIn(view)[0] : currentHost(subject.element, view).serverId;
+}
+
+/** The isolations of servers that a finding makes a split brain for a subject, whichever side wins in the simulation. */
+export function unfencedIsolationsOf(subject: ReportSubject, { simulation }: ViewContext): readonly string[] {
+  return ('required' in subject ? subject.required : [subject])
+    .filter(({ element }) => simulation.effects['risks-split-brain'].has(element.id))
+    .flatMap(({ serverIds }) => serverIds.map((elementId) => isolationId({ elementId })));
 }

@@ -37,6 +37,10 @@ function predicateOf(shortfall: Shortfall, nameOf: NameOf, isOne: boolean): stri
       : `${has} storage whose switches are unknown, so their loss cannot be analyzed.`;
   }
   const { criterion, actual, limit } = shortfall;
+  if (criterion === 'rto' && actual === null && service.missedFailovers.length > 0) {
+    const causes = service.missedFailovers.map(nameOf).join(' or ');
+    return `${does} not fail over after a failure of ${causes}, so the outage lasts until the repair; the goal is an RTO of ${limit} s.`;
+  }
   if (actual === null) {
     const { rtoSeconds, worstRtoSeconds = rtoSeconds, rpoSeconds } = service.reasons;
     return `${has} no known ${criterion.toUpperCase()}. ${criterion === 'rto' ? worstRtoSeconds : rpoSeconds}`;

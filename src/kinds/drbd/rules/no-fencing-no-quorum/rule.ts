@@ -14,6 +14,7 @@ export const rule = defineRule({
   title: 'Automatic failover without fencing or quorum',
   severity: 'error',
   labSeverity: 'warning',
+  effect: 'risks-split-brain',
   remedy: 'Set a fencing policy, or enable DRBD quorum with three servers.',
   sources: [
     { title: 'ocf_linbit_drbd(7), fencing' },

@@ -68,8 +68,9 @@ test('simulate, analyze and document start with an imported fault, unless it is 
       /Single points of failure: oak/.test((await quorate(`analyze a.quorate.json --order 1 ${option}`)).out),
       folder.read('a.md').includes('the failure of any one server'),
       folder.read('a.md').includes('is Inconsistent on elm'),
+      folder.read('a-figure-1.svg').includes('>inconsistent<'),
     ];
   };
-  expect(await resultsWith('')).toEqual([false, true, false, true]);
-  expect(await resultsWith('--repaired')).toEqual([true, false, true, false]);
+  expect(await resultsWith('')).toEqual([false, true, false, true, true]);
+  expect(await resultsWith('--repaired')).toEqual([true, false, true, false, false]);
 });

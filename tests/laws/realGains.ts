@@ -5,7 +5,7 @@ import { NO_DATA } from '../../src/core/resilience/report.ts';
 import { MINUTES_PER_YEAR } from '../../src/core/resilience/shortfalls.ts';
 import { diffFindings } from '../../src/core/rules/diffFindings.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { dataMountOf, presetOf, Service } from '../../src/kinds/common/index.ts';
+import { dataMountOf, floatingAddressesOf, groupOf, presetOf, Service } from '../../src/kinds/common/index.ts';
 import { reportOf } from './reportOf.ts';
 
 /**
@@ -20,6 +20,7 @@ export function whyReal({ figure, was, is, element, field, design, less }): stri
   const left = Object.values(less.elements);
   const newPoints = is.singlePointsOfFailure.filter((id) => !was.singlePointsOfFailure.includes(id));
   const reasons = {
+    'A design with an error meets no goal.': () => /^(rtoGoal|survives)/.test(figure) && hasErrors(less),
     'A service, tier or box is work or a dependency.': () => lost('service', 'tier', 'box'),
     'A service that leaves a group no longer delays the others.': () =>
       element.type === 'service' && was.id !== element.id && (was.role === 'service' || isRto),
@@ -27,7 +28,7 @@ export function whyReal({ figure, was, is, element, field, design, less }): stri
       lost('mount', 'drbd-volume', 'lun') &&
       (is.reasons.rpoSeconds === NO_DATA || (is.role !== 'service' && hasLocalContent(less))),
     'A mount without an address has no clients.': () =>
-      design.elements[was.id].type === 'mount' && losesAddress(design, less),
+      design.elements[was.id].type === 'mount' && addressesOf(was.id, less) < addressesOf(was.id, design),
     'A location or failure domain states a shared risk.': () =>
       ['site', 'failure-domain'].includes(element.type) && element.sort !== 'switch',
     'Storage that is in no site counts as remote from servers that are in one.': () =>
@@ -36,16 +37,31 @@ export function whyReal({ figure, was, is, element, field, design, less }): stri
     'A redundant part costs a pause: for its failure, its share of the token timeout, its vote, or its attempt to fence.':
       () =>
         (lost('member', 'quorum-device', 'fence-device', 'san-path') && isRto) ||
-        (lost('member', 'san-path') && minutes < 5),
+        (lost('member', 'san-path', 'fence-device') && minutes < 5),
     'The longest pause was that for the failure of the element itself.': () =>
       isRto && figure !== 'rtoSeconds' && design.elements[was.worstRtoCauseId] && !less.elements[was.worstRtoCauseId],
     'Protocol A does not wait for the peer, and has no RPO.': () =>
       element.type === 'drbd-resource' && field === 'protocol' && is.rpoSeconds === null && (isRto || minutes < 2),
-    'DRBD has both quorum and fencing, and one of them keeps it safe.': () =>
-      element.type === 'drbd-resource' &&
-      ['fencing', 'quorum'].includes(field) &&
-      element.fencing !== 'dont-care' &&
-      element.quorum !== 'off',
+    'Two safeguards prevent a split brain, and one remains.': () =>
+      (element.type === 'drbd-resource' &&
+        ['fencing', 'quorum'].includes(field) &&
+        element.fencing !== 'dont-care' &&
+        element.quorum !== 'off') ||
+      (['noQuorumPolicy', 'waitForAll'].includes(field) && element.fencing === 'on') ||
+      field === 'serverQuorum',
+    'With two replicas, client quorum makes the first one indispensable. Without it, the volume has an error and meets no goal.':
+      () => field === 'quorumType' && element.setSize === 2,
+    'The switch of an iSCSI fabric still counts without its network.': () =>
+      element.type === 'network' &&
+      Object.values(design.elements).some((one) => one.type === 'san-switch' && one.networkId === element.id),
+    'A location can be cut off only from something outside it.': () =>
+      lost('server') &&
+      was.failures.some(
+        ({ elementId }) =>
+          /^isolate:/.test(elementId) &&
+          design.elements[elementId.slice(8)]?.type === 'site' &&
+          !is.failures.some((one) => one.elementId === elementId),
+      ),
     'The RTO covers the failures that are survived, and fewer are. A goal may ignore only those that no failover could cover.':
       () => isRto && newPoints.length > 0,
     'The typical failure is that of a server which is already out of use.': () =>
@@ -57,14 +73,24 @@ export function whyReal({ figure, was, is, element, field, design, less }): stri
       lost('network') &&
       left.some(({ ringNetworkIds }) => ringNetworkIds?.length === 1) &&
       left.filter(({ type, purpose }) => type === 'network' && purpose !== 'management').length === 1,
-    'What already stops with a server gains nothing from a cluster, further storage or an unfenced standby.': () =>
-      countedPoints(was).some((id) => design.elements[id]?.type === 'server') &&
+    'What stops with a server either way gains nothing from a cluster, further storage or an unfenced standby.': () =>
+      stopsWithServer(was, design) &&
+      stopsWithServer(is, less) &&
       (linksOf(is, less) >= linksOf(was, design) ||
         !['network', 'address'].includes(element.type) ||
         was.failures.some(({ isUnfenced }) => isUnfenced)),
-    'It removes the cause of an error or warning.': () => field !== 'fencing' && isRepair(design, less),
+    'It removes the cause of an error or warning, and is no safeguard against a split brain.': () =>
+      !(field === 'fencing' || (field === 'quorumType' && !hasErrors(design))) && isRepair(design, less),
   };
   return Object.entries(reasons).find(([, applies]) => applies())?.[0];
+}
+
+function stopsWithServer(service, design: Design): boolean {
+  return countedPoints(service).some((id) => design.elements[id]?.type === 'server');
+}
+
+function hasErrors(design: Design): boolean {
+  return engine.analyze(design).findings.some(({ severity }) => severity === 'error');
 }
 
 /** How many links and networks, drawn or implied, are single points of failure. */
@@ -84,8 +110,10 @@ function hasLocalContent(design: Design): boolean {
   return index.all(Service).some((one) => presetOf(one).data === 'static' && !dataMountOf(one, one.serverId, index));
 }
 
-function losesAddress(design: Design, less: Design): boolean {
-  return Object.values(design.elements).some(({ id, followsId }) => followsId && !less.elements[id]?.followsId);
+function addressesOf(id: string, design: Design): number {
+  const { index } = engine.analyze(design);
+  const group = groupOf(id, index);
+  return group ? floatingAddressesOf(group, index).length : 0;
 }
 
 function isPartlyInSites(design: Design): boolean {

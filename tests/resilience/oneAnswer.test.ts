@@ -128,3 +128,29 @@ test('DRBD without fencing or quorum has the downtime of its split brains, and n
   expect(minutes(unfenced.unavailability - fenced.unavailability)).toBe(25);
   expect([unfenced.rtoSeconds, unfenced.rpoSeconds]).toEqual([null, null]);
 });
+
+test('clients do not follow keepalived without a virtual IP address', () => {
+  const bare = without('postgresql-drbd', ({ type }) => type === 'floating-address');
+  const effectsWith = (failoverBy) =>
+    engine
+      .simulate(change(() => bare, { 'service-postgresql': { failoverBy } })())
+      .defects.map(({ effect }) => effect?.type);
+  expect(effectsWith('keepalived')).toContain('loses-clients');
+  expect(effectsWith('vsphere')).not.toContain('loses-clients');
+});
+
+test('GlusterFS gains nothing by letting a minority of its replicas write', () => {
+  const volume = { form: 'replicate', quorumType: 'default', serverQuorum: 'off' };
+  const design = changed('gluster-arbiters', { 'gluster-volume-files': volume });
+  const [rack] = engine.analyze(design).index.all({ type: 'site' });
+  const crowded = change(() => design, { 'server-gluster2': { siteId: rack.id } });
+  const [safe, unsafe] = [crowded(), change(crowded, { 'gluster-volume-files': { quorumType: 'none' } })()].map((one) =>
+    reportOf(one).services.find(({ role }) => role === 'storage'),
+  );
+  expect(safe.singlePointsOfFailure).toContain(rack.id);
+  expect(unsafe.failures.find(({ elementId }) => elementId === rack.id)).toMatchObject({
+    status: 'degraded',
+    isUnfenced: true,
+  });
+  expect(unsafe.unavailability).toBeGreaterThan(safe.unavailability);
+});

@@ -13,7 +13,7 @@ import type { CompositeSubject } from './subjects.ts';
 /** The start of the reason for a loss that is limited only by a backup. */
 export const NO_COPY = 'No complete copy of its data exists';
 
-export const UNFENCED = 'It fails over without fencing, which can end in a split brain.';
+export const UNFENCED = 'It goes on without fencing or quorum, which can end in a split brain.';
 
 /** The seconds of writes that storage loses if a server or site never comes back. Remote copies do not count. */
 export function storageLoss(storageId: ElementId, lostId: ElementId, healthy: ViewContext): Estimate {

@@ -30,7 +30,7 @@ export const CLIENT_NOTE =
   'The figures of a client include the failures of its own server. Those of its storage do not.';
 
 export const UNFENCED_NOTE =
-  'Without fencing, a server that seems lost may still write, so the figures count that as a split brain.';
+  'Without fencing or quorum, a server that seems lost may still write, so the figures count that as a split brain.';
 
 /** The most components that are listed for a service. The JSON output lists all. */
 const MAX_RANKED = 5;

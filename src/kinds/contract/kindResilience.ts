@@ -77,7 +77,7 @@ export interface KindResilience {
   isDegraded?(subject: Subject, view: ViewContext): boolean;
   /** Consecutive recovery phases. A `stall` phase runs in parallel with the others. */
   recoveryPhases?(recovery: Recovery): readonly RecoveryPhase[];
-  /** True if the subject moves although nothing makes sure that its old server has stopped. */
+  /** True if the subject goes on although neither fencing nor quorum makes sure that the lost servers have stopped. */
   isUnfenced?(recovery: Recovery): boolean;
   peerLossPhases?(serverId: ElementId, recovery: Recovery): readonly RecoveryPhase[];
   /** Why losing the server can lose an unknown amount of acknowledged writes. */

@@ -22,6 +22,8 @@ import { GlusterVolume, Peer, Pool } from '../model/elements.ts';
 import { TCP_TIMEOUT } from '../model/timeouts.ts';
 import { usableSize } from '../model/usableSize.ts';
 import { blameIn, isSplitBrain, healSourcesAmong } from '../simulation/blame.ts';
+import { clientQuorum } from '../simulation/clientQuorum.ts';
+import { bricksUp } from '../simulation/setAccess.ts';
 import { remedies } from './remedies.ts';
 
 export const resilience: KindResilience = {
@@ -34,6 +36,7 @@ export const resilience: KindResilience = {
       ? (worstOf(brickSetsOf(view.index, storage).map((set) => setStatus(storage, set, view, statusOf))) as DataStatus)
       : undefined,
   recoveryPhases,
+  isUnfenced: writesWithMinority,
   capacity: (element, paths, assumptions) =>
     isA(GlusterVolume, element) ? capacityOf(element, paths, assumptions) : undefined,
   describeDivision,
@@ -100,6 +103,18 @@ function describeDivision({ index, simulation }: ViewContext): readonly string[]
 }
 
 /** The time that a client stalls when a brick's server goes silent. A brick process that exits closes its connection at once. */
+/** True if a client goes on writing to a minority of three or more replicas. It cannot know that no other client writes to the rest. */
+function writesWithMinority({ subject, after, serverId }: Recovery): boolean {
+  return subject.stack.some(
+    (volume) =>
+      isA(GlusterVolume, volume) &&
+      after.simulation.effects['risks-split-brain'].has(volume.id) &&
+      brickSetsOf(after.index, volume).some(
+        (set) => !clientQuorum({ ...volume, quorumType: 'auto' }, set, bricksUp(volume, set, serverId, after)).held,
+      ),
+  );
+}
+
 function recoveryPhases({ subject, before, after, serverId }: Recovery): readonly RecoveryPhase[] {
   const { index } = after;
   return subject.stack.flatMap((volume): RecoveryPhase[] => {

@@ -11,6 +11,7 @@ import {
   groupOf,
   Network,
   nextFreeAddress,
+  otherSoftwareOf,
   presetOf,
   Service,
   isConfigured,
@@ -37,8 +38,9 @@ export const rule = defineRule({
     if (presetOf(service).isKolabDaemon) return [];
     const group = groupOf(service.id, index);
     if (service.standbyIds.length === 0 || !group || floatingAddressesOf(group, index).length > 0) return [];
-    if (!isConfigured(service) || hasAddressAgent(group.services, index)) return [];
-    const fix = addressFix(service, index);
+    const needsAddress = isConfigured(service) || otherSoftwareOf(service, index)?.needsAddress;
+    if (!needsAddress || hasAddressAgent(group.services, index)) return [];
+    const fix = isConfigured(service) ? addressFix(service, index) : undefined;
     return [
       {
         message: `${service.name} can fail over between ${formatNames([service.serverId, ...service.standbyIds].map((id) => index.get(id)))} but has no virtual IP address.`,

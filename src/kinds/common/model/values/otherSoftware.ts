@@ -9,6 +9,8 @@ export interface OtherSoftware {
   readonly changesRoutes?: true;
   /** True if a server takes over as soon as it hears nothing from the active one, which may still run (RFC 5798, 6.4.2). */
   readonly lacksFencing?: true;
+  /** True if clients follow only through a virtual IP address. A hypervisor moves the addresses of a guest with it. */
+  readonly needsAddress?: true;
 }
 
 export const OTHER_SOFTWARE_IDS = ['ovirt', 'vsphere', 'proxmox', 'keepalived', 'cloud', 'other'] as const;
@@ -17,7 +19,7 @@ export const OTHER_SOFTWARE: Readonly<Record<(typeof OTHER_SOFTWARE_IDS)[number]
   ovirt: { name: 'oVirt', takeoverSeconds: 120 },
   vsphere: { name: 'vSphere', takeoverSeconds: 120 },
   proxmox: { name: 'Proxmox VE', takeoverSeconds: 120 },
-  keepalived: { name: 'keepalived', takeoverSeconds: 5, lacksFencing: true },
+  keepalived: { name: 'keepalived', takeoverSeconds: 5, lacksFencing: true, needsAddress: true },
   cloud: { name: 'the cloud platform', label: 'Cloud platform', takeoverSeconds: 60, changesRoutes: true },
   other: { name: 'other software', label: 'Other software', takeoverSeconds: 60, changesRoutes: true },
 };

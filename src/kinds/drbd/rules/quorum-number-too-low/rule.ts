@@ -8,6 +8,7 @@ export const rule = defineRule({
   id: 'drbd/quorum-number-too-low',
   title: 'Quorum count allows split brain',
   severity: 'error',
+  effect: 'risks-split-brain',
   remedy: 'Set the quorum count to more than half of the diskful nodes, or set quorum to majority.',
   sources: [
     {

@@ -6,6 +6,7 @@ export const rule = defineRule({
   id: 'gluster/arbiter-quorum-changed',
   title: 'Client quorum defeats the arbiter',
   severity: 'error',
+  effect: 'risks-split-brain',
   remedy: 'Set the client quorum to auto.',
   sources: [
     {

@@ -6,6 +6,7 @@ export const rule = defineRule({
   id: 'gluster/client-quorum-off',
   title: 'No effective client quorum with three or more replicas',
   severity: 'error',
+  effect: 'risks-split-brain',
   remedy: 'Set the client quorum to auto.',
   sources: [
     {

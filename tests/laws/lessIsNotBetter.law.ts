@@ -13,7 +13,7 @@ import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience
 import { isFull } from '../support/full.ts';
 import { variantFor } from './designFacts.ts';
 import type { Law } from './laws.ts';
-import { whyReal } from './realGains.ts';
+import { isNoSafeguard, whyReal } from './realGains.ts';
 import { reportOf } from './reportOf.ts';
 
 /** For each type of element, the values that turn a safeguard off. */
@@ -51,9 +51,22 @@ export const allReductions: Law = (design) =>
     reductionsOf(design).flatMap((one) => violationsBy(one, design)),
   );
 
+/** What does not work at all is repaired by removing the cause. */
+const working = (report) => mainSubjects(report).filter(({ unavailability }) => unavailability !== null);
+
+/** The examples of size limits repeat one server many times, and would take hours. The first two and the last of each type stand for the rest. */
+const MAX_SERVERS = 24;
+
+function triedIn(design: Design) {
+  const all = Object.values(design.elements);
+  const byType = Map.groupBy(all, ({ type }) => type);
+  if ((byType.get('server')?.length ?? 0) <= MAX_SERVERS) return all;
+  return [...byType.values()].flatMap((alike) => alike.filter((_, at) => at < 2 || at === alike.length - 1));
+}
+
 function reductionsOf(design: Design) {
-  if (mainSubjects(reportOf(design)).length === 0) return [];
-  return Object.values(design.elements).flatMap((element) => [
+  if (working(reportOf(design)).length === 0) return [];
+  return triedIn(design).flatMap((element) => [
     { element, label: `Removing ${element.type} ${element.id}`, reduce: () => engine.remove(design, [element.id]) },
     ...Object.entries(OFF[element.type] ?? {})
       .filter(([field, value]) => JSON.stringify(element[field]) !== JSON.stringify(value))
@@ -68,6 +81,7 @@ function reductionsOf(design: Design) {
 
 function violationsBy({ element, field, label, reduce }, design: Design): string[] {
   const less = reduce();
+  if (isNoSafeguard(element, design, less)) return [];
   const open = (before, after) =>
     gains(before, after).filter((gain) => !whyReal({ ...gain, element, field, design, less }));
   let found = open(reportOf(design), reportOf(less));
@@ -104,7 +118,7 @@ function gains(before, after) {
   const missedIn = (report) =>
     findShortfalls({ survives: SURVIVABLE }, report).map((one) => `${one.service.id} ${one.criterion}`);
   const [old, now] = [before, after].map(missedIn);
-  return mainSubjects(before).flatMap((was) => {
+  return working(before).flatMap((was) => {
     const is = mainSubjects(after).find(({ id }) => id === was.id);
     if (!is) return [];
     return [

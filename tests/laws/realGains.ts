@@ -8,6 +8,15 @@ import { engine } from '../../src/engine/engine.ts';
 import { dataMountOf, floatingAddressesOf, groupOf, presetOf, Service } from '../../src/kinds/common/index.ts';
 import { reportOf } from './reportOf.ts';
 
+/** A service, tier or box is work or a dependency, and a location or failure domain states a shared risk. With less of them, any gain is real. */
+export function isNoSafeguard(element, design: Design, less: Design): boolean {
+  const isWork = ({ id, type }) => ['service', 'tier', 'box'].includes(type) && !less.elements[id];
+  return (
+    (['site', 'failure-domain'].includes(element.type) && element.sort !== 'switch') ||
+    Object.values(design.elements).some(isWork)
+  );
+}
+
 /**
  * Why a gain is real, if it is: what was taken away is neither a safeguard nor needed, or it has a price. `was` and `is` are the results of one
  * subject in `design` and in `less`, from which `element` or its `field` was taken.
@@ -21,7 +30,6 @@ export function whyReal({ figure, was, is, element, field, design, less }): stri
   const newPoints = is.singlePointsOfFailure.filter((id) => !was.singlePointsOfFailure.includes(id));
   const reasons = {
     'A design with an error meets no goal.': () => /^(rtoGoal|survives)/.test(figure) && hasErrors(less),
-    'A service, tier or box is work or a dependency.': () => lost('service', 'tier', 'box'),
     'A service that leaves a group no longer delays the others.': () =>
       element.type === 'service' && was.id !== element.id && (was.role === 'service' || isRto),
     'A service without data needs no storage, and static content can be on each server.': () =>
@@ -29,11 +37,8 @@ export function whyReal({ figure, was, is, element, field, design, less }): stri
       (is.reasons.rpoSeconds === NO_DATA || (is.role !== 'service' && hasLocalContent(less))),
     'A mount without an address has no clients.': () =>
       design.elements[was.id].type === 'mount' && addressesOf(was.id, less) < addressesOf(was.id, design),
-    'A location or failure domain states a shared risk.': () =>
-      ['site', 'failure-domain'].includes(element.type) && element.sort !== 'switch',
     'Storage that is in no site counts as remote from servers that are in one.': () =>
       lost('export', 'mount', 'lun') && isPartlyInSites(design),
-    'It did not work at all.': () => was.unavailability === null,
     'A redundant part costs a pause: for its failure, its share of the token timeout, its vote, or its attempt to fence.':
       () =>
         (lost('member', 'quorum-device', 'fence-device', 'san-path') && isRto) ||

@@ -2,7 +2,6 @@
 import type { Design } from '../../src/core/model/design.ts';
 import { countedPoints } from '../../src/core/resilience/countedCutSets.ts';
 import { NO_DATA } from '../../src/core/resilience/report.ts';
-import { MINUTES_PER_YEAR } from '../../src/core/resilience/shortfalls.ts';
 import { diffFindings } from '../../src/core/rules/diffFindings.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { dataMountOf, floatingAddressesOf, groupOf, presetOf, Service } from '../../src/kinds/common/index.ts';
@@ -25,13 +24,15 @@ export function whyReal({ figure, was, is, element, field, design, less }): stri
   const lostTypes = Object.values(design.elements).flatMap(({ id, type }) => (less.elements[id] ? [] : type));
   const lost = (...types: string[]) => types.some((type) => lostTypes.includes(type));
   const isRto = /rto/i.test(figure);
-  const minutes = figure.startsWith('unavailability') ? (was[figure] - is[figure]) * MINUTES_PER_YEAR : Infinity;
+  const isPause =
+    isRto || (figure.startsWith('unavailability') && is.staticUnavailability > was.staticUnavailability * 0.99);
   const left = Object.values(less.elements);
   const newPoints = is.singlePointsOfFailure.filter((id) => !was.singlePointsOfFailure.includes(id));
   const reasons = {
     'A design with an error meets no goal.': () => /^(rtoGoal|survives)/.test(figure) && hasErrors(less),
     'A service that leaves a group no longer delays the others.': () =>
-      element.type === 'service' && was.id !== element.id && (was.role === 'service' || isRto),
+      (element.type === 'service' && was.id !== element.id && (was.role === 'service' || isRto)) ||
+      (isRto && companionsOf(was.id, less) < companionsOf(was.id, design)),
     'A service without data needs no storage, and static content can be on each server.': () =>
       lost('mount', 'drbd-volume', 'lun') &&
       (is.reasons.rpoSeconds === NO_DATA || (is.role !== 'service' && hasLocalContent(less))),
@@ -40,13 +41,22 @@ export function whyReal({ figure, was, is, element, field, design, less }): stri
     'Storage that is in no site counts as remote from servers that are in one.': () =>
       lost('export', 'mount', 'lun') && isPartlyInSites(design),
     'A redundant part costs a pause: for its failure, its share of the token timeout, its vote, or its attempt to fence.':
-      () =>
-        (lost('member', 'quorum-device', 'fence-device', 'san-path') && isRto) ||
-        (lost('member', 'san-path', 'fence-device') && minutes < 5),
+      () => lost('member', 'quorum-device', 'fence-device', 'san-path', 'san-initiator') && isPause,
+    'A volume that nothing mounts has no writes to protect.': () =>
+      element.type === 'drbd-resource' && field === 'fencing' && was.role === 'storage' && isPause && !hasErrors(less),
+    'Two instances of a service without data do no harm.': () =>
+      field === 'failoverBy' && is.reasons.rpoSeconds === NO_DATA && isPause,
+    'A server in several client networks can be reached in any of them.': () =>
+      figure === 'survives-switch' &&
+      left.filter(({ type, purpose }) => type === 'network' && purpose === 'client').length > 1,
+    'A quorum of more than a majority adds no safety.': () =>
+      field === 'quorumType' &&
+      element.quorumType === 'fixed' &&
+      (element.quorumCount ?? element.setSize) > element.setSize / 2 + 1,
     'The longest pause was that for the failure of the element itself.': () =>
       isRto && figure !== 'rtoSeconds' && design.elements[was.worstRtoCauseId] && !less.elements[was.worstRtoCauseId],
     'Protocol A does not wait for the peer, and has no RPO.': () =>
-      element.type === 'drbd-resource' && field === 'protocol' && is.rpoSeconds === null && (isRto || minutes < 2),
+      element.type === 'drbd-resource' && field === 'protocol' && is.rpoSeconds === null && isPause,
     'Two safeguards prevent a split brain, and one remains.': () =>
       (element.type === 'drbd-resource' &&
         ['fencing', 'quorum'].includes(field) &&
@@ -74,10 +84,17 @@ export function whyReal({ figure, was, is, element, field, design, less }): stri
     'One copy, server or writer cannot have a split brain. The downtime rises instead, or a client is down.': () =>
       was.failures.some(({ status }) => status === 'split-brain') &&
       ((figure === 'rpoSeconds' && is.unavailability > was.unavailability) || clientsIn(less) < clientsIn(design)),
-    'If Corosync and the clients share their only network, the loss of a link causes a failover.': () =>
+    'If the only Corosync link is in a client network, the loss of a link causes a failover.': () =>
       lost('network') &&
-      left.some(({ ringNetworkIds }) => ringNetworkIds?.length === 1) &&
-      left.filter(({ type, purpose }) => type === 'network' && purpose !== 'management').length === 1,
+      left.some(
+        ({ ringNetworkIds: [id, other] = [] }) =>
+          id &&
+          !other &&
+          (less.elements[id].purpose === 'client' ||
+            left.filter(({ type, purpose }) => type === 'network' && purpose !== 'management').length === 1),
+      ),
+    'Without a failover, there is none that could lose data.': () =>
+      figure === 'rpoSeconds' && stopsWithServer(is, less) && !stopsWithServer(was, design),
     'What stops with a server either way gains nothing from a cluster, further storage or an unfenced standby.': () =>
       stopsWithServer(was, design) &&
       stopsWithServer(is, less) &&
@@ -85,7 +102,8 @@ export function whyReal({ figure, was, is, element, field, design, less }): stri
         !['network', 'address'].includes(element.type) ||
         was.failures.some(({ isUnfenced }) => isUnfenced)),
     'It removes the cause of an error or warning, and is no safeguard against a split brain.': () =>
-      !(field === 'fencing' || (field === 'quorumType' && !hasErrors(design))) && isRepair(design, less),
+      !(field === 'fencing' || (field === 'quorumType' && !hasErrors(design))) &&
+      (isRepair(design, less) || (was.status === 'degraded' && is.status === 'available')),
   };
   return Object.entries(reasons).find(([, applies]) => applies())?.[0];
 }
@@ -119,6 +137,10 @@ function addressesOf(id: string, design: Design): number {
   const { index } = engine.analyze(design);
   const group = groupOf(id, index);
   return group ? floatingAddressesOf(group, index).length : 0;
+}
+
+function companionsOf(id: string, design: Design): number {
+  return groupOf(id, engine.analyze(design).index)?.services.length ?? 0;
 }
 
 function isPartlyInSites(design: Design): boolean {

@@ -125,7 +125,8 @@ test('DRBD without fencing or quorum has the downtime of its split brains, and n
     designOf('drbd-two-sites'),
     changed('drbd-two-sites', { 'drbd-groupware': { fencing: 'dont-care' } }),
   ].map((design) => reportOf(design).services[0]);
-  expect(minutes(unfenced.unavailability - fenced.unavailability)).toBe(25);
+  // 66 min for the replication network and 13 for each link and isolation, less the waits for the handler.
+  expect(minutes(unfenced.unavailability - fenced.unavailability)).toBe(117);
   expect([unfenced.rtoSeconds, unfenced.rpoSeconds]).toEqual([null, null]);
 });
 
@@ -153,4 +154,12 @@ test('GlusterFS gains nothing by letting a minority of its replicas write', () =
     isUnfenced: true,
   });
   expect(unsafe.unavailability).toBeGreaterThan(safe.unavailability);
+});
+
+test('without multipath, the first path of a server is its only one', () => {
+  const report = reportOf(changed('san', { 'san-array': { multipath: 'off' } }));
+  expect(report.services[0].unavailability).toBeGreaterThan(reportOf(designOf('san')).services[0].unavailability * 1.1);
+  expect(
+    simulateDesign(changed('san', { 'san-array': { multipath: 'off' } }), { fail: ['san-switch-a'] }).report,
+  ).toContain('All paths');
 });

@@ -58,10 +58,12 @@ export const resilience: KindResilience = {
   recoveryPhases: (recovery) => [...recoveryPhases(recovery), ...lockPhases(recovery), ...takeoverPhases(recovery)],
   // Two instances do no harm to each other if they have no data, or are meant to run at the same time.
   isUnfenced: ({ subject, moves, after: { index } }) =>
-    subject.storageIds.length > 0 &&
     moves.some(
       ({ element }) =>
-        isA(Service, element) && !isCloned(element, index) && otherSoftwareOf(element, index)?.lacksFencing,
+        isA(Service, element) &&
+        (subject.storageIds.length > 0 || element.role === 'guest') &&
+        !isCloned(element, index) &&
+        otherSoftwareOf(element, index)?.lacksFencing,
     ),
 };
 

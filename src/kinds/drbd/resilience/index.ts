@@ -5,7 +5,13 @@ import { formatName } from '#core/rules/formatNames.ts';
 import type { PathContext } from '#core/storage/offer.ts';
 import { ANY_CLIENT } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
-import type { CapacityFigures, DataStatus, KindResilience, ServedStorage } from '#kinds/contract/kindResilience.ts';
+import type {
+  CapacityFigures,
+  DataStatus,
+  KindResilience,
+  Recovery,
+  ServedStorage,
+} from '#kinds/contract/kindResilience.ts';
 import { deviceSize } from '../model/deviceSize.ts';
 import { diskfulReplicas } from '../model/diskfulReplicas.ts';
 import { Replica, Resource, Volume } from '../model/elements.ts';
@@ -14,7 +20,7 @@ import { pairsOf } from '../model/pairs.ts';
 import { slowestLink } from '../model/slowestLink.ts';
 import { storageUnder } from '../model/storageUnder.ts';
 import { usedNetworkIds } from '../model/usedNetworkIds.ts';
-import { factsOfVolumes, resourceFacts, volumeFacts, type ResourceFacts } from '../simulation/facts.ts';
+import { factsOfVolumes, pairOf, resourceFacts, volumeFacts, type ResourceFacts } from '../simulation/facts.ts';
 import { primariesOf } from '../simulation/primaries.ts';
 import { recoveryPhases } from './recoveryPhases.ts';
 import { remedies } from './remedies.ts';
@@ -36,6 +42,7 @@ export const resilience: KindResilience = {
   servedStorage: (element, paths) => (isA(Volume, element) ? servedVolume(element, paths) : undefined),
   dataStatus: (storage, view, statusOf) => (isA(Volume, storage) ? volumeStatus(storage, view, statusOf) : undefined),
   recoveryPhases,
+  isUnfenced: writesApart,
   whyWritesAreLost: (storage, lostServerId, { index, simulation }) => {
     const resource = isA(Volume, storage) ? index.find(Resource, storage.resourceId) : undefined;
     if (!resource || !primariesOf(resource, simulation).includes(lostServerId)) return undefined;
@@ -48,6 +55,18 @@ export const resilience: KindResilience = {
     isA(Volume, element) ? capacityOf(element, paths, assumptions) : undefined,
   describeDivision,
 };
+
+/** True if a resource that nothing keeps from a split brain goes on while two of its running replicas are disconnected. */
+function writesApart({ subject, after: { index, simulation } }: Recovery): boolean {
+  return subject.stack.some((volume) => {
+    if (!isA(Volume, volume) || !simulation.effects['risks-split-brain'].has(volume.id)) return false;
+    const connected = resourceFacts(simulation, volume.resourceId)?.connected ?? [];
+    const running = diskfulReplicas(volume.resourceId, index).filter(
+      ({ serverId }) => !simulation.failed.has(serverId),
+    );
+    return pairsOf(running.map(({ serverId }) => serverId)).some(([a, b]) => !connected.includes(pairOf(a, b)));
+  });
+}
 
 function servedVolume({ id }: Volume, paths: PathContext): ServedStorage {
   const serverIds = paths.reaches(id);

@@ -66,8 +66,10 @@ const waitsFor = memoizeFor((index: DesignIndex, array: SanArray) =>
 
 const pathCounter = memoizeFor((wiring: ConnectivityState, arrayId: ElementId) =>
   memoizeText((serverId) => {
-    const paths = pathsTo(wiring.index, arrayId, serverId);
-    return { total: paths.length, working: paths.filter((path) => isAlive(path, wiring)) };
+    const [paths, array] = [pathsTo(wiring.index, arrayId, serverId), wiring.index.find(SanArray, arrayId)];
+    // Without multipathd, a server uses the device of one path, and never another.
+    const used = array && !hasMultipath(array) ? paths.slice(0, 1) : paths;
+    return { total: used.length, working: used.filter((path) => isAlive(path, wiring)) };
   }),
 );
 

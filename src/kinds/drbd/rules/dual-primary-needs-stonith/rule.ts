@@ -7,6 +7,7 @@ export const rule = defineRule({
   id: 'drbd/dual-primary-needs-stonith',
   title: 'Dual-primary without resource-and-stonith',
   severity: 'error',
+  effect: 'risks-split-brain',
   remedy: 'Set the fencing policy to resource-and-stonith.',
   sources: [
     {

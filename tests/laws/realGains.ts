@@ -27,6 +27,8 @@ export function whyReal({ figure, was, is, element, field, design, less }): stri
   const isPause =
     isRto || (figure.startsWith('unavailability') && is.staticUnavailability > was.staticUnavailability * 0.99);
   const left = Object.values(less.elements);
+  const isInFabric = (id?: string) =>
+    id && Object.values(design.elements).some((one) => one.type === 'san-switch' && one.networkId === id);
   const newPoints = is.singlePointsOfFailure.filter((id) => !was.singlePointsOfFailure.includes(id));
   const reasons = {
     'A design with an error meets no goal.': () => /^(rtoGoal|survives)/.test(figure) && hasErrors(less),
@@ -41,9 +43,18 @@ export function whyReal({ figure, was, is, element, field, design, less }): stri
     'Storage that is in no site counts as remote from servers that are in one.': () =>
       lost('export', 'mount', 'lun') && isPartlyInSites(design),
     'A redundant part costs a pause: for its failure, its share of the token timeout, its vote, or its attempt to fence.':
-      () => lost('member', 'quorum-device', 'fence-device', 'san-path', 'san-initiator') && isPause,
+      () =>
+        (lost('member', 'quorum-device', 'fence-device', 'san-path', 'san-initiator') ||
+          isInFabric(element.networkId)) &&
+        isPause,
+    'Without multipath, each server is left with one path, and another one can happen to be better.': () =>
+      lost('san-path') && left.some(({ multipath }) => multipath === 'off'),
+    'Each replica that nothing fences is one more chance of a split brain.': () =>
+      lost('drbd-replica') && is.failures.some(({ isUnfenced }) => isUnfenced),
+    'A resource whose data is corrupted anyway can only do harm to its neighbors.': () =>
+      reportOf(design).defects.some(({ effect }) => effect?.type === 'corrupts-data'),
     'A volume that nothing mounts has no writes to protect.': () =>
-      element.type === 'drbd-resource' && field === 'fencing' && was.role === 'storage' && isPause && !hasErrors(less),
+      element.type === 'drbd-resource' && field === 'fencing' && was.role === 'storage' && isPause,
     'Two instances of a service without data do no harm.': () =>
       field === 'failoverBy' && is.reasons.rpoSeconds === NO_DATA && isPause,
     'A server in several client networks can be reached in any of them.': () =>
@@ -66,14 +77,12 @@ export function whyReal({ figure, was, is, element, field, design, less }): stri
       field === 'serverQuorum',
     'With two replicas, client quorum makes the first one indispensable. Without it, the volume has an error and meets no goal.':
       () => field === 'quorumType' && element.setSize === 2,
-    'The switch of an iSCSI fabric still counts without its network.': () =>
-      element.type === 'network' &&
-      Object.values(design.elements).some((one) => one.type === 'san-switch' && one.networkId === element.id),
+    'The switch of an iSCSI fabric still counts without its network.': () => isInFabric(element.id),
     'A location can be cut off only from something outside it.': () =>
       lost('server') &&
       was.failures.some(
         ({ elementId }) =>
-          /^isolate:/.test(elementId) &&
+          elementId.startsWith('isolate:') &&
           design.elements[elementId.slice(8)]?.type === 'site' &&
           !is.failures.some((one) => one.elementId === elementId),
       ),
@@ -93,6 +102,10 @@ export function whyReal({ figure, was, is, element, field, design, less }): stri
           (less.elements[id].purpose === 'client' ||
             left.filter(({ type, purpose }) => type === 'network' && purpose !== 'management').length === 1),
       ),
+    'So does the only SAN path, if it is in a client network.': () =>
+      lost('san-path') &&
+      was.missedFailovers.length > is.missedFailovers.length &&
+      left.some(({ id, purpose }) => purpose === 'client' && isInFabric(id)),
     'Without a failover, there is none that could lose data.': () =>
       figure === 'rpoSeconds' && stopsWithServer(is, less) && !stopsWithServer(was, design),
     'What stops with a server either way gains nothing from a cluster, further storage or an unfenced standby.': () =>

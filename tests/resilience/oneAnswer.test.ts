@@ -163,3 +163,11 @@ test('without multipath, the first path of a server is its only one', () => {
     simulateDesign(changed('san', { 'san-array': { multipath: 'off' } }), { fail: ['san-switch-a'] }).report,
   ).toContain('All paths');
 });
+
+test('clients do not use the Corosync link of a server that lacks their network', () => {
+  const [cluster] = engine.analyze(designOf('san-guests')).index.all({ type: 'cluster' });
+  const report = reportOf(
+    changed('san-guests', { [cluster.id]: { ringNetworkIds: ['network-ring'] }, 'address-kvm1-client': null }),
+  );
+  expect(pointsOf(report)).toContain('implied client link of kvm1');
+});

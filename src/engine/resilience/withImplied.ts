@@ -7,7 +7,7 @@ import { formatNames } from '#core/rules/formatNames.ts';
 import {
   Address,
   candidateServersOf,
-  clientFacing,
+  clientAddressesOn,
   FailureDomain,
   floatingAddressesOf,
   groupOf,
@@ -115,8 +115,8 @@ function withoutSite(index: DesignIndex): readonly ElementBase[] {
  */
 function clientLinks(index: DesignIndex, withOtherLinks: ReadonlySet<ElementId>): readonly Address[] {
   const clientNetworks = index.all(Network).filter(({ purpose }) => purpose === 'client');
-  const isReachable = (serverId: ElementId): boolean =>
-    clientFacing(index.by(Address, 'serverId', serverId), index).some(
+  const isReachable = (serverId: ElementId, service: Service): boolean =>
+    clientAddressesOn(serverId, service, index).some(
       ({ networkId }) => !withOtherLinks.has(serverId) || clientNetworks.some(({ id }) => id === networkId),
     );
   return [...index.all(Service), ...index.all(Mount)].flatMap((element) => {
@@ -125,7 +125,7 @@ function clientLinks(index: DesignIndex, withOtherLinks: ReadonlySet<ElementId>)
     if (networkIds.length > 0 || isA(Mount, element)) return missingLinks(serverIds, networkIds, index);
     const { id } = clientNetworks[0] ?? NETWORKS.client;
     return missingLinks(
-      serverIds.filter((one) => !isReachable(one)),
+      serverIds.filter((one) => !isReachable(one, element)),
       [id],
       index,
     );

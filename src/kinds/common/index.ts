@@ -135,7 +135,7 @@ export {
   otherSoftwareOf,
 } from './model/services/otherFailover.ts';
 export { placeByOtherSoftware } from './simulation/placeByOtherSoftware.ts';
-export { clientFacing, hostOfAddress } from './simulation/serviceEndpoints.ts';
+export { clientAddressesOn, hostOfAddress } from './simulation/serviceEndpoints.ts';
 export { requireMonitoredLink } from './simulation/manageLinkMonitors.ts';
 export {
   clonedServiceNeeds,

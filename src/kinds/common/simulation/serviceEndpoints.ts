@@ -33,7 +33,7 @@ export function serviceEndpoints(
     const addresses =
       floating.length > 0
         ? clientFacing(floating, index)
-        : activeHosts(service, context).flatMap((id) => clientFacing(index.by(Address, 'serverId', id), index));
+        : activeHosts(service, context).flatMap((id) => clientAddressesOn(id, service, index));
     return addresses.map((address): ServiceEndpoint => ({
       key: `${service.id} ${address.id}`,
       service,
@@ -73,8 +73,18 @@ export function hostOfAddress(
   return hostIds.find((id) => whyClosed(address, id, context) === undefined) ?? hostIds[0];
 }
 
+/** The addresses of a server at which clients reach a service. If its other servers are in a client network, no other network replaces that. */
+export function clientAddressesOn(serverId: string, service: Service, index: DesignIndex): readonly Address[] {
+  const addressesOf = (id: string): readonly Address[] => index.by(Address, 'serverId', id);
+  const own = addressesOf(serverId);
+  const isKnown = candidateServersOf(service).includes(serverId);
+  const all = clientFacing(isKnown ? candidateServersOf(service).flatMap(addressesOf) : own, index);
+  const usable = all.length > 0 ? all : clientFacing(own, index);
+  return own.filter((address) => usable.includes(address));
+}
+
 /** The addresses in client networks. If there are none, a sole address counts as client-facing, but several addresses do not. */
-export function clientFacing(addresses: readonly (Address | FloatingAddress)[], index: DesignIndex): typeof addresses {
+function clientFacing(addresses: readonly (Address | FloatingAddress)[], index: DesignIndex): typeof addresses {
   const specified = addresses.filter(({ networkId }) => index.find(Network, networkId)?.purpose === 'client');
   return specified.length > 0 || addresses.length > 1 ? specified : addresses;
 }

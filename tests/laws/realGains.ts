@@ -49,8 +49,8 @@ export function whyReal({ figure, was, is, element, field, design, less }): stri
         isPause,
     'Without multipath, each server is left with one path, and another one can happen to be better.': () =>
       lost('san-path') && left.some(({ multipath }) => multipath === 'off'),
-    'Each replica that nothing fences is one more chance of a split brain.': () =>
-      lost('drbd-replica') && is.failures.some(({ isUnfenced }) => isUnfenced),
+    'Where nothing fences, a further replica, or a Corosync link that outlasts the replication, is one more chance of a split brain.':
+      () => lost('drbd-replica', 'disk', 'network') && unfencedIn(is) < unfencedIn(was),
     'A resource whose data is corrupted anyway can only do harm to its neighbors.': () =>
       reportOf(design).defects.some(({ effect }) => effect?.type === 'corrupts-data'),
     'A volume that nothing mounts has no writes to protect.': () =>
@@ -120,6 +120,8 @@ export function whyReal({ figure, was, is, element, field, design, less }): stri
   };
   return Object.entries(reasons).find(([, applies]) => applies())?.[0];
 }
+
+const unfencedIn = ({ failures }): number => failures.filter(({ isUnfenced }) => isUnfenced).length;
 
 function stopsWithServer(service, design: Design): boolean {
   return countedPoints(service).some((id) => design.elements[id]?.type === 'server');

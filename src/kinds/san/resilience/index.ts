@@ -19,6 +19,16 @@ const CLASSES: Readonly<Record<string, ComponentClass>> = {
 
 export const resilience: KindResilience = {
   componentClass: ({ type }) => CLASSES[type],
+  // A switch without a network stands for its whole fabric.
+  assumedConnection: (fabric, index) =>
+    isA(SanSwitch, fabric) && fabric.networkId !== undefined
+      ? {
+          serverIds: index.by(SanPath, 'switchId', fabric.id).map(({ serverId }) => serverId),
+          networkIds: [fabric.networkId],
+          purpose: 'storage',
+          fieldsFor: (networkId) => ({ networkId }),
+        }
+      : undefined,
   servedStorage: (element, paths) => (isA(Lun, element) ? servedLun(element, paths) : undefined),
   isDegraded: ({ element, stack, serverIds }, view) =>
     isA(Lun, element)

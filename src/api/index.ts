@@ -1,6 +1,7 @@
 // The package's entry point. It is covered by the compatibility promise: add to it, but do not change or remove.
 import { changeGoal, goalSchema } from '#core/model/goal.ts';
 import { printDesign } from '#core/model/printDesign.ts';
+import { printHardwareCsv } from '#document/printHardwareCsv.ts';
 import { engine } from '#engine/engine.ts';
 import { findComparisonCaveats, findDifferences, type DiffInput } from '#engine/findDifferences.ts';
 import { improveDesign } from '#improve/improveDesign.ts';
@@ -99,6 +100,11 @@ export async function checkViews(
 /** Writes the design document. The main file comes first; Markdown and reST have their figures as further files. */
 export async function writeDocument(design: Design, options: DocumentOptions = {}): Promise<FigureFile[]> {
   return writeDocumentFiles(toEngineDesign(design), { ...options, since: options.since && readSide(options.since) });
+}
+
+/** Lists what to buy, as the text of a CSV file. It has the rows of the design document's table. */
+export function writeHardwareList(design: Design): string {
+  return printHardwareCsv(engine, toEngineDesign(design));
 }
 
 /** Generates the configuration bundle. Errors in the design block it. */

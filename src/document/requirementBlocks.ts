@@ -3,11 +3,11 @@ import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
-import { billOfMaterials } from '#engine/resilience/billOfMaterials.ts';
+import { formatUnits, listHardware, type HardwareRow } from '#engine/resilience/listHardware.ts';
 import { paragraph, table, type Block } from '#formats/document.ts';
 import { formatCapacity, formatDuration } from '#formats/resilience/figures.ts';
 import { hostTable, type TableCell } from '#hosts/hostTable.ts';
-import { Box, COLUMN_RANK, locationsOf, stackOf } from '#kinds/common/index.ts';
+import { COLUMN_RANK, locationsOf, stackOf } from '#kinds/common/index.ts';
 import type { Facts } from './facts.ts';
 import { EXAMPLE_MARK } from './markExamples.ts';
 
@@ -77,14 +77,6 @@ export function hostBlocks(facts: Facts): readonly Block[] {
 export function hardwareBlocks({ analysis: { index, paths }, report, examples }: Facts): readonly Block[] {
   const mark = (text: string, ids: readonly ElementId[]): string =>
     /\d/.test(text) && ids.some((id) => examples.isExample(id, 'size')) ? `${text}${EXAMPLE_MARK}` : text;
-  const materials = billOfMaterials(index).map(({ item, quantity, users }) => [
-    item,
-    String(quantity),
-    formatNames(users, MAX_USERS),
-  ]);
-  const boxes = index.all(Box).filter(({ icon }) => icon !== 'users');
-  const sketched =
-    boxes.length === 0 ? [] : [['Other, not specified further', String(boxes.length), formatNames(boxes, MAX_USERS)]];
   const capacities = report.capacity.flatMap(({ id, name, rawBytes, usableBytes, resyncSeconds }) => {
     const stack = stackOf([id], paths).map((one) => one.id);
     const sizes = [rawBytes, usableBytes].map((bytes) => (bytes === null ? '' : mark(formatCapacity(bytes), stack)));
@@ -102,10 +94,41 @@ export function hardwareBlocks({ analysis: { index, paths }, report, examples }:
     ...alike[0].figures,
   ]);
   return [
-    ...table(['Item', 'Quantity', 'For'], [...materials, ...sketched], 'Hardware and locations'),
-    ...(materials.length > 0 ? [paragraph('Storage adapters, cables and watchdogs are not listed.')] : []),
+    ...purchaseBlocks(
+      listHardware(index, (text, id, field) => (examples.isExample(id, field) ? `${text}${EXAMPLE_MARK}` : text)),
+    ),
     ...filledTable(['Storage', 'Raw', 'Usable', 'Time to refill a replaced disk'], rows, 'Capacity'),
   ];
+}
+
+/** What to buy. What the design specifies for no device is stated once, below the table. */
+function purchaseBlocks(hardware: readonly HardwareRow[]): readonly Block[] {
+  const hasOwned = hardware.some(({ units }) => units.some(({ isOwned }) => isOwned));
+  const rows = hardware.map(({ item, units, specification }) => {
+    const [wanted = [], owned = []] = [false, true].map((is) => units.filter(({ isOwned }) => isOwned === is));
+    const names = [
+      formatUnits(wanted, MAX_USERS),
+      owned.length > 0 && `${wanted.length > 0 ? 'owned: ' : ''}${formatUnits(owned, MAX_USERS)}`,
+    ];
+    return [
+      item,
+      String(wanted.length),
+      hasOwned ? String(owned.length) : '',
+      names.filter(Boolean).join('; '),
+      Object.values(specification).flat().join(', '),
+    ];
+  });
+  const unspecified = [...new Set(hardware.flatMap((row) => row.unspecified))];
+  return rows.length === 0
+    ? []
+    : [
+        ...filledTable(
+          ['Item', hasOwned ? 'To buy' : 'Quantity', 'Already owned', 'For', 'Specification (each)'],
+          rows,
+          'What to buy',
+        ),
+        paragraph(`Otherwise not specified: ${['processors', ...unspecified, 'cables'].join(', ')}.`),
+      ];
 }
 
 /** A table without its empty columns. */

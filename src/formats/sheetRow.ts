@@ -12,6 +12,16 @@ export function sheetRow(...cells: readonly (string | number)[]): string {
   return cells.map((cell) => (typeof cell === 'number' ? String(cell) : textCell(cell))).join('\t');
 }
 
+/**
+ * A CSV file (RFC 4180) whose text stays text, as in `sheetRow`. Excel needs the byte order mark to read UTF-8. Where it separates cells
+ * by semicolons, it ignores the quotes, so what follows a semicolon is guarded too.
+ */
+export function printCsv(rows: readonly (readonly (string | number)[])[]): string {
+  const print = (cell: string | number): string =>
+    typeof cell === 'number' ? String(cell) : `"${cell.split(';').map(textCell).join(';').replaceAll('"', '""')}"`;
+  return `\uFEFF${rows.map((row) => `${row.map(print).join(',')}\r\n`).join('')}`;
+}
+
 function textCell(text: string): string {
   const plain = text.replace(/\p{Cc}/gu, ' ');
   return FORMULA.test(plain) || LONG_NUMBER.test(plain) ? `'${plain}` : plain;

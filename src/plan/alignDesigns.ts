@@ -181,7 +181,10 @@ function changesBetween(first: Design, second: Design): readonly ElementChange[]
     const unknown = unknownFields(after, second);
     const fields = [
       ...Object.keys(index.catalog.get(after.type)?.fields ?? {}).filter(
-        (field) => !unknown.includes(field) && !isSameValue(fieldValue(before, field), fieldValue(after, field)),
+        (field) =>
+          field !== 'procurement' &&
+          !unknown.includes(field) &&
+          !isSameValue(fieldValue(before, field), fieldValue(after, field)),
       ),
       ...(isSameValue(before.imported?.statements, after.imported?.statements, SOURCE_KEYS) ? [] : ['statements']),
       ...new Set(mistakesOf(before).filter((ruleId) => !mistakesOf(after).includes(ruleId))),

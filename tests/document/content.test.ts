@@ -116,11 +116,16 @@ test('the tables have the hosts with their sites, and the hardware', async () =>
     ['bob', 'bob†', 'South'],
     ['witness', 'witness†', 'East'],
   ]);
-  expect(rowsOf(document, 'Hardware')).toEqual(
+  expect(rowsOf(document, 'What to buy')).toEqual(
     expect.arrayContaining([
-      ['Server', '3', 'alice, bob and witness'],
-      ['Site', '3', 'East, North and South'],
-      ['Network port', '8', 'alice, bob and witness'],
+      [
+        'Server',
+        '2',
+        'alice (North); bob (South)',
+        '1 data disk of 500 GiB†, 1 OS disk of 20 GiB†, 3 network ports, BMC with IPMI, hardware watchdog',
+      ],
+      ['Server', '1', 'witness (East)', '1 OS disk of 20 GiB†, 2 network ports'],
+      ['Site', '3', 'North, South and East', ''],
     ]),
   );
 });

@@ -1,6 +1,8 @@
 import { basename, dirname, extname, join } from 'node:path';
 import { writeDocument } from '#api/writeDocument.ts';
 import { sectionsOf } from '#core/model/documentSettings.ts';
+import { printHardwareCsv } from '#document/printHardwareCsv.ts';
+import { engine } from '#engine/engine.ts';
 import { DOCUMENT_FORMATS } from '#formats/printers/printDocument.ts';
 import { listOption, readArguments, singleArgument, textOption, UsageError } from '../arguments.ts';
 import { EXIT, printError, type Command } from '../command.ts';
@@ -13,9 +15,9 @@ import { progress } from '../progress.ts';
 
 export const document: Command = {
   usage:
-    'document FILE -o NAME.docx|.html|.md|.rst [--customer TEXT] [--author TEXT] [--revision TEXT] [--date YYYY-MM-DD] [--paper a4|letter] [--look modern|kolab|FILE] [--sections LIST] [--appendix] [--repaired] [--since FILE] [--font FILE]',
+    'document FILE -o NAME.docx|.html|.md|.rst|.csv [--customer TEXT] [--author TEXT] [--revision TEXT] [--date YYYY-MM-DD] [--paper a4|letter] [--look modern|kolab|FILE] [--sections LIST] [--appendix] [--repaired] [--since FILE] [--font FILE]',
   summary:
-    'Write the design document for a customer. The figures of Markdown and reST are written beside it. The options replace the settings in the design. --sections chooses from summary, design, failures, requirements, risks and appendix. --since adds what has changed since an earlier design. --repaired starts without the faults that an imported status shows.',
+    'Write the design document for a customer. The figures of Markdown and reST are written beside it. A CSV file has only the list of what to buy. The options replace the settings in the design. --sections chooses from summary, design, failures, requirements, risks and appendix. --since adds what has changed since an earlier design. --repaired starts without the faults that an imported status shows.',
   run: async (args) => {
     const text = { type: 'string' } as const;
     const read = readArguments(args, {
@@ -36,10 +38,15 @@ export const document: Command = {
     const [output = '', since, font, look] = ['output', 'since', 'font', 'look'].map((option) =>
       textOption(read, option),
     );
+    if (extname(output).toLowerCase() === '.csv') {
+      refuseToReplaceInput([path], output, 'a list');
+      await writeOutput(output, printHardwareCsv(engine, await readSimulatedDesign(path, read)));
+      return EXIT.fine;
+    }
     const format = DOCUMENT_FORMATS.find((one) => `.${one}` === extname(output).toLowerCase());
     if (!format) {
       const pdf = /\.pdf$/i.test(output) ? ' For a PDF, print the HTML file or export the Word file.' : '';
-      throw new UsageError(`Expected -o with a name that ends in .docx, .html, .md or .rst.${pdf}`);
+      throw new UsageError(`Expected -o with a name that ends in .docx, .html, .md, .rst or .csv.${pdf}`);
     }
     const design = await readSimulatedDesign(path, read);
     const sections = listOption(read, 'sections');

@@ -44,10 +44,10 @@ const NETWORKS = Object.fromEntries(
  * servers and clients use. Otherwise these would never fail. The added elements are cached, so that an edit changes only its own group.
  */
 export function withImplied({ index, startOf }: Analysis): Analysis {
-  return startOf(completed(index));
+  return startOf(designWithImplied(index));
 }
 
-const completed = memoize((index: DesignIndex) => {
+export const designWithImplied = memoize((index: DesignIndex) => {
   const connections = index.elements.flatMap((element) =>
     resilienceOfKinds
       .flatMap((kind) => kind.assumedConnection?.(element, index) ?? [])

@@ -92,6 +92,8 @@ export { isKernelName } from './model/values/isKernelName.ts';
 export { ANY_CLIENT, areDisjoint, canBeIsolated, isSeparated, isWithin } from './model/servers/isSeparated.ts';
 export { isConnected, isOnNetwork, wiringOf, type ConnectivityState } from './model/servers/isConnected.ts';
 export { hasLink, isLinked } from './model/servers/isLinked.ts';
+export { isOwned, procurementField } from './model/elements/procurement.ts';
+export { formatSpeed } from './model/values/formatSpeed.ts';
 export { formatBytes } from './model/values/formatBytes.ts';
 export { pathInside } from './model/values/pathInside.ts';
 export { movedPath } from './model/storage/movedPath.ts';
@@ -260,7 +262,7 @@ export * from './model/services/dependencies.ts';
 export { drawArrow } from './edits/arrows.ts';
 export { spreadOutages } from './simulation/spreadOutages.ts';
 export { connectNewServers } from './edits/servers/connectNewServers.ts';
-export { serversOfAddress, isBonded, physicalLinkOf, sharedPortOf } from './model/links/links.ts';
+export { serversOfAddress, isBonded, sharedPortOf } from './model/links/links.ts';
 export { hasRedundantSwitches, switchesOf } from './model/links/switchesOf.ts';
 export * from './model/namespaces.ts';
 export { VIRTUAL_ADDRESS } from './model/claims.ts';
@@ -276,7 +278,7 @@ export { clusterPeersOf, isExclusiveMount } from './edits/servers/failoverServer
 export { serversAt, mountOnAnyServer, provideStorage, dropSharedStorage } from './edits/services/provideStorage.ts';
 export { addedLine } from './edits/sketch/line.ts';
 export { addableColumns } from './edits/hostTable/hostCells.ts';
-export { networkBetween, linksBetween, subnetsOfNetwork } from './model/servers/subnets.ts';
+export { networkBetween, linksBetween, routedSubnetAt, subnetsOfNetwork } from './model/servers/subnets.ts';
 export { subnetOf } from './model/links/subnetOf.ts';
 export { servicePorts } from './generate/runbook/servers/ports.ts';
 export {

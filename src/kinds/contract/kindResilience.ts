@@ -5,6 +5,7 @@ import type { RecoveryPhase } from '#core/resilience/report.ts';
 import type { ServiceStatus } from '#core/resilience/serviceStatus.ts';
 import type { Result } from '#core/result.ts';
 import type { PathContext } from '#core/storage/offer.ts';
+import type { HardwareContext, HardwarePart } from './hardware.ts';
 import type { ViewContext } from './kind.ts';
 import type { Remedy, RemedyContext } from './remedy.ts';
 
@@ -69,6 +70,8 @@ export interface AssumedConnection {
 /** What a kind adds to the resilience analysis. Each function returns nothing for the elements of other kinds. */
 export interface KindResilience {
   componentClass(element: ElementBase, index: DesignIndex): ComponentClass | undefined;
+  /** What must be bought for an element. A kind can also add parts to the devices of others, such as an adapter to a server. */
+  hardware?(element: ElementBase, context: HardwareContext): readonly HardwarePart[];
   assumedConnection?(element: ElementBase, index: DesignIndex): AssumedConnection | undefined;
   servedStorage?(element: ElementBase, paths: PathContext): ServedStorage | undefined;
   /** By default, storage has the worst status of the layers below it. `statusOf` returns the status of other storage. */

@@ -1,4 +1,5 @@
 import { FileText, PackageCheck } from 'lucide-react';
+import type { Design } from '#core/model/design.ts';
 import { printAsciidoc, printRestructuredText } from '#diagram/dot/printRestructuredText.ts';
 import { printMarkdownImage } from '#formats/markdown.ts';
 import { downloadFile } from '#platform/files.ts';
@@ -7,6 +8,7 @@ import { Dialog } from '../../components/Dialog.tsx';
 import { CopyButton, DownloadButton, Row } from '../../components/ExportRow.tsx';
 import { lazyWithPreload } from '../../components/lazyWithPreload.tsx';
 import { openDialog } from '../../state/shellState.ts';
+import { notify } from '../../state/store.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Fold } from '../../ui/Fold.tsx';
@@ -19,6 +21,14 @@ import { useDot } from './dotOf.ts';
 import { useImageExport } from './useImageExport.tsx';
 
 const LinkRows = lazyWithPreload(() => import('./LinkRows.tsx').then((module) => module.LinkRows), <></>);
+
+async function saveHardware(design: Design): Promise<void> {
+  try {
+    (await import('./downloadHardware.ts')).downloadHardware(design);
+  } catch (error) {
+    notify(`The list was not created. ${error instanceof Error ? error.message : ''}`, 'bad');
+  }
+}
 
 /** The Export dialog: four main formats, and a fold with the others. `at` is the part that it was opened for. */
 export function ExportDialog({
@@ -82,7 +92,7 @@ export function ExportDialog({
       <Fold
         title={
           <span>
-            More formats and options <span className="font-normal">(PNG, draw.io, link, design file)</span>
+            More formats and options <span className="font-normal">(PNG, draw.io, link, CSV, design file)</span>
           </span>
         }
         open={at !== undefined}
@@ -112,6 +122,9 @@ export function ExportDialog({
             <CopyButton name="AsciiDoc block" disabled={hasNoDot} text={printAsciidoc(dot, name, caption)} />
           </Row>
           <LinkRows design={analysis.design} isWanted={at === 'link'} />
+          <Row label="What to buy" hint="Servers, switches and storage, for a spreadsheet (CSV)">
+            <DownloadButton name="what to buy" onClick={() => void saveHardware(shown.design)} />
+          </Row>
           <Row label="Design file" hint="Can be opened in the app and on the command line">
             <DownloadButton name="design file" onClick={saveDesignFile} />
           </Row>

@@ -3,7 +3,7 @@ import { field } from '#core/model/field.ts';
 import { optionList } from '#core/model/optionList.ts';
 import { conditionalStorageRef, ref } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
-import { hostOrAddressFormat, pathFormat } from '#kinds/common/index.ts';
+import { hostOrAddressFormat, pathFormat, procurementField } from '#kinds/common/index.ts';
 
 const WITH_PLUGS = { field: 'agent', is: ['fence_apc_snmp', 'fence_virsh', 'other'] } as const;
 /** The agents that log in to a device at its address. The others need no address. */
@@ -206,6 +206,7 @@ export const FenceDevice = defineElement(
       label: 'Depends on',
       help: 'The power feed or hypervisor that the device needs in order to operate. For a PDU, also the feed that it switches.',
     }),
+    procurement: procurementField({ when: WITH_PLUGS }),
   },
 );
 export type FenceDevice = ElementOf<typeof FenceDevice>;

@@ -13,8 +13,10 @@ import { o2cbPhases } from './o2cbPhases.ts';
 import { phasesUntilFenced } from './peerLossPhases.ts';
 import { isUnfenced, recoveryPhases } from './recoveryPhases.ts';
 import { remedies } from './remedies.ts';
+import { hardware } from './hardware.ts';
 
 export const resilience: KindResilience = {
+  hardware,
   remedies,
   // A PDU switches one feed, so it cannot fence a server that has a second.
   singleFeedIds: (index) =>

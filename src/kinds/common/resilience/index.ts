@@ -25,6 +25,7 @@ import { activeHosts } from '../simulation/currentHost.ts';
 import { lockPhases } from './lockPhases.ts';
 import { remedies } from './remedies.ts';
 import { takeoverPhases } from './takeoverPhases.ts';
+import { hardware } from './hardware.ts';
 
 const DOMAIN_CLASSES: Readonly<Record<FailureDomain['sort'], ComponentClass>> = {
   'power-feed': 'powerFeed',
@@ -34,6 +35,7 @@ const DOMAIN_CLASSES: Readonly<Record<FailureDomain['sort'], ComponentClass>> = 
 };
 
 export const resilience: KindResilience = {
+  hardware,
   remedies,
   componentClass: (element, index) => {
     if (isA(Server, element)) return 'server';

@@ -2,7 +2,13 @@ import { defineElement, type ElementOf } from '#core/model/element.ts';
 import { field } from '#core/model/field.ts';
 import { namingNetworkRef, ref } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
-import { externalClientFields, addressFormat, hostNameFormat, pathFormat } from '#kinds/common/index.ts';
+import {
+  externalClientFields,
+  addressFormat,
+  hostNameFormat,
+  pathFormat,
+  procurementField,
+} from '#kinds/common/index.ts';
 
 /** The settings common to filers and clustered NFS servers. Each call creates new schemas, because metadata is attached to them. */
 const nfsSettings = () => ({
@@ -87,6 +93,7 @@ export const Filer = defineElement(
       advanced: true,
     }),
     ...nfsSettings(),
+    procurement: procurementField(),
   },
 );
 export type Filer = ElementOf<typeof Filer>;

@@ -7,8 +7,10 @@ import type { KindResilience, ServedStorage } from '#kinds/contract/kindResilien
 import { Export, Filer, NfsServer } from '../model/elements.ts';
 import { DEFAULT_GRACE_SECONDS, nfsHostOf } from '../model/nfsHosts.ts';
 import { sharedDaemonOf } from '../model/sharedDaemon.ts';
+import { hardware } from './hardware.ts';
 
 export const resilience: KindResilience = {
+  hardware,
   componentClass: (element) => (isA(Filer, element) ? (element.heads === 'pair' ? 'array' : 'controller') : undefined),
   assumedConnection: (filer, index) =>
     isA(Filer, filer) && filer.networkId === undefined

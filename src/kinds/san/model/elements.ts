@@ -2,7 +2,7 @@ import { defineElement, type ElementOf } from '#core/model/element.ts';
 import { field } from '#core/model/field.ts';
 import { ref } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
-import { pathFormat } from '#kinds/common/index.ts';
+import { pathFormat, procurementField } from '#kinds/common/index.ts';
 import { backendFields } from './backendFields.ts';
 import { backstoreOf } from './backstoreOf.ts';
 import { portalFormat, portNameFormat, wwidFormat } from './formats.ts';
@@ -41,6 +41,7 @@ export const SanArray = defineElement(
     ...backendFields,
     ...iscsiFields,
     ...multipathFields,
+    procurement: procurementField(),
   },
 );
 export type SanArray = ElementOf<typeof SanArray>;
@@ -92,6 +93,7 @@ export const SanSwitch = defineElement(
       options: { 'single-initiator': 'One zone per initiator and port', 'one-zone': 'Single zone' },
       advanced: true,
     }),
+    procurement: procurementField(),
   },
 );
 export type SanSwitch = ElementOf<typeof SanSwitch>;

@@ -9,6 +9,7 @@ import type { KindResilience, Recovery, ServedStorage } from '#kinds/contract/ki
 import { Lun, SanArray, SanController, SanPath, SanSwitch } from '../model/elements.ts';
 import { arraysUsedBy, isAlive, pathsTo } from '../model/sanPaths.ts';
 import { pathStall } from '../simulation/pathLoss.ts';
+import { hardware } from './hardware.ts';
 
 const CLASSES: Readonly<Record<string, ComponentClass>> = {
   [SanArray.type]: 'array',
@@ -18,6 +19,7 @@ const CLASSES: Readonly<Record<string, ComponentClass>> = {
 };
 
 export const resilience: KindResilience = {
+  hardware,
   componentClass: ({ type }) => CLASSES[type],
   // A switch without a network stands for its whole fabric.
   assumedConnection: (fabric, index) =>

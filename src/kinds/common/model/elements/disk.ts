@@ -5,6 +5,7 @@ import { z } from '#core/schema.ts';
 import { pathFormat } from '../values/pathFormat.ts';
 import { domainRefs, hostPath } from './fieldSchemas.ts';
 import { raidDisksField, raidField, writeCacheField } from './raidFields.ts';
+import { procurementField } from './procurement.ts';
 
 const OF_DATA_DISKS = { isUsed: ({ purpose }: { readonly purpose: string }): boolean => purpose === 'data' };
 
@@ -60,6 +61,7 @@ export const Disk = defineElement(
       options: { empty: 'Empty or disposable', keep: 'Data to preserve', 'in-use': 'Already part of this storage' },
       advanced: true,
     }),
+    procurement: procurementField({ unset: 'Same as its server (default)' }),
   },
 );
 export type Disk = ElementOf<typeof Disk>;

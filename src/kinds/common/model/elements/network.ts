@@ -4,6 +4,7 @@ import { ref } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
 import { addressFormat, subnetFormat } from '../values/addressFormats.ts';
 import { domainRefs } from './fieldSchemas.ts';
+import { procurementField } from './procurement.ts';
 
 export const Network = defineElement(
   'network',
@@ -55,6 +56,7 @@ export const Network = defineElement(
       options: { private: 'Dedicated to this design', shared: 'Shared with other hosts' },
       advanced: true,
     }),
+    procurement: procurementField({ help: 'Applies to the switches and site links that the network implies.' }),
   },
 );
 export type Network = ElementOf<typeof Network>;
@@ -87,6 +89,7 @@ export const Subnet = defineElement(
       fact: true,
       unit: 'milliseconds',
     }),
+    procurement: procurementField(),
   },
 );
 export type Subnet = ElementOf<typeof Subnet>;

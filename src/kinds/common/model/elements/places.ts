@@ -2,6 +2,7 @@ import { defineElement, type ElementOf } from '#core/model/element.ts';
 import { field } from '#core/model/field.ts';
 import { ref } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
+import { procurementField } from './procurement.ts';
 
 export const Site = defineElement(
   'site',
@@ -19,6 +20,7 @@ export const Site = defineElement(
       options: { site: 'Site', room: 'Room', rack: 'Rack' },
     }),
     siteId: field(ref('site', 'clear').optional(), { label: 'Located in' }),
+    procurement: procurementField(),
   },
 );
 export type Site = ElementOf<typeof Site>;
@@ -45,6 +47,7 @@ export const FailureDomain = defineElement(
       },
     }),
     siteId: field(ref('site', 'clear').optional(), { label: 'Location' }),
+    procurement: procurementField(),
   },
 );
 export type FailureDomain = ElementOf<typeof FailureDomain>;

@@ -4,6 +4,7 @@ import { ref } from '#core/model/reference.ts';
 import { z } from '#core/schema.ts';
 import { hostNameFormat, hostOrAddressFormat } from '../values/addressFormats.ts';
 import { domainRefs } from './fieldSchemas.ts';
+import { procurementField } from './procurement.ts';
 
 export const Server = defineElement(
   'server',
@@ -63,6 +64,7 @@ export const Server = defineElement(
       options: { alerts: 'Alerts enabled', none: 'No alerts' },
       advanced: true,
     }),
+    procurement: procurementField(),
   },
 );
 export type Server = ElementOf<typeof Server>;

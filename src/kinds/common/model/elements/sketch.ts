@@ -6,6 +6,7 @@ import { colorSchema } from '#core/model/viewSchema.ts';
 import { z } from '#core/schema.ts';
 import { dependencyLabelsField, dependencyRefs } from './fieldSchemas.ts';
 import { subnetFormat } from '../values/addressFormats.ts';
+import { procurementField } from './procurement.ts';
 
 /** The icons that a box can have, with their labels. */
 export const BOX_ICONS = {
@@ -57,6 +58,7 @@ export const Box = defineElement(
       unit: '%',
       fact: true,
     }),
+    procurement: procurementField(),
   },
 );
 export type Box = ElementOf<typeof Box>;

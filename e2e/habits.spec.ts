@@ -62,6 +62,10 @@ test('the storage of a cluster changes in one previewed step, and no button move
   await dialog.getByText('SAN', { exact: true }).click();
   await expect(dialog.getByRole('row', { name: /^Usable capacity/ })).toHaveText(/499.98 GiB500 GiB/);
   await expect(dialog.getByRole('row', { name: /^Data disk/ })).toHaveText(/20$/);
+  for (const _ of ['once', 'twice']) await dialog.getByRole('button', { name: 'Save as another design' }).click();
+  await expect(
+    dialog.getByRole('status').filter({ hasText: /^Saved “.*SAN( option)?” in this browser/ }),
+  ).toBeVisible();
   await workbench.expectAccessible();
   await dialog.getByRole('button', { name: 'Apply' }).click();
   await expect(workbench.figure()).toContainText('SAN Array');

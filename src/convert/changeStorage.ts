@@ -1,4 +1,4 @@
-import { putElements, type NewId } from '#core/edits/edit.ts';
+import { putElements, removeElements, type NewId } from '#core/edits/edit.ts';
 import { buildEdit } from '#core/edits/editBuilder.ts';
 import { withExamples } from '#core/edits/valueOrigins.ts';
 import { ancestorsOf } from '#core/model/ancestorsOf.ts';
@@ -14,6 +14,7 @@ import {
   Filesystem,
   Network,
   Server,
+  Site,
   ensureFilesystem,
   isClusterFilesystem,
   locatedPartsOf,
@@ -27,6 +28,7 @@ import { isOfType, dataSetsAt, type DataSet } from './dataSets.ts';
 import { keepSketch } from './keepSketch.ts';
 import { remount } from './remount.ts';
 import { removeReleased } from './removeReleased.ts';
+import { whyNotOn } from './whyNotOn.ts';
 
 export interface StorageChange {
   /** A mount, a cluster, or anything else that uses or holds mounted storage. */
@@ -54,9 +56,11 @@ export function changeStorage(
       : data,
   );
   const sets = [...new Map(whole.map((data) => [data.source.id, data])).values()];
+  const reasons = sets.flatMap((data) => whyNotOn(type, data, before) ?? []);
+  if (reasons.length > 0) return fail(reasons.join(' '));
   const builder = createBuilder(engine, design, newId);
   try {
-    if (type.needsCluster) for (const data of sets) joinOneCluster(engine, builder, data, type);
+    if (type.needsCluster) for (const data of sets) joinOneCluster(engine, builder, data);
     replaceStorage(builder, sets, type);
   } catch (error) {
     if (error instanceof BuildError) return fail(error.message);
@@ -68,7 +72,14 @@ export function changeStorage(
   const wants = (finding: Finding): boolean => finding.severity !== 'info' && !known.has(keyOf(finding));
   const { design: fixed, left } = engine.applySafeFixes(builder.design, { newId, wants });
   const error = left.find((finding) => wants(finding) && isBlocking(finding));
-  if (error) return fail(`This would cause an error: ${error.message}`);
+  if (error) {
+    const obstacle = index.get(error.elementId);
+    const isOnlyObstacle =
+      obstacle !== undefined &&
+      changeStorage(engine, removeElements(engine.catalog, design, [obstacle.id]), { elementId, type }, newId).ok;
+    const step = isOnlyObstacle ? `To allow it, first delete ${obstacle.name}.` : error.remedy;
+    return fail(['This would cause an error:', error.message, step].filter(Boolean).join(' '));
+  }
   const added = Object.values(fixed.elements).filter(({ id }) => !index.get(id));
   return succeed(
     putElements(
@@ -78,15 +89,9 @@ export function changeStorage(
   );
 }
 
-function joinOneCluster(
-  engine: Engine,
-  builder: Builder,
-  { serverIds, mounts }: DataSet,
-  { title }: StorageType,
-): void {
+function joinOneCluster(engine: Engine, builder: Builder, { serverIds }: DataSet): void {
   const { managers } = engine.analyze(builder.design);
-  const [manager, other] = new Set(serverIds.flatMap((id) => managerOn(id, managers) ?? []));
-  if (other) throw new BuildError(`${title} needs one cluster, but nodes of several mount ${mounts[0].path}.`);
+  const [manager] = serverIds.flatMap((id) => managerOn(id, managers) ?? []);
   if (serverIds.length < 2) return;
   const clusterId = manager?.elementId ?? builder.drop('cluster');
   for (const id of serverIds) if (!manager?.serverIds.includes(id)) builder.move(id, clusterId);
@@ -97,25 +102,34 @@ function replaceStorage(builder: Builder, sets: readonly DataSet[], type: Storag
   const successors = new Map<ElementId, ElementId>();
   // Disks and networks can serve the new storage, except the fabrics of a SAN.
   const isReusable = (one: ElementBase): boolean =>
-    one.type === type.elementType ||
+    [one, ...before.referrers(one.id).map(({ element }) => element)].some((own) => own.type === type.elementType) ||
     isA(Disk, one) ||
     isA(Address, one) ||
     isA(Server, one) ||
+    isA(Site, one) ||
     (isA(Network, one) && openNetworks(before).includes(one));
   for (const { id } of sets.flatMap(({ mounts }) => mounts)) builder.patch({ [id]: { sourceId: undefined } });
   builder.apply((design) => removeReleased(before, design, isReusable));
   let deviceId: ElementId | undefined;
   for (const data of sets) {
+    const former = before.parentOf(data.storage) ?? data.storage;
+    const models = [former, ...data.serverIds.flatMap((id) => before.get(id) ?? [])];
+    for (const exporterId of type.adoptExports ? data.exporterIds : []) {
+      deviceId = type.adoptExports?.(builder, data, exporterId) ?? '';
+      locate(builder, deviceId, models);
+      successors.set(exporterId, deviceId);
+    }
+    if (type.adoptExports && data.exporterIds.length > 0 && data.services.length === 0) continue;
     const fsType = filesystemFor(data, type);
-    const isShared = fsType === undefined || fsType === 'gfs2';
+    // An NFS server fails over with its mount.
+    const isExported = !type.adoptExports && data.exporterIds.length > 0;
+    const isShared = (fsType === undefined || fsType === 'gfs2') && !isExported;
     const storageId = data.storage.type === type.elementType ? data.storage.id : type.add(builder, data, deviceId);
     deviceId = ancestorsOf(builder.index, storageId)[1]?.id ?? storageId;
     if (type.mode !== undefined) builder.set(deviceId, 'mode', type.mode);
     if (fsType) builder.apply(buildEdit(before.catalog, (edit) => ensureFilesystem(edit, storageId, fsType)));
     remount(builder, data, storageId, isShared);
-    const former = before.parentOf(data.storage) ?? data.storage;
-    if (!before.get(deviceId))
-      locate(builder, deviceId, [former, ...data.serverIds.flatMap((id) => before.get(id) ?? [])]);
+    if (!before.get(deviceId)) locate(builder, deviceId, models);
     successors.set(former.id, deviceId).set(data.storage.id, storageId);
     for (const { id } of data.mounts) successors.set(id, data.mounts[0].id);
   }
@@ -123,25 +137,19 @@ function replaceStorage(builder: Builder, sets: readonly DataSet[], type: Storag
 }
 
 function filesystemFor(data: DataSet, type: StorageType): Filesystem['fsType'] | undefined {
-  const {
-    source,
-    mounts: [{ path }],
-    serverIds,
-    isConcurrent,
-  } = data;
-  if (type.mode !== undefined && serverIds.length < 2)
-    throw new BuildError(`Only one server uses ${path}. Put it in a cluster with a second one.`);
+  const { source } = data;
   const fsType = type.fsType(data);
-  if (fsType !== 'xfs') return fsType;
-  if (isConcurrent) throw new BuildError(`Several servers use ${path} at the same time, but only one could mount it.`);
-  return isA(Filesystem, source) && !isClusterFilesystem(source) ? source.fsType : fsType;
+  return fsType === 'xfs' && isA(Filesystem, source) && !isClusterFilesystem(source) ? source.fsType : fsType;
 }
 
-/** A new array, filer or pool goes where the former one was, or else to the preferred server. */
+/** A new array, filer or pool goes where the former one was, or else to the preferred server. If the servers are apart, so are the peers of a pool. */
 function locate(builder: Builder, deviceId: ElementId, models: readonly Located[]): void {
   const device = builder.index.get(deviceId);
   const parts = device ? locatedPartsOf(device, builder.index) : [];
-  const siteId = models.find((one) => one.siteId !== undefined)?.siteId;
-  for (const { id } of parts) builder.patch({ [id]: { siteId } });
+  const { index } = builder;
+  const used = [...new Set(models.flatMap(({ siteId }) => index.find(Site, siteId) ?? []))];
+  const beside = index.all(Site).filter(({ scale, siteId }) => used[1]?.scale === scale && used[1].siteId === siteId);
+  const sites = [...new Set([...used, ...beside])];
+  for (const [at, { id }] of parts.entries()) builder.patch({ [id]: { siteId: sites[at % sites.length]?.id } });
   if (parts.length > 0) builder.patch({ [deviceId]: { frameId: models[0]?.frameId } });
 }

@@ -15,6 +15,10 @@ export interface DataSet extends StorageNeed {
   /** That of the preferred server first. */
   readonly mounts: readonly [Mount, ...Mount[]];
   readonly services: readonly Service[];
+  /** The services that keep the data from failing over as a whole. */
+  readonly pinned: readonly Service[];
+  /** The NFS servers that export the data. */
+  readonly exporterIds: readonly ElementId[];
 }
 
 function dataSetOf(sourceId: ElementId, { index, paths, managers }: EditState): DataSet | undefined {
@@ -24,17 +28,22 @@ function dataSetOf(sourceId: ElementId, { index, paths, managers }: EditState): 
   if (!source || !first) return undefined;
   const mounts = [first, ...all.filter((one) => one !== first)] as const;
   const users = [...new Set(mounts.flatMap(candidateServersOf))];
-  const isPinnedElsewhere = (one: Service): boolean =>
-    one.runsOn === 'all' || !candidateServersOf(one).includes(first.serverId);
+  const pinned = services.filter((one) => one.runsOn === 'all' || !candidateServersOf(one).includes(first.serverId));
   return {
     source,
     storage: index.get(index.find(Filesystem, sourceId)?.backingId) ?? source,
     mounts,
     services,
+    pinned,
+    exporterIds: mounts.flatMap(({ id }) => exportersOf(id, index)),
     serverIds: users.length > 1 ? users : [...users, ...clusterPeersOf(first.serverId, managers)],
     size: nominalSize(sourceId, paths),
-    isConcurrent: services.some(isPinnedElsewhere) || mounts.some(({ path }) => path !== first.path),
+    isConcurrent: pinned.length > 0 || mounts.some(({ path }) => path !== first.path),
   };
+}
+
+export function exportersOf(mountId: ElementId, index: DesignIndex): ElementId[] {
+  return index.referrers(mountId).flatMap(({ element }) => (element.type === 'nfs-server' ? element.id : []));
 }
 
 export function isOfType({ storage }: DataSet, { elementType, mode }: StorageType, index: DesignIndex): boolean {

@@ -1,10 +1,17 @@
 import { putElements } from '#core/edits/edit.ts';
-import { patchViews, releaseFromViews, withSuccessor, withViews } from '#core/edits/patchView.ts';
+import {
+  patchViews,
+  releaseFromViews,
+  withoutDeleted,
+  withPatch,
+  withSuccessor,
+  withViews,
+} from '#core/edits/patchView.ts';
 import type { Appearances } from '#core/model/appearance.ts';
 import type { Design } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { type ElementId, isA } from '#core/model/element.ts';
-import { viewsOf } from '#core/model/views.ts';
+import { deletedNames, eventsIn, viewAt, viewsOf } from '#core/model/views.ts';
 import { Arrow, Mount } from '#kinds/common/index.ts';
 
 /** Restores the arrows and views of `before` after a change that replaced elements. What referred to one now refers to its successor. */
@@ -24,10 +31,22 @@ export function keepSketch(before: DesignIndex, design: Design, successors: Read
   const restored = patchViews(withViews(putElements(design, arrows), viewsOf(before.design)), ({ appearance }) => ({
     appearance: { ...splitAppearance(before, design, appearance), ...appearance },
   }));
-  return releaseFromViews(
-    [...heirs].reduce((current, [id, formerId]) => withSuccessor(current, id, formerId), restored),
-    gone,
-  );
+  const followed = [...heirs].reduce((current, [id, formerId]) => withSuccessor(current, id, formerId), restored);
+  return withoutLostViews(before.design, releaseFromViews(followed, gone));
+}
+
+/** Removes the views whose failure can no longer happen, or that have nothing left to show. The first view only loses its scenario and caption. */
+function withoutLostViews(before: Design, design: Design): Design {
+  const views = viewsOf(design).flatMap((view, at) => {
+    const former = viewAt(before, at);
+    if (deletedNames(design, view).length <= deletedNames(before, former).length) return view;
+    const patch = withoutDeleted(design, view);
+    const isLost =
+      eventsIn(design, view.scenario).length < (view.scenario?.length ?? 0) || (view.selection && !patch.selection);
+    if (!isLost) return withPatch(view, patch);
+    return at === 0 ? withPatch(view, { ...patch, scenario: undefined, caption: undefined }) : [];
+  });
+  return withViews(design, views);
 }
 
 /** A mount that failed over can become one on each server. Each new mount looks like the former one at its path. */

@@ -40,6 +40,8 @@ export function remount(builder: Builder, data: DataSet, storageId: ElementId, i
     }),
   );
   for (const { id } of kept) builder.link(id, storageId);
+  // A link to a cluster filesystem mounts it on every server, but an exported mount must still fail over.
+  if (!isShared) builder.patch({ [first.id]: { standbyIds } });
   const sourceId = builder.index.find(Mount, first.id)?.sourceId ?? '';
   builder.patch({ [sourceId]: { note: data.source.note } });
   const wasLocal = isA(Disk, data.storage);

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { changeStorage } from '#convert/changeStorage.ts';
 import { mountedStorageAt } from '#convert/mountedStorageAt.ts';
-import { patchElement } from '#core/edits/edit.ts';
+import { storageOption } from '#convert/storageOption.ts';
+import { patchElement, removeElements } from '#core/edits/edit.ts';
 import { applySafeFixes } from '../../src/engine/safeFixes.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import { printDesign } from '#core/model/printDesign.ts';
@@ -99,6 +100,12 @@ const withLocalData = (isClustered = true) =>
     build.mount('/srv', build.filesystem(build.dataDisk('server-a', '/dev/sdb', 80 * GIB), 'ext4'), ['server-a']);
     build.service('imap', '/srv/imap', ['server-a']);
   })();
+
+/** The NFS pair has a purpose besides the export of the web servers. */
+const withSecondExport = extended('ha-nfs', (build) => {
+  const { id: _id, order: _order, ...own } = designOf('ha-nfs').elements['export-files'];
+  build.add({ type: 'export' }, 'export-other', '/srv/nfs/other', { ...own, path: '/srv/nfs/other', fsid: 2 });
+});
 
 const [LDAP, IMAP] = ['ldap', 'imap'].map((name) => `filesystem-drbd-${name}-volume-0`);
 
@@ -201,13 +208,13 @@ test.each([
 });
 
 test('data that several servers use at once gets GFS2 on a SAN, and a cluster if it has none', () => {
-  const after = convertAt(designOf('ha-nfs'), 'mount-web1-srv-files', 'san').value;
+  const after = convertAt(withSecondExport(), 'mount-web1-srv-files', 'san').value;
   const { sourceId } = after.elements['mount-web3-srv-files'];
   expect([after.elements[sourceId].fsType, elementsOf(after, 'member').length]).toEqual(['gfs2', 2 + 3]);
 });
 
 test('network storage needs no cluster', () => {
-  const after = convertAt(designOf('ha-nfs'), 'mount-web1-srv-files', 'glusterfs').value;
+  const after = convertAt(withSecondExport(), 'mount-web1-srv-files', 'glusterfs').value;
   expect(elementsOf(after, 'cluster')).toHaveLength(1);
 });
 
@@ -342,9 +349,107 @@ test('a conversion that would cause an error is refused', () => {
   expect(result.error).toBe('This would cause an error: No LUNs.');
 });
 
-test('dual-primary DRBD below an export is refused for its NFS server, and not for its three clients', () => {
-  const { error } = convertAt(designOf('ha-nfs'), 'mount-alice-srv-nfs', 'drbd-dual-primary');
-  expect(error).toContain('/srv/nfs of alice, which does not fail over');
+test.each(['drbd-dual-primary', 'glusterfs'])('an NFS server still fails over with its mount on %s', (to) => {
+  const after = converted(designOf('ha-nfs'), to);
+  expect(after.elements[after.elements['nfs-server'].mountId].standbyIds).toEqual(['server-bob']);
+  expect(engine.analyze(after).findings.filter(({ severity }) => severity === 'error')).toEqual([]);
+});
+
+test('a filer replaces an NFS pair, under its name and address', () => {
+  const after = converted(designOf('ha-nfs'), 'nas');
+  expect(fieldsOf(after, 'filer', 'hostName', 'ip')).toEqual([['nfs1', '10.20.1.10']]);
+  expect(fieldsOf(after, 'export', 'id', 'size')).toEqual([['export-files', 512 * GIB]]);
+  expect([...new Set(typesIn(after))].join()).toBe('address,disk,export,filer,mount,network,server,service');
+  expect(new Set(fieldsOf(after, 'network', 'name').flat())).toEqual(new Set(['client', 'storage']));
+  expect(after.views.map(({ name }) => name)).toEqual(['Networks']);
+});
+
+test('an NFS pair goes with its last export', () => {
+  const after = convertAt(designOf('ha-nfs'), 'mount-web1-srv-files', 'glusterfs').value;
+  expect(typesIn(after).filter((type) => /nfs|drbd|cluster|fence|floating/.test(type))).toEqual([]);
+});
+
+test('a remote copy goes with its resource, and so do its server, its site and the view of its takeover', () => {
+  const after = converted(designOf('drbd-recovery-site'), 'san');
+  expect(typesIn(after).filter((type) => /drbd|server|site/.test(type))).toEqual(['server', 'server', 'site']);
+  expect(after.views.map(({ name }) => name)).toEqual(['Networks']);
+});
+
+test('a volume that nothing uses does not keep its resource', () => {
+  const design = twoVolumes();
+  const [, { id, sourceId }] = elementsOf(design, 'mount');
+  const after = converted(removeElements(engine.catalog, design, [id, sourceId]), 'san');
+  expect(elementsOf(after, 'drbd-resource')).toEqual([]);
+});
+
+test('each GlusterFS volume has the size of its own data', () => {
+  const after = converted(designOf('drbd-cross-link'), 'glusterfs');
+  const sizes = elementsOf(after, 'brick').map(({ backingId }) => after.elements[backingId].size / GIB);
+  expect(sizes.toSorted((a, b) => a - b)).toEqual([50, 50, 50, 500, 500, 500]);
+});
+
+test('the peers of a new pool are as far apart as the replicas were', () => {
+  const after = converted(designOf('drbd-two-sites'), 'glusterfs');
+  expect(new Set(elementsOf(after, 'gluster-peer').map(({ serverId }) => after.elements[serverId].siteId)).size).toBe(
+    3,
+  );
+});
+
+const onFirstWeb = { serverId: 'server-web1' };
+test.each([
+  ['drbd-recovery-site', 'cluster-postgres', 'drbd-dual-primary', 'delete pgdata on charlie', { 'remote-copy': null }],
+  [
+    'ha-nfs',
+    'export-files',
+    'drbd-single-primary',
+    'run Web only on Web 1',
+    { 'service-web-2': onFirstWeb, 'service-web-3': onFirstWeb },
+  ],
+  [
+    'ha-nfs',
+    'export-files',
+    'drbd-dual-primary',
+    'remove the mount and its services from Web 3',
+    { 'mount-web3-srv-files': null, 'service-web-3': null },
+  ],
+])('in %s, the refusal of %s on %s names a step that allows it', (id, elementId, to, step, changes) => {
+  expect(convertAt(designOf(id), elementId, to).error).toContain(`To allow it, first ${step}`);
+  expect(convertAt(changed(id, changes), elementId, to).error).toBeUndefined();
+});
+
+describe('an option', () => {
+  const optionOf = (design, typeId, elementId = elementsOf(design, 'cluster')[0].id) =>
+    storageOption(engine, design, { elementId, type: storageTypes.find(({ id }) => id === typeId) }).value;
+
+  test.each([
+    ['DRBD pair', 'san', 'SAN option'],
+    ['Acme mail on DRBD', 'nas', 'Acme mail on NAS'],
+    ['Acme, Berlin: DRBD pair', 'nas', 'Acme, Berlin on NAS'],
+    ['DRBD, single-primary', 'drbd-dual-primary', 'DRBD dual-primary option'],
+  ])('of “%s” on %s is “%s”', (title, to, expected) => {
+    expect(optionOf({ ...designOf('drbd-single-primary'), title }, to).title).toBe(expected);
+  });
+
+  test('names the path if other data stays', () => {
+    expect(optionOf(designOf('groupware'), 'san', 'mount-alice-srv-mail').title).toBe('Kolab with /srv/mail on SAN');
+  });
+
+  test('keeps only the text that is still true, and is the same each time', () => {
+    const notes = { 'server-alice': { note: 'Has the primary replica.' }, 'server-bob': { note: 'Leased.' } };
+    const appearance = { 'server-alice': { ...PURPLE, label: 'DRBD 1' }, 'server-bob': { label: 'Old one' } };
+    const design = {
+      ...styled(changed('postgresql-drbd', notes), appearance),
+      note: 'Uses DRBD.',
+      document: { author: 'A' },
+    };
+    const option = optionOf(design, 'san');
+    expect([option.note, option.document, option.view.caption]).toEqual([undefined, undefined, undefined]);
+    expect(fieldsOf(option, 'server', 'note').flat()).toEqual([undefined, 'Leased.']);
+    expect(option.view.appearance).toEqual({ 'server-alice': PURPLE, 'server-bob': { label: 'Old one' } });
+    expect(option.views).toEqual(design.views);
+    expect(fieldsOf(option, 'network', 'name', 'purpose').flat()).not.toContain('replication');
+    expect(optionOf(design, 'san')).toEqual(option);
+  });
 });
 
 test.each([
@@ -398,7 +503,7 @@ test.each([
 });
 
 test('storage that still has other users keeps its appearance', () => {
-  const design = styled(designOf('ha-nfs'), { 'nfs-server': PURPLE });
+  const design = styled(withSecondExport(), { 'nfs-server': PURPLE });
   expect(convertAt(design, 'mount-web1-srv-files', 'glusterfs').value.view.appearance).toEqual({
     'nfs-server': PURPLE,
   });

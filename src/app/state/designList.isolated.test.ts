@@ -256,3 +256,10 @@ test('a backup has what is stored now, and restores a named version, also to a d
   const list = await empty.list();
   expect([contents(list), await empty.versions(list.listed[0].id)]).toEqual([['Mail: second'], ['Deployed']]);
 });
+
+test('another design is saved once, and gets a number if its title is taken', async () => {
+  const { tab } = await savedMail();
+  const other = { ...tab.app.blankAppDesign('Mail'), note: 'other' };
+  expect([await tab.act('saveAnother', other), await tab.act('saveAnother', other)]).toEqual(['Mail (2)', 'Mail (2)']);
+  expect(contents(await tab.list())).toEqual(['Mail (2): other', 'Mail: first']);
+});

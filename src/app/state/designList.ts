@@ -134,6 +134,24 @@ export async function copySaved({ id }: Chosen): Promise<void> {
   });
 }
 
+/** Saves a design beside the open one, unless it is saved already. Returns its title, which has a number if another design has the same. */
+export async function saveAnother(design: Design): Promise<string | undefined> {
+  let kept: string | undefined;
+  await changing(async () => {
+    const all = await readDesigns();
+    const textOf = (title: string): string => printDesign({ ...design, title });
+    const alike = all.find((saved) => saved.text === textOf(saved.title));
+    let title = alike?.title ?? design.title;
+    if (!alike) {
+      const taken = new Set(all.map((saved) => saved.title));
+      for (let count = 2; taken.has(title); count += 1) title = titleWithSuffix(design, ` (${count})`);
+      await writeSaved({ id: newId('design'), title, text: textOf(title), at: Date.now() }, 0);
+    }
+    kept = title;
+  });
+  return kept;
+}
+
 /** Moves a design to the trash. If storage is too full for that, it offers to erase the design. */
 export async function deleteSaved({ id }: Chosen): Promise<void> {
   if (await isBusy(id)) return;

@@ -89,8 +89,6 @@ export const dualPrimary: StorageType = {
   title: 'DRBD dual-primary',
   summary: 'Two servers have a copy. Both mount it, with GFS2.',
   mode: 'dual-primary',
-  fsType: ({ serverIds: { length } }) => {
-    if (length !== 2) throw new BuildError(`Dual-primary is for two servers, but ${length} use this data.`);
-    return 'gfs2';
-  },
+  maxServers: 2,
+  fsType: () => 'gfs2',
 };

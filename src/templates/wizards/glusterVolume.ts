@@ -4,10 +4,10 @@ import type { ElementId } from '#core/model/element.ts';
 import { field } from '#core/model/field.ts';
 import { z } from '#core/schema.ts';
 import { HOST_NAMES, Address } from '#kinds/common/index.ts';
-import { Peer } from '#kinds/gluster/index.ts';
+import { Brick } from '#kinds/gluster/index.ts';
 import type { Builder } from '../builder.ts';
 import { diskSize, hostNames, subnet } from './parameters.ts';
-import { addDataDisk, addServers, ensureNetwork } from './steps.ts';
+import { addDataDisk, addServers, ensureNetwork, withSize } from './steps.ts';
 import type { StorageType } from './storageType.ts';
 import { defineWizard } from './wizard.ts';
 
@@ -48,9 +48,8 @@ function addVolume(
   builder: Builder,
   servers: readonly ElementId[],
   wanted: { readonly form: keyof typeof FORMS; readonly sets: number; readonly size: number | undefined },
-  poolId?: ElementId,
 ): ElementId {
-  builder.drop('gluster-volume', poolId);
+  builder.drop('gluster-volume');
   const id = builder.newest('gluster-volume');
   for (let set = 0; set < wanted.sets; set += 1) {
     for (const [at, server] of servers.entries()) {
@@ -72,13 +71,17 @@ export const glusterStorage: StorageType = {
   needsCluster: false,
   fsType: () => undefined,
   add: (builder, { size }, poolId) => {
+    if (poolId !== undefined) {
+      // A further volume of a pool comes with a brick on a new disk of each peer.
+      builder.drop('gluster-volume', poolId);
+      const id = builder.newest('gluster-volume');
+      for (const { backingId = '' } of builder.index.by(Brick, 'volumeId', id)) withSize(builder, backingId, size);
+      return id;
+    }
     const first = firstUnusedName(builder.index, (at) => `gluster${at + 1}`, HOST_NAMES);
-    const servers =
-      poolId === undefined
-        ? addServers(builder, BRICKS_OF_A_SET, [first])
-        : builder.index.by(Peer, 'poolId', poolId).map(({ serverId }) => serverId);
+    const servers = addServers(builder, BRICKS_OF_A_SET, [first]);
     // Storage servers have no use for the addresses that new servers get in the client networks.
-    const unneeded = poolId === undefined ? servers.flatMap((id) => builder.index.by(Address, 'serverId', id)) : [];
+    const unneeded = servers.flatMap((id) => builder.index.by(Address, 'serverId', id));
     builder.apply((design) =>
       removeElements(
         builder.index.catalog,
@@ -86,6 +89,6 @@ export const glusterStorage: StorageType = {
         unneeded.map(({ id }) => id),
       ),
     );
-    return addVolume(builder, servers, { form: 'make-replica-3', sets: 1, size }, poolId);
+    return addVolume(builder, servers, { form: 'make-replica-3', sets: 1, size });
   },
 };

@@ -1,6 +1,8 @@
+import { removeElements } from '#core/edits/edit.ts';
 import { field } from '#core/model/field.ts';
 import { z } from '#core/schema.ts';
-import { Filer } from '#kinds/nas/index.ts';
+import { FloatingAddress } from '#kinds/common/index.ts';
+import { Export, Filer, NfsServer } from '#kinds/nas/index.ts';
 import { hostNames, serverCount, subnet } from './parameters.ts';
 import { addClusterOf, addServers, ensureNetwork, withSize } from './steps.ts';
 import type { StorageType } from './storageType.ts';
@@ -45,4 +47,26 @@ export const nasStorage: StorageType = {
   fsType: () => undefined,
   add: (builder, { size }, filer = builder.index.all(Filer)[0]?.id ?? builder.drop('filer')) =>
     withSize(builder, builder.drop('export', filer), size),
+  adoptExports: (builder, { size }, nfsServerId) => {
+    const { index } = builder;
+    const server = index.find(NfsServer, nfsServerId);
+    const address =
+      index.find(FloatingAddress, server?.addressId) ??
+      index.by(FloatingAddress, 'followsId', server?.mountId ?? '')[0];
+    const exports = index.by(Export, 'filerId', nfsServerId);
+    const filerId = builder.drop('filer');
+    // The exports shared one filesystem. Those without a size divide what the others leave.
+    const unsized = exports.filter((one) => one.size === undefined);
+    const rest = exports.reduce((left, one) => left - (one.size ?? 0), size ?? 0);
+    const share = rest > 0 ? Math.ceil(rest / unsized.length) : undefined;
+    for (const one of exports) builder.patch({ [one.id]: { filerId, size: one.size ?? share } });
+    // The clients keep mounting from the same name and address.
+    const valueOrigins = { ...server?.valueOrigins, ...address?.valueOrigins };
+    if (server && address)
+      builder.patch({
+        [filerId]: { hostName: server.hostName, networkId: address.networkId, ip: address.ip, valueOrigins },
+      });
+    builder.apply((design) => removeElements(index.catalog, design, [nfsServerId, ...(address ? [address.id] : [])]));
+    return filerId;
+  },
 };

@@ -20,8 +20,12 @@ export interface StorageType {
   /** The mode that the parent of that element has, if two storage types share an element type. */
   readonly mode?: string;
   readonly needsCluster: boolean;
+  /** How many servers can use the data. Default: any number. */
+  readonly maxServers?: number;
   /** The filesystem of a block device. Undefined for storage that is mounted over the network. */
   fsType(need: StorageNeed): 'xfs' | 'gfs2' | undefined;
   /** Adds the storage and returns it. `device` is the parent of the storage that the same change added before. */
   add(builder: Builder, need: StorageNeed, device: ElementId | undefined): ElementId;
+  /** If the storage can serve the exports of an NFS server itself, moves them there and returns the device. */
+  adoptExports?(builder: Builder, need: StorageNeed, nfsServerId: ElementId): ElementId;
 }

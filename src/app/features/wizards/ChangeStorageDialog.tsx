@@ -1,9 +1,11 @@
 import { useMemo, useState, type FormEvent } from 'react';
 import { changeStorage } from '#convert/changeStorage.ts';
 import { dataSetsAt, isOfType } from '#convert/dataSets.ts';
+import { storageOption } from '#convert/storageOption.ts';
 import { allow } from '#core/edits/verdict.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
+import { viewName, viewsOf } from '#core/model/views.ts';
 import { joinNames } from '#core/rules/formatNames.ts';
 import { engine } from '#engine/engine.ts';
 import { changedMaterials } from '#engine/resilience/billOfMaterials.ts';
@@ -13,6 +15,7 @@ import { newId } from '#platform/newId.ts';
 import { storageTypes } from '#templates/wizards/index.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DocumentBlock } from '../../components/DocumentSections.tsx';
+import { saveAnother } from '../../state/designList.ts';
 import { planOf } from '../../state/findings/planFix.ts';
 import { applyVerdict, select, useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -39,6 +42,14 @@ export function ChangeStorageDialog({
   const [type = storageTypes[0], setType] = useState(storageTypes.find((one) => one !== current));
   const result = useMemo(() => changeStorage(engine, design, { elementId, type }, newId), [design, elementId, type]);
   const paths = joinNames(sets.map(({ mounts }) => mounts[0].path));
+  const [saved, setSaved] = useState<Readonly<Record<string, string | undefined>>>({});
+  const [status, setStatus] = useState('');
+  const saveOption = async (): Promise<void> => {
+    const option = storageOption(engine, design, { elementId, type });
+    const title = option.ok ? await saveAnother(option.value) : undefined;
+    setSaved((all) => ({ ...all, [type.id]: title }));
+    setStatus(title === undefined ? 'Could not save the design in this browser.' : `Saved “${title}” in this browser.`);
+  };
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (!result.ok || !applyVerdict(allow(`Change the storage of ${paths} to ${type.title}`, () => result.value)))
@@ -57,7 +68,7 @@ export function ChangeStorageDialog({
             {storageTypes.map((one) => (
               <WizardChoice
                 key={one.id}
-                title={one === current ? `${one.title} (current)` : one.title}
+                title={one === current ? `${one.title} (current)` : saved[one.id] ? `${one.title} (saved)` : one.title}
                 summary={one.summary}
                 isChosen={one === type}
                 onChoose={() => setType(one)}
@@ -73,7 +84,13 @@ export function ChangeStorageDialog({
           )}
         </div>
         <DialogActions>
-          <Button onClick={onClose}>Cancel</Button>
+          <p role="status" className="mr-auto self-center text-sm">
+            {status}
+          </p>
+          <Button onClick={onClose}>{status ? 'Close' : 'Cancel'}</Button>
+          <Button disabled={!result.ok} onClick={() => void saveOption()}>
+            Save as another design
+          </Button>
           <Button type="submit" look="accent" disabled={!result.ok}>
             Apply
           </Button>
@@ -89,10 +106,14 @@ function StoragePreview({ before, after }: { readonly before: Design; readonly a
   const failed = reports.find(({ phase }) => phase === 'failed');
   const figures = storageFigures(reports.map(({ phase, report }) => (phase === 'ready' ? report : undefined)));
   const hardware = changedMaterials(engine.analyze(before).index, engine.analyze(after).index);
+  const viewNames = new Set(viewsOf(after).map(viewName));
+  const lostViews = viewsOf(before)
+    .map(viewName)
+    .filter((name) => !viewNames.has(name));
   const missingIn = (design: Design, from: Design): string =>
     formatTypes(Object.values(from.elements).filter(({ id }) => !design.elements[id])) || 'nothing';
   return (
-    <div className="flex flex-col gap-3 text-sm [&_td]:border-t [&_td]:border-line [&_td]:py-1 [&_td]:pr-2 [&_th]:text-left">
+    <div className="flex flex-col gap-3 text-sm [&_td]:border-t [&_td]:border-line [&_td]:py-1 [&_td]:pr-2 [&_th]:pr-2 [&_th]:text-left">
       {[...new Set(reports.flatMap(({ report }) => describeDefects(report?.defects ?? [])))].map((defect) => (
         <p key={defect} className="text-bad">
           {defect}
@@ -105,6 +126,7 @@ function StoragePreview({ before, after }: { readonly before: Design; readonly a
       <p>
         Adds {missingIn(before, after)}. Removes {missingIn(after, before)}.
       </p>
+      {lostViews.length > 0 && <p>Removes the views that no longer apply: {joinNames(lostViews)}.</p>}
       {come.length > 0 && <FindingNames title="New findings" findings={come} />}
       <details>
         <summary className="min-h-6 cursor-pointer">All {changes.length} changes</summary>
@@ -114,7 +136,7 @@ function StoragePreview({ before, after }: { readonly before: Design; readonly a
           ))}
         </ul>
       </details>
-      <p className="text-xs text-muted">This changes the design. It does not move the data of running servers.</p>
+      <p className="text-xs text-muted">Apply changes the open design. It does not move the data of running servers.</p>
     </div>
   );
 }

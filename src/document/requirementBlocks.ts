@@ -7,9 +7,8 @@ import { formatUnits, listHardware, type HardwareRow } from '#engine/resilience/
 import { paragraph, table, type Block } from '#formats/document.ts';
 import { formatCapacity, formatDuration } from '#formats/resilience/figures.ts';
 import { hostTable, type TableCell } from '#hosts/hostTable.ts';
-import { COLUMN_RANK, locationsOf, stackOf } from '#kinds/common/index.ts';
+import { COLUMN_RANK, locationsOf } from '#kinds/common/index.ts';
 import type { Facts } from './facts.ts';
-import { EXAMPLE_MARK } from './markExamples.ts';
 
 /** The most columns of addresses that fit on the width of a page. */
 const MAX_NETWORKS = 5;
@@ -28,7 +27,7 @@ export function hostBlocks(facts: Facts): readonly Block[] {
   );
   const isAddress = ({ network, value }: TableCell): boolean => network !== undefined || isIpAddress(value);
   const valueOf = ({ elementId, field, value, imported }: TableCell): string =>
-    imported === 'unknown' ? 'unknown' : `${value}${examples.isExample(elementId, field) ? EXAMPLE_MARK : ''}`;
+    imported === 'unknown' ? 'unknown' : examples.value(value, elementId, field);
   const locationOf = (id: ElementId): string =>
     [index.get(id) ?? []]
       .flat()
@@ -74,12 +73,11 @@ export function hostBlocks(facts: Facts): readonly Block[] {
 }
 
 /** The hardware, and the capacity that results from it. */
-export function hardwareBlocks({ analysis: { index, paths }, report, examples }: Facts): readonly Block[] {
-  const mark = (text: string, ids: readonly ElementId[]): string =>
-    /\d/.test(text) && ids.some((id) => examples.isExample(id, 'size')) ? `${text}${EXAMPLE_MARK}` : text;
+export function hardwareBlocks({ analysis: { index }, report, examples }: Facts): readonly Block[] {
   const capacities = report.capacity.flatMap(({ id, name, rawBytes, usableBytes, resyncSeconds }) => {
-    const stack = stackOf([id], paths).map((one) => one.id);
-    const sizes = [rawBytes, usableBytes].map((bytes) => (bytes === null ? '' : mark(formatCapacity(bytes), stack)));
+    const sizes = [rawBytes, usableBytes].map((bytes) =>
+      bytes === null ? '' : examples.capacity(formatCapacity(bytes), id),
+    );
     return usableBytes === null
       ? []
       : { id, name, figures: [...sizes, resyncSeconds === null ? '' : formatDuration(resyncSeconds)] };
@@ -94,9 +92,7 @@ export function hardwareBlocks({ analysis: { index, paths }, report, examples }:
     ...alike[0].figures,
   ]);
   return [
-    ...purchaseBlocks(
-      listHardware(index, (text, id, field) => (examples.isExample(id, field) ? `${text}${EXAMPLE_MARK}` : text)),
-    ),
+    ...purchaseBlocks(listHardware(index, examples.value)),
     ...filledTable(['Storage', 'Raw', 'Usable', 'Time to refill a replaced disk'], rows, 'Capacity'),
   ];
 }

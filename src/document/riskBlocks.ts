@@ -45,10 +45,12 @@ function openFindings(findings: readonly Finding[], severity: Finding['severity'
 }
 
 /** Findings of the same rule share an item. */
-function passagesOf({ analysis: { index } }: Facts, findings: readonly Finding[]): readonly Passage[] {
+function passagesOf({ analysis: { index }, examples }: Facts, findings: readonly Finding[]): readonly Passage[] {
   return [...groupBy(findings, ({ ruleId, waived }) => `${ruleId} ${waived}`).values()].map((alike) => {
     const [{ title, remedy, waived }] = alike;
-    const distinct = [...new Map(alike.map((one) => [one.message, one])).values()];
+    const distinct = [
+      ...new Map(alike.map((one) => [one.message, { ...one, message: examples.message(one) }])).values(),
+    ];
     const quoted = distinct.length > (isToDo(alike[0]) ? MAX_LISTED : MAX_MESSAGES) ? distinct.slice(0, 1) : distinct;
     // Like messages end with the same consequence.
     const sentences = quoted.flatMap(({ message }) => message.split(/(?<=\.) (?=[A-Z])/));

@@ -1,47 +1,60 @@
-import { ANY_SOURCE, type OpenPorts } from '#bundle/runbook/deployment.ts';
-import { isA } from '#core/model/element.ts';
+import { ANY_SOURCE, type OpenPort, type OpenPorts } from '#bundle/runbook/deployment.ts';
+import { isA, type ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
-import { formatName, joinFirstNames } from '#core/rules/formatNames.ts';
+import { isSameValue } from '#core/model/isSameValue.ts';
+import { formatName, joinNames } from '#core/rules/formatNames.ts';
 import { listConnections } from '#engine/listConnections.ts';
 import { paragraph, table, type Block } from '#formats/document.ts';
 import { Address, FloatingAddress, Service } from '#kinds/common/index.ts';
 import type { Facts } from './facts.ts';
 
-const MAX_HOSTS = 8;
+/** Each of the hosts opens the port to each of the other sources: the id of a server, an address, a subnet or `ANY_SOURCE`. */
+interface Rule {
+  readonly hostIds: readonly ElementId[];
+  readonly sources: readonly string[];
+  readonly port: Pick<OpenPort, 'protocol' | 'ports' | 'why'>;
+}
+
 const byNumber = new Intl.Collator('en', { numeric: true });
 
 /** The ports that the bundle opens in the servers' firewalls, and those of external storage. */
 export function portBlocks({ engine, analysis: { index } }: Facts, open: OpenPorts): readonly Block[] {
-  const list = (names: readonly string[]): string =>
-    joinFirstNames([...new Set(names)].sort(byNumber.compare), MAX_HOSTS);
-  const owners = new Map(index.all(Address).map(({ ip, serverId }) => [ip, formatName(index, serverId)]));
-  const ports = open.ports
-    .filter(({ from }) => from.length > 0)
-    .map((port) => {
-      const user = index.get(port.elementIds[0]);
-      return { ...port, why: isA(Service, user) && port.why === user.role.toUpperCase() ? user.name : port.why };
-    });
-  const rows = [...groupBy(ports, ({ why }) => why)].map(([why, alike]) => {
-    const hosts = alike.map(({ hostId }) => formatName(index, hostId));
-    const sources = alike.flatMap(({ from }) =>
-      from.includes(ANY_SOURCE) ? 'any address' : from.map((ip) => owners.get(ip) ?? ip),
-    );
-    const numbers = [...groupBy(alike, ({ protocol }) => protocol)].map(
-      ([protocol, own]) => `${protocol.toUpperCase()} ${[...new Set(own.map((one) => one.ports))].join(', ')}`,
-    );
-    const isInternal = sources.every((name) => hosts.includes(name));
-    return { why, numbers: numbers.join(' and '), hosts, from: isInternal ? 'the same hosts' : list(sources) };
+  const list = (names: readonly string[]): string => joinNames([...new Set(names)].sort(byNumber.compare));
+  const owners = new Map(index.all(Address).map(({ ip, serverId }) => [ip, serverId]));
+  const namesOf = (ids: readonly string[]): string => list(ids.map((id) => formatName(index, id)));
+  const rules = open.ports.map(({ hostId, protocol, ports, from, why, elementIds }): Rule => {
+    const user = index.get(elementIds[0]);
+    return {
+      hostIds: [hostId],
+      sources: from.map((source) => owners.get(source) ?? source).filter((source) => source !== hostId),
+      port: { protocol, ports, why: isA(Service, user) && why === user.role.toUpperCase() ? user.name : why },
+    };
   });
-  const alike = [...groupBy(rows, ({ numbers, from }) => `${numbers} ${from}`).values()].map((same) => ({
-    on: list(same.flatMap(({ hosts }) => hosts)),
-    from: same[0].from,
-    text: `${same[0].numbers} (${list(same.map(({ why }) => why))})`,
-  }));
-  const merged = [...groupBy(alike, ({ on, from }) => `${on} ${from}`).values()].map((same) => [
-    same[0].on,
-    same[0].from,
-    same.map(({ text }) => text).join('; '),
-  ]);
+  const merged = [
+    ...groupBy(mergeRules(rules), ({ hostIds, sources }) => `${hostIds.join()} ${sources.join()}`).values(),
+  ].map((alike) => {
+    const [{ hostIds, sources }] = alike;
+    const from = sources.includes(ANY_SOURCE)
+      ? 'any address'
+      : isSameValue(hostIds, sources)
+        ? 'the same hosts'
+        : namesOf(sources);
+    const purposes = [
+      ...groupBy(
+        alike.map(({ port }) => port),
+        ({ why }) => why,
+      ),
+    ].map(([why, own]) => ({
+      why,
+      numbers: [...groupBy(own, ({ protocol }) => protocol)]
+        .map(([protocol, same]) => `${protocol.toUpperCase()} ${same.map(({ ports }) => ports).join(', ')}`)
+        .join(' and '),
+    }));
+    const texts = [...groupBy(purposes, ({ numbers }) => numbers)].map(
+      ([numbers, same]) => `${numbers} (${list(same.map(({ why }) => why))})`,
+    );
+    return [namesOf(hostIds), from, texts.join('; ')];
+  });
   const own = new Set([...owners.keys(), ...index.all(FloatingAddress).map(({ ip }) => ip)]);
   const external = listConnections(engine.kinds, index)
     .filter(
@@ -54,4 +67,20 @@ export function portBlocks({ engine, analysis: { index } }: Facts, open: OpenPor
   return blocks.length === 0 && gap === ''
     ? []
     : [...blocks, paragraph(`Ports for administration, fence devices and SAN arrays are not listed.${gap}`)];
+}
+
+/** Merges the rules of each port, as far as that opens it to no further source on any host. The lists of the result are sorted. */
+function mergeRules(rules: readonly Rule[]): readonly Rule[] {
+  const sorted = (ids: readonly string[]): string[] =>
+    ids.includes(ANY_SOURCE) ? [ANY_SOURCE] : [...new Set(ids)].sort();
+  const mergeBy = (some: readonly Rule[], idsOf: (rule: Rule) => readonly string[]): Rule[] =>
+    [...groupBy(some, (rule) => JSON.stringify([rule.port, sorted(idsOf(rule))])).values()].map((alike) => ({
+      port: alike[0].port,
+      hostIds: sorted(alike.flatMap(({ hostIds }) => hostIds)),
+      sources: sorted(alike.flatMap(({ sources }) => sources)),
+    }));
+  const ofHosts = mergeBy(rules, ({ hostIds }) => hostIds).filter(({ sources }) => sources.length > 0);
+  // Hosts that admit each other and the same others, and then hosts that admit the same sources.
+  const ofPeers = mergeBy(ofHosts, ({ hostIds, sources }) => [...hostIds, ...sources]);
+  return mergeBy(ofPeers, ({ sources }) => sources);
 }

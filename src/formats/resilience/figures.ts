@@ -96,7 +96,7 @@ export function formatCapacity(bytes: number | null): string {
     0,
     SIZE_UNITS.findLastIndex((_, at) => bytes >= 1_024 ** at),
   );
-  return `${Number((bytes / 1_024 ** power).toPrecision(5))} ${SIZE_UNITS[power]}`;
+  return `${Number((bytes / 1_024 ** power).toPrecision(3))} ${SIZE_UNITS[power]}`;
 }
 
 /** A cell of the failure matrix. */

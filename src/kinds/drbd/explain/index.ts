@@ -1,11 +1,12 @@
 import { joinNames } from '#core/rules/formatNames.ts';
+import { formatSpeed, networkBetween } from '#kinds/common/index.ts';
 import { agree, isKnown, type Explanation, type KindExplainer, type Names } from '#kinds/contract/kindExplainer.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { diskfulReplicas } from '../model/diskfulReplicas.ts';
 import { Replica, Resource } from '../model/elements.ts';
 import { isSwitchedManually } from '../model/isSwitchedManually.ts';
 import { quorumPolicyOf } from '../model/quorumPolicy.ts';
-import { remoteCopiesOf } from '../model/remoteCopies.ts';
+import { remoteCopiesOf, remoteNetworkOf } from '../model/remoteCopies.ts';
 import { usedNetworkIds } from '../model/usedNetworkIds.ts';
 import { primariesOf } from '../simulation/primaries.ts';
 
@@ -47,10 +48,14 @@ function explainData(resource: Resource, view: ViewContext, names: Names): Expla
       isMirrored &&
         isSwitchedManually(resource, view) &&
         'The design has no cluster manager for it, so an operator has to choose a new primary.',
-      ...remoteCopiesOf(resource.id, view.index).map(
-        ({ serverId }) =>
-          `${names(serverId)} receives a further copy that may lag behind. It is used only if an operator switches to it.`,
-      ),
+      ...remoteCopiesOf(resource.id, view.index).flatMap((copy) => {
+        const network = remoteNetworkOf(copy, view.index);
+        const speed = network && networkBetween(network, [copy.serverId, ...serverIds], view.index).speed;
+        return [
+          `${names(copy.serverId)} receives a further copy that may lag behind. It is used only if an operator switches to it.`,
+          `The link to it${speed === undefined ? '' : ` (${formatSpeed(speed)})`} limits the write rate of production: once the send buffer is full, writes wait.`,
+        ];
+      }),
     ],
   };
 }

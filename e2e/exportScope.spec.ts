@@ -76,4 +76,5 @@ test('finding badges are off at first, and the design is embedded only while the
   await expect(dialog).toBeHidden();
   expect(await svg()).not.toMatch(/<metadata>|10\.3\.1\.31/);
   expect((await workbench.exportAs('PNG')).bytes.includes('cluster-design')).toBe(false);
+  expect((await workbench.exportAs('what to buy')).bytes.toString('utf8')).toContain('"Server",2,"alice and bob",0');
 });

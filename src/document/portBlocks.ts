@@ -4,6 +4,7 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { isSameValue } from '#core/model/isSameValue.ts';
 import { formatName, joinNames } from '#core/rules/formatNames.ts';
 import { listConnections } from '#engine/listConnections.ts';
+import { classOf } from '#engine/resilience/components.ts';
 import { paragraph, table, type Block } from '#formats/document.ts';
 import { Address, FloatingAddress, Service } from '#kinds/common/index.ts';
 import type { Facts } from './facts.ts';
@@ -63,10 +64,11 @@ export function portBlocks({ engine, analysis: { index } }: Facts, open: OpenPor
     )
     .map(({ from, to, addresses, ports: numbers }) => [list(addresses), list(from), `${numbers.join(', ')} (${to})`]);
   const blocks = table(['On', 'From', 'Ports'], [...merged, ...external], 'Ports to open');
+  const hasSan = index.elements.some((element) => classOf(element, index) === 'path');
   const gap = !open.isComplete ? ' Others may be missing, because the design has invalid or unknown values.' : '';
   return blocks.length === 0 && gap === ''
     ? []
-    : [...blocks, paragraph(`Ports for administration, fence devices and SAN arrays are not listed.${gap}`)];
+    : [...blocks, paragraph(`Management${hasSan ? ' and SAN' : ''} ports are not listed.${gap}`)];
 }
 
 /** Merges the rules of each port, as far as that opens it to no further source on any host. The lists of the result are sorted. */

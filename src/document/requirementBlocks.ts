@@ -66,10 +66,7 @@ export function hostBlocks(facts: Facts): readonly Block[] {
     ]);
     return table(['Name', ...shown.map(([, title]) => title)], rows, page === 0 ? 'Addresses' : 'Addresses, continued');
   });
-  return [
-    ...filledTable(['Name', 'Hostname', 'Location', 'Devices and identifiers'], hosts, 'Hosts'),
-    ...addressTables,
-  ];
+  return [...filledTable(['Name', 'Hostname', 'Location', 'Identifiers'], hosts, 'Hosts'), ...addressTables];
 }
 
 /** The hardware, and the capacity that results from it. */

@@ -24,6 +24,8 @@ test('quorate document writes the format of the file name, and options replace t
   expect(readdirSync(folder.path('out')).sort()).toEqual([...figures, 'a.md']);
 
   expect((await quorate('document a.json -o a.docx --sections summary')).status).toBe(0);
+  expect((await quorate('document a.json -o a.csv')).status).toBe(0);
+  expect(readFileSync(folder.path('a.csv'), 'utf8')).toMatch(/^\uFEFF"Item","To buy",.*\r\n"Server",2,/);
   const word = unzipSync(readFileSync(folder.path('a.docx')));
   expect(strFromU8(word['word/document.xml']!)).toContain('Stored Ltd');
   expect(strFromU8(word['word/document.xml']!)).not.toContain('How it works');

@@ -36,7 +36,7 @@ test('a pair needs its servers, a switch for each network, and ports for its BMC
   expect(rowsOf(designOf(PAIR))).toEqual([
     '2 Server | alice and bob | 1 data disk of 500 GiB, 1 OS disk of 20 GiB, 3 network ports, BMC with IPMI',
     '3 Switch | client, replication and ring | 2 ports',
-    '2 Switch port | alice and bob | for the BMC, reachable from the servers',
+    '2 Switch port | alice and bob | for BMC access from servers',
   ]);
 });
 
@@ -62,6 +62,7 @@ test('a server has what the design specifies, and the rest is named as not speci
     'memory',
     'port speed',
     'power supplies',
+    'RAID',
   ]);
 });
 
@@ -151,7 +152,7 @@ test('the CSV file has the rows of the table, in which text stays text', () => {
     'Already owned': '1',
     'Owned for': 'bob',
     Disks: '1 data disk of 500 GiB (example), 1 OS disk of 20 GiB (example)',
-    'Not specified': 'disk type, memory, port speed, power supplies',
+    'Not specified': 'disk type, memory, port speed, power supplies, RAID',
   });
   expect(text).toContain(`\r\n"Server",1,"'=1+1,""x"";'@y ",1,"bob",`);
   expect(writeHardwareList(design)).toBe(text);

@@ -48,7 +48,7 @@ export function connectHardware(
     return networkId === undefined
       ? [
           { is: 'device', element, item: 'Switch port' },
-          ...specify(id, 'other', of ? `for the ${of}, reachable from the servers` : 'reachable from the servers'),
+          ...specify(id, 'other', of ? `for ${of} access from servers` : 'reachable from the servers'),
         ]
       : [{ is: 'device', element, item: 'Switch' }, ...portsOn(id, own)];
   });
@@ -68,7 +68,10 @@ export function connectHardware(
     const place = index.find(Site, subnet.locationId);
     const item = place?.scale === 'site' ? 'Link between sites' : 'Routed link';
     const element = { ...subnet, name: formatName(index, subnet.networkId) };
-    return link(element, item, `routed to ${place?.name ?? subnet.name}`, context);
+    return [
+      ...link(element, item, `routed to ${place?.name ?? subnet.name}`, context),
+      ...specify(subnet.id, 'other', undefined, 'routers'),
+    ];
   });
   return [...ports, ...stretched, ...routed];
 }

@@ -80,6 +80,7 @@ function diskParts(disk: Disk, { index, valueOf }: HardwareContext): HardwarePar
       material: { item, quantity: (raid === 'none' ? 1 : raidDisks) - Number(isApart) },
     },
     ...(size ? [] : specify(deviceId, 'disks', undefined, 'disk size')),
+    ...(disk.raid ? [] : specify(deviceId, 'disks', undefined, 'RAID')),
     ...(media ? [] : specify(deviceId, 'disks', undefined, 'disk type')),
   ];
   return isApart ? [{ is: 'device', element: disk, item, name: server.name }, ...parts] : parts;

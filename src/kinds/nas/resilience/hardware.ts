@@ -19,8 +19,8 @@ export function hardware(filer: ElementBase, { index, valueOf }: HardwareContext
         ...(size ? [] : specify(deviceId, 'disks', undefined, 'export size')),
       ];
     }),
-    ...specify(deviceId, 'disks', raid === 'none' ? 'no RAID' : raid && raidName(raid), 'RAID level'),
-    ...specify(deviceId, 'disks', undefined, 'disks'),
+    ...specify(deviceId, 'disks', raid === 'none' ? 'no RAID' : raid && raidName(raid), 'RAID'),
+    ...specify(deviceId, 'disks', undefined, 'filer disks'),
     ...specify(deviceId, 'adapters', isKnown(filer, 'heads') && headText, 'heads'),
     ...specify(deviceId, 'other', heads === 2 && filer.lockState === 'shared' && 'lock state shared by both heads'),
     ...Array.from({ length: Math.max(heads, switchIds.length) }).flatMap((_, at): HardwarePart[] => [

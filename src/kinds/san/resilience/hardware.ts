@@ -83,8 +83,8 @@ function arrayParts(array: SanArray, { index, valueOf }: HardwareContext): Hardw
       ];
     }),
     ...specify(deviceId, 'disks', capacity && `${capacity} usable`),
-    ...specify(deviceId, 'disks', level, 'RAID level'),
-    ...specify(deviceId, 'disks', diskSize && `disks of ${diskSize}`, 'disks'),
+    ...specify(deviceId, 'disks', level, 'RAID'),
+    ...specify(deviceId, 'disks', diskSize && `disks of ${diskSize}`, 'array disks'),
     ...specify(deviceId, 'disks', Boolean(spares) && `${spares} hot ${spares === 1 ? 'spare' : 'spares'}`),
     ...ports.flatMap((switchId): HardwarePart[] => [
       { is: 'feature', deviceId, topic: 'ports', noun: `${transport ?? 'host'} port` },

@@ -48,7 +48,9 @@ export function addMemberLike(model: Member, context: EditContext): Verdict {
 
 function ownFields<T extends ElementBase>(element: T): FieldsOf<T> {
   const common = ['id', 'type', 'name', 'order', 'note', 'frameId', 'imported', 'identifiers', 'valueOrigins'];
-  return Object.fromEntries(Object.entries(element).filter(([key]) => !common.includes(key))) as FieldsOf<T>;
+  // A copy of owned hardware has yet to be bought.
+  const omitted = [...common, 'procurement'];
+  return Object.fromEntries(Object.entries(element).filter(([key]) => !omitted.includes(key))) as FieldsOf<T>;
 }
 
 /** The new server is a whole copy, without what fails over. It gets a disk of its own for data that only one server can mount. */

@@ -37,8 +37,10 @@ test('a workbook opens in Hosts, where errors come into view and columns and row
 
 test('a list that is dropped or pasted waits in Hosts', async ({ workbench, page }) => {
   await workbench.open();
-  await dropFile(workbench.part(testIds.start), 'hosts.csv', 'Host;IP\nash;10.0.0.1');
-  await expect(page.getByText('1 of 1 rows and 2 of 2 columns are used')).toBeVisible();
+  await dropFile(workbench.part(testIds.start), 'hosts.csv', 'Host;IP;Size\nash;10.0.0.1;500\nsw1;10.0.0.2;');
+  await expect(page.getByText('1 of 2 rows and 3 of 3 columns are used')).toBeVisible();
+  await page.getByLabel('Unit of “Size”').selectOption('GB');
+  await expect(page.getByLabel('ash, Data size')).toHaveValue('500 GB');
   await expect(page.getByLabel('Subnet, client network')).toHaveValue('10.0.0.0/24');
   for (const name of ['Discard changes', 'Done']) await page.getByRole('button', { name }).click();
   await page.evaluate((text) => {

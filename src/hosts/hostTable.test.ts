@@ -69,11 +69,11 @@ test('the table has a row per server and virtual IP, and a column per network', 
       .split('\n')
       .map((line) => line.replaceAll('\t', '|')),
   ).toEqual([
-    'Element|Hostname|client network|replication network|ring network|Fence address|Data disk|OS disk|Data size|Site|Rack|Memory',
-    'alice|alice|192.0.2.31|10.1.1.31|10.2.1.31|10.3.1.31|/dev/vg0/kolab|/dev/sda|500 GiB|||',
-    'bob|bob|192.0.2.32|10.1.1.32|10.2.1.32|10.3.1.32|/dev/vg0/kolab|/dev/sda|500 GiB|||',
-    'Virtual IP for /srv/kolab||192.0.2.10|||||||||',
-    'Subnet||192.0.2.0/24|10.1.1.0/24|10.2.1.0/24|||||||',
+    'Element|Hostname|client network|replication network|ring network|Fence address|Data disk|OS disk|Data size|Site|Room|Rack|Memory',
+    'alice|alice|192.0.2.31|10.1.1.31|10.2.1.31|10.3.1.31|/dev/vg0/kolab|/dev/sda|500 GiB||||',
+    'bob|bob|192.0.2.32|10.1.1.32|10.2.1.32|10.3.1.32|/dev/vg0/kolab|/dev/sda|500 GiB||||',
+    'Virtual IP for /srv/kolab||192.0.2.10||||||||||',
+    'Subnet||192.0.2.0/24|10.1.1.0/24|10.2.1.0/24||||||||',
     '',
   ]);
 });
@@ -86,7 +86,7 @@ describe.each(designs)('%s', (_, design) => {
     const addresses = texts.filter((text) => typeof text === 'string' && isIpAddress(text));
     expect(table.cells.map(({ value }) => value)).toEqual(expect.arrayContaining(addresses));
     const deployed = table.cells
-      .filter(({ column }) => !['os-disk', 'site', 'rack', 'memory'].includes(column.key))
+      .filter(({ column }) => !['os-disk', 'site', 'room', 'rack', 'memory'].includes(column.key))
       .map(({ key }) => key);
     expect(exampleCells(design).map(({ key }) => key)).toEqual(deployed);
     // Without a recorded origin, a size does not show whether it was chosen.
@@ -106,7 +106,7 @@ describe.each(designs)('%s', (_, design) => {
 
   test('one paste replaces every example value and leaves the findings as they are', () => {
     const own = (value: string, field: string): string => {
-      if (['site', 'rack', 'memory'].includes(field)) return value;
+      if (['site', 'room', 'rack', 'memory'].includes(field)) return value;
       if (field === 'size') return value.replace(/^\d+/, (digits) => String(3 * Number(digits)));
       if (/^\d+\.\d+\./.test(value)) return value.replace(/^\d+/, (first) => String(Number(first) + 1));
       if (value.startsWith('/dev/')) return `${value}-x`;
@@ -232,7 +232,7 @@ describe('pasting', () => {
       2,
       'Row 3 of the sheet, column 1: "10.1.1.3" has no cell, because row 3 (Virtual IP for /srv/kolab) has no value in column replication network.',
     ],
-    ['8 GiB\tx', 0, 10, 'Row 1 of the sheet, column 2: "x" has no cell, because it is beyond the last column.'],
+    ['8 GiB\tx', 0, 11, 'Row 1 of the sheet, column 2: "x" has no cell, because it is beyond the last column.'],
     ['\nx', 3, 1, 'Row 2 of the sheet, column 1: "x" has no cell, because the table ends at row 4.'],
   ])('%j is reported with its place and cause', (text, rowIndex, columnIndex, error) => {
     expect(paste(pair, text, rowIndex, columnIndex).errors).toEqual([error]);

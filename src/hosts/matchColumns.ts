@@ -22,6 +22,8 @@ const FOREIGN_ADDRESS =
 /** The titles of names that are not those of a host. */
 const OTHER_NAME = /user|owner|login|site|rack|cluster|group|domain|role|type|model|\bid\b|\bos\b|interface|location/;
 
+const SIZE_TITLE = /^(?:(?:data|disk|brick|storage|hdd|ssd|size|capacity|\d+)(?: |$))+$/;
+
 interface Candidate {
   readonly title: string;
   /** The title in lower-case words. */
@@ -137,8 +139,11 @@ function testOf(
   }
   if (rank === COLUMN_RANK.fencing) return (text) => looksLikeAddress(text) || (isHostName(text) && /[.-]/.test(text));
   if (rank === COLUMN_RANK.device || rank === COLUMN_RANK.informational) return (text) => /^\/dev\//i.test(text);
-  if (rank === COLUMN_RANK.size)
-    return (text) => !/used|free|mem|ram\b|\bos\b/.test(words) && sizeIn(text, unit) !== undefined;
+  if (rank === COLUMN_RANK.size) {
+    // The user is asked for the unit of bare numbers, unless the title has other words, as in "SSD count".
+    const assumed = unit ?? (SIZE_TITLE.test(words) ? 'GB' : undefined);
+    return (text) => !/used|free|mem|ram\b|\bos\b/.test(words) && sizeIn(text, assumed) !== undefined;
+  }
   if (rank === COLUMN_RANK.memory) return (text) => !/used|free/.test(words) && sizeIn(text, 'GB') !== undefined;
   if (key === NETMASK) return (text) => maskIn(text) !== undefined;
   return key === OS ? looksLikeOs : undefined;

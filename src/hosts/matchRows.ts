@@ -57,7 +57,7 @@ export function matchRows(
 }
 
 /** A short name matches its fully qualified one. */
-function isSameHost(name: string, other = ''): boolean {
+export function isSameHost(name: string, other = ''): boolean {
   const [a, b] = [`${name.toLowerCase()}.`, `${other.toLowerCase()}.`];
   return name !== '' && (a.startsWith(b) || b.startsWith(a));
 }

@@ -1,7 +1,7 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { isInSubnet, parseSubnet, subnetAround } from '#core/network/subnet.ts';
-import { Address, Network, subnetFormat, subnetOf } from '#kinds/common/index.ts';
+import { Address, Network, openNetworks, subnetFormat, subnetOf } from '#kinds/common/index.ts';
 import { NOTE, SUBNETS, textFor, type PlacedRow, type SheetColumn, type SheetValue } from './sheet.ts';
 
 export interface PlacedAddresses {
@@ -23,6 +23,12 @@ interface Context {
 
 /** Loopback and link-local addresses, which inventory tools list too. They are in no network of a design. */
 const LOCAL_ADDRESS = /^(?:127\.|169\.254\.|fe80:|::1$)/i;
+
+/** What a network of the design can be for, if it takes the addresses of a column whose own network the design lacks. */
+const STAND_INS: Readonly<Record<string, Network['purpose']>> = {
+  'new storage': 'replication',
+  'new replication': 'storage',
+};
 
 type Place = Pick<SheetValue, 'target' | 'subnet'>;
 
@@ -46,7 +52,18 @@ export function placeAddresses(
   const columns = sheetColumns.map((column, at): SheetColumn => {
     const isNamed = column.target !== SUBNETS;
     const usual = networks.find(({ purpose }) => networks.length === 1 || purpose === 'client')?.id;
-    const main = isNamed ? column.target : usual !== undefined && !claimed.has(usual) ? usual : 'new client';
+    // Storage that is added to the hosts of a sheet uses its storage or replication network, so the storage of a template does too.
+    const standIn =
+      column.basis === 'choice'
+        ? undefined
+        : openNetworks(index).find(
+            ({ id, purpose }) => purpose === STAND_INS[column.target] && !claimed.has(id) && !taken.has(id),
+          );
+    const main = isNamed
+      ? (standIn?.id ?? column.target)
+      : usual !== undefined && !claimed.has(usual)
+        ? usual
+        : 'new client';
     const purpose = purposeOf(main, index);
     if (purpose === undefined) return column;
     claimed.add(main);

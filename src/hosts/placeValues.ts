@@ -10,6 +10,7 @@ import {
   OS,
   SUBNETS,
   textFor,
+  unitChoiceOf,
   type PlacedRow,
   type SheetColumn,
   type SheetRow,
@@ -19,11 +20,35 @@ import { addressesIn, isBlank, maskIn, sizeIn, targetOsIn, TITLE_UNIT } from './
 /** Memory without a unit is in MiB if a server has more than this. */
 const MAX_MEMORY_IN_GIB = 1024;
 
-/** Turns the included cells of a sheet into values in the notation of the host table. `remarks` collects what was assumed. */
+/** A column of sizes that has numbers without a unit, and the unit that the user has chosen. */
+export interface ColumnUnit {
+  readonly title: string;
+  readonly unit: string | undefined;
+}
+
+/** Disks are sold in GB and in TB, so the unit of a bare number cannot be guessed. */
+export function columnUnits(
+  rows: readonly SheetRow[],
+  columns: readonly SheetColumn[],
+  targets: readonly HostColumn[],
+  choices: ReadonlyMap<string, string> | undefined,
+): readonly ColumnUnit[] {
+  const isBare = (text = ''): boolean =>
+    Number(text) !== 0 && !sizeIn(text, undefined) && sizeIn(text, 'GB') !== undefined;
+  return columns.flatMap(({ title, target }, at) =>
+    targets.find(({ key }) => key === target)?.rank === COLUMN_RANK.size &&
+    !TITLE_UNIT.test(title) &&
+    rows.some(({ values }) => isBare(values[at]))
+      ? { title, unit: choices?.get(unitChoiceOf(title)) }
+      : [],
+  );
+}
+
+/** Turns the included cells of a sheet into values in the notation of the host table. `remarks` collects what was assumed, and `units` has those of the columns without one. */
 export function placeValues(
   all: readonly (SheetRow & { readonly isIncluded: boolean })[],
   columns: readonly SheetColumn[],
-  targets: readonly HostColumn[],
+  { targets, units }: { readonly targets: readonly HostColumn[]; readonly units: readonly ColumnUnit[] },
   remarks: string[],
 ): readonly PlacedRow[] {
   const rows = all.filter(({ isIncluded }) => isIncluded);
@@ -53,7 +78,7 @@ export function placeValues(
     // A BMC keeps no subnet.
     if (ranks[at] === COLUMN_RANK.fencing) return (text) => [text.replace(/\/\d+$/, '')];
     if (ranks[at] !== COLUMN_RANK.size && !isMemory) return (text) => [text];
-    let unit = TITLE_UNIT.exec(title)?.[1];
+    let unit = TITLE_UNIT.exec(title)?.[1] ?? units.find((one) => one.title === title)?.unit;
     const numbers = rows.flatMap(({ values }) => (/^[\d.]+$/.test(values[at] ?? '') ? Number(values[at]) : []));
     if (isMemory && unit === undefined && numbers.length > 0) {
       unit = Math.max(...numbers) > MAX_MEMORY_IN_GIB ? 'MiB' : 'GiB';

@@ -5,9 +5,11 @@ import { engine } from '#engine/engine.ts';
 import { listExamples } from '#engine/listExamples.ts';
 import { startEditor } from '#tests/support/editor.ts';
 import { offeredGestures } from '#tests/support/offeredGestures.ts';
+import { designOf } from '#tests/support/designOf.ts';
 import { hostTable } from './hostTable.ts';
 import { planEntry } from './planEntry.ts';
 import { printHostTable } from './printHostTable.ts';
+import { unitChoiceOf } from './sheet.ts';
 
 const ROWS = [
   ['FQDN', 'Site', 'Rack', 'Storage IP', 'Brick device', 'Size'],
@@ -46,8 +48,8 @@ const rowsOf = (design) => printHostTable(hostTable(engine, design)).replaceAll(
 test('a sheet starts a design, and a volume then spreads each set over the racks', () => {
   let editor = startEditor(enter(sheet('\t')).after);
   expect(rowsOf(editor.design).slice(6, 8)).toEqual([
-    'gfs06.dc.internal|gfs06.dc.internal|172.20.12.76|/dev/sdb|/dev/vda|7.68 TB|Zürich|R3|',
-    'Subnet||172.20.12.64/26||||||',
+    'gfs06.dc.internal|gfs06.dc.internal|172.20.12.76|/dev/sdb|/dev/vda|7.68 TB|Zürich||R3|',
+    'Subnet||172.20.12.64/26|||||||',
   ]);
   expect(editor.all('site')).toHaveLength(4);
   editor = startEditor(
@@ -76,7 +78,7 @@ test.each([
 
 test.each([
   [sheet(';').replace('7.68 TB', '7,680 TB'), 'is ambiguous'],
-  [sheet(';').replace('7.68 TB', '8'), 'Include a unit'],
+  [sheet(';').replace('7.68 TB', '8'), 'Choose their unit'],
   [sheet(',').replace('7.68', '7,68'), 'Row 2 of the sheet has more values'],
   [sheet(';').replace('gfs02', 'gfs01'), 'is also used in row 1'],
   [sheet(';').replace('gfs02.dc.internal', ''), 'has no hostname'],
@@ -105,13 +107,13 @@ test('a second sheet changes nothing that it repeats, and renames no real host',
   expect(enter(sheet('\t'), after).after).toEqual(after);
   expect(rowsOf(enter('Host;Rack\nweb1;R1', after).after).slice(1, 8)).toEqual([
     ...rowsOf(after).slice(1, 7),
-    'web1|web1|||/dev/vda||Zürich|R1|',
+    'web1|web1|||/dev/vda||Zürich||R1|',
   ]);
 });
 
 test('the values decide what a disk column holds, and a bare IP column is the only network', () => {
   expect(rowsOf(enter('Host;IP address;Data disk\ndb1;172.20.1.11;2 TB').after)[1]).toBe(
-    'db1|db1|172.20.1.11|/dev/vdb|/dev/vda|2 TB|||',
+    'db1|db1|172.20.1.11|/dev/vdb|/dev/vda|2 TB||||',
   );
 });
 
@@ -272,4 +274,121 @@ test.each(engine.templates.map(({ id }) => id))('the copied table of %s gives an
   expect(addressesOf(after)).toEqual(expect.arrayContaining(addressesOf(design)));
   const subnetsOf = (one) => new Set(networksOf(one).map((text) => text.split(' ')[1]));
   expect(subnetsOf(after)).toEqual(subnetsOf(design));
+});
+
+const allOf = (design, type) => Object.values(design.elements).filter((one) => one.type === type);
+const pathOf = ({ elements }, { siteId }) =>
+  siteId ? `${pathOf({ elements }, elements[siteId])}/${elements[siteId].name}` : '';
+const placesOf = (design) => allOf(design, 'server').map((one) => pathOf(design, one));
+
+describe('locations', () => {
+  test.each([
+    ['drbd-two-sites', 'Host,Site\nash,Bern\nelm,Basel\nyew,Chur', ['/Bern', '/Basel', '/Chur']],
+    ['drbd-two-sites', 'Host,Site\nash,South\nelm,East\nyew,West', ['/South', '/East', '/West']],
+    ['drbd-two-sites', 'Host,Site,Rack\nash,A,R1\nelm,B,R1\nyew,C,R1', ['/A/R1', '/B/R1', '/C/R1']],
+    ['drbd-tie-breaker', 'Host,Site,Room,Rack\nash,A,1,X\nelm,A,1,Y\nyew,A,2,X', ['/A/1/X', '/A/1/Y', '/A/2/X']],
+    ['drbd-tie-breaker', 'Host,Site\nash,A\nelm,A\nyew,B', ['/A/Rack 1', '/A/Rack 2', '/B/Rack 3']],
+  ])('of %s stay, with their views, for %j', (id, text, places) => {
+    const design = designOf(id);
+    const { after, messages } = enter(text, design);
+    expect([messages, placesOf(after)]).toEqual([[], places]);
+    expect(after.views).toEqual(design.views);
+    expect(allOf(design, 'site').filter(({ id }) => !after.elements[id])).toEqual([]);
+  });
+
+  const { after: pair } = enter('Host,Site,Room,Rack\nash,Bern,Hall,R1\nelm,Bern,Hall,R1\nyew,Bern,Hall,R2');
+  test.each([
+    [
+      'the only server of a rack renames it',
+      { 2: ['rack', 'R9'] },
+      ['/Bern/Hall/R1', '/Bern/Hall/R1', '/Bern/Hall/R9'],
+      4,
+    ],
+    ['one of two servers moves', { 0: ['rack', 'R9'] }, ['/Bern/Hall/R9', '/Bern/Hall/R1', '/Bern/Hall/R2'], 5],
+    ['a known name moves', { 2: ['rack', 'r1'] }, ['/Bern/Hall/R1', '/Bern/Hall/R1', '/Bern/Hall/R1'], 3],
+    ['a rack follows its only server', { 2: ['site', 'Chur'] }, ['/Bern/Hall/R1', '/Bern/Hall/R1', '/Chur/Hall/R2'], 6],
+    ['an empty name leaves a room', { 2: ['room', ''] }, ['/Bern/Hall/R1', '/Bern/Hall/R1', '/Bern/R2'], 4],
+  ])('typed: %s', (_what, typed, places, count) => {
+    const servers = allOf(pair, 'server');
+    const changes = new Map(Object.entries(typed).map(([at, [scale, name]]) => [`${servers[at].id} ${scale} `, name]));
+    const newId = sequentialIds(pair.elements);
+    const after = planEntry(engine, pair, [changes], newId).edit(pair, newId);
+    expect([placesOf(after), allOf(after, 'site').length]).toEqual([places, count]);
+    expect(allOf(pair, 'site').filter(({ id }) => after.elements[id])).toHaveLength(Math.min(count, 4));
+  });
+
+  test('a composed and a decomposed accent are one name', () => {
+    const { after } = enter('Host,Site\nash,Z\u00fcrich\nelm,Zu\u0308rich');
+    expect(allOf(after, 'site').map(({ name }) => name)).toEqual(['Z\u00fcrich']);
+  });
+});
+
+test.each([
+  ['drbd-single-primary', 'Storage IP', 'network-replication'],
+  ['drbd-two-sites', 'Backend IP', 'network-replication'],
+  ['ha-nfs', 'Storage IP', 'network-storage'],
+  ['glusterfs', 'Replication IP', 'network-storage'],
+])('in %s, the column “%s” fills the network of the storage', (id, title, networkId) => {
+  const design = designOf(id);
+  const rows = allOf(design, 'address')
+    .filter((one) => one.networkId === networkId)
+    .map(({ serverId }, at) => `${design.elements[serverId].hostName},172.20.2.${at + 101}`);
+  const { after, messages } = enter([`Host,${title}`, ...rows].join('\n'), design);
+  expect([messages, after.elements[networkId].cidr]).toEqual([[], '172.20.2.0/24']);
+  expect(allOf(after, 'network')).toHaveLength(allOf(design, 'network').length);
+});
+
+test('a storage column is a network of its own beside a replication column', () => {
+  const text = 'Host,Storage IP,DRBD IP\nash,172.20.1.1,172.20.2.1\nelm,172.20.1.2,172.20.2.2';
+  expect(enter(text, designOf('drbd-single-primary')).targets).toEqual([
+    'hostName',
+    'new storage',
+    'network-replication',
+  ]);
+});
+
+test('sizes without a unit wait for one', () => {
+  const text = 'Host,IP,Disk size,SSD count\nash,10.0.0.1,500,2\nelm,10.0.0.2,2 TB,2';
+  expect(enter(text).messages).toEqual([expect.stringContaining('“Disk size” has numbers without a unit')]);
+  const { after } = enter(text, undefined, { [unitChoiceOf('Disk size')]: 'GB' });
+  expect(allOf(after, 'disk').flatMap(({ purpose, size }) => (purpose === 'data' ? size : []))).toEqual([500e9, 2e12]);
+  expect(enter(text, undefined, { 'Disk size': 'ignored' }).messages).toEqual([]);
+});
+
+describe('a row', () => {
+  const read = (title, cells) => enter(`Host,IP,${title}\nash,10.0.0.1,${cells[0]}\nelm,10.0.0.2,${cells[1]}`);
+
+  test.each([
+    ['Type', 'Server', 'Switch'],
+    ['Device type', '', 'Rack PDU'],
+    ['Type,OS', 'Server,Debian 12', 'NAS,Debian 12'],
+    ['Category', 'Server', 'Storage'],
+    ['Role,OS', 'Database,Debian 12', 'Leaf switch,Cumulus Linux'],
+    ['OS', 'Debian 12', 'ONTAP 9'],
+    ['Model', 'PowerEdge R650', 'Catalyst 9300'],
+    ['Description', 'Behind switch', 'Core switch'],
+  ])('is no server under %s, beside %s, with %s', (title, ...cells) => {
+    const { after, remarks } = read(title, cells);
+    expect(addressesOf(after)).toEqual(['ash 10.0.0.1']);
+    expect(remarks).toContainEqual(expect.stringContaining('not servers: elm (row 3'));
+  });
+
+  test.each([
+    ['Role,OS', 'Firewall,Debian 12', 'NAS,Rocky Linux 9'],
+    ['Storage type', 'SAN', 'NAS'],
+    ['Node type', 'Storage', 'Arbiter'],
+    ['Switch', 'sw1', 'Core switch'],
+  ])('is a server under %s, with %s or %s', (title, ...cells) => {
+    expect(addressesOf(read(title, cells).after)).toHaveLength(2);
+  });
+
+  test('is no server below the heading “Switches”, or with the name of a PDU', () => {
+    const text = 'Host,Rack,IP\nSwitches,,\ncore1,R1,10.0.0.2\nServers,,\nash,R1,10.0.0.1\npdu-a,R1,10.0.0.3';
+    expect(addressesOf(enter(text).after)).toEqual(['ash 10.0.0.1']);
+  });
+
+  test('updates the filer that it names', () => {
+    const { after } = enter('Host,Type,Storage IP\nnas1,NAS,10.10.1.77', designOf('nas'));
+    expect([after.elements['filer-nas1'].ip, allOf(after, 'server').length]).toEqual(['10.10.1.77', 2]);
+  });
 });

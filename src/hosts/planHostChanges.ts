@@ -12,7 +12,7 @@ import { fail, succeed, type Result } from '#core/result.ts';
 import { quoteValue } from '#core/rules/explainNotation.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
 import { withFollowUpEdits } from '#engine/withFollowUpEdits.ts';
-import type { CellSyntax } from '#kinds/contract/hostCell.ts';
+import type { CellSyntax, JointCodec } from '#kinds/contract/hostCell.ts';
 import { findCellProblems, type CellProblem } from './findCellProblems.ts';
 import { cellValue, hostTable, type CellChanges, type TableCell } from './hostTable.ts';
 import { inferSubnets, type SubnetProposal } from './inferSubnets.ts';
@@ -45,10 +45,17 @@ export function planHostChanges(engine: EditorEngine, design: Design, entered: C
 
   const values = new Map<TableCell, string>();
   const edits: Edit[] = [];
+  const joint = new Map<JointCodec['writeAll'], [TableCell, string][]>();
   const invalid = new Map<TableCell, CellProblem>();
   const read = (cells: readonly TableCell[], context: DesignIndex): void => {
     for (const cell of cells) {
       const [{ syntax }, text] = [cell, changes.get(cell.key) ?? ''];
+      if ('writeAll' in syntax) {
+        const message = syntax.whyNot(text);
+        if (message !== undefined) invalid.set(cell, { cell, message });
+        else joint.set(syntax.writeAll, [...(joint.get(syntax.writeAll) ?? []), [cell, text]]);
+        continue;
+      }
       const result = 'write' in syntax ? syntax.write(text) : readCell(context, { ...cell, syntax }, text);
       if (!result.ok) invalid.set(cell, { cell, message: result.error });
       else if (typeof result.value !== 'string') edits.push(result.value);
@@ -62,6 +69,7 @@ export function planHostChanges(engine: EditorEngine, design: Design, entered: C
     changed.filter((cell) => !isSubnet(cell)),
     engine.analyze(writeCells(engine.catalog, design, values)).index,
   );
+  for (const [writeAll, texts] of joint) edits.push(writeAll(engine.catalog, texts));
 
   const write = withFollowUpEdits(engine.kinds, engine.analyze).edit(
     inSequence([(current) => writeCells(engine.catalog, current, values), ...edits]),

@@ -8,12 +8,13 @@ import { MAX_NEW_SERVERS } from '#import/limits.ts';
 import { HOST_NAME_COLUMN, addableColumns } from '#kinds/common/index.ts';
 import type { HostColumn } from '#kinds/contract/hostCell.ts';
 import { addMissing, type Grown, type ScopedId } from './addMissing.ts';
+import { findDevices } from './findDevices.ts';
 import { hostTable, type CellChanges, type HostTable, type TableCell } from './hostTable.ts';
 import { ROW_TITLE_COLUMN } from './printHostTable.ts';
 import { matchColumns, matchTitles, OTHER_TARGETS } from './matchColumns.ts';
-import { matchRows } from './matchRows.ts';
+import { isSameHost, matchRows } from './matchRows.ts';
 import { placeAddresses } from './placeAddresses.ts';
-import { placeOs, placeValues } from './placeValues.ts';
+import { columnUnits, placeOs, placeValues, type ColumnUnit } from './placeValues.ts';
 import { readSheet } from './readSheet.ts';
 import { NOTE, ROW_TITLE, type Sheet, type SheetColumn, type SheetRow } from './sheet.ts';
 
@@ -23,7 +24,7 @@ export interface Pasted {
   readonly start?: Pick<TableCell, 'rowIndex' | 'columnIndex'> | undefined;
   /** What was assumed to get the text out of its file. */
   readonly remarks?: readonly string[];
-  /** The targets that the user has chosen, by the title of the column. */
+  /** The targets that the user has chosen, by the title of the column, and the units, by `unitChoiceOf`. */
   readonly choices?: ReadonlyMap<string, string>;
   /** The rows that the user has included or left out, by their line. */
   readonly included?: ReadonlyMap<number, boolean>;
@@ -35,6 +36,7 @@ export interface SheetReading {
   /** What a column can hold. */
   readonly options: readonly HostColumn[];
   readonly rows: readonly (SheetRow & { readonly isIncluded: boolean })[];
+  readonly units: readonly ColumnUnit[];
   /** What was assumed. */
   readonly remarks: readonly string[];
   /** False only for a paste into a cell in which nothing was guessed. */
@@ -107,20 +109,21 @@ export function readPaste(engine: EditorEngine, design: Design, pasted: Pasted, 
     firstTitle === ROW_TITLE_COLUMN &&
     matchTitles(table.columns, otherTitles).every(Boolean) &&
     sheet.rows.some(({ values }) => table.rows.some(({ title, rank }) => rank === 0 && title === values[0]));
-  const { titles, rows, isHost } = selectRows(sheet, { isCopy, included: pasted.included }, remarks);
+  const { titles, rows, hosts } = selectRows(sheet, table, { isCopy, included: pasted.included }, remarks);
   const used = rows.filter(({ isIncluded }) => isIncluded);
   // Columns are matched over all rows, so that leaving rows out does not change them.
-  const matched = matchColumns({ titles, rows: rows.filter(isHost), isCopy }, options, pasted.choices);
+  const matched = matchColumns({ titles, rows: hosts, isCopy }, options, pasted.choices);
   const hasTarget = (key: string): boolean => matched.some(({ target }) => target === key);
   const isNamed = hasTarget(HOST_NAME_COLUMN.key) || hasTarget(ROW_TITLE);
-  const withOs = placeOs(placeValues(rows, matched, options, remarks), remarks);
+  const units = columnUnits(used, matched, options, pasted.choices);
+  const withOs = placeOs(placeValues(rows, matched, { targets: options, units }, remarks), remarks);
   const targets = rowsOf(withOs.rows, isNamed);
   const serverIds = targets.map((row) => (typeof row === 'number' ? table.rows[row]?.key : undefined));
   const placed = hasTarget(ROW_TITLE)
     ? { rows: withOs.rows, columns: matched, isSplitBySite: false }
     : placeAddresses(withOs.rows, matched, { index, serverIds, exampleIds: exampleIds('ip'), remarks });
-  const needsReview = !start || remarks.length > 0 || matched.some(({ basis }) => basis === 'guess');
-  const reading = { columns: placed.columns, options, rows, remarks, needsReview };
+  const needsReview = !start || remarks.length + units.length > 0 || matched.some(({ basis }) => basis === 'guess');
+  const reading = { columns: placed.columns, options, rows, units, remarks, needsReview };
   const surplus = used.find(({ values }) => values.slice(titles.length).some(Boolean));
   if (surplus)
     return refusal(
@@ -129,6 +132,12 @@ export function readPaste(engine: EditorEngine, design: Design, pasted: Pasted, 
     );
   if (!isNamed && !start) return refusal('No column has hostnames. Choose the one that does.', reading);
   if (used.length === 0) return refusal('All rows are left out.', reading);
+  const open = units.find(({ unit }) => unit === undefined);
+  if (open)
+    return refusal(
+      `Column “${open.title}” has numbers without a unit. Choose their unit, or ignore the column.`,
+      reading,
+    );
   const paste = fill(placed.rows, targets, reading);
   const { targetOs } = withOs;
   return {
@@ -138,26 +147,43 @@ export function readPaste(engine: EditorEngine, design: Design, pasted: Pasted, 
   };
 }
 
-/** Gives each column a title, and leaves out the rows that the user does not want or that are no hosts. */
+/** Gives each column a title, and leaves out the rows that the user does not want or that are no servers. */
 function selectRows(
   sheet: Sheet,
+  table: HostTable,
   { isCopy, included }: { readonly isCopy: boolean; readonly included: Pasted['included'] },
   remarks: string[],
 ): {
   readonly titles: readonly string[];
   readonly rows: SheetReading['rows'];
-  isHost(this: void, row: SheetRow): boolean;
+  /** The rows that show what the columns hold. */
+  readonly hosts: readonly SheetRow[];
 } {
   const filled = sheet.rows.filter(({ values }) => values.some(Boolean));
   const titles =
     sheet.titles ?? Array.from({ length: Math.max(...filled.map(({ values }) => values.length)) }, () => '');
-  const isHost = (row: SheetRow): boolean => isCopy || !isRemark(row, titles);
-  const skipped = filled.flatMap((row) => (!isHost(row) && included?.get(row.line) !== true ? row.line : []));
+  const isEntry = (row: SheetRow): boolean => isCopy || !isRemark(row, titles);
+  const hostAt = Math.max(0, matchTitles([HOST_NAME_COLUMN], titles).indexOf(HOST_NAME_COLUMN.key));
+  const nameOf = ({ values }: SheetRow): string => values[hostAt] ?? '';
+  // A row that names a host of the design, such as its filer, updates that host.
+  const known = table.cells.filter(({ column }) => column.key === HOST_NAME_COLUMN.key);
+  const devices = new Map(
+    [...findDevices(isCopy ? [] : filled, titles, { hostAt, isHost: isEntry })].filter(
+      ([row]) => !known.some(({ value }) => isSameHost(nameOf(row), value)),
+    ),
+  );
+  const isHost = (row: SheetRow): boolean => isEntry(row) && !devices.has(row);
+  const isLeftOut = ({ line }: SheetRow): boolean => included?.get(line) !== true;
+  const skipped = filled.flatMap((row) => (!isEntry(row) && isLeftOut(row) ? row.line : []));
+  const others = [...devices].flatMap(([row, evidence]) =>
+    isLeftOut(row) ? `${nameOf(row)} (row ${row.line}, ${evidence})` : [],
+  );
+  if (others.length > 0) remarks.push(`Left out, because they are not servers: ${others.join(', ')}.`);
   if (skipped.length > 0) remarks.push(`Left out, because they are not hosts: row ${skipped.join(', ')}.`);
   return {
     titles,
     rows: filled.map((row) => ({ ...row, isIncluded: included?.get(row.line) ?? isHost(row) })),
-    isHost,
+    hosts: filled.some(isHost) ? filled.filter(isHost) : filled.filter(isEntry),
   };
 }
 

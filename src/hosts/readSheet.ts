@@ -10,6 +10,7 @@ export function readSheet(cells: readonly string[][], columns: readonly HostColu
     line: at + 1,
     values: row.map((cell) =>
       cell
+        .normalize()
         .replace(/[\uff01-\uff5e]/g, (wide) => wide.normalize('NFKC'))
         .replace(/\s+/g, ' ')
         .trim(),

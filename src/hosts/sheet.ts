@@ -6,6 +6,14 @@ export const OS = 'os';
 export const NETMASK = 'netmask';
 export const SUBNETS = 'subnets';
 
+/** The units that the user can choose for a column of sizes that has none. */
+export const SIZE_UNITS = ['MB', 'GB', 'TB', 'MiB', 'GiB', 'TiB'] as const;
+
+/** The key of a column's unit among the choices of the user, which are otherwise keyed by title. */
+export function unitChoiceOf(title: string): string {
+  return `unit\n${title}`;
+}
+
 export interface SheetRow {
   /** Counts from 1, as the spreadsheet does. */
   readonly line: number;

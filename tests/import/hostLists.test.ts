@@ -117,6 +117,16 @@ test('the command line reassigns columns and leaves out the rows that it has nam
   expect((await importHosts(text, '--column', 'Site=Town')).stderr).toContain('TARGET is one of: Ignore, Note');
 });
 
+test('the command line asks for a unit, lists the rows that are no servers, and can keep them', async () => {
+  const text = 'Host,Type,IP,Disk size\nash,Server,10.0.0.1,500\nnas1,NAS,10.0.0.2,\nsw1,Switch,10.0.0.3,';
+  expect((await importHosts(text)).stderr).toMatch(
+    /nas1 \(row 3, NAS\), sw1 \(row 4, Switch\)[^]*--column "Disk size=GB"/,
+  );
+  const { all } = await importHosts(text, '--column', 'disk size=gb', '--keep-rows', '3');
+  expect(all('server').map(({ name }) => name)).toEqual(['ash', 'nas1']);
+  expect(all('disk').map(({ size }) => size)).toContain(500e9);
+});
+
 test.each([
   ['10.0.0.1\tash\n10.0.0.2\telm', 'config'],
   ['IP\tHostname\n10.0.0.1\tash\n10.0.0.2\telm', 'hosts'],

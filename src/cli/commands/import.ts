@@ -23,15 +23,16 @@ import { sequentialIds } from '#core/edits/sequentialIds.ts';
 
 export const importFiles: Command = {
   usage:
-    'import PATH… [--target-os OS] [--lines] [--graph N] [--column TITLE=TARGET]… [--skip-rows ROWS] [-o FILE] | --collect-script',
+    'import PATH… [--target-os OS] [--lines] [--graph N] [--column TITLE=TARGET]… [--skip-rows ROWS] [--keep-rows ROWS] [-o FILE] | --collect-script',
   summary:
-    'Convert configuration files, folders or ZIP archives into one design: DRBD, drbd-reactor, Pacemaker, Corosync, GlusterFS, fstab, exports, multipath and lsblk. Or convert a list of hosts, as CSV or .xlsx: --column changes what a column holds, as in "Mgmt=Fence address" or "Owner=Ignore", and --skip-rows leaves out rows, as in 4,7-9. Or convert DOT graphs, including graphs embedded in reST, Markdown or plain text. What is not recognized as storage becomes boxes, frames and arrows. Lists what was assumed or skipped, the secrets that were removed, and the free-text values that were kept. --target-os sets the OS, if the files do not specify it. --lines also prints each line of the files as used, prose or left out. --graph imports only the Nth graph of a file. For an SVG or PNG image exported by Quorate, extract the embedded design. --collect-script prints a read-only script that collects the configuration on a host.',
+    'Convert configuration files, folders or ZIP archives into one design: DRBD, drbd-reactor, Pacemaker, Corosync, GlusterFS, fstab, exports, multipath and lsblk. Or convert a list of hosts, as CSV or .xlsx: --column changes what a column holds, as in "Mgmt=Fence address" or "Owner=Ignore", or gives it a unit, as in "Disk size=GB". --skip-rows leaves out rows, as in 4,7-9, and --keep-rows imports rows that were not taken for servers. Or convert DOT graphs, including graphs embedded in reST, Markdown or plain text. What is not recognized as storage becomes boxes, frames and arrows. Lists what was assumed or skipped, the secrets that were removed, and the free-text values that were kept. --target-os sets the OS, if the files do not specify it. --lines also prints each line of the files as used, prose or left out. --graph imports only the Nth graph of a file. For an SVG or PNG image exported by Quorate, extract the embedded design. --collect-script prints a read-only script that collects the configuration on a host.',
   run: async (args) => {
     const read = readArguments(args, {
       graph: { type: 'string' },
       'target-os': { type: 'string' },
       lines: { type: 'boolean' },
       column: { type: 'string', multiple: true },
+      'keep-rows': { type: 'string' },
       'skip-rows': { type: 'string' },
       'collect-script': { type: 'boolean' },
       output: { type: 'string', short: 'o' },
@@ -54,8 +55,8 @@ export const importFiles: Command = {
     const files = await readGivenFiles(read.words);
     const [only] = files.length === 1 ? files.filter(({ isFound }) => !isFound) : [];
     const hosts = only && (await readHostFile(only.bytes, engine.load));
-    if (!hosts && (read.options['column'] ?? read.options['skip-rows']) !== undefined)
-      throw new UsageError('--column and --skip-rows apply only to a single list of hosts.');
+    if (!hosts && (read.options['column'] ?? read.options['skip-rows'] ?? read.options['keep-rows']) !== undefined)
+      throw new UsageError('--column, --skip-rows and --keep-rows apply only to a single list of hosts.');
     const isConfig = !hosts && areConfigFiles(files, engine.load);
     if ((isConfig || hosts) && number !== undefined) throw new UsageError('--graph applies only to DOT graphs.');
     if (!isConfig && !hosts && targetOs !== undefined)

@@ -5,6 +5,7 @@ import { engine } from '#engine/engine.ts';
 import { describePlace } from '#hosts/hostTable.ts';
 import { faultyLines, planEntry, type EntryPlan } from '#hosts/planEntry.ts';
 import type { Pasted, SheetReading } from '#hosts/readPaste.ts';
+import { SIZE_UNITS, unitChoiceOf } from '#hosts/sheet.ts';
 import { MAX_SHEET_ROWS } from '#import/limits.ts';
 import type { HostFile } from '#platform/readHostFile.ts';
 import { listOption, repeatedOption, UsageError, type Arguments } from '../arguments.ts';
@@ -16,7 +17,10 @@ import { formatProblem } from './input.ts';
  * @throws Failure that names the row, the column and the cause of each error.
  */
 export function importHostList(empty: Design, path: string, file: HostFile, args: Arguments): Design {
-  const sheet: Pasted = { ...file, included: new Map(skippedLines(args).map((line) => [line, false])) };
+  const included = ['keep-rows', 'skip-rows'].flatMap((option) =>
+    linesOf(args, option).map((line) => [line, option === 'keep-rows'] as const),
+  );
+  const sheet: Pasted = { ...file, included: new Map(included) };
   const wishes = repeatedOption(args, 'column');
   const found = wishes.length > 0 ? planEntry(engine, empty, [sheet], sequentialIds()).reading : undefined;
   const chosen = { ...sheet, choices: new Map(found && wishes.map((wish) => readChoice(wish, found))) };
@@ -48,15 +52,21 @@ function describeErrors(plan: EntryPlan): readonly string[] {
   const left = reading?.rows.flatMap(({ line, isIncluded }) => (isIncluded ? [] : line)) ?? [];
   const lines = faultyLines(plan);
   const skip = lines.length > 0 ? printRanges([...left, ...lines]) : 'ROWS';
-  const hint = `Correct the sheet, leave rows out with --skip-rows ${skip}, or change a column with --column TITLE=TARGET.`;
+  const open = reading?.units.find(({ unit }) => unit === undefined)?.title;
+  const hint =
+    open !== undefined
+      ? `Add --column "${open}=GB", with one of ${SIZE_UNITS.join(', ')} or Ignore.`
+      : `Correct the sheet, leave rows out with --skip-rows ${skip}, or change a column with --column TITLE=TARGET.`;
   return [...errors, ...unplaced.map(({ message }) => message), ...(reading ? [hint] : [])];
 }
 
-/** Reads "TITLE=TARGET" in any letter case. */
+/** Reads "TITLE=TARGET" or "TITLE=UNIT" in any letter case. */
 function readChoice(wish: string, { columns, options }: SheetReading): [string, string] {
   const [, title = '', target = ''] = /^(.+)=([^=]+)$/.exec(wish.toLowerCase()) ?? [];
   const column = columns.find((one) => one.title.toLowerCase() === title);
   const option = options.find((one) => one.title.toLowerCase() === target);
+  const unit = SIZE_UNITS.find((one) => one.toLowerCase() === target);
+  if (column && unit) return [unitChoiceOf(column.title), unit];
   if (column && option) return [column.title, option.key];
   const [what, all] = column ? ['TARGET', options.filter(({ key }) => !/ [3-9]$| 1\d$/.test(key))] : ['TITLE', columns];
   throw new UsageError(
@@ -64,11 +74,11 @@ function readChoice(wish: string, { columns, options }: SheetReading): [string, 
   );
 }
 
-function skippedLines(args: Arguments): readonly number[] {
-  return (listOption(args, 'skip-rows') ?? []).flatMap((range) => {
+function linesOf(args: Arguments, option: string): readonly number[] {
+  return (listOption(args, option) ?? []).flatMap((range) => {
     const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
     const length = Math.min(Number(last), MAX_SHEET_ROWS) - Number(first) + 1;
-    if (!(length > 0)) throw new UsageError(`--skip-rows: expected row numbers such as 4,7-9, not "${range}".`);
+    if (!(length > 0)) throw new UsageError(`--${option}: expected row numbers such as 4,7-9, not "${range}".`);
     return Array.from({ length }, (_, at) => Number(first) + at);
   });
 }

@@ -1,6 +1,8 @@
 import { formatNames } from '#core/rules/formatNames.ts';
 import { describePlace, type TableCell } from '#hosts/hostTable.ts';
 import { faultyLines, type EntryPlan } from '#hosts/planEntry.ts';
+import { SIZE_UNITS, unitChoiceOf } from '#hosts/sheet.ts';
+import { chooseColumn } from '../../commands/pendingHosts.ts';
 import { Button } from '../../ui/Button.tsx';
 import { cellId, focusCell } from './cellFocus.ts';
 
@@ -57,6 +59,23 @@ export function PendingProblems({
         </ul>
       </div>
       <div className="flex flex-wrap gap-2 empty:hidden">
+        {reading?.units.map(({ title, unit = '' }) => (
+          <label key={title} className="flex items-center gap-2">
+            Unit of “{title}”
+            <select
+              value={unit}
+              onChange={({ target }) => chooseColumn(unitChoiceOf(title), target.value)}
+              className="h-8 rounded border border-line-strong bg-surface px-1"
+            >
+              <option value="" disabled>
+                Choose…
+              </option>
+              {SIZE_UNITS.map((one) => (
+                <option key={one}>{one}</option>
+              ))}
+            </select>
+          </label>
+        ))}
         {splits.length > 0 && (
           <Button look="accent" onClick={onSplit}>
             Split {formatNames([...new Set(splits.map(({ network }) => network))])} into a subnet per site

@@ -27,7 +27,7 @@ const NETWORK_ALIASES: Readonly<Record<Network['purpose'], readonly string[]>> =
   client: ['LAN', 'Public', 'Prod', 'Production', 'Frontend'],
   replication: ['DRBD', 'Sync'],
   cluster: ['Corosync', 'Heartbeat', 'Ring'],
-  storage: ['Gluster', 'NFS'],
+  storage: ['Gluster', 'NFS', 'iSCSI', 'Backend'],
   management: ['Mgmt'],
 };
 

@@ -60,8 +60,8 @@ test('the storage of a cluster changes in one previewed step, and no button move
   await button('Change storage to…').click();
   const dialog = page.getByRole('dialog');
   await dialog.getByText('SAN', { exact: true }).click();
-  await expect(dialog.getByRole('row', { name: /^Usable capacity/ })).toHaveText(/500 GiB500 GiB/);
-  await expect(dialog.getByRole('row', { name: /^Data disk/ })).toHaveText(/20$/);
+  await expect(dialog.getByRole('row', { name: /^Usable capacity/ })).toHaveText(/500 GiB†500 GiB†/);
+  await expect(dialog.getByRole('row', { name: /^To buy: Data disk/ })).toHaveText(/20$/);
   for (const _ of ['once', 'twice']) await dialog.getByRole('button', { name: 'Save as another design' }).click();
   await expect(
     dialog.getByRole('status').filter({ hasText: /^Saved “.*SAN( option)?” in this browser/ }),

@@ -27,8 +27,8 @@ test('an architect finds the single point of failure, fixes it, compares with Gl
   await expect.poll(() => downtimeOf(workbench)).toBeLessThan(before / 2);
 
   await page.getByRole('button', { name: 'Compare…' }).click();
-  await page.getByLabel('Compare with', { exact: true }).selectOption('template glusterfs');
-  const row = page.getByRole('dialog').getByRole('row', { name: /^Single points of failure/ });
+  await page.getByLabel('Add a template').selectOption('glusterfs');
+  const row = workbench.documentPreview().getByRole('row', { name: /^Is stopped by/ });
   await expect(row.getByRole('cell').nth(2)).toContainText('storage network');
   await expect(row.getByRole('cell').nth(1)).not.toContainText('storage network');
   await page.keyboard.press('Escape');

@@ -99,7 +99,11 @@ export async function checkViews(
 
 /** Writes the design document. The main file comes first; Markdown and reST have their figures as further files. */
 export async function writeDocument(design: Design, options: DocumentOptions = {}): Promise<FigureFile[]> {
-  return writeDocumentFiles(toEngineDesign(design), { ...options, since: options.since && readSide(options.since) });
+  return writeDocumentFiles(toEngineDesign(design), {
+    ...options,
+    since: options.since && readSide(options.since),
+    alternatives: options.alternatives?.map(toEngineDesign),
+  });
 }
 
 /** Lists what to buy, as the text of a CSV file. It has the rows of the design document's table. */

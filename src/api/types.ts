@@ -318,6 +318,8 @@ export interface DocumentOptions extends Pick<RenderOptions, 'look' | 'fonts' | 
     | undefined;
   /** An earlier design, or the configuration files of the running system. The document then shows what has changed. */
   readonly since?: Design | readonly ConfigFile[] | undefined;
+  /** Up to three further designs. The document then has a chapter that compares the options. */
+  readonly alternatives?: readonly Design[] | undefined;
 }
 
 /** The default width is 170 mm. */

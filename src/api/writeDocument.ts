@@ -1,8 +1,10 @@
-import type { Design } from '#core/model/design.ts';
-import { documentSettingsSchema, PAPER_SIZES, SECTION_IDS } from '#core/model/documentSettings.ts';
+import { shownTitle, type Design } from '#core/model/design.ts';
+import { documentSettingsSchema, MAX_OPTIONS, PAPER_SIZES, SECTION_IDS } from '#core/model/documentSettings.ts';
 import { MAX_NAME_LENGTH } from '#core/model/nameLength.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
+import { z } from '#core/schema.ts';
 import { buildDocument } from '#document/buildDocument.ts';
+import { withOwnText } from '#document/ownSections.ts';
 import { engine } from '#engine/engine.ts';
 import type { DiffInput } from '#engine/findDifferences.ts';
 import { listPorts } from '#engine/listPorts.ts';
@@ -17,11 +19,15 @@ import { layOutInThread, valueOf } from './renderDesign.ts';
 import type { DocumentOptions } from './types.ts';
 
 /** Options as a caller gives them: the choices are still to be validated. */
-export interface UncheckedDocumentOptions extends Omit<DocumentOptions, 'format' | 'paper' | 'sections' | 'since'> {
+export interface UncheckedDocumentOptions extends Omit<
+  DocumentOptions,
+  'format' | 'paper' | 'sections' | 'since' | 'alternatives'
+> {
   readonly format?: string | undefined;
   readonly paper?: string | undefined;
   readonly sections?: readonly string[] | undefined;
   readonly since?: DiffInput | undefined;
+  readonly alternatives?: readonly Design[] | undefined;
   /** Default: an analysis of two failures at once. */
   readonly report?: ResilienceReport;
   readonly onProgress?: (task: string, done: number) => void;
@@ -32,15 +38,17 @@ export async function writeDocument(
   source: Design,
   options: UncheckedDocumentOptions,
 ): Promise<[DocumentFile, ...DocumentFile[]]> {
-  const { name = 'design', date = today(), since, fonts, onWarning, onProgress } = options;
+  const { name = 'design', date = today(), since, alternatives = [], fonts, onWarning, onProgress } = options;
   const format = oneOf('format', options.format, DOCUMENT_FORMATS);
   if (typeof name !== 'string' || !/^[^/\\\0]+$/.test(name))
     throw invalidOption('name', 'expected a file name without a folder.');
-  if (typeof date !== 'string' || !/^\d{4}-(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])$/.test(date))
-    throw invalidOption('date', 'expected a date such as 2030-01-31.');
+  if (!z.iso.date().safeParse(date).success) throw invalidOption('date', 'expected a date such as 2030-01-31.');
+  if (alternatives.length > MAX_OPTIONS)
+    throw invalidOption('alternatives', `expected at most ${MAX_OPTIONS} further designs.`);
   const design = withSettings(withLook(source, options), options);
-  const report =
-    options.report ?? analyzeResilience(engine.simulate(design), 2, (done) => onProgress?.('Analyzing', done));
+  const analyze = (one: Design): ResilienceReport =>
+    analyzeResilience(engine.simulate(one), 2, (done) => onProgress?.(`Analyzing ${shownTitle(one)}`, done));
+  const report = options.report ?? analyze(design);
   const changes = since && {
     earlier: since,
     downtime: summarizeInputs(since, { design, isConfig: false }, (at, done) =>
@@ -53,14 +61,14 @@ export async function writeDocument(
       design,
       report,
       ports: listPorts(engine.analyze(design).view),
-      date,
+      options: alternatives.map((one) => ({ design: one, report: analyze(one) })),
       changes,
       onProgress: (done) => onProgress?.('Drawing the figures', done),
     },
     layOutInThread(),
   );
   const warnings = new Set(valueOf(document).warnings);
-  const files = await printDocument(valueOf(document), format, {
+  const files = await printDocument(withOwnText(valueOf(document), design, engine.catalog, date), format, {
     stem: name,
     rasterize: ({ svg, width, height }, scale) =>
       rasterize({ text: svg, width, height }, { scale, fonts, onWarning: (message) => warnings.add(message) }),

@@ -1,50 +1,48 @@
+import { once } from '#core/lazy.ts';
 import { lookChoiceOf } from '#core/model/look.ts';
 import type { OpenPorts } from '#bundle/runbook/deployment.ts';
-import { shownTitle, type Design } from '#core/model/design.ts';
+import { shownTitle } from '#core/model/design.ts';
 import { DOCUMENT_SECTIONS, sectionsOf, type DocumentSection } from '#core/model/documentSettings.ts';
 import { isSameValue } from '#core/model/isSameValue.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
 import { eventsIn, viewsOf } from '#core/model/views.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
-import { READABLE_SIZE } from '#diagram/model/page.ts';
 import type { Engine } from '#engine/addRules.ts';
 import type { DiffInput } from '#engine/findDifferences.ts';
 import { describeChanges } from '#figures/describeChanges.ts';
 import type { LayOut } from '#figures/layOutFigure.ts';
-import { list, paragraph, textAreaOf, type Block, type Document, type Section } from '#formats/document.ts';
+import { list, paragraph, textAreaOf, type Block, type FigureBlock, type Section } from '#formats/document.ts';
 import { assumptionSection, cutSetSection, matrixSection } from '#formats/resilience/reportSections.ts';
-import { withoutSecrets } from '#secrets/designSecrets.ts';
 import { createIllustrator, LayoutFailure, type Illustrator } from './drawFigures.ts';
 import { explainDesign } from './explainDesign.ts';
-import type { Facts } from './facts.ts';
+import { factsOf, type AnalyzedDesign, type Facts } from './facts.ts';
 import { failureBlocks, mainFailure, scenarioBlocks } from './failureBlocks.ts';
-import { createExampleMarker, EXAMPLE_MARK } from './markExamples.ts';
-import { withDiskNames, withDiskWords } from './diskNames.ts';
+import { EXAMPLE_MARK } from './markExamples.ts';
+import { withDiskWords } from './customerNames.ts';
+import { COMPARISON_TITLE, optionBlocks, OPTIONS_TITLE } from './optionBlocks.ts';
+import { optionsOf } from './options.ts';
+import type { Chapters } from './ownSections.ts';
 import { pageLookOf } from './pageLookOf.ts';
 import { portBlocks } from './portBlocks.ts';
 import { hardwareBlocks, hostBlocks } from './requirementBlocks.ts';
 import { riskBlocks } from './riskBlocks.ts';
 import { MAX_ERRORS, summaryBlocks } from './summaryBlocks.ts';
 
-export interface DocumentInput {
-  /** Its `document` field holds the cover's facts, the paper size and the choice of sections. */
-  readonly design: Design;
-  readonly report: ResilienceReport;
-  readonly ports: OpenPorts;
-  /** As YYYY-MM-DD. */
-  readonly date: string;
-  /** A failure to illustrate in place of the main one. */
-  readonly events?: readonly ScenarioEvent[] | undefined;
-  /** An earlier design, and the sentences on the change in downtime. What has changed follows the summary. */
-  readonly changes?: { readonly earlier: DiffInput; readonly downtime: readonly string[] } | undefined;
+/** The `document` field of the design holds the paper size and the choice of sections. */
+export interface ComparisonInput extends AnalyzedDesign {
+  /** Further designs, which are set beside it. */
+  readonly options?: readonly AnalyzedDesign[] | undefined;
   /** Called after each figure, with a fraction from 0 to 1. */
   readonly onProgress?: ((done: number) => void) | undefined;
 }
 
-export interface DesignDocument extends Document {
-  /** For the author. They are not printed. */
-  readonly warnings: readonly string[];
+export interface DocumentInput extends ComparisonInput {
+  readonly ports: OpenPorts;
+  /** A failure to illustrate in place of the main one. */
+  readonly events?: readonly ScenarioEvent[] | undefined;
+  /** An earlier design, and the sentences on the change in downtime. What has changed follows the summary. */
+  readonly changes?: { readonly earlier: DiffInput; readonly downtime: readonly string[] } | undefined;
 }
 
 /** What a heading and a caption take from the page of a figure, in millimeters. */
@@ -54,41 +52,65 @@ const TEXT = { characters: 105, line: 4.7, gap: 2.2 } as const;
 
 const EXAMPLE_NOTE = `${EXAMPLE_MARK} marks an example value. It is made up, and has to be replaced with the real one.`;
 
-/** Builds the design document. It fails only if a figure cannot be laid out. */
-export async function buildDocument(
+/** A design with what draws it. */
+interface Subject {
+  readonly facts: Facts;
+  readonly illustrator: Illustrator;
+  /** The figure of its summary. */
+  readonly main: () => ReturnType<Illustrator['main']>;
+}
+
+/** Writes the design document, except for what `withOwnText` adds. It fails only if a figure cannot be laid out. */
+export function buildDocument(engine: Engine, input: DocumentInput, layOut: LayOut): Promise<Result<Chapters, string>> {
+  return build(engine, { ...input, title: shownTitle(input.design) }, layOut, (subjects) =>
+    sectionsFor(subjects, input),
+  );
+}
+
+/** The chapter on options as a document of its own. */
+export function buildComparison(
   engine: Engine,
-  input: DocumentInput,
+  input: ComparisonInput,
   layOut: LayOut,
-): Promise<Result<DesignDocument, string>> {
-  const { report, date, onProgress } = input;
-  const look = lookChoiceOf(input.design);
-  const design = withDiskWords(withoutSecrets(input.design, engine.catalog), look);
-  const { paper = 'a4', customer, author, revision } = design.document ?? {};
-  const facts: Facts = {
-    engine,
-    report: withDiskNames(report, input.design, look),
-    analysis: engine.analyze(design),
-    healthy: engine.simulate(design),
-    examples: createExampleMarker(engine, design),
-  };
+): Promise<Result<Chapters, string>> {
+  return build(engine, { ...input, title: COMPARISON_TITLE }, layOut, async (subjects) => [
+    await optionSection(subjects),
+  ]);
+}
+
+async function build(
+  engine: Engine,
+  { design, report, options = [], onProgress, title }: ComparisonInput & { readonly title: string },
+  layOut: LayOut,
+  write: (subjects: readonly [Subject, ...Subject[]]) => Promise<Chapters['sections']>,
+): Promise<Result<Chapters, string>> {
+  const { paper = 'a4' } = design.document ?? {};
   const { width, height } = textAreaOf(paper);
   let drawn = 0;
-  const onFigure = (): void => onProgress?.(Math.min(1, (drawn += 1) / (viewsOf(design).length + 2)));
-  const illustrator = createIllustrator(facts, { width, height: height - AROUND_FIGURE }, layOut, onFigure);
+  const onFigure = (): void => onProgress?.(Math.min(1, (drawn += 1) / (viewsOf(design).length + options.length + 2)));
+  const subjectOf = (one: AnalyzedDesign): Subject => {
+    const facts = factsOf(engine, one);
+    const illustrator = createIllustrator(facts, { width, height: height - AROUND_FIGURE }, layOut, onFigure);
+    const main = once(() => {
+      const { before, after } = summaryBlocks(facts);
+      return illustrator.main(height - AROUND_FIGURE - heightOf([...before, ...after, paragraph(EXAMPLE_NOTE)]));
+    });
+    return { facts, illustrator, main };
+  };
+  const first = subjectOf({ design, report });
+  // A document has one look.
+  const others = options.map((other) => {
+    const { look: _, ...plain } = other.design;
+    return subjectOf({ ...other, design: { ...plain, ...(design.look && { look: design.look }) } });
+  });
   try {
-    const sections = facts.examples.mark(
-      await sectionsFor(facts, { ...input, design }, illustrator, height - AROUND_FIGURE),
-    );
+    const sections = first.facts.examples.mark(await write([first, ...others]));
     return succeed({
-      title: shownTitle(design),
+      title,
       paper,
-      look: pageLookOf(look),
-      cover: { subtitle: 'Design document', customer, author, revision, date },
+      look: pageLookOf(lookChoiceOf(design)),
       sections: withExampleNote(sections),
-      warnings: [...illustrator.inWorkbench].map(
-        (caption) =>
-          `The figure “${caption.replace(/\.$/, '')}” is in the Workbench style, because its Graphviz picture is too large to print with text of ${READABLE_SIZE} pt.`,
-      ),
+      warnings: [first, ...others].flatMap(({ illustrator }) => illustrator.warnings()),
     });
   } catch (error) {
     if (error instanceof LayoutFailure) return fail(error.message);
@@ -96,18 +118,26 @@ export async function buildDocument(
   }
 }
 
+async function optionSection(
+  subjects: readonly Subject[],
+  first: readonly Block[] = [],
+): Promise<Chapters['sections'][number]> {
+  const figures: (FigureBlock | undefined)[] = [];
+  for (const { main } of subjects) figures.push((await main())?.block);
+  const options = optionsOf(subjects.map(({ facts }) => facts));
+  return { place: 'options', title: OPTIONS_TITLE, blocks: [...first, ...optionBlocks(options, figures)] };
+}
+
 async function sectionsFor(
-  facts: Facts,
-  { design, ports, events = [], changes }: DocumentInput,
-  illustrator: Illustrator,
-  height: number,
-): Promise<Section[]> {
+  subjects: readonly [Subject, ...Subject[]],
+  { ports, events = [], changes }: DocumentInput,
+): Promise<Chapters['sections']> {
+  const [{ facts, illustrator, main: drawMain }] = subjects;
+  const { design } = facts.analysis;
   const chosen = sectionsOf(design.document);
   const { before, after } = summaryBlocks(facts);
-  const main = chosen.includes('summary')
-    ? await illustrator.main(height - heightOf([...before, ...after, paragraph(EXAMPLE_NOTE)]))
-    : undefined;
-  const views = viewsOf(design).filter((view) => view !== main?.view);
+  const main = chosen.includes('summary') ? await drawMain() : undefined;
+  const views = illustrator.views.filter((view) => view !== main?.view);
   const figuresOf = async (isFailure: boolean): Promise<Block[]> => {
     const blocks: Block[] = [];
     for (const view of views.filter(({ scenario = [] }) => scenario.length > 0 === isFailure))
@@ -131,14 +161,28 @@ async function sectionsFor(
     risks: () => riskBlocks(facts, chosen.includes('summary') ? MAX_ERRORS : 0),
     appendix: () => appendixBlocks(facts.report),
   };
-  const sections: Section[] = [];
-  for (const id of chosen)
-    sections.push({ title: DOCUMENT_SECTIONS[id], blocks: await writers[id](), startsPage: id === 'appendix' });
+  const sections: Chapters['sections'][number][] = [];
+  for (const place of chosen)
+    sections.push({
+      place,
+      title: DOCUMENT_SECTIONS[place],
+      blocks: await writers[place](),
+      startsPage: place === 'appendix',
+    });
   return sections
     .toSpliced(
       Number(chosen.includes('summary')),
       0,
-      ...(changes ? [await changeSection(facts, changes, illustrator)] : []),
+      ...(changes ? [{ place: 'summary', ...(await changeSection(facts, changes, illustrator)) } as const] : []),
+      ...(subjects.length > 1
+        ? [
+            await optionSection(subjects, [
+              paragraph(
+                `This chapter sets ${subjects.length} designs side by side. The others describe only the first.`,
+              ),
+            ]),
+          ]
+        : []),
     )
     .filter(({ blocks }) => blocks.length > 0);
 }
@@ -192,12 +236,12 @@ function heightOf(blocks: readonly Block[]): number {
 }
 
 /** Explains the mark where it first appears, and again with the values to provide. */
-function withExampleNote(sections: readonly Section[]): Section[] {
+function withExampleNote(sections: Chapters['sections']): Chapters['sections'] {
   const hasMark = (block: Block): boolean => JSON.stringify(block).includes(EXAMPLE_MARK);
   const first = sections.find(({ blocks }) => blocks.some(hasMark));
   return sections.map((section) => {
     const at = section.blocks.findIndex(hasMark);
-    const isRequirements = section.title === DOCUMENT_SECTIONS.requirements;
+    const isRequirements = section.place === 'requirements';
     if (at === -1 || (section !== first && !isRequirements)) return section;
     return { ...section, blocks: section.blocks.toSpliced(isRequirements ? 0 : at + 1, 0, paragraph(EXAMPLE_NOTE)) };
   });

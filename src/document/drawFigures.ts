@@ -12,6 +12,7 @@ import type { PublishedDrawing } from '#diagram/image/publishDrawing.ts';
 import { imageDrawing } from '#diagram/image/printImage.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
 import { layersHiddenIn } from '#diagram/model/layerPresets.ts';
+import { READABLE_SIZE } from '#diagram/model/page.ts';
 import { patchDiagram } from '#diagram/model/patchDiagram.ts';
 import { figureOf, type Figure } from '#figures/figure.ts';
 import { layOutFigure, type LayOut } from '#figures/layOutFigure.ts';
@@ -26,11 +27,13 @@ export class LayoutFailure extends Error {}
 
 /** Draws the figures of a document. Each function can throw a `LayoutFailure`. */
 export interface Illustrator {
-  /** The captions of the figures so far that are in Workbench because their Graphviz picture would not be readable. */
-  readonly inWorkbench: ReadonlySet<string>;
+  /** For the author: which views are left out, and which of the figures so far have another style than their view. */
+  warnings(): readonly string[];
   /** A figure that has its own legend, in as many parts as it needs. */
   draw(figure: Figure, caption: string): Promise<readonly FigureBlock[]>;
   view(view: View): Promise<readonly FigureBlock[]>;
+  /** The views that can still show what they were saved for. */
+  readonly views: readonly View[];
   /** What fits a height in millimeters: the first whole view, an overview, another whole view, or a part of the design. */
   main(height: number): Promise<{ readonly view: View; readonly block: FigureBlock } | undefined>;
   /** The state after some events, on one page: of the whole design, or else of the servers around them. Empty if neither fits. */
@@ -102,7 +105,7 @@ export function createIllustrator(
     return drawing;
   };
   const blockOf = ({ figure, isReplaced }: Drawn, picture: Picture, caption: string): FigureBlock => {
-    if (isReplaced) inWorkbench.add(captionOf(figure));
+    if (isReplaced) inWorkbench.add(captionOf(figure).replace(/\.$/, ''));
     return { type: 'figure', ...picture, description: altTextOf(figure), caption };
   };
   const blocksOf = (drawn: Drawn, caption = captionOf(drawn.figure)): FigureBlock[] =>
@@ -118,7 +121,8 @@ export function createIllustrator(
     }
     return undefined;
   };
-  const wholeViews = viewsOf(design).filter(({ selection, scenario = [] }) => !selection && scenario.length === 0);
+  const current = viewsOf(design).filter((view) => !(view.scenario ?? view.selection) || !figureFor(view).isOutdated);
+  const wholeViews = current.filter(({ selection, scenario = [] }) => !selection && scenario.length === 0);
   const { shownLayers: _, ...settings } = settingsOf(design.view);
   const hiddenLayers = layersHiddenIn(
     'overview',
@@ -154,7 +158,16 @@ export function createIllustrator(
     );
   };
   return {
-    inWorkbench,
+    warnings: () => [
+      ...viewsOf(design).flatMap((view) =>
+        current.includes(view) ? [] : `The view “${viewName(view)}” is left out. ${figureFor(view).warnings.join(' ')}`,
+      ),
+      ...[...inWorkbench].map(
+        (name) =>
+          `The figure “${name}” is in the Workbench style, because its Graphviz picture is too large to print with text of ${READABLE_SIZE} pt.`,
+      ),
+    ],
+    views: current,
     draw: async (figure, caption) => blocksOf(await drawingOf(figure, false), caption),
     view: async (view) => blocksOf(await drawingOfView(view)),
     main: (height) => {

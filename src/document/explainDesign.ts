@@ -22,9 +22,14 @@ const TERMS =
 const MIN_MERGED = 4;
 
 /** What the kinds say about a design, storage first. */
-export function explanationsOf({ healthy }: Facts, names: Names = namesIn(healthy.index)): readonly Explanation[] {
+function explanationsOf({ healthy }: Facts, names: Names = namesIn(healthy.index)): readonly Explanation[] {
   const [common, ...others] = explainers;
   return [...others, ...(common ? [common] : [])].flatMap((explain) => explain(healthy.view, names));
+}
+
+/** What holds the data: "a SAN array". */
+export function storageOf(facts: Facts): string[] {
+  return [...new Set(explanationsOf(facts).flatMap(({ storage }) => storage ?? []))];
 }
 
 function namesIn(index: Facts['healthy']['index']): Names {

@@ -9,7 +9,6 @@ import type { ServiceStatus } from '#core/resilience/serviceStatus.ts';
 import { formatName, formatNames, joinFirstNames, MAX_LISTED } from '#core/rules/formatNames.ts';
 import { paragraph, table, type Block } from '#formats/document.ts';
 import {
-  createNameLookup,
   formatAvailability,
   formatDowntime,
   formatDuration,
@@ -19,7 +18,8 @@ import { activeHosts, Mount, Server, Service } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { agree } from '#kinds/contract/kindExplainer.ts';
 import type { Facts } from './facts.ts';
-import { failureRows, nameComponents, reportedServices } from './failureRows.ts';
+import { failureRows, reportedServices } from './failureRows.ts';
+import { nameComponent, nameComponents } from './nameComponents.ts';
 
 const TERMS =
   'Each failure was simulated by itself. A pause ends by itself, and an outage needs an operator. The recovery time (RTO) is how long users wait. The data at risk, or recovery point (RPO), is how much confirmed work can be lost. “Isolation” means that something keeps running but is cut off from the network.';
@@ -72,7 +72,8 @@ function idleBlocks(facts: Facts): readonly Block[] {
 
 function pairBlocks(facts: Facts): readonly Block[] {
   const { report } = facts;
-  const nameOf = createNameLookup(report);
+  const names = new Map(report.components.map((one) => [one.id, nameComponent(one)]));
+  const nameOf = (id: ElementId): string => names.get(id) ?? id;
   const odds = new Map(report.components.map(({ id, unavailability }) => [id, unavailability]));
   const oddsOf = ({ elementIds }: CutSet): number =>
     elementIds.reduce((product, id) => product * (odds.get(id) ?? 0), 1);
@@ -117,7 +118,11 @@ function estimateBlocks({ report }: Facts): readonly Block[] {
   ]);
   return rows.length < 2
     ? []
-    : table(['Service', 'Availability', 'Downtime per year', 'An outage'], rows, 'Estimates for each service');
+    : table(
+        ['Service or storage', 'Availability', 'Downtime per year', 'An outage'],
+        rows,
+        'Estimates for each service',
+      );
 }
 
 /** The loss of a site that a standby takes over, or else of the server with the longest automatic recovery. */
@@ -139,7 +144,7 @@ export function scenarioBlocks(facts: Facts, events: readonly ScenarioEvent[]): 
   const steps = [...new Set(simulation.steps.map(({ text }) => text))];
   const shown =
     steps.length > MAX_STEPS + 1
-      ? [...steps.slice(0, MAX_STEPS), `${steps.length - MAX_STEPS} more steps follow.`]
+      ? steps.toSpliced(MAX_STEPS - 2, steps.length - MAX_STEPS, `${steps.length - MAX_STEPS} more steps follow.`)
       : steps;
   const [first, second] = events;
   // The usual description adds a server's rack, which would read as if that failed.

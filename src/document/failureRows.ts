@@ -2,7 +2,7 @@ import { once } from '#core/lazy.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import type { Component, ServiceResilience, SingleFailure } from '#core/resilience/report.ts';
 import { isOutage } from '#core/resilience/serviceStatus.ts';
-import { formatName, joinFirstNames, joinNames, MAX_LISTED, MAX_NAMES } from '#core/rules/formatNames.ts';
+import { formatName, joinFirstNames, joinNames, MAX_LISTED } from '#core/rules/formatNames.ts';
 import { eventOfComponent } from '#core/simulation/isolations.ts';
 import { recoverFrom } from '#engine/resilience/recoverFrom.ts';
 import { reportSubjectsOf } from '#engine/resilience/subjects.ts';
@@ -25,9 +25,6 @@ interface Impact extends SingleFailure {
 }
 
 const ALL = 'all services';
-
-/** Of more components than these, fewer are named. */
-const MANY = 40;
 
 /** With more rows than these, services are counted instead of named, so that like clusters share their rows. */
 const MAX_NAMED_ROWS = 24;
@@ -173,31 +170,4 @@ function assess(component: Component, impacts: readonly Impact[], { engine, heal
             ...(switched.length > 0 ? [describeLag(switched.map(({ rpo }) => rpo))] : []),
           ].join('; '),
   };
-}
-
-/** Joins the first names, and counts the rest: "a, b or c". */
-export function joinAlternatives(names: readonly string[], most = Infinity): string {
-  const all = names.length > most ? [...names.slice(0, most), `one of ${names.length - most} more`] : names;
-  return [all.slice(0, -1).join(', '), all.at(-1)].filter(Boolean).join(' or ');
-}
-
-/** Names components, with those of one sort together: "alice; OS Disk of alice and bob". */
-export function nameComponents(
-  components: readonly Component[],
-  most = components.length > MANY ? MAX_NAMES : MAX_LISTED,
-): string {
-  const parts = components.map(({ name, remark, class: componentClass }) => {
-    if (componentClass === 'fenceDevice')
-      return { sort: 'fence device ', key: componentClass, owner: name.replace(/ of .*/, '') };
-    const [, sort = '', owner = name] = /^(.+? of )(.+)$/.exec(name) ?? [];
-    return { sort, key: sort || componentClass, owner: remark === undefined ? owner : `${owner} (${remark})` };
-  });
-  const sorts = [...groupBy(parts, ({ key }) => key).values()].map(
-    (alike) =>
-      `${alike[0].sort}${joinAlternatives(
-        alike.map(({ owner }) => owner),
-        most,
-      )}`,
-  );
-  return [...sorts.slice(0, MAX_LISTED), ...(sorts.length > MAX_LISTED ? ['and others'] : [])].join('; ');
 }

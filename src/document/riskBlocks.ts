@@ -1,3 +1,5 @@
+import type { OmittedFinding } from '#core/model/documentSettings.ts';
+import { isA } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { describeDefects } from '#core/model/defect.ts';
 import { isToDo } from '#core/model/unknownFields.ts';
@@ -11,6 +13,7 @@ import { formatQualifiedName, joinFirstNames, joinNames, MAX_LISTED } from '#cor
 import { list, table, type Block, type Passage } from '#formats/document.ts';
 import { formatDowntime, formatNumber } from '#formats/resilience/figures.ts';
 import { usedClasses } from '#formats/resilience/reportSections.ts';
+import { Disk, formatStorageName } from '#kinds/common/index.ts';
 import type { Facts } from './facts.ts';
 
 const MAX_RISKS = 3;
@@ -20,21 +23,32 @@ const MAX_MESSAGES = 2;
 /** The summary already has the goal and the single points of failure, and an unused waiver concerns only the author. */
 const OMITTED_RULES = [goalNotMet.id, 'common/redundancy-not-specified', 'common/waiver-unused'];
 
-/** What addresses the user of the editor: the label of a control, or a step in Quorate. */
-const FOR_THE_EDITOR =
-  /[“"][A-Z]|\b(?:waiver?|import(?:ed)?|palette|findings?|fields?|quorate improve)\b|^(?:Enter|Assign each)\b/i;
-
-/** A remedy for the reader of a document, up to the first sentence or alternative that addresses the user of the editor. */
-export function adviceFrom(remedy: string): string {
-  const parts = remedy.split(/(?<=\.) (?=[A-Z])|(?=, or )/);
-  const end = parts.findIndex((part) => FOR_THE_EDITOR.test(part));
-  const kept = (end === -1 ? parts : parts.slice(0, end)).join(' ').replaceAll(' , or ', ', or ');
-  return kept === '' || kept.endsWith('.') ? kept : `${kept}.`;
+/** The errors that are not waived. */
+export function errorsOf({ analysis }: Facts): readonly Finding[] {
+  return openFindings(analysis.findings, 'error');
 }
 
-/** The open errors, one item for each rule. */
-export function errorsOf(facts: Facts): readonly Passage[] {
-  return passagesOf(facts, openFindings(facts.analysis.findings, 'error'));
+/** The warnings that are printed, waived or not. */
+export function risksOf(facts: Facts): readonly Finding[] {
+  return printedFindings(facts).filter(
+    (one) => one.severity === 'warning' && !isToDo(one) && !OMITTED_RULES.includes(one.ruleId),
+  );
+}
+
+/** The findings that the author can leave out of the document. Errors are not among them. */
+export function optionalFindings(findings: readonly Finding[]): readonly Finding[] {
+  return findings.filter(
+    ({ severity, ruleId, waived }) => severity !== 'error' && (waived !== undefined || !OMITTED_RULES.includes(ruleId)),
+  );
+}
+
+export function keyOfFinding({ ruleId, elementId }: OmittedFinding): string {
+  return `${ruleId} ${elementId}`;
+}
+
+function printedFindings({ analysis: { findings, design } }: Facts): readonly Finding[] {
+  const omitted = new Set(design.document?.omittedFindings?.map(keyOfFinding));
+  return findings.filter((one) => one.severity === 'error' || !omitted.has(keyOfFinding(one)));
 }
 
 function openFindings(findings: readonly Finding[], severity: Finding['severity']): readonly Finding[] {
@@ -44,25 +58,34 @@ function openFindings(findings: readonly Finding[], severity: Finding['severity'
   );
 }
 
-/** Findings of the same rule share an item. */
-function passagesOf({ analysis: { index }, examples }: Facts, findings: readonly Finding[]): readonly Passage[] {
+/** Findings of the same rule share an item. It has the rule's words for a customer, or else their messages. A remedy is a step in the editor, so it is left out. */
+export function passagesOf(
+  { engine, analysis: { index }, examples }: Facts,
+  findings: readonly Finding[],
+): readonly Passage[] {
   return [...groupBy(findings, ({ ruleId, waived }) => `${ruleId} ${waived}`).values()].map((alike) => {
-    const [{ title, remedy, waived }] = alike;
-    const distinct = [
-      ...new Map(alike.map((one) => [one.message, { ...one, message: examples.message(one) }])).values(),
-    ];
-    const quoted = distinct.length > (isToDo(alike[0]) ? MAX_LISTED : MAX_MESSAGES) ? distinct.slice(0, 1) : distinct;
-    // Like messages end with the same consequence.
-    const sentences = quoted.flatMap(({ message }) => message.split(/(?<=\.) (?=[A-Z])/));
-    const others = distinct
-      .slice(quoted.length)
-      .flatMap(({ elementId }) => index.get(elementId) ?? [])
-      .map((one) => formatQualifiedName(one, index));
-    const more = others.length > 0 && `This also concerns ${joinFirstNames([...new Set(others)], MAX_LISTED)}.`;
+    const [{ ruleId, title, waived, severity }] = alike;
+    const risk = severity === 'error' ? undefined : engine.rules.find(({ id }) => id === ruleId)?.risk;
+    const distinct = [...new Map(alike.map((one) => [one.message, one])).values()];
+    const most = isToDo(alike[0]) ? MAX_LISTED : MAX_MESSAGES;
+    const quoted = distinct.slice(0, risk === undefined ? (distinct.length > most ? 1 : most) : 0);
+    const concerned = (risk === undefined ? distinct.slice(quoted.length) : alike).flatMap(({ elementId, related }) => {
+      const [element, ...rest] = [elementId, ...related].flatMap((id) => index.get(id) ?? []);
+      return element ? [element, ...rest.filter(({ type }) => risk !== undefined && type === element.type)] : [];
+    });
+    // Names add nothing if the risk concerns all elements of their type.
+    const ids = new Set(concerned.map(({ id }) => id));
+    const isGeneral =
+      risk !== undefined && index.elements.every(({ id, type }) => ids.has(id) || type !== concerned[0]?.type);
+    const others = (isGeneral ? [] : concerned)
+      .toSorted((a, b) => a.order - b.order)
+      .map((one) => (isA(Disk, one) ? formatQualifiedName(one, index) : formatStorageName(one, index)));
     const parts = [
-      ...sentences.filter((one, at) => sentences.lastIndexOf(one) === at),
-      more,
-      waived === undefined ? adviceFrom(remedy) : `Accepted because: ${waived}`,
+      risk,
+      ...quoted.map(examples.message),
+      others.length > 0 &&
+        `This ${risk === undefined ? 'also ' : ''}concerns ${joinFirstNames([...new Set(others)], MAX_LISTED)}.`,
+      waived !== undefined && `Accepted because: ${waived}`,
     ];
     return { lead: `${title}.`, text: parts.filter(Boolean).join(' ') };
   });
@@ -70,17 +93,17 @@ function passagesOf({ analysis: { index }, examples }: Facts, findings: readonly
 
 /** The risks, accepted risks and assumptions. The first `errorsShown` errors are in the summary. */
 export function riskBlocks(facts: Facts, errorsShown: number): readonly Block[] {
-  const {
-    analysis: { findings },
-    report,
-  } = facts;
+  const [findings, { report }] = [printedFindings(facts), facts];
   const risks = largestRisks(mainSubjects(report), report)
     .slice(0, MAX_RISKS)
-    .map(({ name, unavailability, remedy }) => [name, formatDowntime(unavailability), adviceFrom(remedy)]);
+    .map(({ name, unavailability, remedy }) => [name, formatDowntime(unavailability), remedy]);
   const under = (text: string, blocks: readonly Block[]): Block[] =>
     blocks.length === 0 ? [] : [{ type: 'heading', text }, ...blocks];
   return [
-    ...under(errorsShown > 0 ? 'Further errors' : 'Errors', list(errorsOf(facts).slice(errorsShown))),
+    ...under(
+      errorsShown > 0 ? 'Further errors' : 'Errors',
+      list(passagesOf(facts, errorsOf(facts)).slice(errorsShown)),
+    ),
     ...under('Risks', [
       ...list(passagesOf(facts, openFindings(findings, 'warning'))),
       ...table(['Cause', 'Downtime per year', 'What reduces it'], risks, 'The largest causes of downtime'),
@@ -120,9 +143,10 @@ function assumptionBlocks({ report }: Facts): readonly Block[] {
     ...standbys.flatMap(({ remark }) => remark ?? []),
     ...warnings.filter((warning) => !ofDefects.includes(warning)),
   ];
+  const years = (count: string): string => `${count} ${count === '1' ? 'year' : 'years'}`;
   const rows = usedClasses(report).map((name) => [
     COMPONENTS[name].label,
-    `${formatNumber(assumptions[`${name}MtbfHours`] / HOURS_PER_YEAR)} years`.replace(/^1 years/, '1 year'),
+    years(formatNumber(assumptions[`${name}MtbfHours`] / HOURS_PER_YEAR)),
     `${assumptions[`${name}MttrHours`]} h`,
   ]);
   return [

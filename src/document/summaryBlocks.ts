@@ -1,14 +1,9 @@
-import type { ComponentClass } from '#core/model/assumptions.ts';
 import { TARGET_OS } from '#core/model/design.ts';
 import { describeGoal } from '#core/model/goal.ts';
-import { groupBy } from '#core/model/groupBy.ts';
 import { incompleteElements } from '#core/model/unknownFields.ts';
-import { eventOfComponent } from '#core/simulation/isolations.ts';
-import { ancestorsOf } from '#core/model/ancestorsOf.ts';
-import type { Component, ServiceResilience, SingleFailure } from '#core/resilience/report.ts';
 import { mainSubjects } from '#core/resilience/reportRows.ts';
-import { isOutage } from '#core/resilience/serviceStatus.ts';
 import { formatName, formatNames, joinFirstNames, joinNames } from '#core/rules/formatNames.ts';
+import { servedStorageOf } from '#engine/resilience/subjects.ts';
 import { list, paragraph, type Block, type Passage } from '#formats/document.ts';
 import {
   formatAvailability,
@@ -20,42 +15,21 @@ import {
 import { judgeGoal } from '#formats/resilience/judgeGoal.ts';
 import { describeTakeover, UNFENCED_NOTE } from '#formats/resilience/reportSections.ts';
 import { locationsOf, Server, Service } from '#kinds/common/index.ts';
-import { explanationsOf } from './explainDesign.ts';
+import { storageOf } from './explainDesign.ts';
 import type { Facts } from './facts.ts';
-import { isReported, joinAlternatives, nameComponents, reportedServices } from './failureRows.ts';
-import { errorsOf } from './riskBlocks.ts';
+import { reportedServices } from './failureRows.ts';
+import { joinAlternatives, nameComponents } from './nameComponents.ts';
+import { errorsOf, passagesOf } from './riskBlocks.ts';
+import { survivalOf } from './survival.ts';
 
 /** The most errors on the summary page. The section on risks has the others. */
 export const MAX_ERRORS = 3;
 const MAX_SHORTFALLS = 2;
 const MAX_NAMED = 6;
 
-/** What a customer calls each class of component. */
-const SORTS: Readonly<Record<ComponentClass, string>> = {
-  server: 'server',
-  osDisk: 'server disk',
-  disk: 'server disk',
-  raid: 'server disk',
-  link: 'network link',
-  network: 'network',
-  switch: 'switch',
-  powerFeed: 'power feed',
-  hypervisor: 'hypervisor',
-  enclosure: 'enclosure',
-  rack: 'rack',
-  room: 'room',
-  site: 'site',
-  siteLink: 'connection between sites',
-  array: 'storage system',
-  controller: 'controller port',
-  path: 'SAN path',
-  fenceDevice: 'fence device',
-  box: 'external system',
-};
-
 /** The text of the summary, before and after the main figure. */
 export function summaryBlocks(facts: Facts): { readonly before: readonly Block[]; readonly after: readonly Block[] } {
-  const errors = errorsOf(facts);
+  const errors = passagesOf(facts, errorsOf(facts));
   const lead = `This design has ${errors.length === 1 ? 'an error' : 'errors'}.`;
   const rest = errors.length > MAX_ERRORS ? ` These are the first ${MAX_ERRORS} of ${errors.length} problems:` : '';
   const accepted = [
@@ -118,11 +92,17 @@ function describeDesign(facts: Facts): string {
     ),
   ];
   const incomplete = incompleteElements(index);
-  const storage = joinNames([
-    ...new Set(explanationsOf(facts).flatMap(({ storage: one }) => (one ? `on ${one}` : []))),
-  ]);
+  const storage = joinNames(storageOf(facts).map((one) => `on ${one}`));
+  const shares = facts.report.services.filter(({ id }) => {
+    const element = index.get(id);
+    return element && servedStorageOf(element, facts.analysis.paths)?.access === 'network';
+  });
+  const provided = joinFirstNames([...new Set(shares.map(({ name }) => name))], MAX_NAMED);
+  const purpose = services === '' ? provided && `provides the ${provided}` : `runs ${services}`;
   return [
-    services === '' ? `The design has ${servers}.` : `The design runs ${services} on ${servers}.`,
+    purpose === ''
+      ? `The design has ${servers}.`
+      : `The design ${purpose} ${services === '' ? 'with' : 'on'} ${servers}.`,
     storage !== '' && `The data is ${storage}.`,
     sites.length > 0 &&
       `It has servers at the ${sites.length === 1 ? 'site' : 'sites'} ${joinFirstNames(sites, MAX_NAMED)}.`,
@@ -155,29 +135,10 @@ function describeStopped({ report }: Facts): readonly Passage[] {
 }
 
 function describeSurvival(facts: Facts): readonly Passage[] {
-  const { report, healthy } = facts;
+  const { healthy } = facts;
   const services = reportedServices(facts);
   if (services.length === 0) return [];
-  // One sentence covers the clients that stop with their own servers.
-  const isOwn = ({ role, activeServerId }: ServiceResilience, { elementId, status }: SingleFailure): boolean =>
-    role === 'client' &&
-    isOutage(status) &&
-    ancestorsOf(healthy.index, eventOfComponent(elementId).elementId).some(({ id }) => id === activeServerId);
-  const failures = groupBy(
-    services.flatMap((service) => service.failures.filter((one) => !isOwn(service, one))),
-    ({ elementId }) => elementId,
-  );
-  const components = report.components.filter((one) => failures.has(one.id) && isReported(one, facts));
-  const stops = ({ id }: Component): boolean => failures.get(id)?.some(({ status }) => isOutage(status)) === true;
-  const fatal = components.filter(stops);
-  const survived = components.filter((one) => !stops(one));
-  const sorts = [...groupBy(components, (one) => one.class && SORTS[one.class])].flatMap(([sort, alike]) =>
-    sort === null || alike.some(stops) ? [] : sort,
-  );
-  const seconds = Math.max(
-    0,
-    ...survived.flatMap(({ id }) => failures.get(id)?.map((one) => one.interruptionSeconds ?? 0) ?? []),
-  );
+  const { sorts, survived, seconds, fatal, splitting, switchable, hasSite } = survivalOf(facts);
   const pause =
     seconds === 0
       ? 'None of them causes a pause.'
@@ -194,11 +155,6 @@ function describeSurvival(facts: Facts): readonly Passage[] {
     clients.length === 0
       ? ''
       : ` A client of the storage (${joinFirstNames(clients, MAX_NAMED)}) still stops if its own server or a part of it fails.`;
-  const splitting = fatal.filter(({ id }) => failures.get(id)?.some(({ status }) => status === 'split-brain'));
-  const switchable = fatal.filter(({ id }) =>
-    failures.get(id)?.some(({ takeoverSeconds }) => takeoverSeconds !== undefined),
-  );
-  const hasSite = components.some((one) => one.class === 'site');
   return [
     {
       lead: 'It survives',
@@ -213,7 +169,7 @@ function describeSurvival(facts: Facts): readonly Passage[] {
         splitting.length > 0 &&
           `With these, two servers write different data (split brain): ${nameComponents(splitting, MAX_NAMED)}.`,
         switchable.length > 0 &&
-          `After the failure of ${nameComponents(switchable, MAX_NAMED).replaceAll('; ', ' or ')}, an operator can switch to a standby.`,
+          `After the failure of ${nameComponents(switchable, MAX_NAMED, ' or ')}, an operator can switch to a standby.`,
         !hasSite &&
           'The design does not place its servers in sites. If all are at one site, its loss stops everything and can destroy all copies of the data.',
       ]
@@ -238,9 +194,12 @@ function describeDowntime({ report }: Facts): readonly Passage[] {
   const [client] = report.services
     .filter(({ role, isStandby, availability }) => role === 'client' && !isStandby && availability !== null)
     .toSorted((a, b) => (b.unavailability ?? 1) - (a.unavailability ?? 1));
+  const withSite = formatDowntime(Math.max(...main.map((one) => one.unavailabilityWithSiteLoss ?? 0)));
+  const siteNote =
+    withSite === formatDowntime(worst.unavailabilityWithSiteLoss) ? '' : `, and up to ${withSite} for another service`;
   const sentences = [
     `${downtimeOf(worst)} per year${which}. That is ${formatAvailability(worst.availability)} availability, with an outage ${formatOutageInterval(worst.outagesPerYear)} on average.`,
-    `With the loss of a site, it is ${formatDowntime(worst.unavailabilityWithSiteLoss)}.`,
+    `With the loss of a site, it is ${formatDowntime(worst.unavailabilityWithSiteLoss)}${siteNote}.`,
     ...(worst.failures.some(({ isUnfenced }) => isUnfenced) ? [UNFENCED_NOTE] : []),
     ...users.map((one) => `For ${one.name}, it is ${formatDowntimes(one)}.`),
     ...(worst.unavailabilityWithTakeover === null ? [] : [describeTakeover(worst)]),

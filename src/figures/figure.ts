@@ -3,6 +3,7 @@ import { once } from '#core/lazy.ts';
 import { describeDefects } from '#core/model/defect.ts';
 import { describeScenario } from '#core/model/describeScenario.ts';
 import { shownTitle, type Design, type View } from '#core/model/design.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { isSameValue } from '#core/model/isSameValue.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
@@ -16,6 +17,7 @@ import type { Engine } from '#engine/addRules.ts';
 import type { Analysis, EditorEngine } from '#engine/createEngine.ts';
 import { drawPart, emptyPart } from '#engine/drawPart.ts';
 import { findCaveats } from '#engine/findCaveats.ts';
+import { failedWith, Site } from '#kinds/common/index.ts';
 import { describeDeleted } from './describeDeleted.ts';
 
 /** A view as it is exported, before layout. */
@@ -27,6 +29,8 @@ export interface Figure {
   readonly healthy: (() => Diagram) | undefined;
   /** The failure scenario in words. Empty if there is none. */
   readonly scenario: string;
+  /** True if it cannot show what its view was saved for. It then has no caption. */
+  readonly isOutdated: boolean;
   /** Whether the figure is limited to some elements, and whether none of them is drawn. */
   readonly scope: 'whole' | 'part' | 'nothing';
   /** Where the figure may not show what its author meant. */
@@ -71,14 +75,20 @@ export function figureOf(engine: FigureEngine, design: Design, view: View, optio
     options.events ? [] : deletedNames(design, { ...view, selection: [] }),
     options.only ? [] : deletedNames(design, { ...view, scenario: [] }),
   ];
-  // Without these notes, a reader would take the figure for what its caption says.
+  // A location that holds nothing can still fail.
+  const isVoid =
+    !options.events &&
+    events.some(({ type, elementId }) => type !== 'recover' && isEmptyLocation(elementId, analysis.index));
+  const { caption: _, ...uncaptioned } = view;
   const problems = [
     ...(lostEvents.length > 0 ? [describeDeleted(lostEvents, 'scenario')] : []),
+    ...(isVoid ? ['The scenario concerns a location that holds nothing.'] : []),
     ...(isEmpty ? ['None of the selected elements is shown.'] : []),
   ];
   const notes = [...(scenario === '' ? [] : [`Scenario: ${scenario}.`]), ...problems];
   return {
-    view,
+    view: problems.length > 0 ? uncaptioned : view,
+    isOutdated: problems.length > 0,
     style,
     diagram: patchDiagram(drawn, {
       title: view.name === undefined ? drawn.title : `${shownTitle(design)}: ${view.name}`,
@@ -94,6 +104,10 @@ export function figureOf(engine: FigureEngine, design: Design, view: View, optio
       ...(events.length === 0 ? [] : new Set(findCaveats(analysis).map(describeCaveat))),
     ],
   };
+}
+
+function isEmptyLocation(id: ElementId, index: DesignIndex): boolean {
+  return index.find(Site, id) !== undefined && [...failedWith(id, index)].every((one) => index.find(Site, one));
 }
 
 /** What a figure shows, in place of the view's own values. */

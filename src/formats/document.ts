@@ -51,7 +51,7 @@ export function textAreaOf(paper: PaperSize): { readonly width: number; readonly
   return { width: width - 2 * PAGE_MARGIN, height: height - 2 * PAGE_MARGIN };
 }
 
-/** A part of a report, independent of the output format. All texts are plain text. */
+/** A part of a report, independent of the output format. Texts have no markup, except as spans. */
 export interface Section {
   readonly title: string;
   readonly blocks: readonly Block[];
@@ -62,7 +62,7 @@ export interface Section {
 export type Block =
   | { readonly type: 'heading'; readonly text: string }
   | ({ readonly type: 'paragraph' } & Passage)
-  | { readonly type: 'list'; readonly items: readonly Passage[] }
+  | ListBlock
   /** The first row is the header. The printers number the tables that have a caption. */
   | { readonly type: 'table'; readonly rows: readonly (readonly string[])[]; readonly caption?: string }
   | FigureBlock
@@ -72,6 +72,25 @@ export type Block =
 export interface Passage {
   readonly lead?: string | undefined;
   readonly text: string;
+  /** The same text with its markup, if it has any. */
+  readonly spans?: readonly Span[];
+}
+
+/** Text that is clean to print, a line break, or markup within a line. */
+export type Span =
+  | string
+  | { readonly type: 'strong' | 'em'; readonly spans: readonly Span[] }
+  | { readonly type: 'link'; readonly url: string; readonly spans: readonly Span[] };
+
+export function textOf(spans: readonly Span[]): string {
+  return spans.map((span) => (typeof span === 'string' ? span : textOf(span.spans))).join('');
+}
+
+export interface ListBlock {
+  readonly type: 'list';
+  readonly items: readonly (Passage & { readonly lists?: readonly ListBlock[] })[];
+  /** The number of the first item. Without it, the items have bullets. */
+  readonly start?: number;
 }
 
 /** A diagram that Quorate has drawn. The printers number the figures, and print each at its size. */

@@ -11,9 +11,13 @@ export function escapeMarkdownLines(text: string, indent = ''): string {
     .split(/\r\n?|\n/)
     .map((line) => escapeMarkdown(line).trim())
     .filter((line) => line !== '')
-    // At the start of a line these would begin a list, underline a heading or delimit a table.
-    .map((line) => line.replace(/^[-+=:]/, '\\$&').replace(/^(\d+)([.)])/, '$1\\$2'))
+    .map(escapeLineStart)
     .join(`\\\n${indent}`);
+}
+
+/** Escapes what would begin a list, underline a heading or delimit a table. */
+export function escapeLineStart(line: string): string {
+  return line.replace(/^[-+=:]/, '\\$&').replace(/^(\d+)([.)])/, '$1\\$2');
 }
 
 /** A Markdown image reference (CommonMark 6.4). `file` must be a plain file name. */

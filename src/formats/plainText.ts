@@ -1,11 +1,15 @@
 import { stripBidiControls } from '#core/model/stripBidiControls.ts';
 
-/** The text on one line, without control characters. Unpaired surrogates and noncharacters, which XML cannot hold, become U+FFFD. */
+/** The text on one line, without control characters, and without spaces at its ends. */
 export function oneLine(text: string): string {
+  return cleanText(text).trim();
+}
+
+/** Replaces control characters and runs of spaces by a space. Unpaired surrogates and noncharacters, which XML cannot hold, become U+FFFD. */
+export function cleanText(text: string): string {
   return stripBidiControls(text)
     .replace(/[\p{Cs}\uFFFE\uFFFF]/gu, '\uFFFD')
-    .replace(/[\s\p{Cc}]+/gu, (space) => (space === '\u00a0' ? space : ' '))
-    .trim();
+    .replace(/[\s\p{Cc}]+/gu, (space) => (space === '\u00a0' ? space : ' '));
 }
 
 /** The lines of a text that are not empty, each cleaned by `oneLine`. */

@@ -7,7 +7,12 @@ export function printFigureDirective({
   caption,
 }: Readonly<Record<'file' | 'alt' | 'caption', string>>): string {
   const paragraph = oneLine(caption) === '' ? '' : `\n\n   ${escapeRestLine(caption)}`;
-  return `.. figure:: ${file}\n   :alt: ${oneLine(alt)}${paragraph}`;
+  // This option has no escapes, and docutils copies it into the HTML of an SVG image as it is.
+  const text = oneLine(alt)
+    .replaceAll('<', '‹')
+    .replaceAll('>', '›')
+    .replace(/&(?=\S)/g, '& ');
+  return `.. figure:: ${file}\n   :alt: ${text}${paragraph}`;
 }
 
 export function printRestHeading(text: string, mark: '=' | '-' | '~'): string {
@@ -17,9 +22,12 @@ export function printRestHeading(text: string, mark: '=' | '-' | '~'): string {
   return `${title}\n${mark.repeat(Math.max(4, width))}`;
 }
 
-/** Escapes a whole line. An escaped space, which is not shown, keeps it from starting a list, a table or a directive. */
-export function escapeRestLine(text: string): string {
-  const line = escapeRest(oneLine(text));
+function escapeRestLine(text: string): string {
+  return guardRestLine(escapeRest(oneLine(text)));
+}
+
+/** An escaped space, which is not shown, keeps a line from starting a list, a table or a directive. */
+export function guardRestLine(line: string): string {
   return /^[\p{L}\p{N}]+(?: |$)/u.test(line) ? line : `\\ ${line}`;
 }
 

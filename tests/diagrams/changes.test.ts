@@ -10,7 +10,6 @@ import { compareInputs, findDifferences } from '../../src/engine/findDifferences
 import { generator } from '../../src/engine/generator.ts';
 import { importConfig } from '../../src/engine/importConfig.ts';
 import { describeChanges } from '../../src/figures/describeChanges.ts';
-import { comparisonSections } from '../../src/formats/resilience/comparisonSections.ts';
 import { translateIds } from '../../src/plan/translateIds.ts';
 import { CONVERSIONS, converted } from '../support/converted.ts';
 import { TRIAL_NAMES, trialDesign } from '../support/caseDesigns.ts';
@@ -19,6 +18,7 @@ import { GESTURE_SORTS, offeredGestures } from '../support/offeredGestures.ts';
 import { sideBySide } from '../support/sideBySide.ts';
 import { templateNamed, TEMPLATES } from './drawingOf.ts';
 import { defects, readPicture } from './svgGeometry.ts';
+import { comparisonOf } from '../support/documentOf.ts';
 
 const WORD = /\b(?:added|removed|changed)\b/;
 const input = (design) => ({ design, isConfig: false });
@@ -207,9 +207,9 @@ describe('the change in downtime', () => {
 
   test('has the figures of the comparison, and says that the assumptions differ', () => {
     const later = { ...converted(design, 'nas'), assumptions: { manualRecoveryHours: 2 } };
-    const reports = compareResilience([design, later], 2).map((report) => ({ name: '', report }));
-    const { rows } = comparisonSections(reports)[0].blocks.find(({ type }) => type === 'table');
-    const [, from, to] = rows.find(([label]) => label === 'Worst service: downtime per year');
+    const reports = compareResilience([design, later], 2);
+    const { rows } = comparisonOf([design, later], reports).find(({ type }) => type === 'table');
+    const [, from, to] = rows.find(([label]) => label === 'Downtime per year');
     const [trend, terms] = downtimeOf(design, later);
     expect(trend).toContain(`from ${from} to ${to} per year.`);
     expect(terms).toBe('The assumptions differ between the earlier design and the later design.');

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { MAX_DESIGNS } from '../../src/app/features/saved-designs/backupFile.ts';
 import { MAX_JSON_DEPTH } from '../../src/core/model/jsonError.ts';
 import { MAX_COORDINATE } from '../../src/core/model/design.ts';
+import { MAX_OPTIONS, MAX_OWN_SECTIONS, MAX_OWN_TEXT_LENGTH } from '../../src/core/model/documentSettings.ts';
 import { MAX_DESIGN_LENGTH } from '../../src/core/model/loadDesign.ts';
 import { MAX_NAME_LENGTH, MAX_NOTE_LENGTH } from '../../src/core/model/nameLength.ts';
 import {
@@ -33,6 +34,9 @@ test('the reference page states the limits that the code enforces', () => {
     MAX_VIEW_NAME_LENGTH,
     MAX_CAPTION_LENGTH,
     MAX_SCENARIO_LENGTH,
+    MAX_OPTIONS,
+    MAX_OWN_SECTIONS,
+    MAX_OWN_TEXT_LENGTH,
     limits.MAX_GRAPHS,
     limits.MAX_DOT_LENGTH,
     MAX_DOT_DEPTH,

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import { markEntered } from '../../src/core/edits/valueOrigins.ts';
 import { waiverKey, type Design } from '../../src/core/model/design.ts';
-import { adviceFrom } from '../../src/document/riskBlocks.ts';
+import { REMEDIES } from '../../src/core/resilience/risks.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
 import { figuresOf } from '../../src/formats/printers/parts.ts';
@@ -183,11 +183,10 @@ test('what has changed follows the summary', async () => {
   expect(textOf(document, 'What has changed')).toMatch(/Protocol[^]*It rises\.\nWhat is added, removed and changed/i);
 });
 
-test('no advice addresses the user of the editor', () => {
-  const advice = engine.rules.map(({ remedy }) => adviceFrom(remedy));
+test('no risk addresses the user of the editor', () => {
+  const texts = [...engine.rules.flatMap(({ risk }) => risk ?? []), ...Object.values(REMEDIES)];
+  expect(texts.length).toBeGreaterThan(50);
   expect(
-    advice.filter((text) => /“|waive|palette|menu|\btab\b|click|inspector|import the|^Otherwise|, or$/i.test(text)),
+    texts.filter((text) => /“|waive|palette|menu|\btab\b|click|inspector|import|finding|simulate/i.test(text)),
   ).toEqual([]);
-  expect(advice.filter((text) => text !== '').length).toBeGreaterThan(0.85 * advice.length);
-  expect(adviceFrom('Add a disk, or waive this finding. Then rest.')).toBe('Add a disk.');
 });

@@ -11,8 +11,9 @@ import { viewsOf } from '../../src/core/model/views.ts';
 import { figuresOf } from '../../src/formats/printers/parts.ts';
 import { printDocument, type DocumentFile } from '../../src/formats/printers/printDocument.ts';
 import { templateNamed, TEMPLATES } from '../diagrams/drawingOf.ts';
-import { everyNth, sample } from '../support/full.ts';
+import { everyNth, sample, sampleRuns } from '../support/full.ts';
 import { documentWith, HOSTILE_TEXTS, textsInHtml, textsShown } from '../support/hostileDocument.ts';
+import { documentOfProse, lettersIn, lettersOf, PROSE, proseSamples } from '../support/proseSamples.ts';
 import { ENVIRONMENT, hasTools } from './hasTools.ts';
 import { documentOf } from '../support/documentOf.ts';
 
@@ -60,6 +61,16 @@ const captionsIn = (html: string) => textsIn(html, /<span class="caption-text">(
 const headingsIn = (html: string) => textsIn(html, /<h[12]>([^]*?)<a class="headerlink"/g);
 
 describe.skipIf(!hasTools('sphinx-build', 'dot'))('Sphinx with its Graphviz extension', () => {
+  test('shows the author’s sections with their markup, and with all their text', async () => {
+    const documents = [PROSE, ...proseSamples(sampleRuns(400, 15))].map((text) => documentOfProse(text));
+    const sets = await Promise.all(documents.map((one) => printDocument(one, 'rst', { stem: 'design' })));
+    const pages = buildPages(sets, 'design');
+    expect(pages.map(lettersIn)).toEqual(documents.map(lettersOf));
+    expect(pages[0]).toMatch(
+      /<strong>the small pair<\/strong>.*href="https:[^]*<ol [^>]*start="3"[^]*<ul[^]*href="mailto/,
+    );
+  });
+
   test('builds the figures of the templates without a warning', async () => {
     const designs = sample(TEMPLATES, everyNth(5)).map(([, design]) => design);
     for (const [at, html] of (await build(designs)).entries()) {

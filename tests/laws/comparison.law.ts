@@ -5,8 +5,8 @@ import type { Design } from '../../src/core/model/design.ts';
 import { mainSubjects } from '../../src/core/resilience/reportRows.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { listStandbys } from '../../src/engine/standbyStates.ts';
-import { comparisonSections } from '../../src/formats/resilience/comparisonSections.ts';
 import { locationsOf, machinesOf, Mount, Site } from '../../src/kinds/common/index.ts';
+import { comparisonOf } from '../support/documentOf.ts';
 import type { Law } from './laws.ts';
 import { reportOf } from './reportOf.ts';
 
@@ -14,8 +14,6 @@ export const law: Law = (design) => [...namedSite(design), ...drawnClients(desig
 
 const ofType = (design: Design, type: RegExp) =>
   engine.analyze(design).index.elements.filter((one) => type.test(one.type));
-
-const inOrder = (cell = '') => cell.split(', ').sort().join();
 
 /** Naming the site that was implied changes no figure. */
 function namedSite(design: Design): string[] {
@@ -25,11 +23,22 @@ function namedSite(design: Design): string[] {
   if (machines.length === 0 || index.all(Site).some(({ scale }) => scale === 'site')) return [];
   const site = { id: 'named-site', type: 'site', name: 'implied site', order: index.elements.length, scale: 'site' };
   const named = putElements(design, [site, ...[...places].map((one) => ({ ...one, siteId: site.id }))]);
-  const reports = compareResilience([design, named], 1).map((report) => ({ name: '', report }));
-  return comparisonSections(reports)
-    .flatMap(({ blocks }) => blocks.flatMap((block) => (block.type === 'table' ? block.rows : [])))
+  const rows = comparisonOf([design, named], compareResilience([design, named], 1)).find(
+    ({ type }) => type === 'table',
+  ).rows;
+  // A named site is listed among the causes of an outage, and has its own words for the data at risk.
+  const figuresIn = (label, cell) =>
+    label.startsWith('Data at risk')
+      ? ''
+      : cell
+          .split(/[,;] | or /)
+          .map((one) => one.replace('its site', site.name))
+          .sort()
+          .join();
+  return rows
+    .slice(1)
     .flatMap(([label, a, b]) =>
-      inOrder(a) === inOrder(b) ? [] : `Naming the site changes "${label}" from ${a} to ${b}.`,
+      figuresIn(label, a) === figuresIn(label, b) ? [] : `Naming the site changes "${label}" from ${a} to ${b}.`,
     );
 }
 

@@ -11,13 +11,13 @@ import { engine } from '../../src/engine/engine.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
 import { statusOf } from '../../src/engine/resilience/serviceStatus.ts';
 import { reportSubjectsOf } from '../../src/engine/resilience/subjects.ts';
-import { comparisonSections } from '../../src/formats/resilience/comparisonSections.ts';
 import { describeDowntimeChange } from '../../src/formats/resilience/describeDowntimeChange.ts';
 import { worstServiceOf } from '../../src/formats/resilience/downtimeDifferences.ts';
 import { formatDowntime } from '../../src/formats/resilience/figures.ts';
 import { summaryBlocks as analysisSummary } from '../../src/formats/resilience/reportSections.ts';
 import { improveDesign } from '../../src/improve/improveDesign.ts';
 import { designOf } from '../support/designOf.ts';
+import { comparisonOf } from '../support/documentOf.ts';
 import { variantFor } from './designFacts.ts';
 import type { Law } from './laws.ts';
 import { documentFacts, reportOf } from './reportOf.ts';
@@ -39,7 +39,7 @@ export const law: Law = (design) => {
   const summary = summaryBlocks(documentFacts(design, { maxDowntimeMinutes: MAX_GOAL_VALUE })).after;
   const texts = {
     analyze: [analysisSummary(report), figures],
-    'a comparison': [comparisonSections([{ name: '', report: compared! }]), overall],
+    'a comparison': [comparisonOf([design], [compared!]), overall],
     diff: [describeDowntimeChange(compared!, compared!), overall],
     'the document': [summary, figures],
   };

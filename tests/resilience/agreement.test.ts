@@ -6,13 +6,12 @@ import { engine } from '#engine/engine.ts';
 import { analyzeResilience } from '#engine/resilience/analyzeResilience.ts';
 import { figureOf } from '#figures/figure.ts';
 import { printDocumentText } from '#formats/printers/printText.ts';
-import { comparisonSections } from '#formats/resilience/comparisonSections.ts';
 import { improvementBlocks } from '#formats/resilience/improvementBlocks.ts';
 import { improveDesign } from '#improve/improveDesign.ts';
 import { change } from '../rules/designs.ts';
 import { RECOVERY } from '../sites/designs.ts';
 import { caseDesign } from '../support/caseDesigns.ts';
-import { documentOf, textOf as textIn } from '../support/documentOf.ts';
+import { comparisonOf, documentOf, textOf as textIn } from '../support/documentOf.ts';
 
 const FILESYSTEM = 'filesystem-drbd-data-volume-0';
 const reportOf = (design) => analyzeResilience(engine.simulate(design), 1);
@@ -32,10 +31,10 @@ describe('XFS on dual-primary', () => {
   });
 
   test('is named before the figures of a comparison, a review and an improvement', async () => {
-    const compared = compareResilience([design, design], 1).map((one) => ({ name: 'x', report: one }));
+    const compared = comparisonOf([design, design], compareResilience([design, design], 1));
     const improvement = improveDesign(design, { maxRpoSeconds: 0 }).value;
     for (const [text, figure] of [
-      [textOf(comparisonSections(compared)), 'Worst service'],
+      [textOf([{ title: '', blocks: compared }]), 'Downtime per year'],
       [textIn(await documentOf(design, { report }), 'Summary').replace(/\s+/g, ' '), 'Not working'],
       [textOf([{ title: '', blocks: improvementBlocks(improvement) }]), 'The goal is'],
     ])

@@ -6,14 +6,13 @@ import type { Design } from '../../src/core/model/design.ts';
 import type { ResilienceReport } from '../../src/core/resilience/report.ts';
 import { mainSubjects } from '../../src/core/resilience/reportRows.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { printDocumentText } from '../../src/formats/printers/printText.ts';
-import { comparisonSections } from '../../src/formats/resilience/comparisonSections.ts';
 import { describeUnlike } from '../../src/formats/resilience/describeUnlike.ts';
-import { explainDifferences } from '../../src/formats/resilience/downtimeDifferences.ts';
+import { formatDowntime } from '../../src/formats/resilience/figures.ts';
 import { Cluster, QuorumDevice } from '../../src/kinds/cluster/index.ts';
 import { Address, Network, Site } from '../../src/kinds/common/index.ts';
 import { change, extend } from '../rules/designs.ts';
 import { designOf } from '../support/designOf.ts';
+import { comparisonOf, textOf } from '../support/documentOf.ts';
 import { sampleRuns } from '../support/full.ts';
 
 const twoSites = designOf('drbd-two-sites');
@@ -22,6 +21,8 @@ const noSites = change(() => twoSites, { 'site-north': null, 'site-south': null,
 const downtimeOf = (report: ResilienceReport): number =>
   Math.max(...mainSubjects(report).map(({ unavailability }) => unavailability ?? 1));
 const named = (reports: readonly ResilienceReport[]) => reports.map((report, at) => ({ name: 'AB'[at]!, report }));
+const compared = (designs, reports = compareResilience(designs, 2)) =>
+  textOf({ sections: [{ title: '', blocks: comparisonOf(designs, reports) }] });
 
 const inOneRoom = change(
   extend(
@@ -39,9 +40,9 @@ test.each([
   const reports = compareResilience([twoSites, other], 2);
   const [first, second] = reports.map((report) => mainSubjects(report)[0]!.unavailabilityWithSiteLoss!);
   expect(first).toBeLessThan(second! / 2);
-  const text = printDocumentText('Comparison', comparisonSections(named(reports)));
-  expect(text).toMatch(/Worst service: downtime with site loss +72 min +2\d0 min/);
-  expect(text).toMatch(/With site loss, B has \d+ min more downtime per year than A/);
+  const text = compared([twoSites, other], reports);
+  expect(text).toMatch(/Downtime with site loss \| 72 min \| 2\d0 min/);
+  expect(text).toMatch(/Costs:.* With site loss, its downtime is 2\d0 min, against 72 min/);
 });
 
 test('a comparison names the failure domains that only some of the designs specify', () => {
@@ -96,12 +97,13 @@ test('a redundant switch, bond or witness never raises the estimate, unless the 
       for (const [name, pick] of additions) {
         const next = ADDITIONS[name]!(design, pick) ?? design;
         const [before, after] = compareResilience([design, next], 2);
+        const designs = [design, next];
         design = next;
         const hasRisen = downtimeOf(after!) > downtimeOf(before!) * (1 + 1e-9);
         // A witness ends two_node, so a single node needs its vote. Switches and bonds have no such cost.
         expect(hasRisen && name !== 'witness', name).toBe(false);
-        if (hasRisen)
-          expect(explainDifferences(named([before!, after!]))).toEqual([expect.stringMatching(/^B has .*witness/)]);
+        if (hasRisen && formatDowntime(downtimeOf(after!)) !== formatDowntime(downtimeOf(before!)))
+          expect(compared(designs, [before, after])).toMatch(/Costs: Its downtime.* added by [^.]*witness/);
       }
     }),
     { seed: 20_261_227, numRuns: sampleRuns(60, 1) },
@@ -110,7 +112,7 @@ test('a redundant switch, bond or witness never raises the estimate, unless the 
 
 test('a witness beside a fenced pair costs a little availability, and the comparison names it', () => {
   const pair = designOf('postgresql-drbd');
-  expect(explainDifferences(named(compareResilience([pair, ADDITIONS['witness']!(pair, 0)!], 2)))).toEqual([
-    expect.stringMatching(/^B has 1\.1 min more downtime per year than A\. Largest causes: .*witness/),
-  ]);
+  expect(compared([pair, ADDITIONS['witness']!(pair, 0)!])).toMatch(
+    /Costs: Its downtime is 67 min per year, against 65 min\. The most is added by .*witness/,
+  );
 });

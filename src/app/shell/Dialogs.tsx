@@ -37,6 +37,9 @@ const ExportDialog = lazyWithPreload(() =>
 const DocumentDialog = lazyWithPreload(() =>
   import('../features/document/DocumentDialog.tsx').then((module) => module.DocumentDialog),
 );
+const CompareDialog = lazyWithPreload(() =>
+  import('../features/document/CompareDialog.tsx').then((module) => module.CompareDialog),
+);
 const VersionsDialog = lazyWithPreload(() =>
   import('../features/saved-designs/VersionsDialog.tsx').then((module) => module.VersionsDialog),
 );
@@ -86,6 +89,8 @@ export function Dialogs() {
       return (
         <DocumentDialog prints={dialog.prints === true} isHealthy={dialog.isHealthy === true} onClose={closeDialog} />
       );
+    case 'compare':
+      return <CompareDialog onClose={closeDialog} />;
     case 'view':
       return <ViewDialog isNew={dialog.isNew} onClose={closeDialog} />;
     case 'look':

@@ -1,6 +1,7 @@
 import {
   Diff,
   FilePlus2,
+  Columns2,
   FileText,
   FolderOpen,
   History,
@@ -126,6 +127,12 @@ export function FileMenu(menu: MenuOpener) {
         label="Plan change…"
         hint="For a running cluster"
         onSelect={() => run('plan')}
+      />
+      <MenuItem
+        icon={<Columns2 size={15} />}
+        label="Compare designs…"
+        hint="Downtime, capacity and hardware"
+        onSelect={() => run('compare')}
       />
       <MenuItem
         icon={<FileText size={15} />}

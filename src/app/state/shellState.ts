@@ -26,7 +26,7 @@ export type OpenDialog =
   /** `given`: the look of a file that was opened. */
   | { readonly name: 'look'; readonly given?: LookChoice }
   | { readonly name: 'open' | 'paste' | 'import-config' }
-  | { readonly name: 'diff' }
+  | { readonly name: 'diff' | 'compare' }
   | { readonly name: 'config-preview'; readonly source: string; readonly result: ConfigImport }
   | { readonly name: 'wizard'; readonly target: 'new design' | 'open design' }
   /** `cellKey`: the cell of the host table that gets the focus. */

@@ -2,12 +2,10 @@ import { compareResilience } from '#api/compareResilience.ts';
 import type { Design } from '#core/model/design.ts';
 import { SECTION_IDS } from '#core/model/documentSettings.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
+import type { AnalyzedDesign } from '#document/facts.ts';
 import { engine } from '#engine/engine.ts';
 import { analyzeResilience, type Order } from '#engine/resilience/analyzeResilience.ts';
-import { printHtml } from '#formats/printers/printHtml.ts';
 import { printDocumentText } from '#formats/printers/printText.ts';
-import { comparisonSections } from '#formats/resilience/comparisonSections.ts';
-import type { NamedReport } from '#formats/resilience/describeUnlike.ts';
 import { printOpenPsa } from '#formats/resilience/printOpenPsa.ts';
 import { resilienceSections } from '#formats/resilience/reportSections.ts';
 import { siteSections } from '#formats/resilience/siteSections.ts';
@@ -53,8 +51,8 @@ export const analyze: Command = {
         order,
         showProgress,
       );
-      const results = reports.map((report, at) => ({ name: inputs[at]?.name ?? '', report }));
-      await writeOutput(output, printComparison(results, format));
+      const results = inputs.flatMap((input, at) => (reports[at] ? { ...input, report: reports[at] } : []));
+      await writeOutput(output, await printComparison(results, format));
     }
     return EXIT.fine;
   },
@@ -71,7 +69,10 @@ async function printOne(design: Design, report: ResilienceReport, format: Format
     : printDocumentText(report.title, [...resilienceSections(report), ...siteSections(report)]);
 }
 
-function printComparison(results: readonly NamedReport[], format: Format): string {
+async function printComparison(
+  results: readonly (AnalyzedDesign & { readonly name: string })[],
+  format: Format,
+): Promise<string> {
   if (format === 'json')
     return `${JSON.stringify(
       results.map(({ name, report }) => ({ file: name, ...report })),
@@ -79,9 +80,7 @@ function printComparison(results: readonly NamedReport[], format: Format): strin
       2,
     )}\n`;
   const hasOwnTitles = new Set(results.map(({ report }) => report.title)).size === results.length;
-  const sections = comparisonSections(
-    results.map(({ name, report }) => ({ name: hasOwnTitles ? report.title : name, report })),
-  );
-  const title = 'Comparison of designs';
-  return format === 'html' ? printHtml({ title, paper: 'a4', sections }) : printDocumentText(title, sections);
+  const named = results.map((one) => (hasOwnTitles ? one : { ...one, report: { ...one.report, title: one.name } }));
+  const { printOptions } = await import('#api/printOptions.ts');
+  return printOptions(named, format === 'html' ? format : 'text');
 }

@@ -1,10 +1,11 @@
 import { basename, dirname, extname, join } from 'node:path';
 import { writeDocument } from '#api/writeDocument.ts';
-import { sectionsOf } from '#core/model/documentSettings.ts';
+import type { Design } from '#core/model/design.ts';
+import { MAX_OPTIONS, sectionsOf } from '#core/model/documentSettings.ts';
 import { printHardwareCsv } from '#document/printHardwareCsv.ts';
 import { engine } from '#engine/engine.ts';
 import { DOCUMENT_FORMATS } from '#formats/printers/printDocument.ts';
-import { listOption, readArguments, singleArgument, textOption, UsageError } from '../arguments.ts';
+import { listOption, readArguments, textOption, UsageError } from '../arguments.ts';
 import { EXIT, printError, type Command } from '../command.ts';
 import { readDesignOrConfig } from '../io/givenFiles.ts';
 import { readSimulatedDesign } from '../io/input.ts';
@@ -15,9 +16,9 @@ import { progress } from '../progress.ts';
 
 export const document: Command = {
   usage:
-    'document FILE -o NAME.docx|.html|.md|.rst|.csv [--customer TEXT] [--author TEXT] [--revision TEXT] [--date YYYY-MM-DD] [--paper a4|letter] [--look modern|kolab|FILE] [--sections LIST] [--appendix] [--repaired] [--since FILE] [--font FILE]',
+    'document FILE… -o NAME.docx|.html|.md|.rst|.csv [--customer TEXT] [--author TEXT] [--revision TEXT] [--date YYYY-MM-DD] [--paper a4|letter] [--look modern|kolab|FILE] [--sections LIST] [--appendix] [--repaired] [--since FILE] [--font FILE]',
   summary:
-    'Write the design document for a customer. The figures of Markdown and reST are written beside it. A CSV file has only the list of what to buy. The options replace the settings in the design. --sections chooses from summary, design, failures, requirements, risks and appendix. --since adds what has changed since an earlier design. --repaired starts without the faults that an imported status shows.',
+    'Write the design document for a customer. It describes the first design, and compares up to three further ones with it. The figures of Markdown and reST are written beside it. A CSV file has only the list of what to buy. The options replace the settings in the design. --sections chooses from summary, design, failures, requirements, risks and appendix. --since adds what has changed since an earlier design. --repaired starts without the faults that an imported status shows.',
   run: async (args) => {
     const text = { type: 'string' } as const;
     const read = readArguments(args, {
@@ -34,11 +35,14 @@ export const document: Command = {
       font: text,
       output: { type: 'string', short: 'o' },
     });
-    const path = singleArgument(read, 'FILE');
+    const [path, ...others] = read.words;
+    if (path === undefined) throw new UsageError('FILE is missing.');
+    if (others.length > MAX_OPTIONS) throw new UsageError(`Expected at most ${MAX_OPTIONS + 1} designs.`);
     const [output = '', since, font, look] = ['output', 'since', 'font', 'look'].map((option) =>
       textOption(read, option),
     );
     if (extname(output).toLowerCase() === '.csv') {
+      if (others.length > 0) throw new UsageError('A CSV file lists what to buy for a single FILE.');
       refuseToReplaceInput([path], output, 'a list');
       await writeOutput(output, printHardwareCsv(engine, await readSimulatedDesign(path, read)));
       return EXIT.fine;
@@ -49,12 +53,15 @@ export const document: Command = {
       throw new UsageError(`Expected -o with a name that ends in .docx, .html, .md, .rst or .csv.${pdf}`);
     }
     const design = await readSimulatedDesign(path, read);
+    const alternatives: Design[] = [];
+    for (const other of others) alternatives.push(await readSimulatedDesign(other, read));
     const sections = listOption(read, 'sections');
     const files = await writeDocument(design, {
       ...Object.fromEntries(
         ['customer', 'author', 'revision', 'date', 'paper'].map((option) => [option, textOption(read, option)]),
       ),
       format,
+      alternatives,
       look: await readLookOption(look, design),
       name: basename(output, extname(output)),
       sections:
@@ -68,7 +75,7 @@ export const document: Command = {
     });
     const targets = files.map((file, at) => ({ ...file, path: at === 0 ? output : join(dirname(output), file.path) }));
     for (const target of targets)
-      refuseToReplaceInput([path, since ?? [], font ?? [], look ?? []].flat(), target.path, 'a document');
+      refuseToReplaceInput([read.words, since ?? [], font ?? [], look ?? []].flat(), target.path, 'a document');
     for (const target of targets) await writeOutput(target.path, target.content);
     return EXIT.fine;
   },

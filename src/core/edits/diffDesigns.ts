@@ -134,6 +134,14 @@ const DOCUMENT_FIELDS: Readonly<Record<string, (design: Design) => string | unde
     sectionsOf(document)
       .map((id) => DOCUMENT_SECTIONS[id])
       .join(', '),
+  'Own sections of the document': ({ document }) =>
+    document?.ownSections
+      ?.map(({ title, text, after = 'the cover' }) => `${title} (after ${after}): ${text}`)
+      .join('\n'),
+  'Findings left out of the document': ({ document, elements }) =>
+    document?.omittedFindings
+      ?.map((one) => `${one.ruleId} of ${elements[one.elementId]?.name ?? one.elementId}`)
+      .join(', '),
 };
 
 function lookSettings(design: Design): ReadonlyMap<string, string> {

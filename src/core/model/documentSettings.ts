@@ -13,6 +13,37 @@ export const DOCUMENT_SECTIONS = {
 export type DocumentSection = keyof typeof DOCUMENT_SECTIONS;
 export const SECTION_IDS = Object.keys(DOCUMENT_SECTIONS) as [DocumentSection, ...DocumentSection[]];
 
+/** What an own section can follow. The chapter on options is printed if further designs are given. */
+export const SECTION_PLACES = [
+  'summary',
+  'options',
+  'design',
+  'failures',
+  'requirements',
+  'risks',
+  'appendix',
+] as const;
+export type SectionPlace = (typeof SECTION_PLACES)[number];
+
+export const MAX_OPTIONS = 3;
+export const MAX_OWN_SECTIONS = 20;
+export const MAX_OWN_TEXT_LENGTH = 20_000;
+
+/** A section that the author has written. */
+export interface OwnSection {
+  readonly title: string;
+  /** In Markdown. */
+  readonly text: string;
+  /** Default: it comes before the summary. */
+  readonly after?: SectionPlace;
+}
+
+/** A warning or an info that the document leaves out. */
+export interface OmittedFinding {
+  readonly ruleId: string;
+  readonly elementId: string;
+}
+
 /** The paper sizes, in millimeters. */
 export const PAPER_SIZES = {
   a4: { label: 'A4', width: 210, height: 297 },
@@ -29,9 +60,12 @@ export interface DocumentSettings {
   readonly paper?: PaperSize;
   /** Default: all but the appendix. */
   readonly sections?: readonly DocumentSection[];
+  readonly ownSections?: readonly OwnSection[];
+  readonly omittedFindings?: readonly OmittedFinding[];
 }
 
-const line = z.string().max(MAX_NAME_LENGTH).exactOptional();
+const name = z.string().max(MAX_NAME_LENGTH);
+const line = name.exactOptional();
 
 export const documentSettingsSchema = z.strictObject({
   customer: line,
@@ -39,6 +73,17 @@ export const documentSettingsSchema = z.strictObject({
   revision: line,
   paper: z.enum(['a4', 'letter']).exactOptional(),
   sections: z.array(z.enum(SECTION_IDS)).max(SECTION_IDS.length).exactOptional(),
+  ownSections: z
+    .array(
+      z.strictObject({
+        title: name,
+        text: z.string().max(MAX_OWN_TEXT_LENGTH),
+        after: z.enum(SECTION_PLACES).exactOptional(),
+      }),
+    )
+    .max(MAX_OWN_SECTIONS)
+    .exactOptional(),
+  omittedFindings: z.array(z.strictObject({ ruleId: name, elementId: name })).exactOptional(),
 });
 
 /** The chosen sections, in the order of the document. */

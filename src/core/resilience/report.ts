@@ -57,6 +57,8 @@ export interface ResilienceReport {
 export interface Component extends RatedComponent {
   readonly id: ElementId;
   readonly name: string;
+  /** Present if the name has two parts, as “OS Disk of alice” does. */
+  readonly part?: { readonly name: string; readonly of: string };
   /** Present for a network, link or storage system that the design leaves out, and cannot work without. */
   readonly isImplied?: true;
   /** Present for a server or storage system that is in no site. */

@@ -18,8 +18,7 @@ const spread = (place: string): string => `Spread the nodes over two ${place}, w
 
 /** The advice for a single point of failure, by component class. */
 export const REMEDIES: Readonly<Record<ComponentClass, string>> = {
-  server:
-    'Make sure that a standby server can take over: it needs the data, quorum and working fencing. See the findings.',
+  server: 'Make sure that a standby server can take over: it needs the data, quorum and working fencing.',
   osDisk: 'Mirror the OS disk with RAID 1.',
   disk: 'Mirror the disk with RAID.',
   raid: 'Replicate the data to another server.',

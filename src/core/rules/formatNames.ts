@@ -59,13 +59,17 @@ export function formatQualifiedName(element: ElementBase, index: DesignIndex): s
  * unchanged.
  */
 export function formatTypedName(element: ElementBase, index: DesignIndex): string {
-  const { name, type } = element;
+  const { name } = element;
   // The names of replicas, bricks and storage paths already say where they are ("r0 on alice").
   if (/ (?:on|to) /.test(name)) return name;
-  const label = (index.catalog.get(type)?.label ?? type).replace(/^[A-Z][a-z]+\b/, (word) => word.toLowerCase());
-  const place = knownParentOf(element, index);
-  const typed = name.toLowerCase().includes(label.toLowerCase()) ? name : `${label} ${name}`;
+  const [typed, place] = [nameWithType(element, index), knownParentOf(element, index)];
   return place ? `${typed} ${place.type === 'server' ? 'on' : 'in'} ${place.name}` : typed;
+}
+
+/** The name after the label of its type, unless it includes that. */
+export function nameWithType({ name, type }: ElementBase, index: DesignIndex): string {
+  const label = (index.catalog.get(type)?.label ?? type).replace(/^[A-Z][a-z]+\b/, (word) => word.toLowerCase());
+  return name.toLowerCase().includes(label.toLowerCase()) ? name : `${label} ${name}`;
 }
 
 /** The other element of a message about `element`, named so that the two cannot be confused. */
@@ -76,7 +80,7 @@ export function apartFrom(element: ElementBase, other: ElementBase, index: Desig
 }
 
 /** The parent of an element, unless an import left it unknown, like the server of a mount that prefers none. */
-function knownParentOf(element: ElementBase, index: DesignIndex): ElementBase | undefined {
+export function knownParentOf(element: ElementBase, index: DesignIndex): ElementBase | undefined {
   const fields = element.imported?.unknown ? (index.catalog.get(element.type)?.parents ?? []) : [];
   return fields.some((field) => hasPlaceholder(element, field)) ? undefined : index.parentOf(element);
 }

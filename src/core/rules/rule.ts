@@ -102,6 +102,8 @@ export interface Rule<T extends ElementBase = ElementBase> {
   readonly seesSecrets?: true;
   /** How to resolve a finding of this rule, as an instruction that ends with a full stop. */
   readonly remedy: string;
+  /** What the design document tells a customer in place of the messages: what can happen, and what would prevent it. It holds for every finding of the rule. */
+  readonly risk?: string;
   readonly sources: readonly Source[];
   /** The field of the element in which the user can resolve a finding that has no fix. */
   readonly field?: string;

@@ -10,7 +10,7 @@ import { formatNames } from '#core/rules/formatNames.ts';
 import { describeCaveat } from '#core/simulation/caveat.ts';
 import { runSteps } from '#core/steps.ts';
 import type { PathContext } from '#core/storage/offer.ts';
-import { Site } from '#kinds/common/index.ts';
+import { isFencingDisk, Site } from '#kinds/common/index.ts';
 import type { Estimate } from '#kinds/contract/kindResilience.ts';
 import { kinds } from '#kinds/index.ts';
 import { resilienceOfKinds } from '#kinds/resilience.ts';
@@ -151,6 +151,7 @@ function reasonsOf(estimates: Readonly<Record<string, Estimate>>): Readonly<Reco
 function capacityOf(element: ElementBase, paths: PathContext, assumptions: Assumptions): Capacity[] {
   return resilienceOfKinds
     .flatMap((kind) => kind.capacity?.(element, paths, assumptions) ?? [])
+    .filter(() => !isFencingDisk(element.id, paths))
     .map(({ rawBytes, usableBytes, resyncSeconds }) => ({
       id: element.id,
       name: element.name,

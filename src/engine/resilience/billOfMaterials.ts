@@ -23,14 +23,6 @@ export function addedMaterials(before: DesignIndex, after: DesignIndex): readonl
   return sum(added).map(({ item, quantity }) => `${quantity} × ${item}`);
 }
 
-/** The items of which two designs need different quantities, whoever owns them, each with both quantities. */
-export function changedMaterials(before: DesignIndex, after: DesignIndex): string[][] {
-  const bills = [before, after].map((index) => totalsOf(listHardware(index), () => true));
-  return [...new Set(bills.flat().map(({ item }) => item))]
-    .map((item) => [item, ...bills.map((bill) => String(quantityOf(item, bill)))])
-    .filter(([, old, now]) => old !== now);
-}
-
 function totalsOf(rows: readonly HardwareRow[], isCounted: (unit: HardwareUnit) => boolean): readonly Material[] {
   return sum(rows.flatMap(({ units, materials }) => units.filter(isCounted).flatMap(() => materials)));
 }

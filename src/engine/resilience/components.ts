@@ -5,7 +5,7 @@ import type { Isolation } from '#core/model/simulationState.ts';
 import { isAssumed } from '#core/model/unknownFields.ts';
 import { componentReliability, reliabilityOf, type RatedComponent } from '#core/resilience/downtime.ts';
 import type { Component } from '#core/resilience/report.ts';
-import { formatName, formatQualifiedName } from '#core/rules/formatNames.ts';
+import { formatName, knownParentOf } from '#core/rules/formatNames.ts';
 import { isolationId } from '#core/simulation/isolations.ts';
 import {
   Address,
@@ -79,7 +79,9 @@ function partitionComponent(
   const own = formatName(index, elementId);
   return {
     id: isolationId(isolation),
-    name: fromId === undefined ? `isolation of ${own}` : `connection from ${own} to ${formatName(index, fromId)}`,
+    ...(fromId === undefined
+      ? partOf('isolation', own)
+      : { name: `connection from ${own} to ${formatName(index, fromId)}` }),
     class: componentClass ?? null,
     unavailability: reliabilityOf(componentClass, assumptions).unavailability,
   };
@@ -101,7 +103,7 @@ function toComponent(element: ElementBase, index: DesignIndex, assumptions: Assu
   const remark = remarkOn(element, index);
   return {
     id: element.id,
-    name: componentName(element, index),
+    ...componentName(element, index),
     ...rated,
     unavailability: componentReliability(rated, assumptions).unavailability,
     ...(isImplied(element) && { isImplied: true }),
@@ -118,15 +120,22 @@ function remarkOn(element: ElementBase, index: DesignIndex): string | undefined 
   return `only a fault of the whole network; its switches are ${hasRedundantSwitches(element, index) ? 'redundant' : 'counted separately'}`;
 }
 
-function componentName(element: ElementBase, index: DesignIndex): string {
+type Name = Pick<Component, 'name' | 'part'>;
+
+function componentName(element: ElementBase, index: DesignIndex): Name {
   if (isA(Address, element)) {
     const network = index.find(Network, element.networkId);
     const name = network && isImplied(network) ? network.purpose : formatName(index, element.networkId);
-    return `${isImplied(element) ? 'implied ' : ''}${name} link of ${formatName(index, element.serverId)}`;
+    return partOf(`${isImplied(element) ? 'implied ' : ''}${name} link`, formatName(index, element.serverId));
   }
+  const { name } = element;
   // The location is left out, so that a machine has the same name in designs that are compared.
-  if (!index.catalog.get(element.type)?.isShared && isA(Site, index.parentOf(element))) return element.name;
-  return isA(Network, element) && !/net/i.test(element.name)
-    ? `${element.name} network`
-    : formatQualifiedName(element, index);
+  if (!index.catalog.get(element.type)?.isShared && isA(Site, index.parentOf(element))) return { name };
+  if (isA(Network, element) && !/net/i.test(name)) return { name: `${name} network` };
+  const parent = knownParentOf(element, index);
+  return parent ? partOf(name, parent.name) : { name };
+}
+
+function partOf(name: string, of: string): Name {
+  return { name: `${name} of ${of}`, part: { name, of } };
 }

@@ -48,12 +48,15 @@ ${paragraphStyle('Heading1', 'heading 1', section, [KEEP, '<w:outlineLvl w:val="
 ${paragraphStyle('Heading2', 'heading 2', heading, [KEEP, '<w:outlineLvl w:val="1"/>'])}
 ${paragraphStyle('BodyText', 'Body Text', body)}
 ${paragraphStyle('ListBullet', 'List Bullet', item, [bullet, `<w:ind w:left="${twips(LIST_INDENT)}" w:hanging="${twips(LIST_INDENT)}"/>`])}
+${paragraphStyle('ListNumber', 'List Number', item, ['<w:keepLines/>'])}
 ${paragraphStyle('Picture', 'Picture', { ...body, after: 0 }, [KEEP])}
 ${paragraphStyle('Caption', 'caption', caption, ['<w:keepLines/>'])}
 ${paragraphStyle('TableText', 'Table Text', cell)}
 ${paragraphStyle('TableHeading', 'Table Heading', { ...cell, isBold: true }, [KEEP])}
 ${paragraphStyle('Footer', 'footer', footer, [tab('none')])}
 <w:style w:type="character" w:styleId="Strong"><w:name w:val="Strong"/><w:qFormat/><w:rPr><w:b/><w:bCs/></w:rPr></w:style>
+<w:style w:type="character" w:styleId="Emphasis"><w:name w:val="Emphasis"/><w:qFormat/><w:rPr><w:i/><w:iCs/></w:rPr></w:style>
+<w:style w:type="character" w:styleId="Hyperlink"><w:name w:val="Hyperlink"/><w:rPr><w:color w:val="${look.accent.slice(1)}"/><w:u w:val="single"/></w:rPr></w:style>
 <w:style w:type="table" w:styleId="TableGrid"><w:name w:val="Table Grid"/>
 <w:tblPr><w:tblBorders>${borders.join('')}</w:tblBorders><w:tblCellMar>${margins.join('')}</w:tblCellMar></w:tblPr>
 <w:tblStylePr w:type="firstRow"><w:tcPr><w:shd w:val="clear" w:color="auto" w:fill="${look.header.slice(1)}"/></w:tcPr></w:tblStylePr>

@@ -18,12 +18,14 @@ h2 { ${rulesOf(TEXT_STYLES.section)} }
 h3 { ${rulesOf(TEXT_STYLES.heading)} }
 p { ${rulesOf(TEXT_STYLES.body)} }
 ul { margin: 0; padding-left: ${LIST_INDENT}pt }
+ol { margin: 0; padding-left: ${1.5 * LIST_INDENT}pt }
 li { ${rulesOf(TEXT_STYLES.item)} }
 p.subtitle { ${rulesOf(TEXT_STYLES.subtitle)} }
 p.fact { ${rulesOf(TEXT_STYLES.fact)} }
 p.contents { ${rulesOf(TEXT_STYLES.contents)} }
 p.entry { ${rulesOf(TEXT_STYLES.entry)} }
 a { color: inherit; text-decoration: none }
+a.link { color: ${look.accent}; text-decoration: underline }
 figure { margin: 0 }
 img { vertical-align: top }
 p.caption, caption { ${rulesOf(TEXT_STYLES.caption)}; text-align: left }

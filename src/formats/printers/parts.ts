@@ -1,5 +1,15 @@
-import type { Block, Cover, Document, FigureBlock, Passage, Section } from '../document.ts';
-import { oneLine } from '../plainText.ts';
+import type {
+  Block,
+  Cover,
+  Document,
+  FigureBlock,
+  ListBlock,
+  Passage,
+  Section,
+  Span,
+  StackedBar,
+} from '../document.ts';
+import { linesOf, oneLine } from '../plainText.ts';
 
 export const CONTENTS = 'Contents';
 
@@ -44,9 +54,21 @@ export function factsOf({ customer, author, revision, date }: Cover): Passage[] 
     .filter(({ text }) => text !== '');
 }
 
-/** A bar as the items of a list, for the formats that do not draw it. */
-export function itemsOf(block: Extract<Block, { readonly type: 'list' | 'bar' }>): readonly Passage[] {
-  return block.type === 'list' ? block.items : block.parts.map(({ label }) => ({ text: label }));
+/** A bar as a list, for the formats that do not draw it. */
+export function asList(block: ListBlock | StackedBar): ListBlock {
+  return block.type === 'list' ? block : { type: 'list', items: block.parts.map(({ label }) => ({ text: label })) };
+}
+
+/** The lines of a passage, with its lead in bold. */
+export function linesOfSpans({ lead = '', text, spans }: Passage): Span[][] {
+  const bold = oneLine(lead);
+  const lines: Span[][] = [
+    bold === '' ? [] : [{ type: 'strong', spans: [bold] }, ...(oneLine(text) === '' ? [] : ' ')],
+  ];
+  for (const span of spans ?? linesOf(text).flatMap((line, at) => (at === 0 ? line : ['\n', line])))
+    if (span === '\n') lines.push([]);
+    else lines.at(-1)?.push(span);
+  return lines;
 }
 
 /** True for a short paragraph that introduces a list, a table or a bar. It stays on their page. */
@@ -55,4 +77,9 @@ export function isIntroduction(blocks: readonly Block[], at: number): boolean {
   const isFollowed =
     next?.type === 'list' || next?.type === 'bar' || (next?.type === 'table' && (!next.caption || at === 0));
   return block?.type === 'paragraph' && block.text.length < 400 && isFollowed;
+}
+
+/** Puts `marker` before the first line, and indents the others to match. */
+export function hang(marker: string, text: string): string {
+  return `${marker}${text.replace(/\n(?=.)/g, `\n${' '.repeat(marker.length)}`)}`.trimEnd();
 }

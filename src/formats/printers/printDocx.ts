@@ -1,5 +1,6 @@
 import {
   Document as WordDocument,
+  ExternalHyperlink,
   Footer,
   ImageRun,
   Packer,
@@ -13,6 +14,9 @@ import {
   TableRow,
   TextRun,
   type FileChild,
+  type INumberingOptions,
+  type IRunOptions,
+  type ParagraphChild,
 } from 'docx';
 import { strFromU8, strToU8, unzipSync, zipSync, type Zippable } from 'fflate';
 import { PAPER_SIZES } from '#core/model/documentSettings.ts';
@@ -22,26 +26,31 @@ import {
   USUAL_PAGE_LOOK,
   type Cover,
   type Document,
+  type ListBlock,
   type Page,
   type Passage,
+  type Span,
 } from '../document.ts';
 import { measureText } from '../measureText.ts';
 import { linesOf, oneLine } from '../plainText.ts';
 import { columnWidths } from './columnWidths.ts';
 import { BULLETS, docxStyles, twips } from './docxStyles.ts';
-import { footerTitle, POINTS_PER_MM, TEXT_STYLES } from './pageStyle.ts';
+import { footerTitle, LIST_INDENT, POINTS_PER_MM, TEXT_STYLES } from './pageStyle.ts';
 import {
+  asList,
   captionLabel,
   CONTENTS,
   factsOf,
   isIntroduction,
-  itemsOf,
+  linesOfSpans,
   numberedSections,
   type NumberedBlock,
 } from './parts.ts';
 
 /** About half a page. A row that must not be split is cut off if it is taller than a page. */
 const MAX_UNSPLIT_LINES = 30;
+
+type Numberings = INumberingOptions['config'][number][];
 
 /** A document as a Word file. `pngs` are its figures in order, for the programs that cannot show SVG. */
 export async function printDocx(document: Document, pngs: readonly Uint8Array[]): Promise<Uint8Array> {
@@ -56,6 +65,9 @@ export async function printDocx(document: Document, pngs: readonly Uint8Array[])
     children: [new Tab(), 'Page ', PageNumber.CURRENT, ' of ', PageNumber.TOTAL_PAGES],
   });
   const footer = new Paragraph({ style: 'Footer', children: [new TextRun(footerTitle(title)), pageNumber] });
+  const numberings: Numberings = [
+    { reference: BULLETS, levels: [{ level: 0, format: 'bullet', text: '•', style: { style: 'ListBullet' } }] },
+  ];
   const body = numberedSections(document.sections, cover !== undefined).flatMap(
     ({ title: heading, blocks, startsPage }) => [
       new Paragraph({
@@ -63,7 +75,7 @@ export async function printDocx(document: Document, pngs: readonly Uint8Array[])
         text: oneLine(heading),
         ...(startsPage === true && { pageBreakBefore: true }),
       }),
-      ...blocks.flatMap((_, at) => blockAsDocx(blocks, at, document, pngs)),
+      ...blocks.flatMap((_, at) => blockAsDocx(blocks, at, document, { pngs, numberings })),
     ],
   );
   const author = oneLine(cover?.author ?? '') || 'Quorate';
@@ -75,11 +87,7 @@ export async function printDocx(document: Document, pngs: readonly Uint8Array[])
     creator: author,
     lastModifiedBy: author,
     externalStyles: docxStyles(mm(textAreaOf(paper).width), cover !== undefined, look),
-    numbering: {
-      config: [
-        { reference: BULLETS, levels: [{ level: 0, format: 'bullet', text: '•', style: { style: 'ListBullet' } }] },
-      ],
-    },
+    numbering: { config: numberings },
     pageNumbers: estimatePageNumbers,
     sections: [
       {
@@ -109,7 +117,7 @@ function blockAsDocx(
   blocks: readonly NumberedBlock[],
   at: number,
   page: Page,
-  pngs: readonly Uint8Array[],
+  { pngs, numberings }: { readonly pngs: readonly Uint8Array[]; readonly numberings: Numberings },
 ): FileChild[] {
   const block = blocks[at];
   switch (block?.type) {
@@ -127,7 +135,7 @@ function blockAsDocx(
       ];
     case 'list':
     case 'bar':
-      return itemsOf(block).map((item) => new Paragraph({ style: 'ListBullet', children: runsOf(item) }));
+      return listAsDocx(asList(block), 0, numberings);
     case 'figure': {
       const { svg, width, height, description, number } = block;
       const image = new ImageRun({
@@ -145,6 +153,27 @@ function blockAsDocx(
       return [...(block.caption === undefined ? gap : [captionAsDocx(block)]), tableAsDocx(block.rows, page)];
     }
   }
+}
+
+/** A list that is numbered or nested adds a numbering of its own. */
+function listAsDocx({ items, start }: ListBlock, depth: number, numberings: Numberings): Paragraph[] {
+  const reference = `${BULLETS} ${numberings.length}`;
+  const isPlain = start === undefined && depth === 0;
+  const indent = { left: twips(1.5 * LIST_INDENT * (depth + 1)), hanging: twips(1.5 * LIST_INDENT) };
+  const mark = start === undefined ? ({ format: 'bullet', text: '–' } as const) : { text: '%1.', start };
+  if (!isPlain)
+    numberings.push({
+      reference,
+      levels: [{ level: 0, format: 'decimal', ...mark, style: { paragraph: { indent } } }],
+    });
+  return items.flatMap((item) => [
+    new Paragraph({
+      style: start === undefined ? 'ListBullet' : 'ListNumber',
+      children: runsOf(item),
+      ...(!isPlain && { numbering: { reference, level: 0 }, indent }),
+    }),
+    ...(item.lists ?? []).flatMap((inner) => listAsDocx(inner, depth + 1, numberings)),
+  ]);
 }
 
 function captionAsDocx(block: NumberedBlock & { readonly caption?: string }): Paragraph {
@@ -189,20 +218,39 @@ function countLines(text: string, width: number): number {
   );
 }
 
-function runsOf({ lead, text }: Passage): TextRun[] {
-  return [
-    ...(lead ? [new TextRun({ style: 'Strong', text: `${oneLine(lead)} ` })] : []),
-    ...linesOf(text).map((line, at) => new TextRun({ text: line, break: at === 0 ? 0 : 1 })),
-  ];
+function runsOf(passage: Passage): ParagraphChild[] {
+  return linesOfSpans(passage).flatMap((line, at) => [
+    ...(at === 0 ? [] : [new TextRun({ break: 1 })]),
+    ...line.flatMap((span) => spanAsDocx(span, {})),
+  ]);
 }
 
-/** Replaces what the docx package takes from the clock and from its global counter of bookmarks. */
+/** A run has one character style, so markup within markup is direct formatting. */
+function spanAsDocx(span: Span, outer: IRunOptions): ParagraphChild[] {
+  if (typeof span === 'string') return [new TextRun({ ...outer, text: span })];
+  const style = { strong: 'Strong', em: 'Emphasis', link: 'Hyperlink' }[span.type];
+  const around = {
+    ...(outer.style === 'Strong' && { bold: true }),
+    ...(outer.style === 'Emphasis' && { italics: true }),
+  };
+  const children = span.spans.flatMap((one) => spanAsDocx(one, { ...outer, ...around, style }));
+  return span.type === 'link' ? [new ExternalHyperlink({ link: span.url, children })] : children;
+}
+
+/** Replaces what the docx package takes from the clock, from its global counter of bookmarks, and at random for links. */
 function reproducible(docx: Uint8Array, date = '1980-01-01'): Uint8Array {
   let first: number | undefined;
+  const links = new Map<string, string>();
+  const withLinks = (xml: string): string =>
+    xml.replace(/(?<= (?:r:id|Id)=")rId[\w-]{21}(?=")/g, (id) => {
+      if (!links.has(id)) links.set(id, `rIdLink${links.size}`);
+      return links.get(id) ?? id;
+    });
   const edits: Readonly<Record<string, (xml: string) => string>> = {
     'docProps/core.xml': (xml) => xml.replace(/(?<=W3CDTF">)[^<]*/g, `${date}T12:00:00Z`),
+    'word/_rels/document.xml.rels': withLinks,
     'word/document.xml': (xml) =>
-      xml.replace(
+      withLinks(xml).replace(
         /(<w:bookmark(?:Start|End) [^>]*?w:id=")(\d+)/g,
         (_, start: string, id: string) => start + (Number(id) - (first ??= Number(id))),
       ),

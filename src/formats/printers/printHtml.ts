@@ -2,9 +2,11 @@ import {
   USUAL_PAGE_LOOK,
   type Cover,
   type Document,
+  type ListBlock,
   type Page,
   type Passage,
   type Section,
+  type Span,
   type StackedBar,
 } from '../document.ts';
 import { imageTag } from '../imageTag.ts';
@@ -12,7 +14,15 @@ import { linesOf, oneLine } from '../plainText.ts';
 import { quoteXml } from '../xml.ts';
 import { columnWidths } from './columnWidths.ts';
 import { htmlStyles } from './htmlStyles.ts';
-import { captionOf, CONTENTS, factsOf, isIntroduction, numberedSections, type NumberedBlock } from './parts.ts';
+import {
+  captionOf,
+  CONTENTS,
+  factsOf,
+  isIntroduction,
+  linesOfSpans,
+  numberedSections,
+  type NumberedBlock,
+} from './parts.ts';
 
 /** Blocks all scripts and external resources, in case a name in the design contains markup. */
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'; img-src data:";
@@ -34,7 +44,7 @@ export function printHtml(document: Document): string {
 <header>
 ${htmlFront(document)}
 </header>
-${htmlSections(document.sections, document, document.cover !== undefined)}
+${htmlSections(document.sections, document, document.cover !== undefined).join('\n')}
 </main>
 </body>
 </html>
@@ -47,16 +57,16 @@ export function htmlFront(document: Document): string {
   return [`<h1>${quoteLine(title)}</h1>`, ...(cover ? coverAsHtml(cover, document) : [])].join('\n');
 }
 
-/** The markup of the sections. It has no style attribute, which the policy of the app would block in the preview. */
-export function htmlSections(sections: readonly Section[], page: Page, hasCover: boolean): string {
-  return numberedSections(sections, hasCover)
-    .flatMap(({ title, blocks, startsPage }, at) => [
+/** The markup of each section. It has no style attribute, which the policy of the app would block in the preview. */
+export function htmlSections(sections: readonly Section[], page: Page, hasCover: boolean): string[] {
+  return numberedSections(sections, hasCover).map(({ title, blocks, startsPage }, at) =>
+    [
       '<section>',
       `<h2 id="section-${at + 1}"${startsPage === true ? ' class="new-page"' : ''}>${quoteLine(title)}</h2>`,
       ...blocks.map((block, position) => blockAsHtml(block, page, isIntroduction(blocks, position))),
       '</section>',
-    ])
-    .join('\n');
+    ].join('\n'),
+  );
 }
 
 function coverAsHtml(cover: Cover, { sections }: Document): string[] {
@@ -76,10 +86,11 @@ function blockAsHtml(block: NumberedBlock, page: Page, introduces: boolean): str
     case 'paragraph':
       return `<p${introduces ? ' class="introduction"' : ''}>${passageAsHtml(block)}</p>`;
     case 'list':
-      return `<ul>\n${block.items.map((item) => `<li>${passageAsHtml(item)}</li>\n`).join('')}</ul>`;
+      return listAsHtml(block);
     case 'bar':
       return barAsHtml(block);
     case 'figure': {
+      // LibreOffice Writer turns inline SVG into text, but keeps an image with a base64 URL and a size.
       const picture = imageTag(block.svg, block.width, block.height, block.description);
       return `<figure><p>${picture}</p><figcaption><p class="caption">${quoteLine(captionOf(block))}</p></figcaption></figure>`;
     }
@@ -125,9 +136,23 @@ function barAsHtml({ parts }: StackedBar): string {
   return `<figure><p>${strip(600, parts, 600 / total)}${keys.join('')}</p></figure>`;
 }
 
-/** LibreOffice Writer turns inline SVG into text, but keeps an image with a base64 URL and a size. */
-function passageAsHtml({ lead, text }: Passage): string {
-  return `${lead ? `<strong>${quoteLine(lead)}</strong> ` : ''}${quoteLines(text)}`;
+function listAsHtml({ items, start }: ListBlock): string {
+  const inner = items.map((item) => `<li>${passageAsHtml(item)}${item.lists?.map(listAsHtml).join('') ?? ''}</li>\n`);
+  return start === undefined ? `<ul>\n${inner.join('')}</ul>` : `<ol start="${start}">\n${inner.join('')}</ol>`;
+}
+
+function passageAsHtml(passage: Passage): string {
+  return linesOfSpans(passage)
+    .map((line) => line.map(spanAsHtml).join(''))
+    .join('<br>');
+}
+
+function spanAsHtml(span: Span): string {
+  if (typeof span === 'string') return quoteXml(span);
+  const inner = span.spans.map(spanAsHtml).join('');
+  return span.type === 'link'
+    ? `<a class="link" href="${quoteXml(span.url)}" target="_blank" rel="noreferrer">${inner}</a>`
+    : `<${span.type}>${inner}</${span.type}>`;
 }
 
 function quoteLines(text: string): string {

@@ -1,16 +1,30 @@
-import type { Document, Passage } from '../document.ts';
-import { escapeMarkdown, escapeMarkdownLines, printMarkdownImage, withEntities } from '../markdown.ts';
+import type { Document, ListBlock, Passage, Span } from '../document.ts';
+import { escapeLineStart, escapeMarkdown, printMarkdownImage, withEntities } from '../markdown.ts';
 import { linesOf, oneLine } from '../plainText.ts';
-import { captionOf, CONTENTS, factsOf, itemsOf, numberedSections, type NumberedBlock } from './parts.ts';
+import {
+  asList,
+  captionOf,
+  CONTENTS,
+  factsOf,
+  hang,
+  linesOfSpans,
+  numberedSections,
+  type NumberedBlock,
+} from './parts.ts';
 
 /** A document in GitHub Flavored Markdown. `fileOf` gives the plain file name of the figure with a number. */
 export function printMarkdown(document: Document, fileOf: (figure: number) => string): string {
   const { title, cover, sections } = document;
+  const anchors = sections.map((section) => anchorOf(section.title));
+  const linkTo = (at: number): string => {
+    const { length } = [anchorOf(title), ...anchors.slice(0, at)].filter((anchor) => anchor === anchors[at]);
+    return `${anchors[at]}${length === 0 ? '' : `-${length}`}`;
+  };
   const front = cover && [
     passageAsMarkdown({ text: cover.subtitle }),
-    listAsMarkdown(factsOf(cover)),
+    listAsMarkdown({ type: 'list', items: factsOf(cover) }),
     `**${CONTENTS}**`,
-    sections.map((section) => `- [${escapeLine(section.title)}](#${anchorOf(section.title)})`).join('\n'),
+    sections.map((section, at) => `- [${escapeLine(section.title)}](#${linkTo(at)})`).join('\n'),
   ];
   const body = numberedSections(sections).flatMap((section) => [
     `## ${escapeLine(section.title)}`,
@@ -31,7 +45,7 @@ function blockAsMarkdown(block: NumberedBlock, fileOf: (figure: number) => strin
       return passageAsMarkdown(block);
     case 'list':
     case 'bar':
-      return listAsMarkdown(itemsOf(block));
+      return listAsMarkdown(asList(block));
     case 'figure':
       return `${printMarkdownImage(fileOf(block.number), block.description)}\n*${escapeLine(captionOf(block))}*`;
     case 'table': {
@@ -47,13 +61,35 @@ function isList(block: NumberedBlock | undefined): boolean {
   return block?.type === 'list' || block?.type === 'bar';
 }
 
-function listAsMarkdown(items: readonly Passage[]): string {
-  return items.map((item) => `- ${passageAsMarkdown(item, '  ')}`).join('\n');
+function listAsMarkdown({ items, start }: ListBlock): string {
+  return items
+    .map((item, at) => {
+      const marker = start === undefined ? '- ' : `${start + at}. `;
+      // Python-Markdown nests a list only under four spaces. In CommonMark, only a list from 1 can follow text directly.
+      const indent = ' '.repeat(Math.max(4 - marker.length, 0));
+      const lists = (item.lists ?? []).map(
+        (one) => `${(one.start ?? 1) === 1 ? '' : '\n'}${listAsMarkdown(one).replace(/^/gm, indent)}`,
+      );
+      return hang(marker, [passageAsMarkdown(item), ...lists].join('\n'));
+    })
+    .join('\n');
 }
 
-function passageAsMarkdown({ lead = '', text }: Passage, indent = ''): string {
-  const bold = escapeLine(lead);
-  return `${bold && `**${bold}** `}${escapeMarkdownLines(linesOf(text).join('\n'), indent)}`.trimEnd();
+function passageAsMarkdown(passage: Passage): string {
+  return linesOfSpans(passage)
+    .map((line) => escapeLineStart(spansAsMarkdown(line)))
+    .join('\\\n');
+}
+
+function spansAsMarkdown(spans: readonly Span[]): string {
+  return spans.reduce((before: string, span) => {
+    if (typeof span === 'string') return before + escapeMarkdown(span);
+    const inner = spansAsMarkdown(span.spans);
+    // After an exclamation mark, a link would be an image.
+    if (span.type === 'link') return `${before.replace(/!$/, '\\!')}[${inner}](${span.url})`;
+    const mark = span.type === 'strong' ? '**' : '*';
+    return `${before}${mark}${inner}${mark}`;
+  }, '');
 }
 
 function escapeLine(text: string): string {

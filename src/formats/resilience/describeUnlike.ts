@@ -3,7 +3,7 @@ import type { ResilienceReport } from '#core/resilience/report.ts';
 import { joinNames } from '#core/rules/formatNames.ts';
 import { unspecifiedDomains } from './reportSections.ts';
 
-export interface NamedReport {
+interface NamedReport {
   readonly name: string;
   readonly report: ResilienceReport;
 }

@@ -250,6 +250,7 @@ export {
   worksByItself,
   runsInSeveralPartitions,
   separationTest,
+  isFencingDisk,
   stackOf,
   subjectsOf,
   type ServiceSubject,

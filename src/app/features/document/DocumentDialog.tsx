@@ -1,21 +1,24 @@
 import { Download, Printer } from 'lucide-react';
-import { useCallback, useEffect, useMemo, useState } from 'react';
-import { patchView } from '#core/edits/patchView.ts';
+import { useCallback, useEffect, useState } from 'react';
 import { NO_EVENTS } from '#core/model/simulationState.ts';
-import { styleFields } from '#core/model/views.ts';
 import { DOCUMENT_FORMATS, type DocumentFormat } from '#formats/printers/printDocument.ts';
 import { Dialog } from '../../components/Dialog.tsx';
-import { useDiagramStyle } from '../../state/diagramStyle.ts';
 import { useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { formatShortcut } from '../../ui/formatShortcut.ts';
 import { DesignPicker, type PickedDesign } from '../import/DesignPicker.tsx';
-import { ReportProgress } from '../resilience/ReportProgress.tsx';
+import { CheckRow } from './CheckRow.tsx';
 import { DocumentFields } from './DocumentFields.tsx';
+import { DocumentLayout, DocumentStatus, Progress } from './DocumentLayout.tsx';
 import { DocumentPreview } from './DocumentPreview.tsx';
 import { downloadDocument } from './downloadDocument.ts';
-import { useDocument, type LiveDocument } from './useDocument.ts';
+import { FindingFields } from './FindingFields.tsx';
+import { OptionPicker, useChosen, useDocumentOptions, type Choice } from './OptionPicker.tsx';
+import { SectionFields } from './SectionFields.tsx';
+import { useDocument } from './useDocument.ts';
+
+const NO_CHOICES: readonly Choice[] = [];
 
 const FORMAT_NAMES: Readonly<Record<DocumentFormat, string>> = {
   docx: 'Word',
@@ -37,14 +40,14 @@ export function DocumentDialog({
   readonly isHealthy: boolean;
   readonly onClose: () => void;
 }) {
-  const present = useEditor((state) => state.history.present);
-  const style = useDiagramStyle((state) => state.style);
-  // The only view of a design has the style of the screen, even if it does not store one.
-  const design = useMemo(() => (present.views ? present : patchView(present, styleFields(style))), [present, style]);
+  const design = useEditor((state) => state.history.present);
+  const designId = useEditor((state) => state.designId);
+  const choices = useDocumentOptions((all) => all[designId] ?? NO_CHOICES);
+  const options = useChosen(choices);
   const events = useEditor((state) => (isHealthy ? NO_EVENTS : state.events));
   const [showsChanges, setShowsChanges] = useState(false);
   const [earlier, setEarlier] = useState<PickedDesign>();
-  const live = useDocument(design, events, earlier);
+  const live = useDocument(design, options, events, earlier);
   const { document, isReady } = live;
   const [isPrintWanted, setPrintWanted] = useState(prints);
   const onPrinted = useCallback(() => setPrintWanted(false), []);
@@ -70,47 +73,42 @@ export function DocumentDialog({
   };
   return (
     <Dialog title="Design document" wide="table" onClose={onClose}>
-      <div className="mb-4 flex flex-wrap gap-4">
-        <div style={{ flex: '1 1 17rem' }}>
-          <DocumentFields settings={design.document} />
-          <label className="flex min-h-7 items-center gap-2 text-sm max-lg:min-h-9">
-            <input
-              type="checkbox"
-              checked={showsChanges}
-              onChange={(event) => {
-                setShowsChanges(event.target.checked);
-                setEarlier(undefined);
-              }}
-            />
-            What has changed since…
-          </label>
-          {showsChanges && <DesignPicker onPick={setEarlier} />}
-          {events.length > 0 && (
-            <p className="mt-2 text-sm text-warn">The document shows the current failure scenario.</p>
-          )}
-          {document?.warnings.map((warning) => (
-            <p key={warning} className="mt-2 text-sm text-warn">
-              {warning}
-            </p>
-          ))}
-        </div>
-        <div
-          style={{ flex: '100 1 26rem', height: 'clamp(15rem, 86vh - 9rem, 45rem)' }}
-          className="min-w-0 overflow-hidden rounded-md border border-line"
-        >
-          {document && (
+      <DocumentLayout
+        warnings={[
+          ...(events.length > 0 ? ['The document shows the current failure scenario.'] : []),
+          ...(document?.warnings ?? []),
+        ]}
+        preview={
+          document && (
             <DocumentPreview
               document={document}
               isPrinting={isPrintWanted && isReady}
               onPrinted={onPrinted}
               onKeyDown={onKeyDown}
             />
-          )}
+          )
+        }
+      >
+        <DocumentFields settings={design.document} />
+        <OptionPicker choices={choices} onChange={(next) => useDocumentOptions.setState({ [designId]: next })} />
+        <SectionFields settings={design.document} hasOptions={options.length > 0} />
+        <div>
+          <CheckRow
+            isOn={showsChanges}
+            onChange={(isOn) => {
+              setShowsChanges(isOn);
+              setEarlier(undefined);
+            }}
+          >
+            What has changed since…
+          </CheckRow>
+          {showsChanges && <DesignPicker onPick={setEarlier} />}
         </div>
-      </div>
+        <FindingFields design={design} findings={live.findings} />
+      </DocumentLayout>
       <DialogActions>
         <div className="flex min-w-36 flex-1 items-center text-sm max-sm:basis-full">
-          {isSaving ? <Progress label="Creating the file" /> : <Status live={live} />}
+          {isSaving ? <Progress label="Creating the file" /> : <DocumentStatus {...live} />}
         </div>
         <Button disabled={!isReady} onClick={() => setPrintWanted(true)}>
           <Printer aria-hidden="true" size={14} /> Print or save as PDF…
@@ -128,24 +126,5 @@ export function DocumentDialog({
         ))}
       </DialogActions>
     </Dialog>
-  );
-}
-
-function Status({ live: { analysis, isReady, done, error } }: { readonly live: LiveDocument }) {
-  if (analysis.phase !== 'ready') return <ReportProgress live={analysis} />;
-  if (error === undefined) return isReady ? null : <Progress label="Drawing the figures" done={done} />;
-  return (
-    <p role="alert" className="text-bad">
-      {error}
-    </p>
-  );
-}
-
-function Progress({ label, done }: { readonly label: string; readonly done?: number }) {
-  return (
-    <label className="flex min-w-0 flex-1 items-center gap-2 text-muted">
-      {label}
-      <progress value={done} className="min-w-0 flex-1 accent-accent" />
-    </label>
   );
 }

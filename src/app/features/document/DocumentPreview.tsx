@@ -14,14 +14,14 @@ type Frame = Window & typeof globalThis;
  */
 export function DocumentPreview({
   document,
-  isPrinting,
+  isPrinting = false,
   onPrinted,
   onKeyDown,
 }: {
   readonly document: Document;
   /** If true, the browser prints the document as soon as its figures have loaded. */
-  readonly isPrinting: boolean;
-  readonly onPrinted: () => void;
+  readonly isPrinting?: boolean;
+  readonly onPrinted?: () => void;
   /** Keys that are pressed in a frame do not reach the page. */
   readonly onKeyDown: (event: KeyboardEvent) => void;
 }) {
@@ -36,7 +36,7 @@ export function DocumentPreview({
     [sections, paper, look, hasCover],
   );
   useEffect(() => frame && setStyles(frame, title, styles), [frame, title, styles]);
-  useEffect(() => frame && setMarkup(frame, 'front', front), [frame, front]);
+  useEffect(() => frame && setMarkup(frame, 'front', [`<header>${front}</header>`]), [frame, front]);
   useEffect(() => frame && setMarkup(frame, 'body', body), [frame, body]);
   useEffect(() => {
     frame?.addEventListener('keydown', onKeyDown);
@@ -47,7 +47,7 @@ export function DocumentPreview({
     let isWanted = true;
     void Promise.allSettled([...frame.document.images].map((image) => image.decode())).then(() => {
       if (!isWanted) return;
-      onPrinted();
+      onPrinted?.();
       frame.print();
     });
     return () => void (isWanted = false);
@@ -69,7 +69,19 @@ function setStyles(frame: Frame, title: string, styles: string): void {
   Object.assign(frame.document, { title, adoptedStyleSheets: [sheet] });
 }
 
-function setMarkup(frame: Frame, id: string, markup: string): void {
+const shownMarkup = new WeakMap<Element, readonly string[]>();
+
+/** Replaces only what has changed. If that is one element, or one more, it is being edited, so it is scrolled into view. */
+function setMarkup(frame: Frame, id: string, parts: readonly string[]): void {
   const element = frame.document.getElementById(id);
-  if (element) element.innerHTML = markup;
+  if (!element) return;
+  const shown = shownMarkup.get(element) ?? [];
+  shownMarkup.set(element, parts);
+  const [at = -1, other] = parts.flatMap((part, position) => (part === shown[position] ? [] : position));
+  const child = other === undefined && shown.length === parts.length ? element.children[at] : undefined;
+  if (child) child.outerHTML = parts[at] ?? '';
+  else if (at >= 0 || shown.length !== parts.length) element.innerHTML = parts.join('\n');
+  if (!child && (shown.length === 0 || parts.length !== shown.length + 1)) return;
+  const { top = 0, bottom = 0 } = element.children[at]?.getBoundingClientRect() ?? {};
+  if (bottom < 0 || top > frame.innerHeight / 2) frame.scrollBy(0, top - 20);
 }

@@ -9,7 +9,8 @@ import { createNameLookup, createRemarkLookup } from '#formats/resilience/figure
 import { capacitySections, ESTIMATE_NOTE, siteNotes } from '#formats/resilience/reportSections.ts';
 import { siteSections } from '#formats/resilience/siteSections.ts';
 import { DocumentSections } from '../../components/DocumentSections.tsx';
-import { closeResilienceDialog, compareDesigns, findImprovements, useResilienceDialog } from '../../state/improving.ts';
+import { closeResilienceDialog, findImprovements, useResilienceDialog } from '../../state/improving.ts';
+import { openDialog } from '../../state/shellState.ts';
 import { useSinglePoints } from '../../state/singlePoints.ts';
 import { useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -19,7 +20,6 @@ import { FindImprovements } from '../goal/FindImprovements.tsx';
 import { GoalSection } from '../goal/GoalSection.tsx';
 import { INPUT_CLASSES } from '../inspector/TextBox.tsx';
 import { AssumptionFields } from './AssumptionFields.tsx';
-import { CompareDialog } from './CompareDialog.tsx';
 import { CutSetList, FailureMatrix } from './FailureMatrix.tsx';
 import { ReportProgress } from './ReportProgress.tsx';
 import './resilience.css';
@@ -60,7 +60,7 @@ function Analysis() {
           <option value={2}>Up to 2 failures</option>
           <option value={3}>Up to 3 failures</option>
         </select>
-        <Button disabled={!isCurrent} onClick={compareDesigns}>
+        <Button onClick={() => openDialog({ name: 'compare' })}>
           <Columns2 aria-hidden="true" size={14} /> Compare…
         </Button>
         <Button look={isMissed ? 'accent' : 'plain'} onClick={findImprovements}>
@@ -70,9 +70,6 @@ function Analysis() {
       </div>
       {report && <Results report={report} isCurrent={isCurrent} />}
       {dialog === 'improve' && <FindImprovements onClose={closeResilienceDialog} />}
-      {dialog === 'compare' && report && (
-        <CompareDialog report={report} order={order} onClose={closeResilienceDialog} />
-      )}
     </div>
   );
 }

@@ -1,4 +1,4 @@
-import { useMemo, useState, type FormEvent } from 'react';
+import { memo, useMemo, useState, type FormEvent } from 'react';
 import { changeStorage } from '#convert/changeStorage.ts';
 import { dataSetsAt, isOfType } from '#convert/dataSets.ts';
 import { storageOption } from '#convert/storageOption.ts';
@@ -6,11 +6,13 @@ import { allow } from '#core/edits/verdict.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { viewName, viewsOf } from '#core/model/views.ts';
+import type { ResilienceReport } from '#core/resilience/report.ts';
 import { joinNames } from '#core/rules/formatNames.ts';
 import { engine } from '#engine/engine.ts';
-import { changedMaterials } from '#engine/resilience/billOfMaterials.ts';
 import { describeDefects } from '#core/model/defect.ts';
-import { storageFigures } from '#formats/resilience/comparisonSections.ts';
+import { factsOf } from '#document/facts.ts';
+import { optionRows } from '#document/optionBlocks.ts';
+import { optionsOf } from '#document/options.ts';
 import { newId } from '#platform/newId.ts';
 import { storageTypes } from '#templates/wizards/index.ts';
 import { Dialog } from '../../components/Dialog.tsx';
@@ -103,9 +105,8 @@ export function ChangeStorageDialog({
 function StoragePreview({ before, after }: { readonly before: Design; readonly after: Design }) {
   const { changes, come } = useMemo(() => planOf(engine, '', before, after), [before, after]);
   const reports = [useReport(before, 2), useReport(after, 2)];
-  const failed = reports.find(({ phase }) => phase === 'failed');
-  const figures = storageFigures(reports.map(({ phase, report }) => (phase === 'ready' ? report : undefined)));
-  const hardware = changedMaterials(engine.analyze(before).index, engine.analyze(after).index);
+  const pending = reports.find(({ phase }) => phase !== 'ready');
+  const [old, now] = pending ? [] : reports.map(({ report }) => report);
   const viewNames = new Set(viewsOf(after).map(viewName));
   const lostViews = viewsOf(before)
     .map(viewName)
@@ -119,10 +120,8 @@ function StoragePreview({ before, after }: { readonly before: Design; readonly a
           {defect}
         </p>
       ))}
-      <DocumentBlock
-        block={{ type: 'table', rows: [['Estimate or hardware', 'Before', 'After'], ...figures, ...hardware] }}
-      />
-      {failed && <ReportProgress live={failed} />}
+      {old && now && <StorageFigures before={before} after={after} old={old} now={now} />}
+      {pending && <ReportProgress live={pending} />}
       <p>
         Adds {missingIn(before, after)}. Removes {missingIn(after, before)}.
       </p>
@@ -140,3 +139,18 @@ function StoragePreview({ before, after }: { readonly before: Design; readonly a
     </div>
   );
 }
+
+/** The table of the document's chapter on options. */
+const StorageFigures = memo(function StorageFigures({
+  before,
+  after,
+  old,
+  now,
+}: Readonly<Record<'before' | 'after', Design> & Record<'old' | 'now', ResilienceReport>>) {
+  const facts = [factsOf(engine, { design: before, report: old }), factsOf(engine, { design: after, report: now })];
+  return (
+    <DocumentBlock
+      block={{ type: 'table', rows: [['Estimate or hardware', 'Before', 'After'], ...optionRows(optionsOf(facts))] }}
+    />
+  );
+});

@@ -1,7 +1,6 @@
 import type { Command } from '../../commands/command.ts';
 import { editDesignSettings } from '../../commands/editField.ts';
 import { elementCommands } from '../../commands/elementCommands.ts';
-import { compareDesigns } from '../../state/improving.ts';
 import { setScenario } from '../../state/store.ts';
 import { addCommands, editCommands } from './editCommands.ts';
 import { pageCommands } from './pageCommands.ts';
@@ -20,14 +19,6 @@ const SETTINGS: readonly Command[] = [
 ];
 
 const FAILURE: readonly Command[] = [
-  {
-    id: 'compare',
-    group: 'Simulation',
-    label: 'Compare designs…',
-    words: 'comparison alternatives options resilience availability downtime',
-    keys: [],
-    run: compareDesigns,
-  },
   { id: 'heal', group: 'Simulation', label: 'Reset simulation', keys: [], run: () => setScenario([]) },
 ];
 

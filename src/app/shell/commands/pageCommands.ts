@@ -150,6 +150,14 @@ const FILE: readonly Command[] = [
     run: () => openDialog({ name: 'export', at: 'link' }),
   },
   {
+    id: 'compare',
+    group: 'File',
+    label: 'Compare designs…',
+    words: 'comparison alternatives options resilience availability downtime',
+    keys: [],
+    run: () => openDialog({ name: 'compare' }),
+  },
+  {
     id: 'document',
     group: 'File',
     label: 'Design document…',

@@ -1,3 +1,4 @@
+import { ancestorsOf } from '#core/model/ancestorsOf.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import { formatAllNames } from '#core/rules/formatNames.ts';
@@ -50,17 +51,22 @@ const partsByCluster = memoizePerIndex(
   (index) => new Map(index.all(Cluster).map(({ id }) => [id, partsOf(id, index)])),
 );
 
-/** The elements that a failover relies on: those that provide votes, the Corosync links and the fence devices. */
+/** The elements that a failover relies on: those that provide votes, the Corosync links and the fence devices, with their disks and what holds those. */
 function partsOf(clusterId: ElementId, index: DesignIndex): readonly ElementId[] {
   const rings = index.find(Cluster, clusterId)?.ringNetworkIds ?? [];
   const serverIds = index.by(Member, 'clusterId', clusterId).map(({ serverId }) => serverId);
+  const devices = index.by(FenceDevice, 'clusterId', clusterId);
   const links = serverIds
     .flatMap((id) => index.by(Address, 'serverId', id))
     .filter(({ networkId }) => rings.includes(networkId));
   return [
     ...rings,
     ...serverIds,
-    ...[...links, ...index.by(FenceDevice, 'clusterId', clusterId)].map(({ id }) => id),
+    ...[
+      ...links,
+      ...devices,
+      ...devices.flatMap(({ diskIds = [] }) => diskIds.flatMap((id) => ancestorsOf(index, id).slice(0, 2))),
+    ].map(({ id }) => id),
     ...index.by(QuorumDevice, 'clusterId', clusterId).flatMap(({ id, serverId }) => [id, serverId]),
   ];
 }

@@ -56,7 +56,11 @@ export const resilience: KindResilience = {
   dataStatus: (storage, { simulation }) =>
     isA(Disk, storage) && simulation.broken.has(storage.id) ? 'data-lost' : undefined,
   isDegraded: ({ serverIds }, { index, simulation: { failed } }) =>
-    serverIds.some((id) => failed.has(id) || index.by(Address, 'serverId', id).some((link) => failed.has(link.id))),
+    serverIds.some(
+      (id) =>
+        failed.has(id) ||
+        index.by(Address, 'serverId', id).some((link) => failed.has(link.id) || failed.has(link.networkId)),
+    ),
   recoveryPhases: (recovery) => [...recoveryPhases(recovery), ...lockPhases(recovery), ...takeoverPhases(recovery)],
   // Two instances do no harm to each other if they have no data, or are meant to run at the same time.
   isUnfenced: ({ subject, moves, after: { index } }) =>

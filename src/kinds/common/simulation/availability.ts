@@ -127,3 +127,12 @@ const unreachableIn = memoize((state: State): ReadonlySet<ElementId> => {
   const closed = endpoints.flatMap(({ service }) => (open.has(service) ? [] : service));
   return new Set([...closed, ...movedWithoutAddress(state)].map(({ id }) => id));
 });
+
+/** True for storage that only fences servers, and so holds nobody's data. SBD and SCSI reservations list their disks in `diskIds`. */
+export function isFencingDisk(id: ElementId, paths: PathContext): boolean {
+  return (
+    paths.index.referrers(id).some(({ path }) => path[0] === 'diskIds') &&
+    !paths.index.elements.some((one) => paths.restsOn(one.id).includes(id)) &&
+    !subjectsOf(paths).some(({ storageIds }) => storageIds.includes(id))
+  );
+}

@@ -1,13 +1,15 @@
-import { isKnown, type Explanation, type KindExplainer } from '#kinds/contract/kindExplainer.ts';
-import { Server } from '#kinds/common/index.ts';
+import { agree, isKnown, type Explanation, type KindExplainer } from '#kinds/contract/kindExplainer.ts';
+import { isFencingDisk, Server } from '#kinds/common/index.ts';
 import { isAssumed } from '#core/model/unknownFields.ts';
 import { designedPaths } from '../model/designedPaths.ts';
 import { Lun, SanArray, SanController } from '../model/elements.ts';
 import { initiatorsOf } from '../model/sanPaths.ts';
 
-export const explainer: KindExplainer = ({ index }, names) =>
-  index.all(SanArray).map((array): Explanation => {
+export const explainer: KindExplainer = (view, names) =>
+  view.index.all(SanArray).map((array): Explanation => {
+    const { index } = view;
     const luns = index.by(Lun, 'arrayId', array.id);
+    const fencing = luns.filter(({ id }) => isFencingDisk(id, view.paths));
     const serverIds = [...new Set(luns.flatMap((lun) => initiatorsOf(index, lun).map(({ serverId }) => serverId)))];
     const paths = new Set(
       serverIds.flatMap((id) => index.find(Server, id) ?? []).map((server) => designedPaths(array, server, index)),
@@ -19,11 +21,13 @@ export const explainer: KindExplainer = ({ index }, names) =>
     return {
       topic: 'data',
       element: array,
-      storage: 'a SAN array',
+      ...(luns.length > fencing.length && { storage: 'a SAN array' }),
       sentences: [
         serverIds.length === 0
           ? 'No server uses this SAN array.'
           : `This SAN array provides ${names(luns.map(({ id }) => id))} to ${names(serverIds)}${over}.`,
+        fencing.length > 0 &&
+          `${names(fencing.map(({ id }) => id))} ${agree(fencing, 'is a disk', 'are disks')} for fencing, without any data.`,
         isShown &&
           serverIds.length > 0 &&
           `Each server has ${fewest === most ? most : `${fewest} to ${most}`} ${most === 1 ? 'path' : 'paths'} to it.`,

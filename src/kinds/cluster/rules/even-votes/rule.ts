@@ -8,6 +8,7 @@ export const rule = definePacemakerRule({
   title: 'Even number of votes without a quorum device',
   severity: 'warning',
   remedy: 'Add a quorum device, enable “Auto tiebreaker”, or use an odd number of votes.',
+  risk: 'If the cluster splits into equal halves, neither may continue, and the services stop. A quorum device on a further machine would decide.',
   sources: [{ title: 'votequorum(5)' }, { title: 'Red Hat, cluster quorum' }],
   appliesTo: [Cluster],
   originFields: ['member.votes'],

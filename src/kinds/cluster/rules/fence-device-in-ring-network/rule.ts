@@ -12,6 +12,7 @@ export const rule = definePacemakerRule({
   severity: 'warning',
   remedy:
     'Move the fence devices to a management network with a separate switch, or add SBD as a second fencing method.',
+  risk: 'The network over which servers switch each other off also tells them whether the others are alive. If it fails, no server can take over. A separate management network would prevent that.',
   sources: [
     {
       title: 'Clusters from Scratch, fencing',

@@ -10,6 +10,7 @@ export const rule = defineRule({
   title: 'Virtual IP address does not fail over with a resource',
   severity: 'warning',
   remedy: 'Colocate the address with a mount or service that fails over.',
+  risk: 'The address is not tied to a service that moves, so users can reach a server that does not run the service.',
   sources: [{ title: 'Pacemaker Explained, groups' }, { title: 'ocf_heartbeat_IPaddr2(7)' }],
   appliesTo: [FloatingAddress],
   check(address, { index }) {

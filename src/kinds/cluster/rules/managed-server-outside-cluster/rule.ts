@@ -15,6 +15,7 @@ export const rule = defineRule({
   severity: 'warning',
   remedy:
     'For automatic failover, add the server to a cluster, or set “Failed over by” on a service that other software moves. Otherwise, waive this finding and switch over manually.',
+  risk: 'Nothing starts or moves the services automatically. After a failure, an operator has to switch over. Cluster software would do that by itself.',
   sources: [
     { title: 'Clusters from Scratch, introduction' },
     {

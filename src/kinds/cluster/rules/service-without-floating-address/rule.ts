@@ -26,6 +26,7 @@ export const rule = defineRule({
   severity: 'warning',
   effect: 'loses-clients',
   remedy: 'Add a virtual IP address that is colocated with the service.',
+  risk: 'After a failover, the service has another address, and users have to be redirected. An address that moves with the service would avoid that.',
   sources: [{ title: 'Clusters from Scratch, active/passive' }, { title: 'ocf_heartbeat_IPaddr2(7)' }],
   appliesTo: [Service],
   scope: 'design',

@@ -7,6 +7,7 @@ export const rule = definePacemakerRule({
   title: 'Single Corosync link',
   severity: 'warning',
   remedy: 'Add a second Corosync link on a different network.',
+  risk: 'The servers watch each other over one network. If it fails, they lose contact, and a server is switched off or the services stop. A second network would prevent that.',
   sources: [
     { title: "DRBD user's guide, configuring fencing with Pacemaker: two rings" },
     { title: 'corosync.conf(5), link' },

@@ -14,6 +14,7 @@ export const rule = definePacemakerRule({
   title: 'Two-node cluster without a quorum device',
   severity: 'info',
   remedy: 'Add a quorum device on a third machine.',
+  risk: 'If the two servers lose contact, only fencing decides which one continues. A quorum device on a third machine would decide instead.',
   sources: [{ title: 'Red Hat, quorum devices' }, { title: 'corosync-qdevice(8)' }],
   appliesTo: [Cluster],
   originFields: ['member.votes'],

@@ -9,6 +9,7 @@ export const rule = defineRule({
   title: 'No backup specified',
   severity: 'info',
   remedy: 'Set “Backup” on one of the mounts of this storage, even if there is no backup.',
+  risk: 'Redundancy does not protect against deletion or corruption. A backup has to be planned separately.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations',

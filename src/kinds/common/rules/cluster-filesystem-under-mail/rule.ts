@@ -11,6 +11,7 @@ export const rule = defineRule({
   severity: 'info',
   remedy:
     'Give each of these services a local filesystem that fails over with it, unless several servers need access to its files.',
+  risk: 'Mail and databases are slow on a filesystem that several servers share, because the servers pass locks to each other. A filesystem of their own, which moves with them, would be faster.',
   sources: [
     {
       title: 'Red Hat, Configuring GFS2 file systems, node locking',

@@ -7,6 +7,7 @@ export const rule = defineRule({
   title: 'Unused data disk',
   severity: 'info',
   remedy: 'Use the disk, or remove it from the design.',
+  risk: 'A disk is provided that holds no data of this design.',
   sources: [{ title: 'Quorate: every data disk has a purpose' }],
   appliesTo: [Disk],
   check(disk, { index }) {

@@ -8,6 +8,7 @@ export const rule = defineRule({
   title: 'Disk device name is not persistent',
   severity: 'info',
   remedy: 'Use a logical volume or a path under /dev/disk/by-id.',
+  risk: 'Names such as /dev/sdb can change at a restart, and the storage then does not start or uses the wrong disk. The installation should use persistent names.',
   sources: [{ title: 'fstab(5), the first field' }],
   field: 'device',
   appliesTo: [Disk],

@@ -12,6 +12,7 @@ export const rule = defineRule({
   title: 'Link of a virtual IP address is not monitored',
   severity: 'info',
   remedy: 'Set the link monitor of the virtual IP address to ping or ethmonitor, or connect each server with a bond.',
+  risk: 'If the active server loses only its link to the users, the cluster may not notice, and they stay cut off. A link monitor or a bond of two ports would prevent that.',
   sources: [{ title: 'Pacemaker Explained, moving resources due to connectivity changes' }],
   appliesTo: [FloatingAddress],
   check(address, { index, managers }) {

@@ -8,6 +8,7 @@ export const rule = defineRule({
   title: 'No independent backup',
   severity: 'warning',
   remedy: 'Keep a backup on a separate machine, and test restoring from it.',
+  risk: 'Deleted or corrupted data cannot be restored once the storage itself is lost. A backup on separate storage would prevent that.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations',

@@ -10,6 +10,7 @@ export const rule = defineRule({
   title: 'Servers have no location assigned',
   severity: 'info',
   remedy: 'Assign each server to its rack, room or site.',
+  risk: 'The servers may share a rack or another location. One event could then stop them together.',
   sources: [
     {
       title: "LINSTOR user's guide, placing replicas on different nodes",

@@ -9,6 +9,7 @@ export const rule = defineRule({
   title: 'Stacked storage technologies',
   severity: 'info',
   remedy: 'Use a single storage technology for the data, unless each layer serves a distinct purpose.',
+  risk: 'The data passes through several storage technologies. Each adds delay and further ways to fail.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations',

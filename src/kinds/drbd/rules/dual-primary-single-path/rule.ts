@@ -11,6 +11,7 @@ export const rule = defineRule({
   severity: 'warning',
   remedy:
     'Bond the network interfaces across two switches and assign both switches to the network, or add a second replication network, which requires DRBD 9.',
+  risk: 'Both servers write, and keep their copies equal over one link. Any interruption of it switches one server off. A second link would prevent that.',
   sources: [
     {
       title: "DRBD user's guide, enabling dual-primary mode",

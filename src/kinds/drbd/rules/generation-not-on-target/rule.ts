@@ -10,6 +10,7 @@ export const rule = defineRule({
   severity: 'info',
   remedy:
     'Add the package repository on every host before starting the runbook, and plan to update the packages with every new kernel. With two replicas, you can instead use the DRBD version included in the target OS.',
+  risk: 'The operating system does not include this version of DRBD. It has to come from another source, such as its maker LINBIT, and be updated with every kernel.',
   sources: [
     {
       title: 'LINBIT, DRBD 9: supported distributions',

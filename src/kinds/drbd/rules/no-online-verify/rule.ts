@@ -7,6 +7,7 @@ export const rule = defineRule({
   title: 'No online verification',
   severity: 'info',
   remedy: 'Select a verification algorithm, and schedule monthly online verification.',
+  risk: 'The copies are not compared with each other regularly, so damage to one goes unnoticed until it is read.',
   sources: [
     {
       title: "DRBD user's guide, using online device verification",

@@ -11,6 +11,7 @@ export const rule = defineRule({
   title: 'All resources are primary on the same server',
   severity: 'info',
   remedy: 'Make some of the resources primary on the other server, or combine all data in one resource.',
+  risk: 'One server does all the work while the other waits. Sharing the work would use both.',
   sources: [
     {
       title: 'Kolab documentation, deployment on redundant servers: cross-link',

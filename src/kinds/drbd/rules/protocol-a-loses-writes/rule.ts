@@ -7,6 +7,7 @@ export const rule = defineRule({
   title: 'Protocol A can lose writes',
   severity: 'warning',
   remedy: 'Set the protocol to C. Use protocol A only for a remote replica.',
+  risk: 'A write is confirmed before the other server has it, so a failover can lose the last writes. Synchronous replication would prevent that, but slows each write.',
   sources: [
     {
       title: "DRBD user's guide, protocol A",

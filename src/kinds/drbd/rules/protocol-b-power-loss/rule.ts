@@ -7,6 +7,7 @@ export const rule = defineRule({
   title: 'Protocol B can lose writes if both servers lose power',
   severity: 'info',
   remedy: 'Set the protocol to C.',
+  risk: 'A write is confirmed before the other server has stored it. If both lose power and the disk of the active one is lost, so are the last writes.',
   sources: [
     {
       title: "DRBD user's guide, protocol B",

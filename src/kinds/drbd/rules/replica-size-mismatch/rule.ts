@@ -7,6 +7,7 @@ export const rule = defineRule({
   title: 'Backing disks differ in size',
   severity: 'warning',
   remedy: 'Use backing disks of the same size for all replicas.',
+  risk: 'Only the size of the smallest disk can be used.',
   sources: [
     {
       title: "DRBD user's guide, preparing your lower-level storage",

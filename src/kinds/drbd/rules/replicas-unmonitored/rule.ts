@@ -10,6 +10,7 @@ export const rule = defineRule({
   severity: 'info',
   remedy:
     'Monitor connections, disk states and quorum, and send alerts to an administrator. Mail from the handlers to root is not sufficient.',
+  risk: 'Nobody is alerted if replication stops, so the next failure can find only one current copy.',
   sources: [
     {
       title: "DRBD user's guide, split brain notification",

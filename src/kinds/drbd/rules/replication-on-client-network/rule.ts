@@ -8,6 +8,7 @@ export const rule = defineRule({
   title: 'Replication over the client network',
   severity: 'warning',
   remedy: 'Use a dedicated replication network.',
+  risk: 'Replication shares a network with the users. They compete for bandwidth and fail together, and the replicated data crosses that network. A separate network would prevent that.',
   sources: [
     {
       title: "DRBD user's guide, preparing your network configuration",

@@ -8,6 +8,7 @@ export const rule = defineRule({
   title: 'Single replication link',
   severity: 'info',
   remedy: 'Bond the network interfaces or, with DRBD 9, add a second replication network to the resource.',
+  risk: 'While the one link for replication is down, the other copies become outdated and cannot take over. A second link would prevent that.',
   sources: [
     {
       title: "DRBD user's guide, configuring multiple paths",

@@ -9,6 +9,7 @@ export const rule = defineRule({
   title: 'Diskless tiebreaker cannot restore lost quorum',
   severity: 'info',
   remedy: 'Add a disk to the third server, or document in the runbook that recovery requires the other diskful node.',
+  risk: 'The tiebreaker has no copy of the data. If all servers were off and half of the copies do not return, an operator has to start the services by hand.',
   sources: [
     {
       title: "DRBD user's guide, using a diskless node as a tie-breaker",

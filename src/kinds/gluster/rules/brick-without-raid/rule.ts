@@ -9,6 +9,7 @@ export const rule = defineRule({
   title: 'Bricks without RAID',
   severity: 'info',
   remedy: 'Keep spare disks available and plan for a full heal after each disk failure, or use RAID for the bricks.',
+  risk: 'After one disk fails, all its data has to be copied again over the network. RAID in each server would avoid that.',
   sources: [
     { title: 'Red Hat Gluster Storage 3.5 Administration Guide, brick configuration' },
     {

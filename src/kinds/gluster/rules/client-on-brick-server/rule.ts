@@ -8,6 +8,7 @@ export const rule = defineRule({
   title: 'Client also hosts a brick',
   severity: 'info',
   remedy: 'Plan for losing the services and the brick of this server at the same time.',
+  risk: 'The same servers run the services and hold copies of the data. The failure of one therefore affects both at once. Separate storage servers would avoid that.',
   sources: [
     {
       title: 'Gluster docs, Setting up clients',

@@ -8,6 +8,7 @@ export const rule = defineRule({
   severity: 'warning',
   remedy:
     'Enable TLS with certificates from your own CA on all servers and clients, or use a dedicated network for the pool.',
+  risk: 'Other machines on the same network can read the data in transit, or pose as a client. A separate network, or TLS, would prevent that.',
   sources: [
     {
       title: 'Gluster docs, Setting up GlusterFS with SSL/TLS',

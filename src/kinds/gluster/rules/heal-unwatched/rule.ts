@@ -11,6 +11,7 @@ export const rule = defineRule({
   severity: 'info',
   remedy:
     'Monitor `gluster volume heal info` on one server. Raise an alert for entries pending for 30 minutes and for any split brain.',
+  risk: 'Nobody is alerted if a copy is lost, so that can go unnoticed until the next one fails.',
   sources: [
     {
       title: 'Gluster docs, Split brain and ways to deal with it',

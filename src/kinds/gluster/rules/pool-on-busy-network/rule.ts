@@ -13,6 +13,7 @@ export const rule = defineRule({
   severity: 'warning',
   labSeverity: 'info',
   remedy: 'Use a dedicated storage network with two switches for the pool and its clients.',
+  risk: 'Storage traffic shares a network with other traffic. Each can slow the other, and a long stall disconnects the storage. A separate network would prevent that.',
   sources: [
     {
       title: 'Gluster docs, Network configuration techniques',

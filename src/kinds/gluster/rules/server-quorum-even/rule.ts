@@ -8,6 +8,7 @@ export const rule = defineRule({
   severity: 'info',
   remedy:
     'Use an odd number of peers. The additional peer needs no data bricks, but place the arbiters of two-replica volumes on it.',
+  risk: 'This number of storage servers tolerates no more failures than one server fewer would.',
   sources: [
     {
       title: 'Gluster docs, Arbiter volumes and quorum options',

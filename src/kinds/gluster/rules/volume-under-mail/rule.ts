@@ -10,6 +10,7 @@ export const rule = defineRule({
   labSeverity: 'info',
   remedy:
     'Store the spool on DRBD, on a LUN or in virtual machine disk images on the volume, or use Cyrus replication.',
+  risk: 'Mail is slow on GlusterFS, because each message is a small file that takes several round trips to all copies. Block storage, such as DRBD or a SAN, is faster.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations',

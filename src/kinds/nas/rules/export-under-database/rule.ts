@@ -9,6 +9,7 @@ export const rule = defineRule({
   severity: 'warning',
   labSeverity: 'info',
   remedy: 'Store the data on a local filesystem with application-level replication, or on DRBD or a LUN.',
+  risk: 'A database is slower on NFS, and can be damaged if a lock is lost. Block storage, such as DRBD or a SAN, avoids that.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations',

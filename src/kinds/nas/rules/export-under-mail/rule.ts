@@ -10,6 +10,7 @@ export const rule = defineRule({
   labSeverity: 'info',
   remedy:
     'Store the spool and metadata on a local disk, DRBD or a LUN. Use the export only for a few large files, such as backups.',
+  risk: 'The mail server Cyrus needs file locking that NFS does not provide, so mailboxes can be damaged. Block storage, such as DRBD or a SAN, avoids that.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations',

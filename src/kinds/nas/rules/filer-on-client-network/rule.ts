@@ -8,6 +8,7 @@ export const rule = defineRule<NfsHost>({
   title: 'NFS over the client network',
   severity: 'warning',
   remedy: 'Use a dedicated storage network.',
+  risk: 'Storage traffic shares a network with the users. They compete for bandwidth and fail together. A separate network would prevent that.',
   sources: [{ title: 'nfs(5), security considerations' }],
   appliesTo: [Filer, NfsServer],
   check(host, { index }) {

@@ -9,6 +9,7 @@ export const rule = defineRule({
   severity: 'warning',
   labSeverity: 'info',
   remedy: 'Use a dedicated storage network, or set the security flavor to krb5p.',
+  risk: 'Other machines on the same network can read the data in transit, or pose as a client. A separate network, or Kerberos with encryption, would prevent that.',
   sources: [{ title: 'nfs(5), security considerations' }, { title: 'exports(5), sec=' }],
   appliesTo: [Export],
   check(element, { index }) {

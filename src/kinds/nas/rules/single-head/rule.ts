@@ -7,6 +7,7 @@ export const rule = defineRule({
   severity: 'warning',
   labSeverity: 'info',
   remedy: 'Use a filer with two NAS heads and a virtual IP address.',
+  risk: 'The filer has one controller. If that fails, all its clients wait until it is repaired. A second one would take over.',
   sources: [
     {
       title: 'Kolab documentation, deployment on redundant servers',

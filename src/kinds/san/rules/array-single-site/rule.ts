@@ -6,6 +6,7 @@ export const rule = defineRule({
   title: 'Array is not replicated',
   severity: 'info',
   remedy: 'Replicate to a second array, and monitor the replication lag.',
+  risk: 'The data is on one array. If that is lost, it has to be restored from a backup. A second, replicated array would prevent that.',
   sources: [
     { title: 'NetApp ONTAP SnapMirror, synchronous and asynchronous' },
     { title: 'Cyrus IMAP, storage considerations' },

@@ -7,6 +7,7 @@ export const rule = defineRule({
   title: 'iSCSI over the client network',
   severity: 'warning',
   remedy: 'Use dedicated storage networks.',
+  risk: 'Storage traffic shares a network with the users. They compete for bandwidth and fail together. A separate network would prevent that.',
   sources: [{ title: 'NetApp ONTAP SAN configuration: dedicated networks' }],
   appliesTo: [SanSwitch],
   check(fabric, { index }) {

@@ -6,6 +6,7 @@ export const rule = defineRule({
   title: 'Array has no hot spare',
   severity: 'info',
   remedy: 'Provide one hot spare for every 24 disks.',
+  risk: 'After a disk of the array fails, its data is less protected until someone replaces the disk. A spare disk would start the rebuild at once.',
   sources: [{ title: 'md(4), spare disks' }],
   appliesTo: [SanArray],
   check(array) {

@@ -81,7 +81,9 @@ export function pastePart(
     const isHome = ({ path }: ReferenceUse): boolean =>
       rootIds.has(element.id) && path.length === 1 && type?.parents[0] === path[0];
     // Drop the import data: the source lines, their mistakes and the identifiers belong to the original, not the copy.
-    const { imported: _imported, identifiers: _identifiers, ...plain } = element;
+    // A copy of owned hardware has yet to be bought.
+    const original: ElementBase & { readonly procurement?: unknown } = element;
+    const { imported: _imported, identifiers: _identifiers, procurement: _procurement, ...plain } = original;
     const copy = withReferences(
       ids.get(element.id) === element.id ? element : plain,
       referencesIn(element, type?.references ?? []),

@@ -178,7 +178,7 @@ async function sectionsFor(
         ? [
             await optionSection(subjects, [
               paragraph(
-                `This chapter sets ${subjects.length} designs side by side. The others describe only the first.`,
+                `This chapter sets ${subjects.length} designs side by side. The other chapters describe only the first.`,
               ),
             ]),
           ]

@@ -1,16 +1,19 @@
 import { groupBy } from '#core/model/groupBy.ts';
-import { COMPONENTS } from '#core/resilience/assumptions.ts';
 import type { Component, ServiceResilience } from '#core/resilience/report.ts';
 import { mainSubjects } from '#core/resilience/reportRows.ts';
 import { billOfMaterials } from '#engine/resilience/billOfMaterials.ts';
 import { isStandby } from '#engine/resilience/subjects.ts';
 import { worstServiceOf } from '#formats/resilience/downtimeDifferences.ts';
-import { afterTakeover } from '#formats/resilience/figures.ts';
+import { afterTakeover, formatCapacity, formatDuration } from '#formats/resilience/figures.ts';
 import { stackOf } from '#kinds/common/index.ts';
 import { storageOf } from './explainDesign.ts';
 import type { Facts } from './facts.ts';
 import { failureRows, reportedServices } from './failureRows.ts';
+import { nameComponent } from './nameComponents.ts';
 import { survivalOf, type Survival } from './survival.ts';
+
+/** The most components or services that a cell or a sentence names. */
+export const MAX_NAMED = 6;
 
 /** What decides between designs. Each value comes from the function that gives it to the design's own document. */
 export interface Option extends Survival {
@@ -33,9 +36,6 @@ export interface Option extends Survival {
   /** The quantities to buy. */
   readonly hardware: ReadonlyMap<string, number>;
 }
-
-/** Nobody buys these with the hardware. */
-const PLACES = [COMPONENTS.site.label, COMPONENTS.room.label];
 
 /** Designs of one name are numbered. */
 export function optionsOf(all: readonly Facts[]): Option[] {
@@ -64,11 +64,7 @@ export function optionsOf(all: readonly Facts[]): Option[] {
       })),
       usableBytes: usableBytesOf(facts),
       sites: Math.max(1, report.components.filter((one) => one.class === 'site').length),
-      hardware: new Map(
-        billOfMaterials(analysis.index).flatMap(({ item, quantity }) =>
-          PLACES.includes(item) ? [] : [[item, quantity]],
-        ),
-      ),
+      hardware: new Map(billOfMaterials(analysis.index).map(({ item, quantity }) => [item, quantity])),
     };
   });
 }
@@ -80,4 +76,15 @@ function usableBytesOf({ report: { capacity }, analysis: { index, paths } }: Fac
   );
   const sizes = capacity.filter(({ id }) => !below.has(id) && !isStandby(id, index)).map((one) => one.usableBytes);
   return sizes.length === 0 || sizes.includes(null) ? null : sizes.reduce((sum: number, size) => sum + (size ?? 0), 0);
+}
+
+export function formatUsable({ usableBytes, facts: { report, examples } }: Option): string {
+  if (usableBytes === null) return 'not specified';
+  const text = formatCapacity(usableBytes);
+  return report.capacity.map(({ id }) => examples.capacity(text, id)).find((one) => one !== text) ?? text;
+}
+
+/** The longest pause with its cause, which may be a rare one. */
+export function formatPause({ seconds, slowest }: Option): string {
+  return slowest ? `${formatDuration(seconds)} (${nameComponent(slowest)})` : 'none';
 }

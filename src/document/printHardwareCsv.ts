@@ -1,6 +1,6 @@
 import type { Design } from '#core/model/design.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
-import { formatUnits, listHardware } from '#engine/resilience/listHardware.ts';
+import { formatUnits, listPurchases } from '#engine/resilience/listHardware.ts';
 import { printCsv } from '#formats/sheetRow.ts';
 import { HARDWARE_TOPICS } from '#kinds/contract/hardware.ts';
 import { withoutSecrets } from '#secrets/designSecrets.ts';
@@ -10,7 +10,7 @@ import { createExampleMarker } from './markExamples.ts';
 export function printHardwareCsv(engine: EditorEngine, source: Design): string {
   const design = withoutSecrets(source, engine.catalog);
   const { isExample } = createExampleMarker(engine, design);
-  const rows = listHardware(engine.analyze(design).index, (text, elementId, field) =>
+  const rows = listPurchases(engine.analyze(design).index, (text, elementId, field) =>
     isExample(elementId, field) ? `${text} (example)` : text,
   );
   return printCsv([

@@ -3,7 +3,7 @@ import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
-import { formatUnits, listHardware, type HardwareRow } from '#engine/resilience/listHardware.ts';
+import { formatUnits, listPurchases, type HardwareRow } from '#engine/resilience/listHardware.ts';
 import { paragraph, table, type Block } from '#formats/document.ts';
 import { formatCapacity, formatDuration } from '#formats/resilience/figures.ts';
 import { hostTable, type TableCell } from '#hosts/hostTable.ts';
@@ -89,7 +89,7 @@ export function hardwareBlocks({ analysis: { index }, report, examples }: Facts)
     ...alike[0].figures,
   ]);
   return [
-    ...purchaseBlocks(listHardware(index, examples.value)),
+    ...purchaseBlocks(listPurchases(index, examples.value)),
     ...filledTable(['Storage', 'Raw', 'Usable', 'Time to refill a replaced disk'], rows, 'Capacity'),
   ];
 }

@@ -41,6 +41,8 @@ export interface Survival {
   readonly survived: readonly Component[];
   /** The longest pause that one of those causes. */
   readonly seconds: number;
+  /** The first of those that cause it. */
+  readonly slowest: Component | undefined;
   /** Each of them stops a service. */
   readonly fatal: readonly Component[];
   /** Those of them that cause a split brain, and those after which an operator can switch to a standby. */
@@ -67,14 +69,16 @@ export function survivalOf(facts: Facts): Survival {
       failures.get(id)?.some(test) === true;
   const stops = causes(({ status }) => isOutage(status));
   const [fatal, survived] = [components.filter(stops), components.filter((one) => !stops(one))];
+  const pauseOf = ({ id }: Component): number =>
+    (failures.get(id) ?? []).reduce((most, one) => Math.max(most, one.interruptionSeconds ?? 0), 0);
+  const [slowest] = survived.filter(pauseOf).sort((a, b) => pauseOf(b) - pauseOf(a));
   return {
     sorts: [...groupBy(components, sortOf)].flatMap(([sort, alike]) =>
       sort === null || alike.some(stops) ? [] : sort,
     ),
     survived,
-    seconds: survived
-      .flatMap(({ id }) => failures.get(id) ?? [])
-      .reduce((most, one) => Math.max(most, one.interruptionSeconds ?? 0), 0),
+    seconds: slowest ? pauseOf(slowest) : 0,
+    slowest,
     fatal,
     splitting: fatal.filter(causes(({ status }) => status === 'split-brain')),
     switchable: fatal.filter(causes(({ takeoverSeconds }) => takeoverSeconds !== undefined)),

@@ -20,7 +20,10 @@ test('quorate analyze prints one design in each format, and compares several', a
     /<img src="data:image\/svg[^]*>What to provide<\/h2>[^]*>Risks and assumptions<\/h2>[^]*>Minimal cut sets<\/h3>/,
   );
   expect((await quorate('analyze a.json b.json --order 1')).out).toMatch(
-    /^IMAP: downtime per year +[\d.]+ min +[\d.]+ min$/m,
+    /^Downtime per year +[\d.]+ min +[\d.]+ min$/m,
+  );
+  expect((await quorate('analyze a.json b.json --order 1 --format html')).out).toMatch(
+    />Options<\/h2>[^]*Downtime per year[^]*(<img src="data:image\/svg[^]*){2}Gains:/,
   );
   for (const args of ['a.json --order 4', 'a.json b.json --format open-psa', 'missing.json', 'a.json -o a.json']) {
     expect(await quorate(`analyze ${args}`)).toMatchObject({ status: 2, out: '' });

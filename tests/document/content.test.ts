@@ -125,7 +125,6 @@ test('the tables have the hosts with their sites, and the hardware', async () =>
         '1 data disk of 500 GiB†, 1 OS disk of 20 GiB†, 3 network ports, BMC with IPMI, hardware watchdog',
       ],
       ['Server', '1', 'witness (East)', '1 OS disk of 20 GiB†, 2 network ports'],
-      ['Site', '3', 'North, South and East', ''],
     ]),
   );
 });

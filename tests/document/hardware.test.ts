@@ -9,6 +9,7 @@ import { parseSheet } from '#formats/parseSheet.ts';
 import { bundle, plan, writeHardwareList } from '../../src/api/index.ts';
 import { change, type Changes } from '../rules/designs.ts';
 import { designOf } from '../support/designOf.ts';
+import { startEditor } from '../support/editor.ts';
 
 const PAIR = 'drbd-single-primary';
 const OWNED = { procurement: 'owned' } as const;
@@ -156,4 +157,19 @@ test('the CSV file has the rows of the table, in which text stays text', () => {
   });
   expect(text).toContain(`\r\n"Server",1,"'=1+1,""x"";'@y ",1,"bob",`);
   expect(writeHardwareList(design)).toBe(text);
+});
+
+test('a copy of an owned server has to be bought', () => {
+  const editor = startEditor(pair({ 'server-alice': OWNED, 'server-bob': OWNED }));
+  editor.duplicate('bob');
+  expect(totalsOf(editor.design)['Server']).toBe(1);
+});
+
+test('a site is not bought, and its racks are owned with it', () => {
+  const place = (id, scale, more) => ({ id, type: 'site', name: id, order: 99, scale, ...more });
+  const totalsWith = (more) =>
+    totalsOf(putElements(designOf(PAIR), [place('north', 'site', more), place('r1', 'rack', { siteId: 'north' })]));
+  expect(totalsWith({})).toMatchObject({ Rack: 1 });
+  expect(totalsWith({})).not.toHaveProperty('Site');
+  expect(totalsWith(OWNED)).not.toHaveProperty('Rack');
 });

@@ -8,7 +8,7 @@ import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience
 import { figureOf } from '../../src/figures/figure.ts';
 import { figuresOf } from '../../src/formats/printers/parts.ts';
 import { printFigureDirective } from '../../src/formats/restructuredText.ts';
-import { Network } from '../../src/kinds/common/index.ts';
+import { Network, Site } from '../../src/kinds/common/index.ts';
 import { change, extend } from '../rules/designs.ts';
 import { converted } from '../support/converted.ts';
 import { designOf } from '../support/designOf.ts';
@@ -36,7 +36,7 @@ describe('the chapter on options', () => {
       const cell = (label) => rows.find(([text]) => text.includes(label))[at + 1];
       expect(textOf(own, 'Summary')).toMatch(
         new RegExp(
-          `any one ${cell('Survives')}.*pause is ${cell('RTO')}\\.[^]*downtime: ${cell('per year')} per.*it is ${cell('site loss')}\\.`,
+          `any one ${cell('Survives')}.*pause is ${cell('RTO').split(' (')[0]}\\.[^]*downtime: ${cell('per year')} per.*it is ${cell('site loss')}\\.`,
         ),
       );
       expect(rowsOf(own, 'Capacity').flat()).toContain(cell('Usable'));
@@ -54,6 +54,32 @@ describe('the chapter on options', () => {
     const report = quick(pair);
     const text = textOf({ sections: [{ title: '', blocks: comparisonOf([pair, pair], [report, report]) }] });
     expect(text).toMatch(/Gains: None in these figures\.\nCosts: None in these figures\.$/);
+  });
+
+  const tradeOffs = (...designs) =>
+    textOf({ sections: [{ title: '', blocks: comparisonOf(designs, designs.map(quick)) }] }).replace(
+      /^[^]*(?=Gains:)/,
+      '',
+    );
+
+  test.each(['site', 'room', 'rack'])('finds no gain in leaving out a %s', (scale) => {
+    const placed = change(
+      extend(
+        () => pair,
+        (build) => void build.add(Site, 'place', 'Hamburg', { scale }),
+      ),
+      { 'server-alice': { siteId: 'place' }, 'server-bob': { siteId: 'place' } },
+    )();
+    for (const text of [tradeOffs(placed, pair), tradeOffs(pair, placed)])
+      expect(text).not.toMatch(/(failure of|through) Hamburg|bought|\brisks?\b/);
+    expect(tradeOffs(placed, pair)).toMatch(/^Gains: (None|It specifies no r\w+s, so it can look better)/);
+  });
+
+  test('counts a bond only as a gain', () => {
+    const text = tradeOffs(pair, change(() => pair, { 'address-alice-client': { linkType: 'bond' } })());
+    expect(text).toMatch(
+      /Gains: .*redundant hardware against a failure in client link of alice.*\nCosts: More has to be bought/,
+    );
   });
 
   test('takes at most three further designs', async () => {

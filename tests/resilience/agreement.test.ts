@@ -110,6 +110,6 @@ describe('the cases of agreement', () => {
     expect(textIn(document, 'Summary')).toMatch(
       /site, it is 200 min.*switches to the standby.* \(59 min with site loss\)/,
     );
-    expect(textIn(document)).not.toContain('Spread the nodes');
+    expect(textIn(document)).not.toContain('takes nodes in two');
   });
 });

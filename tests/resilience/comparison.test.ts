@@ -42,7 +42,7 @@ test.each([
   expect(first).toBeLessThan(second! / 2);
   const text = compared([twoSites, other], reports);
   expect(text).toMatch(/Downtime with site loss \| 72 min \| 2\d0 min/);
-  expect(text).toMatch(/Costs:.* With site loss, its downtime is 2\d0 min, against 72 min/);
+  expect(text).toMatch(/Costs:.* With site loss, its downtime is 2\d0 min per year, against 72 min/);
 });
 
 test('a comparison names the failure domains that only some of the designs specify', () => {

@@ -14,7 +14,8 @@ export interface Risk {
   readonly remedy: string;
 }
 
-const spread = (place: string): string => `Spread the nodes over two ${place}, with a witness in a third.`;
+const spread = (place: string): string =>
+  `A failover takes nodes in two ${place}, a witness in a third, and fencing that works without the lost one, as SBD does.`;
 
 /** The advice for a single point of failure, by component class. */
 export const REMEDIES: Readonly<Record<ComponentClass, string>> = {
@@ -30,7 +31,7 @@ export const REMEDIES: Readonly<Record<ComponentClass, string>> = {
   enclosure: 'Put the replicas in separate enclosures.',
   rack: spread('racks'),
   room: spread('rooms'),
-  site: `${spread('sites')} Fencing must work without the lost site, as SBD does.`,
+  site: spread('sites'),
   siteLink: 'Connect the sites over independent routes, and put a witness in a third site.',
   array: 'Replicate the data to a second storage system.',
   controller: 'Add a second controller or filer head.',

@@ -1,12 +1,12 @@
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { groupBy } from '#core/model/groupBy.ts';
-import { listHardware, type HardwareRow, type HardwareUnit, type Material } from './listHardware.ts';
+import { listHardware, listPurchases, type HardwareRow, type HardwareUnit, type Material } from './listHardware.ts';
 
 export type { Material };
 
 /** The totals of what must be bought. What is already owned is left out. */
 export function billOfMaterials(index: DesignIndex): readonly Material[] {
-  return totalsOf(listHardware(index), ({ isOwned }) => !isOwned);
+  return totalsOf(listPurchases(index), ({ isOwned }) => !isOwned);
 }
 
 /** What the second design needs beyond the first, whoever owns it: "2 × Switch". A specified device does not replace an implied one. */

@@ -1,13 +1,13 @@
 import { formatFieldValue } from '#core/edits/formatFieldValue.ts';
 import { indexDesign, type DesignIndex } from '#core/model/designIndex.ts';
-import type { ElementBase, ElementId } from '#core/model/element.ts';
+import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
 import { metadataOf } from '#core/model/field.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { printSize } from '#core/model/size.ts';
 import { hasPlaceholder } from '#core/model/unknownFields.ts';
 import { joinFirstNames } from '#core/rules/formatNames.ts';
-import { FailureDomain, formatBytes, formatSpeed, isOwned, locationsOf } from '#kinds/common/index.ts';
+import { FailureDomain, formatBytes, formatSpeed, isOwned, locationsOf, Site } from '#kinds/common/index.ts';
 import {
   HARDWARE_ITEMS,
   HARDWARE_TOPICS,
@@ -182,7 +182,14 @@ function rowOf(
   const isImplied = index.get(element.id) === undefined;
   return {
     item,
-    units: [{ name, site: site === element ? undefined : site?.name, isOwned: isOwned(element), isImplied }],
+    units: [
+      {
+        name,
+        site: site === element ? undefined : site?.name,
+        isOwned: isOwned(element) || isInOwnedPlace(element, index),
+        isImplied,
+      },
+    ],
     specification: Object.fromEntries(TOPICS.map((topic) => [topic, phrasesOf(topic)])) as Record<
       HardwareTopic,
       string[]
@@ -195,6 +202,16 @@ function rowOf(
       ...(item === 'Virtual machine' ? [] : features.flatMap(({ material }) => material ?? [])),
     ],
   };
+}
+
+/** A rack is owned with the room or site around it, unless it says otherwise. */
+function isInOwnedPlace(element: ElementBase, index: DesignIndex): boolean {
+  return isA(Site, element) && element.procurement === undefined && locationsOf(element, index).some(isOwned);
+}
+
+/** The rows that a buyer orders. Sites and rooms are not among them. */
+export function listPurchases(index: DesignIndex, mark?: MarkValue): readonly HardwareRow[] {
+  return listHardware(index, mark).filter(({ item }) => item !== 'Site' && item !== 'Room');
 }
 
 function phraseOf({ noun, text = '' }: Feature, count: number): string {

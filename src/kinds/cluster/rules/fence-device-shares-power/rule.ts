@@ -17,6 +17,7 @@ export const rule = definePacemakerRule({
   severity: 'warning',
   remedy:
     'Add SBD as an additional fencing level, with a third vote or a disk in a third location, so that the watchdog guarantees that a lost server has stopped. If only a power feed is shared, you can instead use outlets on two feeds in the same level.',
+  risk: 'The device that switches a server off can fail together with it, such as with its rack. No other server then takes over what ran on it, until an operator confirms that it is off. Fencing by watchdog (SBD), with a third vote, would prevent that.',
   sources: [
     {
       title: 'Clusters from Scratch, fencing',

@@ -20,7 +20,7 @@ export const Site = defineElement(
       options: { site: 'Site', room: 'Room', rack: 'Rack' },
     }),
     siteId: field(ref('site', 'clear').optional(), { label: 'Located in' }),
-    procurement: procurementField(),
+    procurement: procurementField({ help: 'Applies to a rack, or to the racks in a room or site.' }),
   },
 );
 export type Site = ElementOf<typeof Site>;

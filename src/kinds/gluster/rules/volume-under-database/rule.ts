@@ -9,7 +9,7 @@ export const rule = defineRule({
   severity: 'warning',
   labSeverity: 'info',
   remedy: 'Store the data on a local filesystem with application-level replication, or on DRBD.',
-  risk: 'A database is slow on GlusterFS, because each commit waits for all copies, and its files can become inconsistent. Block storage, such as DRBD or a SAN, avoids that.',
+  risk: 'A database is slow on GlusterFS, and each server caches its files separately, so they can become inconsistent. Block storage, such as DRBD or a SAN, avoids that.',
   sources: [
     {
       title: 'Cyrus IMAP, storage considerations',

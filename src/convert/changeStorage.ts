@@ -1,13 +1,16 @@
 import { putElements, removeElements, type NewId } from '#core/edits/edit.ts';
 import { buildEdit } from '#core/edits/editBuilder.ts';
-import { withExamples } from '#core/edits/valueOrigins.ts';
+import { markEntered, valueOriginOf, withExamples } from '#core/edits/valueOrigins.ts';
 import { ancestorsOf } from '#core/model/ancestorsOf.ts';
 import type { Design } from '#core/model/design.ts';
 import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
+import { metadataOf } from '#core/model/field.ts';
+import { fieldValue } from '#core/model/fieldValue.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import { isBlocking } from '#core/rules/runRules.ts';
+import { setLayersShown } from '#diagram/model/setLayers.ts';
 import type { Engine } from '#engine/addRules.ts';
 import {
   Disk,
@@ -20,8 +23,10 @@ import {
   locatedPartsOf,
   openNetworks,
   Address,
+  stackOf,
   type Located,
 } from '#kinds/common/index.ts';
+import type { EditState } from '#kinds/contract/kind.ts';
 import { BuildError, createBuilder, type Builder } from '#templates/builder.ts';
 import type { StorageType } from '#templates/wizards/storageType.ts';
 import { isOfType, dataSetsAt, type DataSet } from './dataSets.ts';
@@ -81,12 +86,28 @@ export function changeStorage(
     return fail(['This would cause an error:', error.message, step].filter(Boolean).join(' '));
   }
   const added = Object.values(fixed.elements).filter(({ id }) => !index.get(id));
-  return succeed(
-    putElements(
-      fixed,
-      added.map((element) => withExamples(engine.catalog, element)),
-    ),
+  const marked = putElements(
+    fixed,
+    added.map((element) => withExamples(engine.catalog, element)),
   );
+  const sizes = new Set(sets.flatMap((data) => (hasExampleSize(data, before) ? [] : (data.size ?? []))));
+  const sized = added.filter((element) => sizes.has(Number(fieldValue(element, 'size'))));
+  const converted = markEntered(
+    engine.catalog,
+    marked,
+    sized.map(({ id }) => ({ elementId: id, field: 'size' })),
+  );
+  // Nothing else in a figure connects the servers to storage that they mount over the network.
+  const isRemote = sets.some((data) => type.fsType(data) === undefined);
+  return succeed(isRemote ? setLayersShown(converted, ['mounts'], true) : converted);
+}
+
+function hasExampleSize({ source }: DataSet, { index, paths }: EditState): boolean {
+  return stackOf([source.id], paths).some((layer) => {
+    const schema = index.catalog.get(layer.type)?.fields['size'];
+    const note = schema && metadataOf(schema);
+    return note !== undefined && ['example', 'unknown'].includes(valueOriginOf(layer, 'size', note) ?? '');
+  });
 }
 
 function joinOneCluster(engine: Engine, builder: Builder, { serverIds }: DataSet): void {

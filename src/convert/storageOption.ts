@@ -2,13 +2,13 @@ import { putElements } from '#core/edits/edit.ts';
 import { withPatch, withViews } from '#core/edits/patchView.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import { titleWithSuffix, waiverKey, type Design, type View } from '#core/model/design.ts';
-import { isA, type ElementBase } from '#core/model/element.ts';
+import type { ElementBase } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { viewsOf } from '#core/model/views.ts';
 import { succeed, type Result } from '#core/result.ts';
 import { joinNames } from '#core/rules/formatNames.ts';
 import type { Engine } from '#engine/addRules.ts';
-import { Mount, Network } from '#kinds/common/index.ts';
+import { Mount } from '#kinds/common/index.ts';
 import { changeStorage, type StorageChange } from './changeStorage.ts';
 import { dataSetsAt, isOfType } from './dataSets.ts';
 
@@ -38,16 +38,9 @@ export function storageOption(engine: Engine, before: Design, change: StorageCha
   const isOutdated = outdatedTest(before, after);
   const { index, findings } = engine.analyze(result.value);
   const used = new Set(findings.map(({ ruleId, elementId }) => waiverKey(ruleId, elementId)));
-  const hasDrbd = index.elements.some(({ type }) => type === 'drbd-resource');
-  let rings = index.all(Network).filter(({ purpose }) => purpose === 'cluster').length;
   const elements = index.elements.map((element): ElementBase => {
     const { note: own, ...bare } = element;
     const one = isOutdated(own) ? bare : element;
-    // A replication network only stays if it is also a Corosync ring.
-    if (!hasDrbd && isA(Network, one) && one.purpose === 'replication') {
-      rings += 1;
-      return { ...one, purpose: 'cluster', name: isOutdated(one.name) ? `ring-${rings}` : one.name } as Network;
-    }
     if (!LABELED.test(one.type) || !isOutdated(one.name)) return one;
     const plain = fieldValue(one, 'hostName') ?? fieldValue(one, 'clusterName');
     return { ...one, name: typeof plain === 'string' ? plain : '' };

@@ -430,6 +430,26 @@ describe('an option', () => {
     expect(optionOf({ ...designOf('drbd-single-primary'), title }, to).title).toBe(expected);
   });
 
+  test.each(['san', 'nas', 'glusterfs'])(
+    'on %s has the findings of the preview, and the size that was entered',
+    (to) => {
+      const plain = designOf('postgresql-drbd');
+      const disks = elementsOf(plain, 'disk').filter(({ purpose }) => purpose === 'data');
+      const design = changed('postgresql-drbd', Object.fromEntries(disks.map(({ id }) => [id, { size: 2e12 }])));
+      const rulesOf = (one) => engine.analyze(one).findings.map(({ ruleId }) => ruleId);
+      const option = optionOf(design, to);
+      expect(rulesOf(option)).toEqual(rulesOf(convertAt(design, elementsOf(design, 'cluster')[0].id, to).value));
+      const originsIn = (one, size) =>
+        new Set(Object.values(one.elements).flatMap((part) => (part.size === size ? part.valueOrigins.size : [])));
+      expect(originsIn(option, 2e12)).toEqual(new Set(['entered']));
+      expect(originsIn(optionOf(plain, to), disks[0].size)).toEqual(new Set([`example:${disks[0].size}`]));
+    },
+  );
+
+  test('shows the mounts that connect its servers to GlusterFS', () => {
+    expect(optionOf(designOf('drbd-single-primary'), 'glusterfs').view.hiddenLayers).not.toContain('mounts');
+  });
+
   test('names the path if other data stays', () => {
     expect(optionOf(designOf('groupware'), 'san', 'mount-alice-srv-mail').title).toBe('Kolab with /srv/mail on SAN');
   });
@@ -447,7 +467,6 @@ describe('an option', () => {
     expect(fieldsOf(option, 'server', 'note').flat()).toEqual([undefined, 'Leased.']);
     expect(option.view.appearance).toEqual({ 'server-alice': PURPLE, 'server-bob': { label: 'Old one' } });
     expect(option.views).toEqual(design.views);
-    expect(fieldsOf(option, 'network', 'name', 'purpose').flat()).not.toContain('replication');
     expect(optionOf(design, 'san')).toEqual(option);
   });
 });

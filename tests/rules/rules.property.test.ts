@@ -115,6 +115,11 @@ test(
 test(
   'what is found depends neither on sibling order nor on the order in the file',
   async () => {
+    // Namesakes that differ in nothing else are numbered in the order of the outline.
+    const withoutNumbers = (design) =>
+      formatFindings(design)
+        .map((one) => one.replace(/\(no\. \d+\)/g, '(no.)'))
+        .sort();
     const shuffled = clearDesign.chain((design) =>
       fc
         .shuffledSubarray(Object.keys(design.elements), { minLength: Object.keys(design.elements).length })
@@ -128,7 +133,7 @@ test(
     );
     await fc.assert(
       fc.property(shuffled, ([design, other]) => {
-        expect(formatFindings(other)).toEqual(formatFindings(design));
+        expect(withoutNumbers(other)).toEqual(withoutNumbers(design));
       }),
       RUNS,
     );

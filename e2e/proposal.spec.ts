@@ -41,10 +41,11 @@ test('a pair becomes a Word file with two options and a recommendation in at mos
   expect(text).toMatch(/DRBD, single-primarySAN optionGlusterFS option.*We recommend the DRBD pair:/);
   await workbench.expectAccessible();
   await page.keyboard.press('Escape');
+  await workbench.reloadInFullRun();
 
   await page.getByRole('button', { name: 'File', exact: true }).click();
   await page.getByRole('menuitem', { name: /^Compare designs/ }).click();
-  await dialog.getByRole('checkbox', { name: /SAN/ }).check();
+  await dialog.getByRole('checkbox', { name: /GlusterFS/ }).uncheck();
   await expect(
     preview
       .getByRole('row', { name: /^Is stopped by/ })

@@ -10,14 +10,15 @@ import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { DocumentLayout, DocumentStatus } from './DocumentLayout.tsx';
 import { DocumentPreview } from './DocumentPreview.tsx';
-import { OptionPicker, useChosen, useDocumentOptions, type Choice } from './OptionPicker.tsx';
+import { OptionPicker, useChosen, useDocumentChoices } from './OptionPicker.tsx';
 import { useAnalyzed, useChapters } from './useChapters.ts';
 
 /** Sets the open design beside templates, saved designs or files. It shows the document's chapter on options. */
 export function CompareDialog({ onClose }: { readonly onClose: () => void }) {
   const design = useEditor((state) => state.history.present);
-  const designId = useEditor((state) => state.designId);
-  const [choices, setChoices] = useState<readonly Choice[]>([]);
+  const [inDocument, setInDocument] = useDocumentChoices();
+  // A comparison gets into the document only on request.
+  const [choices, setChoices] = useState(inDocument);
   const options = useChosen(choices);
   const { input, pending } = useAnalyzed(design, options);
   const live = useChapters(buildComparison, input);
@@ -49,7 +50,7 @@ export function CompareDialog({ onClose }: { readonly onClose: () => void }) {
           look="accent"
           disabled={options.length === 0}
           onClick={() => {
-            useDocumentOptions.setState({ [designId]: choices });
+            setInDocument(choices);
             openDialog({ name: 'document' });
           }}
         >

@@ -14,11 +14,9 @@ import { DocumentLayout, DocumentStatus, Progress } from './DocumentLayout.tsx';
 import { DocumentPreview } from './DocumentPreview.tsx';
 import { downloadDocument } from './downloadDocument.ts';
 import { FindingFields } from './FindingFields.tsx';
-import { OptionPicker, useChosen, useDocumentOptions, type Choice } from './OptionPicker.tsx';
+import { OptionPicker, useChosen, useDocumentChoices } from './OptionPicker.tsx';
 import { SectionFields } from './SectionFields.tsx';
 import { useDocument } from './useDocument.ts';
-
-const NO_CHOICES: readonly Choice[] = [];
 
 const FORMAT_NAMES: Readonly<Record<DocumentFormat, string>> = {
   docx: 'Word',
@@ -41,8 +39,7 @@ export function DocumentDialog({
   readonly onClose: () => void;
 }) {
   const design = useEditor((state) => state.history.present);
-  const designId = useEditor((state) => state.designId);
-  const choices = useDocumentOptions((all) => all[designId] ?? NO_CHOICES);
+  const [choices, setChoices] = useDocumentChoices();
   const options = useChosen(choices);
   const events = useEditor((state) => (isHealthy ? NO_EVENTS : state.events));
   const [showsChanges, setShowsChanges] = useState(false);
@@ -90,7 +87,7 @@ export function DocumentDialog({
         }
       >
         <DocumentFields settings={design.document} />
-        <OptionPicker choices={choices} onChange={(next) => useDocumentOptions.setState({ [designId]: next })} />
+        <OptionPicker choices={choices} onChange={setChoices} />
         <SectionFields settings={design.document} hasOptions={options.length > 0} />
         <div>
           <CheckRow

@@ -5,6 +5,7 @@ import { engine } from '#engine/editorEngine.ts';
 import { readDesignInput } from '#import/readInput.ts';
 import { decodeBlob } from '#platform/decodeFile.ts';
 import { newId } from '#platform/newId.ts';
+import { readStoredText, savePreference } from '#platform/persistence/preferences.ts';
 import { productionExamples } from '#templates/production/index.ts';
 import { withAppDefaults } from '../../state/appDefaults.ts';
 import { refreshDesignList, useDesignList } from '../../state/designList.ts';
@@ -22,8 +23,22 @@ export interface Choice {
   readonly design?: Design;
 }
 
-/** The options in the document of each design, until the page is closed. */
-export const useDocumentOptions = createStore<Readonly<Record<string, readonly Choice[]>>>(() => ({}));
+const useDocumentOptions = createStore<Readonly<Record<string, readonly Choice[]>>>(() => ({}));
+const keyOf = (designId: string): string => `quorate-options-${designId}`;
+
+/** The options in the document of the open design, and a function that sets them. The browser remembers those that are saved designs. */
+export function useDocumentChoices(): readonly [readonly Choice[], (choices: readonly Choice[]) => void] {
+  const designId = useEditor((state) => state.designId);
+  const stored = useMemo(() => (readStoredText(keyOf(designId))?.split(' ') ?? []).map((id) => ({ id })), [designId]);
+  const choices = useDocumentOptions((all) => all[designId]) ?? stored;
+  return [
+    choices,
+    (next) => {
+      useDocumentOptions.setState({ [designId]: next });
+      savePreference(keyOf(designId), next.flatMap(({ id, design }) => (design ? [] : id)).join(' '));
+    },
+  ];
+}
 
 /** The choices with their designs as they are now. A design that was deleted is left out. */
 export function useChosen(choices: readonly Choice[]): readonly Required<Choice>[] {

@@ -13,14 +13,8 @@ const OpenDialog = lazyWithPreload(() =>
 const ConfigPreviewDialog = lazyWithPreload(() =>
   import('../features/import/ConfigPreviewDialog.tsx').then((module) => module.ConfigPreviewDialog),
 );
-const DiffDialog = lazyWithPreload(() =>
-  import('../features/differences/DiffDialog.tsx').then((module) => module.DiffDialog),
-);
 const WizardDialog = lazyWithPreload(() =>
   import('../features/wizards/WizardDialog.tsx').then((module) => module.WizardDialog),
-);
-const ChangeStorageDialog = lazyWithPreload(() =>
-  import('../features/wizards/ChangeStorageDialog.tsx').then((module) => module.ChangeStorageDialog),
 );
 const HostsDialog = lazyWithPreload(() =>
   import('../features/hosts/HostsDialog.tsx').then((module) => module.HostsDialog),
@@ -34,12 +28,7 @@ const ProblemsDialog = lazyWithPreload(() =>
 const ExportDialog = lazyWithPreload(() =>
   import('../features/export/ExportDialog.tsx').then((module) => module.ExportDialog),
 );
-const DocumentDialog = lazyWithPreload(() =>
-  import('../features/document/DocumentDialog.tsx').then((module) => module.DocumentDialog),
-);
-const CompareDialog = lazyWithPreload(() =>
-  import('../features/document/CompareDialog.tsx').then((module) => module.CompareDialog),
-);
+const OptionDialogs = lazyWithPreload(() => import('./OptionDialogs.tsx').then((module) => module.OptionDialogs));
 const VersionsDialog = lazyWithPreload(() =>
   import('../features/saved-designs/VersionsDialog.tsx').then((module) => module.VersionsDialog),
 );
@@ -86,11 +75,10 @@ export function Dialogs() {
     case 'export':
       return <ExportDialog at={dialog.at} onClose={closeDialog} />;
     case 'document':
-      return (
-        <DocumentDialog prints={dialog.prints === true} isHealthy={dialog.isHealthy === true} onClose={closeDialog} />
-      );
     case 'compare':
-      return <CompareDialog onClose={closeDialog} />;
+    case 'diff':
+    case 'change-storage':
+      return <OptionDialogs dialog={dialog} onClose={closeDialog} />;
     case 'view':
       return <ViewDialog isNew={dialog.isNew} onClose={closeDialog} />;
     case 'look':
@@ -101,12 +89,8 @@ export function Dialogs() {
       return <OpenDialog purpose={dialog.name} onClose={closeDialog} />;
     case 'config-preview':
       return <ConfigPreviewDialog source={dialog.source} result={dialog.result} onClose={closeDialog} />;
-    case 'diff':
-      return <DiffDialog onClose={closeDialog} />;
     case 'wizard':
       return <WizardDialog target={dialog.target} onClose={closeDialog} />;
-    case 'change-storage':
-      return <ChangeStorageDialog elementId={dialog.elementId} onClose={closeDialog} />;
     case 'hosts':
       return <HostsDialog cellKey={dialog.cellKey} onClose={closeDialog} />;
     case 'bundle':

@@ -13,6 +13,7 @@ const SLOW = 60_000;
 
 /** Errors that make it ambiguous which of two elements applies; other findings then depend on sibling order. */
 const AMBIGUOUS = [
+  'cluster/server-in-two-clusters',
   'common/filesystem-moves-apart',
   'common/mount-path-duplicate',
   'drbd/replicas-on-one-server',

@@ -21,11 +21,13 @@ export const rule = defineRule({
     if (!software) return [];
     const mount = dataMountOf(service, service.serverId, index);
     const needs = [mount?.sourceId ?? [], rawStorageOf(service)].flat().flatMap((id) => paths.needs(id));
-    const exclusive = managed.find(
-      ({ id, form }) =>
-        needs.some(({ managedId }) => managedId === id) &&
-        (form.type === 'promotable' ? form.promotedMax === 1 : form.type !== 'clone'),
-    );
+    const [exclusive] = managed
+      .filter(
+        ({ id, form }) =>
+          needs.some(({ managedId }) => managedId === id) &&
+          (form.type === 'promotable' ? form.promotedMax === 1 : form.type !== 'clone'),
+      )
+      .toSorted((a, b) => a.title.localeCompare(b.title, 'en'));
     const title =
       exclusive?.title.replace(/^Volume group/, 'the volume group') ??
       (mount && isFloating(mount) ? mount.path : undefined);

@@ -20,13 +20,14 @@ test('a pair becomes a Word file with two options and a recommendation in at mos
   await dialog.getByRole('button', { name: 'Close' }).first().click();
   await workbench.openDocument();
   for (const name of [/SAN/, /GlusterFS/]) await dialog.getByRole('checkbox', { name }).check();
+  const preview = workbench.documentPreview();
+  await expect(preview.getByRole('heading', { name: 'GlusterFS option' })).toBeVisible();
   await press('Add a section');
   await page.keyboard.insertText('Recommendation');
   await dialog.getByLabel('Text', { exact: true }).click();
   await page.keyboard.insertText(
     'We recommend **the DRBD pair**:\n\n- It has the least hardware.\n- See [the guide](https://example.org/guide). <b>x</b>',
   );
-  const preview = workbench.documentPreview();
   await expect(preview.getByRole('heading', { level: 2 })).toContainText([
     'Summary',
     'Options',

@@ -4,6 +4,7 @@ import { groupBy } from '#core/model/groupBy.ts';
 import type { Component, ServiceResilience, SingleFailure } from '#core/resilience/report.ts';
 import { isOutage } from '#core/resilience/serviceStatus.ts';
 import { eventOfComponent } from '#core/simulation/isolations.ts';
+import { Network } from '#kinds/common/index.ts';
 import type { Facts } from './facts.ts';
 import { isReported, reportedServices } from './failureRows.ts';
 
@@ -72,9 +73,15 @@ export function survivalOf(facts: Facts): Survival {
   const pauseOf = ({ id }: Component): number =>
     (failures.get(id) ?? []).reduce((most, one) => Math.max(most, one.interruptionSeconds ?? 0), 0);
   const [slowest] = survived.filter(pauseOf).sort((a, b) => pauseOf(b) - pauseOf(a));
+  // A network that specifies no switches still has one. One that does specify them has no class.
+  const networks = fatal.filter(({ id }) => healthy.index.find(Network, id) !== undefined);
+  const isFatal = (sort: string): boolean =>
+    sort === SORTS.switch
+      ? fatal.some((one) => one.class === 'network')
+      : sort === SORTS.network && networks.length > 0;
   return {
     sorts: [...groupBy(components, sortOf)].flatMap(([sort, alike]) =>
-      sort === null || alike.some(stops) ? [] : sort,
+      sort === null || alike.some(stops) || isFatal(sort) ? [] : sort,
     ),
     survived,
     seconds: slowest ? pauseOf(slowest) : 0,

@@ -123,6 +123,8 @@ describe('each statement has one source', () => {
   test('a fencing disk is no data, storage is no service, and a risk is worded for the customer', async () => {
     const document = await written(caseDesign('../released/987a0380/drawn-suse-ha-nfs'));
     expect(textOf(document, 'Summary')).toContain('The data is on disks that DRBD mirrors between servers.');
+    // The client network has one switch, although the design specifies only those of the SAN.
+    expect(textOf(document, 'Summary')).not.toMatch(/It survives[^.]*switch/);
     expect(textOf(document)).toContain('SBD is a disk for fencing');
     expect(rowsOf(document, 'Capacity').flat()).not.toContain('SBD');
     expect(rowsOf(document, 'Estimates').map(([name]) => name)).toContain('unused DRBD volume r1/0');

@@ -191,8 +191,14 @@ function captionAsDocx(block: NumberedBlock & { readonly caption?: string }): Pa
 
 function tableAsDocx(rows: readonly (readonly string[])[], page: Page): Table {
   const widths = columnWidths(rows, page).map(twips);
-  const cell = (text: string, style: string): TableCell =>
-    new TableCell({ children: [new Paragraph({ style, children: runsOf({ text }) })] });
+  // No page has only the first or the last row of a table.
+  const cell = (text: string, at: number): TableCell => {
+    const isKept = at > 0 && at < rows.length - 1 && (at === 1 || at === rows.length - 2);
+    const style = at === 0 ? 'TableHeading' : 'TableText';
+    return new TableCell({
+      children: [new Paragraph({ style, children: runsOf({ text }), ...(isKept && { keepNext: true }) })],
+    });
+  };
   return new Table({
     style: 'TableGrid',
     tableLook: { firstRow: true, noHBand: true, noVBand: true },
@@ -204,7 +210,7 @@ function tableAsDocx(rows: readonly (readonly string[])[], page: Page): Table {
         new TableRow({
           cantSplit: row.every((text, column) => countLines(text, widths[column] ?? 1) <= MAX_UNSPLIT_LINES),
           ...(at === 0 && { tableHeader: true }),
-          children: row.map((text) => cell(text, at === 0 ? 'TableHeading' : 'TableText')),
+          children: row.map((text) => cell(text, at)),
         }),
     ),
   });

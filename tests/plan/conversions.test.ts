@@ -14,7 +14,8 @@ import { planOf, reloaded } from './planning.ts';
 import { inOrder } from './repairs.ts';
 
 /** The refusals that a conversion may get. Each says how to get a plan. */
-const WAY_AROUND = /cannot become \w+\. Create a filesystem on new storage and make it the source of the mount\./;
+const WAY_AROUND =
+  /cannot become \w+\. Create a filesystem on new storage and make it the source of the mount\.|remove the cluster in a second plan\./;
 
 /** On Debian 13, DRBD has a wrapper for its fence handler. */
 const CASES = [...engine.templates, ...productionExamples].flatMap(({ id }) =>
@@ -25,6 +26,7 @@ const SAMPLED = new Set(
   [
     ['postgresql-drbd', 'debian-13', 'drbd-dual-primary'],
     ['drbd-dual-primary', 'debian-13', 'san'],
+    ['ha-nfs', 'debian-13', 'nas'],
   ].map((one) => JSON.stringify(one)),
 );
 

@@ -132,6 +132,13 @@ function requireNothingBlank({ cluster, members }: ClusterPlan, { blankIds }: Ch
   throw new ConfigProblem(message, cluster.id, 'manager');
 }
 
+/** No step changes a cluster that is removed, so none can stop its resources for another step. */
+function requireNothingHeld({ cluster, units }: ClusterPlan, { stoppedIds }: ChangeContext): void {
+  if (!units.some(({ resources }) => resources.some(({ elementIds }) => stoppedIds.has(elementIds[0] ?? '')))) return;
+  const message = `The plan cannot move data away from ${cluster.name} and remove that cluster at once. Add the new storage beside it, and remove the cluster in a second plan.`;
+  throw new ConfigProblem(message, cluster.id, 'manager');
+}
+
 /** The Pacemaker clusters that exist on both sides. */
 function clusterChanges(context: ChangeContext): readonly ClusterChange[] {
   const { current, before, after, blankIds } = context;
@@ -148,6 +155,7 @@ function clusterChanges(context: ChangeContext): readonly ClusterChange[] {
       .map(({ member }) => member.serverId)
       .filter((one) => staying.has(one) && !blankIds.has(one));
     if (hostIds.length === 0) requireNothingBlank(given, context);
+    if (from && !to) requireNothingHeld(from, context);
     return from && to && hostIds.length > 0 ? { current: given, before: from, after: to, hostIds } : [];
   });
 }

@@ -11,7 +11,7 @@ import { succeed, type Result } from '#core/result.ts';
 import type { PublishedDrawing } from '#diagram/image/publishDrawing.ts';
 import { imageDrawing } from '#diagram/image/printImage.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
-import { layersHiddenIn } from '#diagram/model/layerPresets.ts';
+import { layersHiddenIn, presetForHiddenLayers } from '#diagram/model/layerPresets.ts';
 import { READABLE_SIZE } from '#diagram/model/page.ts';
 import { patchDiagram } from '#diagram/model/patchDiagram.ts';
 import { figureOf, type Figure } from '#figures/figure.ts';
@@ -124,10 +124,8 @@ export function createIllustrator(
   const current = viewsOf(design).filter((view) => !(view.scenario ?? view.selection) || !figureFor(view).isOutdated);
   const wholeViews = current.filter(({ selection, scenario = [] }) => !selection && scenario.length === 0);
   const { shownLayers: _, ...settings } = settingsOf(design.view);
-  const hiddenLayers = layersHiddenIn(
-    'overview',
-    engine.kinds.flatMap(({ layers }) => layers),
-  );
+  const layers = engine.kinds.flatMap((kind) => kind.layers);
+  const hiddenLayers = layersHiddenIn('overview', layers);
   const overview: View = {
     ...settings,
     ...styleFields(styleOf(design, design.view) ?? 'docs'),
@@ -135,7 +133,9 @@ export function createIllustrator(
     caption: 'Overview of the design.',
   };
   const servers = analysis.index.all(Server);
-  const wholes = servers.length > MAX_WHOLE_SERVERS ? [] : wholeViews.toSpliced(1, 0, overview);
+  // An overview that the author has saved comes before Quorate's, which would repeat it.
+  const saved = wholeViews.filter((view) => presetForHiddenLayers(view.hiddenLayers, layers) === 'overview');
+  const wholes = servers.length > MAX_WHOLE_SERVERS ? [] : [...new Set(wholeViews.toSpliced(1, 0, ...saved, overview))];
   /** The servers around some elements: those of their independent groups, and then fewer. */
   const partsAround = (ids: readonly ElementId[]): readonly ElementId[][] => {
     const hit = servers.filter(({ id }) =>

@@ -32,7 +32,10 @@ export function hardware(element: ElementBase, context: HardwareContext): readon
   if (isA(Box, element))
     return element.icon === 'users' || element.icon === 'internet'
       ? []
-      : [device('Other system'), ...specify(element.id, 'other', element.description?.replace(/\s+/g, ' '), 'details')];
+      : [
+          device('Other system'),
+          ...specify(element.id, 'other', element.description?.replace(/\s+/g, ' '), 'details of other systems'),
+        ];
   if (!isA(FailureDomain, element)) return [];
   const guests = element.sort === 'hypervisor' ? context.index.all(Server) : [];
   const guestIds = guests.filter(({ domainIds }) => domainIds?.includes(element.id)).map(({ id }) => id);

@@ -32,15 +32,18 @@ export function useShownState(leader?: string): ShownState {
   const analysis = useAnalysis();
   const selection = useEditor((state) => state.selection);
   const current = useMemo(() => ({ analysis, selection }), [analysis, selection]);
-  const [shown, setShown] = useState(current);
+  const [caughtUp, setCaughtUp] = useState(current);
+  const [deferred, setDeferred] = useState({ state: current, after: caughtUp });
+  // A transition that began before the pane caught up would take it back to an earlier selection.
+  const shown = deferred.after === caughtUp ? deferred.state : caughtUp;
   const catchUps = useCatchUps();
   const [seenCatchUps, setSeenCatchUps] = useState(catchUps);
   if (seenCatchUps !== catchUps) setSeenCatchUps(catchUps);
   const follows = seenCatchUps === catchUps && !(leader && document.activeElement?.matches(leader));
-  if (!follows && shown !== current) setShown(current);
+  if (!follows && shown !== current) setCaughtUp(current);
   useEffect(() => {
     if (shown === current) return undefined;
-    const cancel = afterDiagram(() => startTransition(() => setShown(current)));
+    const cancel = afterDiagram(() => startTransition(() => setDeferred({ state: current, after: caughtUp })));
     const catchUpOnTab = ({ key }: KeyboardEvent): void => {
       if (key === 'Tab') showCurrentState();
     };
@@ -55,6 +58,6 @@ export function useShownState(leader?: string): ShownState {
       removeEventListener('keydown', catchUpOnTab, { capture: true });
       removeEventListener('focusin', catchUpOnEntry, { capture: true });
     };
-  }, [shown, current, leader]);
+  }, [shown, current, caughtUp, leader]);
   return follows ? shown : current;
 }

@@ -24,6 +24,7 @@ const FILES: Readonly<Record<string, readonly [name: string, start: string]>> = 
   'placed DOT': ['nas.placed.dot', 'digraph'],
   DOT: ['nas.dot', 'digraph'],
   'reST block': ['nas.rst', '.. graphviz::'],
+  'what to buy': ['nas-hardware.csv', '\xEF\xBB\xBF"Item"'],
   'design file': ['nas.quorate.json', '{'],
 };
 

@@ -57,7 +57,7 @@ test('an author fills in the cover, chooses sections and downloads each format',
   await preview.getByRole('link').last().click();
   await expect(preview.getByRole('heading', { level: 2 }).last()).toBeInViewport();
   await dialog.getByLabel('What has changed since').check();
-  await dialog.locator('input[type=file]').first().setInputFiles('tests/fixtures/annotated.quorate.json');
+  await dialog.getByLabel('Files', { exact: true }).setInputFiles('tests/fixtures/annotated.quorate.json');
   await expect(preview.getByText(/estimated downtime.*(rises|falls|stays)/)).toBeVisible();
   await workbench.expectAccessible();
   await dialog.getByLabel('What has changed since').uncheck();

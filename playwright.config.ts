@@ -3,6 +3,7 @@ import { defineConfig } from '@playwright/test';
 import { findFreePort } from './e2e/support/freePort.ts';
 import { findBrowser } from './scripts/findBrowser.mjs';
 import { isFull } from './tests/support/full.ts';
+import { LONGEST_WAIT_MS } from './tests/support/longestWait.ts';
 import { OPTIMIZE_LESS } from './tests/support/v8Flags.ts';
 
 // The workers mostly wait for the browser, and optimizing their code would take a core from it.
@@ -29,14 +30,14 @@ export default defineConfig({
   fullyParallel: true,
   // One more than the cores of CI, because tests of gestures wait for frames.
   workers: 3,
-  // These only end tests that hang, so they leave room for a slow or busy machine.
-  timeout: 120_000,
-  expect: { timeout: 30_000 },
+  timeout: 5 * LONGEST_WAIT_MS,
+  expect: { timeout: LONGEST_WAIT_MS },
   forbidOnly: process.env['CI'] === 'true',
   outputDir: RESULTS,
   reporter: [['list'], ['json', { outputFile: `${RESULTS}.json` }]],
   use: {
     baseURL: `http://127.0.0.1:${PORT}`,
+    actionTimeout: LONGEST_WAIT_MS,
     viewport: { width: 1440, height: 900 },
     // The service worker would fetch the whole build in each test. The tests of offline use allow it.
     serviceWorkers: 'block',
@@ -48,6 +49,6 @@ export default defineConfig({
   webServer: {
     command: `"${process.execPath}" dist/cli/quorate.js serve --port ${PORT}`,
     url: `http://127.0.0.1:${PORT}`,
-    timeout: 60_000,
+    timeout: LONGEST_WAIT_MS,
   },
 });

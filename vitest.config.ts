@@ -2,6 +2,7 @@ import { availableParallelism } from 'node:os';
 import { setFlagsFromString } from 'node:v8';
 import { defineConfig } from 'vitest/config';
 import { isFull } from './tests/support/full.ts';
+import { LONGEST_WAIT_MS } from './tests/support/longestWait.ts';
 import { plainExports } from './tests/support/plainExports.ts';
 import { COLLECT_LESS, OPTIMIZE_LESS } from './tests/support/v8Flags.ts';
 
@@ -50,7 +51,7 @@ const common = {
   env: { SHLVL: '1' },
   // Each module is compiled once for all projects and stages.
   fsModuleCache: true,
-  expect: { requireAssertions: true },
+  expect: { requireAssertions: true, poll: { timeout: LONGEST_WAIT_MS } },
   setupFiles: ['tests/support/seed.ts'],
   maxWorkers: Math.min(availableParallelism(), 4),
   execArgv: [...OPTIMIZE_LESS, ...COLLECT_LESS],

@@ -13,7 +13,6 @@ test.describe('axe reports no violation in any theme', () => {
   });
 
   test('on the tabs, with a selection and with a failure', async ({ workbench }) => {
-    test.slow();
     await workbench.startFrom('DRBD, cross-link');
     await workbench.expectAccessibleInAllLooks('html');
     await workbench.drawn(/^Data Disk, 50 GiB, .*Secondary/).click();

@@ -5,7 +5,6 @@ test('axe reports no violation in any state of the bundle view, in any theme @fr
   workbench,
   page,
 }) => {
-  test.slow();
   let start = (): void => {};
   const started = new Promise<void>((resolve) => (start = resolve));
   await page.route('**/bundleWorker*', async (route) => {

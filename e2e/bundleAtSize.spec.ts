@@ -6,7 +6,6 @@ test('the page stays responsive while a worker builds the bundle of a hundred se
   workbench,
   page,
 }) => {
-  test.slow();
   await workbench.openDesign(manyPairs(50));
   await expect(workbench.figure()).toBeVisible();
   await workbench.openTab('Files');
@@ -39,12 +38,11 @@ test('the page stays responsive while a worker builds the bundle of a hundred se
 });
 
 test('a newer design supersedes one whose bundle is being built @full', async ({ workbench }) => {
-  test.slow();
   await workbench.openDesign(manyPairs(50));
   await workbench.openTab('Files');
   await expect(workbench.part(testIds.files).getByRole('progressbar')).toBeVisible();
   await workbench.openDesign(example('nas'));
-  await expect(workbench.part(testIds.files).getByRole('progressbar')).toHaveCount(0, { timeout: 120_000 });
+  await expect(workbench.part(testIds.files).getByRole('progressbar')).toHaveCount(0);
   await expectBundleOfNas(workbench);
 });
 

@@ -7,7 +7,6 @@ test('a whole deployment goes from an empty page to SVG in at most 40 actions, a
   workbench,
   page,
 }) => {
-  test.slow();
   await workbench.startEmpty();
   const actions = await countActions(page);
   const { drop, link, box, pointOn } = sketcher(workbench);
@@ -63,7 +62,6 @@ test('a whole deployment goes from an empty page to SVG in at most 40 actions, a
 });
 
 test('boxes, frames, arrows and tiers work by keyboard, and axe finds nothing', async ({ workbench, page }) => {
-  test.slow();
   await workbench.startEmpty();
   const { box } = sketcher(workbench);
   const press = async (...keys: string[]): Promise<void> => {

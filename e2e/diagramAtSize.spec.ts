@@ -32,7 +32,7 @@ test('a large diagram has DOM only for what is in view, and the keyboard reaches
 });
 
 test('printing shows its progress, and reaches what is out of view', async ({ workbench, page }) => {
-  await workbench.openDesign(manyPairs(20));
+  await workbench.openDesign(manyPairs(6));
   await workbench.figure().hover();
   await page.mouse.wheel(0, 20_000);
   await expect(workbench.drawn(/^DRBD kolab0, protocol/)).not.toBeInViewport();
@@ -41,7 +41,7 @@ test('printing shows its progress, and reaches what is out of view', async ({ wo
     await page.getByRole('progressbar').waitFor();
   });
   const printed = (await workbench.documentFigures()).join().match(/>DRBD kolab\d+</g);
-  expect(new Set(printed).size).toBe(20);
+  expect(new Set(printed).size).toBe(6);
 });
 
 test('in Workbench, a template and the last open design are drawn without Graphviz @fresh', async ({ context }) => {

@@ -35,7 +35,6 @@ const HANDS: Readonly<Record<string, (button: Locator) => Promise<void>>> = {
 };
 
 test('every export works by click, by key and by tap', async ({ workbench, page }) => {
-  test.slow();
   await workbench.startAsNewUser('NAS');
   await workbench.openExport();
   const dialog = page.getByRole('dialog', { name: 'Export' });

@@ -113,7 +113,6 @@ for (const [what, openings] of Object.entries(OPENINGS)) {
     workbench,
     page,
   }) => {
-    test.slow();
     await workbench.startFrom('DRBD, single-primary');
     for (const [role, name, open] of sample(openings, everyNth(6))) {
       await test.step(String(name), async () => {

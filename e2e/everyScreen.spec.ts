@@ -6,7 +6,6 @@ import { BROKEN, openFindings } from './support/findings.ts';
 import { at, expect, test, Workbench } from './support/workbench.ts';
 
 test('axe reports no violation on any screen, in any theme @fresh @full', async ({ workbench, page, context }) => {
-  test.slow();
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const dialog = page.getByRole('dialog');
   await page.getByRole('region', { name: 'Tour' }).getByRole('button', { name: 'Take the tour' }).click();

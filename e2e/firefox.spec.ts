@@ -44,7 +44,7 @@ async function find(page: Page, selector: string, name: string): Promise<Element
     );
     return handle.asElement();
   };
-  await expect.poll(look, { message: `${selector} ${name}`, timeout: 60_000 }).not.toBeNull();
+  await expect.poll(look, { message: `${selector} ${name}` }).not.toBeNull();
   return (await look()) as ElementHandle;
 }
 
@@ -58,7 +58,6 @@ test('Firefox opens a template, draws it, shows its findings and downloads the b
 }) => {
   const executablePath = findFirefox();
   test.skip(executablePath === undefined, 'Firefox is not installed; set FIREFOX_PATH');
-  test.slow();
   const downloads = test.info().outputPath('downloads');
   mkdirSync(downloads, { recursive: true });
   const running = new AbortController();
@@ -94,7 +93,7 @@ test('Firefox opens a template, draws it, shows its findings and downloads the b
     const zip = join(downloads, 'drbd-single-primary.zip');
     const isComplete = (): boolean =>
       readdirSync(downloads).length === 1 && existsSync(zip) && readFileSync(zip).length > 0;
-    await expect.poll(isComplete, { timeout: 30_000 }).toBe(true);
+    await expect.poll(isComplete).toBe(true);
     const files = Object.entries(unzipSync(readFileSync(zip)));
     const read = (path: string): string =>
       Buffer.from(files.find(([name]) => name.endsWith(`/${path}`))?.[1] ?? []).toString('latin1');

@@ -13,7 +13,7 @@ test('a missed goal gives a warning, and its improvements are one undo step', as
 
   await page.getByRole('button', { name: 'Find improvements…' }).click();
   const dialog = page.getByRole('dialog', { name: 'Improvements' });
-  await expect(dialog).toContainText('The goal is met after 1 step. No fewer steps meet it.', { timeout: 60_000 });
+  await expect(dialog).toContainText('The goal is met after 1 step. No fewer steps meet it.');
   await expect(dialog.getByRole('row', { name: /^1\. Add two redundant switches/ })).toContainText('2 × Switch');
   await workbench.expectAccessible();
   await dialog.getByRole('button', { name: 'Apply 1 step' }).click();
@@ -39,9 +39,6 @@ test('Find improvements asks for a goal, and shows what it adds', async ({ workb
   const dialog = page.getByRole('dialog', { name: 'Improvements' });
   await expect(dialog).toContainText(
     isFull ? 'The worst RTO is unknown because /export/archive has no RTO.' : 'The goal is met after 2 steps.',
-    {
-      timeout: 60_000,
-    },
   );
   const switches = workbench.box(/^Switch \d, /);
   await expect(switches).toHaveCount(0);

@@ -8,7 +8,6 @@ import { screenshot, screenshotOfSummary } from './support/pictures.ts';
 import { sketcher } from './support/sketcher.ts';
 import { expect, test } from './support/workbench.ts';
 
-test.use({ actionTimeout: 30_000 });
 test.beforeEach(({ workbench }) => workbench.rememberFolds('closed'));
 
 const press = (scope, name) => scope.getByRole('button', { name, exact: true }).first().click();

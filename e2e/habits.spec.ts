@@ -99,7 +99,6 @@ test('a pool of six goes from a sheet to the zip in at most 12 actions', async (
 });
 
 test('Seafile takes at most 22 actions, names aside @full', async ({ workbench, page }) => {
-  test.slow();
   await workbench.startEmpty();
   const [{ drop, link }, type, actions] = [sketcher(workbench), typist(workbench), await countActions(page)];
   const stores = { 'MariaDB cluster': 'box-database', Memcached: 'box-none', 'S3 or Ceph': 'box-storage' };
@@ -126,7 +125,6 @@ test('Seafile takes at most 22 actions, names aside @full', async ({ workbench, 
 });
 
 test('Linode takes at most 32 actions, names aside @full', async ({ workbench, page }) => {
-  test.slow();
   await workbench.startEmpty();
   const [{ drop, link }, type, actions] = [sketcher(workbench), typist(workbench), await countActions(page)];
   await drop('box-users');

@@ -71,8 +71,6 @@ async function publishNewerBuild(site: Site, page: Page): Promise<void> {
   });
 }
 
-test.slow();
-
 /** The manifest has a name, a start and icons of the sizes that they claim, and the browser accepts it. */
 async function expectInstallable(page) {
   const manifest: unknown = await page.evaluate(async () => {

@@ -34,7 +34,6 @@ console.log(findings.length > 0, load(png).title === load(svg).title, files.leng
 
 for (const [source, install] of Object.entries(SOURCES)) {
   test(`the command, the API and the web app work when installed from ${source} @fresh`, async ({ folder, page }) => {
-    test.setTimeout(900_000);
     expect(folder.sh(install)).toMatchObject({ status: 0 });
     expect(folder.list('node_modules/quorate')).toEqual(['LICENSE', 'README.md', 'dist', 'package.json']);
     expect(folder.list('node_modules').filter((name) => !name.startsWith('.'))).toEqual([

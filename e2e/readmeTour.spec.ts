@@ -4,10 +4,9 @@ import { createAnimation } from './support/pictures.ts';
 import { sketcher } from './support/sketcher.ts';
 import { expect, test } from './support/workbench.ts';
 
-test.use({ viewport: { width: 1280, height: 800 }, actionTimeout: 30_000 });
+test.use({ viewport: { width: 1280, height: 800 } });
 
 test('the animation of the README @full', async ({ workbench, page }) => {
-  test.slow();
   const { hold, moveTo, save } = createAnimation(page);
   const { box, drop, pointOn } = sketcher(workbench);
   const show = async (seconds) => {

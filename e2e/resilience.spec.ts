@@ -10,7 +10,6 @@ test('an architect finds the single point of failure, fixes it, compares with Gl
   workbench,
   page,
 }) => {
-  test.slow();
   await workbench.startFrom('DRBD, single-primary');
   await workbench.openTab('Resilience');
   const client = page

@@ -12,7 +12,6 @@ const ITEM = `${at(testIds.diagram)} [data-kind]`;
 test('WebKit draws a DRBD pair, checks it, exports it and has it after a reload @full', async ({ baseURL }) => {
   const driver = findWebKit();
   test.skip(driver === undefined, 'WebKitWebDriver or Xvfb is not installed');
-  test.slow();
   const home = test.info().outputPath('home');
   mkdirSync(home, { recursive: true });
   const downloaded = async (name: string): Promise<Buffer> => {

@@ -106,7 +106,7 @@ export const RESTRICTIONS = [
 
 /** The files in `tests` that e2e tests may import. The rules for e2e tests apply to them too. */
 export const E2E_HELPERS =
-  /^tests\/(support\/(folder|full|shared|skips|v8Flags)|import\/(editedFiles|formatSamples|plantedSecrets))\.ts$/;
+  /^tests\/(support\/(folder|full|longestWait|shared|skips|v8Flags)|import\/(editedFiles|formatSamples|plantedSecrets))\.ts$/;
 const E2E = new RegExp(`^e2e/|${E2E_HELPERS.source}`);
 
 /** Tests are exempt from the layers and from the restrictions above. These apply to them instead. */

@@ -2,6 +2,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { expect } from '@playwright/test';
+import { LONGEST_WAIT_MS } from '../../tests/support/longestWait.ts';
 import { findFreePort } from './freePort.ts';
 
 /** The WebDriver codes of keys. */
@@ -23,7 +24,7 @@ export class WebKit {
   async send(path: string, body?: object) {
     const response = await fetch(this.url + path, {
       ...(body && { method: 'POST', body: JSON.stringify(body) }),
-      signal: AbortSignal.timeout(60_000),
+      signal: AbortSignal.timeout(LONGEST_WAIT_MS),
     });
     const { value } = await response.json();
     if (!response.ok) throw new Error(`WebDriver ${path}: ${value.error} ${value.message}`);

@@ -15,9 +15,10 @@ import type { Design } from '#core/model/design.ts';
 import { fail } from '#core/result.ts';
 import { layoutService } from '#platform/layout/layoutService.ts';
 import { templateNamed } from '../diagrams/drawingOf.ts';
+import { LONGEST_WAIT_MS } from '../support/longestWait.ts';
 
 // The time limit only ends tests that hang. There are no styles, so nothing is gained by computing what is hidden.
-configure({ testIdAttribute: 'data-test', asyncUtilTimeout: 30_000, defaultHidden: true });
+configure({ testIdAttribute: 'data-test', asyncUtilTimeout: LONGEST_WAIT_MS, defaultHidden: true });
 
 export const user = userEvent.setup();
 

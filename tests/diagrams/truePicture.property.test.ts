@@ -334,7 +334,7 @@ describe.each(Object.entries(PROPERTIES).map((entry, at) => [...entry, at]))(
     );
 
     describeShared('of the given designs', [GIVEN], () => {
-      test('all', { timeout: 120_000 }, async () => {
+      test('all', async () => {
         for (const [, design] of sample(given(), everyNth(5))) await expectIt(design);
       });
     });

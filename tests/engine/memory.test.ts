@@ -20,7 +20,7 @@ async function survivors(references) {
 
 /** The compiler of V8 can hold an object for a moment. */
 function expectCollected(references) {
-  return expect.poll(() => survivors(references), { timeout: 10_000 }).toBe(0);
+  return expect.poll(() => survivors(references)).toBe(0);
 }
 
 /** Renames the servers of independent clusters in turn, and draws each design in both styles. */

@@ -10,6 +10,7 @@ import { isolationId } from '#core/simulation/isolations.ts';
 import { runSteps } from '#core/steps.ts';
 import type { Analysis } from './analysis.ts';
 import type { GroupAnalysis } from './groupAnalysis.ts';
+import { isRespelled } from './isRespelled.ts';
 import { describeComponents } from './resilience/components.ts';
 import { searchGroup } from './resilience/searchGroup.ts';
 import { statusOf } from './resilience/serviceStatus.ts';
@@ -43,6 +44,7 @@ function addedFindings(before: Design, after: Design, runChecks: Fixer['runCheck
 
 /** A sentence for each new single point of failure of something that worked before an edit, and one for what no longer works at all. */
 export function addedOutages(before: Analysis, after: Analysis): readonly string[] {
+  if (isRespelled(before, after)) return [];
   const old = new Map(
     changedGroups(before, after)
       .flatMap(exposuresOf)

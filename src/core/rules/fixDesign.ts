@@ -1,7 +1,8 @@
 import type { NewId } from '../edits/edit.ts';
 import type { Design } from '../model/design.ts';
 import type { Finding, Fix } from './rule.ts';
-import { addedProblems } from './diffFindings.ts';
+import { applyIndependentFixes } from './applyIndependentFixes.ts';
+import { addedProblems, diffFindings } from './diffFindings.ts';
 
 /** The fixed design, the fixed findings in order, and the remaining findings. */
 export interface FixResult {
@@ -33,8 +34,10 @@ export interface Fixer {
 const MAX_FIXES = 500;
 
 /**
- * Applies the fixes of the findings one at a time, most severe first; a fix may reveal another finding. A fix is skipped if it
- * does not resolve its finding or if it adds an error. Each finding is tried once, so the loop terminates.
+ * Applies the fixes of the findings in order, most severe first; a fix may reveal another finding. A fix is skipped if it does not resolve its
+ * finding or if it adds an error. Each finding is tried alone at most once, so the loop terminates.
+ *
+ * Independent fixes are checked together. If that shows any problem, half as many are tried, down to one.
  */
 export function fixDesign(start: Design, fixer: Fixer): FixResult {
   const { runChecks, wants = () => true, harmOf = () => [] } = fixer;
@@ -43,9 +46,22 @@ export function fixDesign(start: Design, fixer: Fixer): FixResult {
   const withheld: WithheldFix[] = [];
   let design = start;
   let findings = runChecks(design);
+  let limit = MAX_FIXES;
   while (done.length < MAX_FIXES) {
-    const next = findings.filter(isFixable).find((finding) => wants(finding) && !tried.has(keyOf(finding)));
+    const open = findings.filter(isFixable).filter((finding) => wants(finding) && !tried.has(keyOf(finding)));
+    const [next] = open;
     if (!next) break;
+    const batch = applyIndependentFixes(design, open.slice(0, Math.min(limit, MAX_FIXES - done.length)));
+    if (batch) {
+      const after = runChecks(batch.design);
+      const isClean = removesOnly(batch.done, findings, after) && harmOf(design, batch.design).length === 0;
+      limit = isClean ? limit * 2 : batch.done.length >> 1;
+      if (!isClean) continue;
+      for (const finding of batch.done) tried.add(keyOf(finding));
+      done.push(...batch.done);
+      [design, findings] = [batch.design, after];
+      continue;
+    }
     tried.add(keyOf(next));
     const fixed = completeFix(design, next, fixer);
     const after = runChecks(fixed.design);
@@ -53,11 +69,22 @@ export function fixDesign(start: Design, fixer: Fixer): FixResult {
     const harm = harmOf(design, fixed.design);
     if (harm.length > 0) withheld.push({ finding: next, harm });
     if (harm.length > 0 || addsError(findings, after)) continue;
+    if (removesOnly([next], findings, after)) limit *= 2;
     done.push(...fixed.done);
-    design = fixed.design;
-    findings = after;
+    [design, findings] = [fixed.design, after];
   }
   return { design, done, left: findings, withheld: withheld.filter(({ finding }) => includes(findings, finding)) };
+}
+
+/** True if the findings of the fixes are gone, and no other is new. */
+function removesOnly(fixed: readonly Finding[], before: readonly Finding[], after: readonly Finding[]): boolean {
+  const gone = new Set(fixed);
+  return (
+    diffFindings(
+      before.filter((finding) => !gone.has(finding)),
+      after,
+    ).come.length === 0
+  );
 }
 
 /** Applies the fix of a finding, and then the fixes of the errors and warnings that this adds, unless they bring the finding back. */

@@ -15,15 +15,32 @@ const onLinux = () => readFileSync('/proc/self/status', 'utf8').match(/VmHWM:\\s
 process.on('exit', () => writeSync(3, process.platform === 'linux' ? onLinux() : String(process.resourceUsage().maxRSS)));
 `)}`;
 
-export function measure(args: readonly string[], cwd: string, messages: 'inherit' | 'ignore' = 'inherit'): CommandCost {
+export interface CommandRun extends CommandCost {
+  /** The exit code. Null if the command was stopped. */
+  readonly status: number | null;
+  /** What it wrote to standard error. */
+  readonly messages: string;
+}
+
+/** Runs a program with Node, and stops it after `timeout` milliseconds. */
+export function attempt(args: readonly string[], cwd: string, timeout: number = 0): CommandRun {
   const started = performance.now();
   const { status, output } = spawnSync(process.execPath, ['--import', REPORT_MEMORY, ...args], {
     cwd,
-    stdio: ['ignore', 'ignore', messages, 'pipe'],
+    timeout,
+    killSignal: 'SIGKILL',
+    maxBuffer: Infinity,
+    stdio: ['ignore', 'ignore', 'pipe', 'pipe'],
   });
   const milliseconds = performance.now() - started;
-  if (status !== 0) throw new Error(`${args.join(' ')} exited with code ${status}.`);
-  return { milliseconds, bytes: Number(String(output[3])) * 1024 };
+  return { milliseconds, bytes: Number(String(output[3])) * 1024, status, messages: String(output[2]) };
+}
+
+/** The cost of a command that must succeed. */
+export function measure(args: readonly string[], cwd: string): CommandCost {
+  const run = attempt(args, cwd);
+  if (run.status !== 0) throw new Error(`${args.join(' ')} exited with code ${run.status}.\n${run.messages}`);
+  return run;
 }
 
 export function summarize(costs: readonly CommandCost[]): CommandCost {

@@ -169,6 +169,15 @@ export function sketchOfBoxes(count: number): string {
   return `digraph {\n${lines.flat().join('\n')}\n}\n`;
 }
 
+/** CSV with a row for each server, with its rack and its addresses. */
+export function listOfHosts(count: number): string {
+  const rows = Array.from(
+    { length: count },
+    (_, at) => `node${at},Rack ${Math.floor(at / 20)},${address(0, at)}/16,${address(1, at)}/16`,
+  );
+  return `${['Hostname,Rack,Client IP,Replication IP', ...rows].join('\n')}\n`;
+}
+
 /** Three deployments of fewer than ten servers, which is the size that most people draw. */
 export function smallDesigns(): Design[] {
   const moodle = engine.load(readFileSync('tests/fixtures/released/b6015d82/drawn-moodle.quorate.json', 'utf8'));

@@ -10,16 +10,20 @@ import { benchEdits } from './edits.ts';
 import { benchHeap } from './heap.ts';
 import { benchAgainstRelease } from './release.ts';
 import { benchStart } from './start.ts';
+import { benchWideCommands } from './wideCommands.ts';
 
 /** Measures the built app at `url`, or the built command, and returns blocks of Markdown. */
 type Part = (browser: Browser, url: string) => Promise<readonly string[]>;
 
-/** The sections of the page of results, by the name that selects them on the command line. */
+const PROGRAM = resolve('dist/cli/quorate.js');
+
+/** The sections of the page of results, by the name that selects them on the command line. `wide` selects every `wide-…`. */
 const PARTS: Readonly<Record<string, Part>> = {
   edits: benchEdits,
   start: benchStart,
   heap: benchHeap,
-  commands: () => Promise.resolve(benchAgainstRelease(resolve('dist/cli/quorate.js'))),
+  commands: () => Promise.resolve(benchAgainstRelease(PROGRAM)),
+  'wide-commands': () => Promise.resolve(benchWideCommands(PROGRAM)),
 };
 
 /**
@@ -28,14 +32,20 @@ const PARTS: Readonly<Record<string, Part>> = {
  */
 export async function main(args: readonly string[], file: string): Promise<void> {
   if (args[0] === '--against') return runComparison(args.slice(1));
-  const unknown = args.filter((name) => !Object.hasOwn(PARTS, name));
+  const unknown = args.filter((word) => !Object.keys(PARTS).some((name) => selects(word, name)));
   if (unknown.length > 0) {
     return refuse(`Unknown part: ${unknown.join(', ')}. The parts are ${Object.keys(PARTS).join(', ')}.`);
   }
-  const text = await runParts(Object.entries(PARTS).filter(([name]) => args.length === 0 || args.includes(name)));
+  const text = await runParts(
+    Object.entries(PARTS).filter(([name]) => args.length === 0 || args.some((word) => selects(word, name))),
+  );
   if (args.length > 0) return;
   await writeFile(file, text);
   console.log(`Written to ${file}.`);
+}
+
+function selects(word: string, name: string): boolean {
+  return name === word || name.startsWith(`${word}-`);
 }
 
 async function runComparison([folder, word, ...rest]: readonly string[]): Promise<void> {

@@ -1,68 +1,57 @@
-import { execFileSync } from 'node:child_process';
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
+import { buildRelease, RELEASE } from './buildRelease.ts';
 import { measure, summarize, type CommandCost } from './commands.ts';
-import { table } from './table.ts';
+import { SHAPES, withTrailingSlashes } from './shapes.ts';
 import { round } from './statistics.ts';
-import { sketchOfBoxes } from './designs.ts';
+import { table } from './table.ts';
 
-const RELEASE = { version: '0.3.0', commit: '60c77e96' };
-const RUNS = 5;
+/** The runs of the current build. The release takes so long that one run of it is exact enough. */
+const RUNS = 3;
 
-const render = (boxes: number): string[] => ['render', `${boxes}.json`, '--style', 'workbench', '-o', 'boxes.svg'];
+interface Target {
+  readonly command: string;
+  readonly shape: string;
+  readonly size: number;
+  readonly hasSlashes?: true;
+  /** How many times as fast as the release the command must be. */
+  readonly speed: number;
+}
 
-const COMMANDS = [
-  { what: '`check` of a template', args: ['check', 'drbd-single-primary.json'] },
-  { what: '`analyze` of `groupware`', args: ['analyze', 'groupware.json'] },
-  { what: '`render` of 300 boxes', args: render(300) },
+const TARGETS: readonly Target[] = [
+  { command: 'analyze', shape: 'san', size: 40, speed: 10 },
+  { command: 'analyze', shape: 'drbd', size: 20, speed: 10 },
+  { command: 'check --fix', shape: 'gluster', size: 60, hasSlashes: true, speed: 8 },
+  { command: 'bundle', shape: 'drbd', size: 200, speed: 4 },
 ];
 
-/** Compares whole commands with those of a release, which is built from the git history. */
+/** Compares whole commands with those of the release. */
 export function benchAgainstRelease(program: string): string[] {
-  const cwd = mkdtempSync(join(tmpdir(), 'quorate-bench-'));
-  try {
-    const released = buildRelease(cwd);
-    const prepare = (...args: string[]): unknown => measure([released, ...args], cwd, 'ignore');
-    for (const id of ['drbd-single-primary', 'groupware']) prepare('new', id, '-o', `${id}.json`);
-    for (const boxes of [100, 300, 1_000]) {
-      writeFileSync(join(cwd, 'boxes.gv'), sketchOfBoxes(boxes));
-      prepare('import', 'boxes.gv', '-o', `${boxes}.json`);
-    }
-    const results = COMMANDS.map((one) => ({
-      ...one,
-      ...inTurn([released, ...one.args], [program, ...one.args], cwd),
-    }));
-    const growth = inTurn([program, ...render(100)], [program, ...render(1_000)], cwd);
+  const released = join(buildRelease(), 'cli/quorate.js');
+  const rows = TARGETS.flatMap(({ command, shape, size, hasSlashes, speed }) => {
+    const text = SHAPES.find(({ name }) => name === shape)?.text(size);
+    if (text === undefined) return [];
+    const run = (file: string): CommandCost => {
+      using folder = mkdtempDisposableSync(join(tmpdir(), 'quorate-bench-'));
+      writeFileSync(join(folder.path, 'design.json'), hasSlashes ? withTrailingSlashes(text) : text);
+      return measure([file, ...command.split(' '), 'design.json', '-o', 'output'], folder.path);
+    };
+    const [base, own] = [run(released), summarize(Array.from({ length: RUNS }, () => run(program)))];
+    const reached = base.milliseconds / own.milliseconds;
     return [
-      '## Commands',
-      table([
-        ['command', 'ms', 'peak memory, MB', `speed against ${RELEASE.version}`, `memory against ${RELEASE.version}`],
-        ...results.map(({ what, base, own }) => [
-          what,
-          round(own.milliseconds),
-          round(own.bytes / 1e6),
-          `${round(base.milliseconds / own.milliseconds)} ×`,
-          `${round(own.bytes / base.bytes)} ×`,
-        ]),
-      ]),
-      `\`render\` of 1,000 boxes takes ${round(growth.own.milliseconds / growth.base.milliseconds)} times as long as that of 100, and ${round(growth.own.bytes / growth.base.bytes)} times the memory. ` +
-        `The sketches are generated. Times include the start of the process, and are medians of ${RUNS} runs in turn with the release.`,
+      [
+        `\`${command}\` of \`${shape} ${size}\`${hasSlashes ? ', with a slash after each mount point' : ''}`,
+        ...[base, own].map(({ milliseconds }) => round(milliseconds / 1000)),
+        `${round(reached)} ×`,
+        `${speed} ×, ${reached >= speed ? 'met' : '**missed**'}`,
+        `${round(own.bytes / base.bytes)} ×`,
+      ],
     ];
-  } finally {
-    rmSync(cwd, { recursive: true });
-  }
-}
-
-function inTurn(base: readonly string[], own: readonly string[], cwd: string): Record<'base' | 'own', CommandCost> {
-  const runs = Array.from({ length: RUNS }, () => ({ base: measure(base, cwd), own: measure(own, cwd) }));
-  return { base: summarize(runs.map((run) => run.base)), own: summarize(runs.map((run) => run.own)) };
-}
-
-function buildRelease(cwd: string): string {
-  execFileSync('git', ['archive', '-o', join(cwd, 'release.tar'), RELEASE.commit]);
-  execFileSync('tar', ['xf', 'release.tar'], { cwd });
-  symlinkSync(resolve('node_modules'), join(cwd, 'node_modules'));
-  execFileSync(process.execPath, ['node_modules/vite/bin/vite.js', 'build', '--config', 'vite.cli.config.ts'], { cwd });
-  return join(cwd, 'dist/cli/quorate.js');
+  });
+  return [
+    `## Commands against ${RELEASE.version}`,
+    table([['command', `${RELEASE.version}, s`, 'now, s', 'speed', 'target', 'peak memory'], ...rows]),
+    `Times include the start of the process. The release runs once, and the current build ${RUNS} times, of which the median counts.`,
+  ];
 }

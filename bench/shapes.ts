@@ -31,3 +31,10 @@ export const SHAPES: readonly Shape[] = [
   ...generated('sites', 'servers in three sites', 9),
   ...generated('views', 'views of ten servers', 3),
 ];
+
+/** A design file with a slash after each mount point, which gives each mount a finding with a safe fix. */
+export function withTrailingSlashes(text: string): string {
+  return JSON.stringify(JSON.parse(text), (_, value: { type?: unknown; path?: string } | null) =>
+    value?.type === 'mount' ? { ...value, path: `${value.path}/` } : value,
+  );
+}

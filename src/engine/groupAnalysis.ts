@@ -49,6 +49,8 @@ export interface GroupAnalysis extends Structure, ViewContext {
   probe(cause: ElementId | ScenarioEvent, at: number): GroupAnalysis;
   /** The same state with a cache that speeds up hundreds of `probe` calls. States probed from it share the cache. */
   withProbeCache(): GroupAnalysis;
+  /** The group before any event, and without some elements that no other refers to. */
+  without(elementIds: ReadonlySet<ElementId>): GroupAnalysis;
 }
 
 /** The arguments of `lazyObject` for a structure. Analyses of the same design share them. */
@@ -123,6 +125,13 @@ export function analyzeGroup(
           nextPosition,
           statusLog,
         ),
+      without: () => (elementIds) => {
+        const rest = (whole: Design): Design => ({
+          ...whole,
+          elements: Object.fromEntries(Object.entries(whole.elements).filter(([id]) => !elementIds.has(id))),
+        });
+        return analyzeGroup(context, rest(design), parts.map(rest), defects);
+      },
       afterLossOf: () => (elementId) => {
         const later = losses.get(elementId) ?? group.after({ type: 'fail', elementId }, nextPosition);
         losses.set(elementId, later);

@@ -2,15 +2,11 @@ import { expect, test } from 'vitest';
 import { runSteps } from '../steps.ts';
 import { findCutSets } from './cutSets.ts';
 
-/** The state is the sequence of failures so far. Each service tells from it whether it is down. */
-const modelOf = (...services) => ({
-  start: '',
-  componentIds: ['a', 'b', 'c'],
-  serviceCount: services.length,
-  fail: (state, id) => state + id,
-  isDown: (state, id) => state.includes(id),
-  statusOf: (state, at) => (services[at](state) ? 'unavailable' : 'available'),
-});
+/** Each service tells from the sequence of failures whether it is down. */
+const modelOf = (...services) => {
+  const statusesAfter = (sequence) => (at) => (services[at](sequence.join('')) ? 'unavailable' : 'available');
+  return { componentIds: ['a', 'b', 'c'], statuses: services.map((_, at) => statusesAfter([])(at)), statusesAfter };
+};
 
 test('a cut set is minimal, and has the order of failures that takes the service down', () => {
   const model = modelOf(
@@ -24,11 +20,6 @@ test('a cut set is minimal, and has the order of failures that takes the service
     [cutSet('abc', false)],
     [],
   ]);
-});
-
-test('a component that is down already does not fail again', () => {
-  const model = { ...modelOf((state) => state === 'ab'), isDown: (state, id) => state === 'a' && id === 'b' };
-  expect(runSteps(findCutSets(model, 2))).toEqual([[]]);
 });
 
 test('the search pauses after each set, and reports the share of the 3 + 3² sequences', () => {
@@ -45,7 +36,7 @@ test('the search pauses after each set, and reports the share of the 3 + 3² seq
 test('no sequence is simulated for a set that contains a cut set of every service', () => {
   const model = modelOf((state) => state.includes('a'));
   const reached = new Set();
-  const fail = (state, id) => (reached.add(state + id), state + id);
-  runSteps(findCutSets({ ...model, fail }, 3));
+  const statusesAfter = (sequence) => (reached.add(sequence.join('')), model.statusesAfter(sequence));
+  runSteps(findCutSets({ ...model, statusesAfter }, 3));
   expect([...reached]).toEqual(['a', 'b', 'c', 'bc', 'cb']);
 });

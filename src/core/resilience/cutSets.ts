@@ -2,15 +2,12 @@ import type { Steps } from '../steps.ts';
 import { isOutage, worstOf, type ServiceStatus } from './serviceStatus.ts';
 
 /** A system whose components fail one after the other. */
-export interface FailureModel<State> {
-  readonly start: State;
+export interface FailureModel {
   readonly componentIds: readonly string[];
-  readonly serviceCount: number;
-  /** Returns the state after one more component fails. `position` is the number of earlier failures. */
-  fail(state: State, componentId: string, position: number): State;
-  /** True if the component is already down, so that failing it changes nothing. */
-  isDown(state: State, componentId: string): boolean;
-  statusOf(state: State, service: number): ServiceStatus;
+  /** The status of each service without failures. */
+  readonly statuses: readonly ServiceStatus[];
+  /** Gives the status of a service, by its position, after the failures. */
+  statusesAfter(sequence: readonly string[]): (service: number) => ServiceStatus;
 }
 
 /** A minimal set of failures that takes a service down, in at least one order. */
@@ -27,19 +24,14 @@ export interface CutSet {
  * The minimal cut sets of each service up to a given size, smallest first. Each set is simulated in every order, unless it contains a smaller cut
  * set of every service. A service that is already down has none.
  */
-export function* findCutSets<State>(
-  model: FailureModel<State>,
+export function* findCutSets(
+  model: FailureModel,
   maxOrder: number,
   onProgress?: (done: number) => void,
 ): Steps<CutSet[][]> {
   const { componentIds } = model;
-  const services = Array.from({ length: model.serviceCount }, (_, at) => ({
-    at,
-    keys: new Set<string>(),
-    cutSets: [] as CutSet[],
-  }));
-  const working = services.filter(({ at }) => !isOutage(model.statusOf(model.start, at)));
-  const stateAfter = sequenceCache(model);
+  const services = model.statuses.map((start, at) => ({ at, start, keys: new Set<string>(), cutSets: [] as CutSet[] }));
+  const working = services.filter(({ start }) => !isOutage(start));
   const total = Array.from({ length: maxOrder }, (_, at) => componentIds.length ** (at + 1)).reduce((a, b) => a + b, 0);
   let done = 0;
   for (let order = 1; order <= maxOrder; order += 1) {
@@ -49,11 +41,11 @@ export function* findCutSets<State>(
       const sequences = permutations(ids);
       done += sequences.length;
       if (open.length === 0) continue;
-      const states = sequences.map(stateAfter);
+      const states = sequences.map(model.statusesAfter);
       for (const { at, keys, cutSets } of open) {
-        const statuses = states.map((state) => model.statusOf(state, at));
+        const statuses = states.map((statusOf) => statusOf(at));
+        if (!statuses.some(isOutage)) continue;
         const status = worstOf(statuses);
-        if (!isOutage(status)) continue;
         keys.add(keyOf(ids));
         const elementIds = sequences[statuses.indexOf(status)] ?? ids;
         cutSets.push({ elementIds, status, dependsOnOrder: statuses.some((other) => other !== status) });
@@ -63,18 +55,6 @@ export function* findCutSets<State>(
     }
   }
   return services.map(({ cutSets }) => cutSets);
-}
-
-/** Caches the state after each failure sequence, so that longer sequences can continue from it. */
-function sequenceCache<State>(model: FailureModel<State>): (sequence: readonly string[]) => State {
-  const prefixes = new Map<string, State>([['', model.start]]);
-  const stateAfter = (sequence: readonly string[]): State => {
-    const [prefix, last = ''] = [sequence.slice(0, -1), sequence.at(-1)];
-    const before = prefixes.get(keyOf(prefix)) ?? stateAfter(prefix);
-    prefixes.set(keyOf(prefix), before);
-    return model.isDown(before, last) ? before : model.fail(before, last, prefix.length);
-  };
-  return stateAfter;
 }
 
 function keyOf(ids: readonly string[]): string {

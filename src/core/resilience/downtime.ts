@@ -1,3 +1,4 @@
+import { once } from '../lazy.ts';
 import type { Assumptions, ComponentClass } from '../model/assumptions.ts';
 import type { CutSet } from './cutSets.ts';
 import { solveFaultTree, type FaultTree } from './faultTree.ts';
@@ -96,22 +97,27 @@ export function estimateDowntime(
     const failing = isFailover ? 1 - coveragePercent / 100 : 0;
     const manual = failing + splits.importanceOf(elementId);
     const pauses = failuresPerHour * (((1 - failing) * seconds) / 3_600 + manual * manualRecoveryHours);
-    const birnbaum = tree.importanceOf(elementId);
-    return {
-      elementId,
-      birnbaum,
-      pauses,
-      unavailability: birnbaum * unavailability + pauses,
-      outages: failuresPerHour * (birnbaum + failing),
-    };
+    return { elementId, unavailability, failuresPerHour, failing, pauses };
   });
+  // Most estimates are read only for their totals.
+  const weighted = once(() => rows.map((row) => ({ ...row, birnbaum: tree.importanceOf(row.elementId) })));
   return {
     staticUnavailability: tree.probability,
     failoverUnavailability: rows.reduce((sum, { pauses }) => sum + pauses, 0),
-    outagesPerYear: rows.reduce((sum, { outages }) => sum + outages, 0) * HOURS_PER_YEAR,
-    contributions: rows
-      .filter(({ unavailability }) => unavailability > 0)
-      .map(({ elementId, unavailability, birnbaum }) => ({ elementId, unavailability, birnbaum }))
-      .sort((a, b) => b.unavailability - a.unavailability),
+    get outagesPerYear() {
+      return (
+        weighted().reduce((sum, row) => sum + row.failuresPerHour * (row.birnbaum + row.failing), 0) * HOURS_PER_YEAR
+      );
+    },
+    get contributions() {
+      return weighted()
+        .map(({ elementId, unavailability, birnbaum, pauses }) => ({
+          elementId,
+          unavailability: birnbaum * unavailability + pauses,
+          birnbaum,
+        }))
+        .filter(({ unavailability }) => unavailability > 0)
+        .sort((a, b) => b.unavailability - a.unavailability);
+    },
   };
 }

@@ -36,9 +36,10 @@ export function solveFaultTree(cutSets: Sets, unavailabilityOf: (componentId: st
     return probability;
   };
   const sorted = cutSets.map((set) => set.toSorted());
+  const memberIds = new Set(sorted.flat());
   return {
     probability: solve(sorted),
-    importanceOf: (id) => solve(givenDown(sorted, id)) - solve(givenUp(sorted, id)),
+    importanceOf: (id) => (memberIds.has(id) ? solve(givenDown(sorted, id)) - solve(givenUp(sorted, id)) : 0),
   };
 }
 

@@ -16,6 +16,15 @@ export function trackContext(
 ): SimulationContext {
   const kindIds = behaviors.map(({ kindId }) => kindId);
   const simulation = trackState(kindIds, effects, read);
+  const values = new Map<unknown, unknown>();
+  readers.set(simulation, (compute) => {
+    if (!values.has(compute))
+      values.set(
+        compute,
+        read((context) => compute(context.simulation)),
+      );
+    return values.get(compute);
+  });
   const offers = once(() => resolveOffers(index, layers, simulation));
   const event = once(() => trackEvent(read));
   return {
@@ -30,6 +39,22 @@ export function trackContext(
     get at() {
       return read(readAt);
     },
+  };
+}
+
+/** For each tracked state, reads a value of the real state once. */
+const readers = new WeakMap<SimulationState, (compute: (simulation: SimulationState) => unknown) => unknown>();
+
+/**
+ * Makes a reaction depend on the result of `compute`, and not on all that it reads. A failure that leaves the result as it is, such as that of one of
+ * several paths, then needs no new reaction.
+ */
+export function asOneRead<T extends string | boolean | undefined>(
+  compute: (simulation: SimulationState) => T,
+): (simulation: SimulationState) => T {
+  return (simulation) => {
+    const reader = readers.get(simulation);
+    return reader ? (reader(compute) as T) : compute(simulation);
   };
 }
 

@@ -1,8 +1,6 @@
 import { memoizeText } from '#core/lazy.ts';
-import { ancestorsOf } from '#core/model/ancestorsOf.ts';
 import type { Assumptions } from '#core/model/assumptions.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { isA } from '#core/model/element.ts';
 import { countedCutSets } from '#core/resilience/countedCutSets.ts';
 import {
   componentReliability,
@@ -15,14 +13,13 @@ import {
 import { truncationBound } from '#core/resilience/faultTree.ts';
 import type { Component, ServiceResilience, SingleFailure } from '#core/resilience/report.ts';
 import { isOutage } from '#core/resilience/serviceStatus.ts';
-import { eventOfComponent } from '#core/simulation/isolations.ts';
-import { Server, tiersOf } from '#kinds/common/index.ts';
+import { tiersOf } from '#kinds/common/index.ts';
 import type { GroupAnalysis } from '../groupAnalysis.ts';
-import { recoveryObjectives, withoutBounds, type Outcome } from './recoveryObjectives.ts';
-import { createRecoveryTimer } from './recoveryTime.ts';
+import { createOutcomeFinder } from './outcomes.ts';
+import { recoveryObjectives, withoutBounds } from './recoveryObjectives.ts';
 import type { GroupSearch } from './searchGroup.ts';
 import { statusOf } from './serviceStatus.ts';
-import { nameOfSubject, reportSubjectsOf, roleOf, unfencedIsolationsOf, type ReportSubject } from './subjects.ts';
+import { nameOfSubject, reportSubjectsOf, roleOf, type ReportSubject } from './subjects.ts';
 import { isOfImpliedSite } from './withImplied.ts';
 
 type Assessment = Omit<ServiceResilience, 'group'>;
@@ -41,29 +38,7 @@ export function assessServices(
   { search, components, assumptions, takeoverSeconds }: AssessmentInput,
 ): Assessment[] {
   const subjects = reportSubjectsOf(group.paths);
-  // Assess one component at a time, so that only one simulated state is in memory.
-  const start = group.withProbeCache();
-  const splitIds = subjects.map((subject) => unfencedIsolationsOf(subject, group));
-  const serverOf = memoizeText((id) => ancestorsOf(group.index, id).find((one) => isA(Server, one))?.id ?? id);
-  const outcomes = components.map(({ id: elementId }) => {
-    const after = start.probe(eventOfComponent(elementId), 0);
-    const { failed, fenced } = after.simulation;
-    const recoveryTime = createRecoveryTimer(group, after, assumptions);
-    const down = [...failed].filter((id) => !fenced.has(id));
-    const hit = new Set(down.flatMap((id) => (fenced.has(serverOf(id)) ? [] : serverOf(id))));
-    return subjects.map((subject, at): Outcome => {
-      const status = statusOf(subject, after);
-      const recovery = isOutage(status) ? undefined : recoveryTime(subject);
-      return {
-        elementId,
-        status,
-        recovery,
-        isUnfenced: recovery?.isUnfenced === true || splitIds[at]?.includes(elementId) === true,
-        lostIds: subject.serverIds.filter((id) => down.includes(id)),
-        hitIds: subject.serverIds.filter((id) => hit.has(id)),
-      };
-    });
-  });
+  const outcomesOf = createOutcomeFinder(group, components, assumptions);
   const byId = new Map(components.map((one) => [one.id, one]));
   const isListed = memoizeText((id) => !isOfImpliedSite(id));
   const reliabilityFor = (id: string, hasSiteLoss: boolean): Reliability => {
@@ -76,7 +51,7 @@ export function assessServices(
     search.order,
   );
   const services = subjects.map((subject, at): Assessment => {
-    const own = outcomes.flatMap((row) => row[at] ?? []);
+    const own = outcomesOf(subject);
     const status = statusOf(subject, group);
     const all = search.cutSets[at] ?? [];
     const points = all.flatMap(({ elementIds }) => (elementIds.length === 1 ? elementIds : []));

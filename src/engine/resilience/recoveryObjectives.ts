@@ -1,25 +1,12 @@
 import type { ElementId } from '#core/model/element.ts';
 import type { Component, ServiceResilience } from '#core/resilience/report.ts';
-import type { ServiceStatus } from '#core/resilience/serviceStatus.ts';
 import { formatName } from '#core/rules/formatNames.ts';
 import type { ServiceSubject } from '#kinds/common/index.ts';
 import type { Estimate } from '#kinds/contract/kindResilience.ts';
 import type { GroupAnalysis } from '../groupAnalysis.ts';
 import { compositeLoss, storageLoss, subjectLoss, UNFENCED } from './dataLoss.ts';
-import type { RecoveryTime } from './recoveryTime.ts';
+import type { Outcome } from './outcomes.ts';
 import { hostOf, type CompositeSubject, type ReportSubject, type StorageSubject } from './subjects.ts';
-
-/** The effect of one failure. `recovery` is undefined for an outage. */
-export interface Outcome {
-  readonly elementId: ElementId;
-  readonly status: ServiceStatus;
-  readonly recovery: RecoveryTime | undefined;
-  /** The servers of the subject that the failure itself takes down. */
-  readonly lostIds: readonly ElementId[];
-  /** Those servers, and the ones that lose a part such as a link or a disk. */
-  readonly hitIds: readonly ElementId[];
-  readonly isUnfenced: boolean;
-}
 
 type Typical = Pick<ServiceResilience, 'activeServerId' | 'rtoSeconds' | 'rtoPhases' | 'rpoSeconds' | 'reasons'>;
 type Objectives = Typical &

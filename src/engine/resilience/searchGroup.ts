@@ -3,9 +3,10 @@ import { isolationId } from '#core/simulation/isolations.ts';
 import type { Steps } from '#core/steps.ts';
 import type { GroupAnalysis } from '../groupAnalysis.ts';
 import { componentsOf } from './components.ts';
+import { createProber } from './createProber.ts';
 import { isolationsOf } from './isolationsOf.ts';
 import { statusOf } from './serviceStatus.ts';
-import { reportSubjectsOf } from './subjects.ts';
+import { reportSubjectsOf, type ReportSubject } from './subjects.ts';
 
 /** The most components that a group may have for each cut set order. A larger group is searched to a lower order. */
 export const MAX_COMPONENTS = { 2: 150, 3: 80 } as const;
@@ -35,35 +36,22 @@ export function* searchGroup(
   const order = Math.min(wanted, count <= MAX_COMPONENTS[3] ? 3 : count <= MAX_COMPONENTS[2] ? 2 : 1);
   const known = searches.get(group);
   if (known?.order === order) return known;
-  const model = failureModel(group);
-  let isUnsettled = model.start.simulation.isUnsettled === true;
-  const fail: typeof model.fail = (...args) => {
-    const next = model.fail(...args);
-    isUnsettled ||= next.simulation.isUnsettled === true;
-    return next;
+  const subjects = reportSubjectsOf(group.paths);
+  let isUnsettled = group.simulation.isUnsettled === true;
+  const probe = createProber(group, (_before, after) => {
+    isUnsettled ||= after.simulation.isUnsettled === true;
+    return (subject) => statusOf(subject, after);
+  });
+  const model: FailureModel = {
+    componentIds: [...componentsOf(group).map(({ id }) => id), ...isolationsOf(group.paths).map(isolationId)],
+    statuses: subjects.map((subject) => statusOf(subject, group)),
+    statusesAfter: (sequence) => {
+      const statusAfter = probe(sequence);
+      return (at) => statusAfter(subjects[at] as ReportSubject);
+    },
   };
-  const cutSets = yield* findCutSets({ ...model, fail }, order, onProgress);
+  const cutSets = yield* findCutSets(model, order, onProgress);
   const search = { order, cutSets, isUnsettled };
   searches.set(group, search);
   return search;
-}
-
-function failureModel(group: GroupAnalysis): FailureModel<GroupAnalysis> {
-  const subjects = reportSubjectsOf(group.paths);
-  // One object for each event, because the cache compares them by identity.
-  const partitions = new Map(
-    isolationsOf(group.paths).map((one) => [isolationId(one), { type: 'isolate', ...one } as const]),
-  );
-  return {
-    start: group.withProbeCache(),
-    componentIds: [...componentsOf(group).map(({ id }) => id), ...partitions.keys()],
-    serviceCount: subjects.length,
-    fail: (state, id, position) => state.probe(partitions.get(id) ?? id, position),
-    // A disk that is down with its server or enclosure can still lose its data.
-    isDown: ({ simulation, index }, id) => simulation.failed.has(id) && index.get(id)?.type !== 'disk',
-    statusOf: (state, at) => {
-      const subject = subjects[at];
-      return subject ? statusOf(subject, state) : 'available';
-    },
-  };
 }

@@ -74,6 +74,13 @@ export interface KindResilience {
   hardware?(element: ElementBase, context: HardwareContext): readonly HardwarePart[];
   assumedConnection?(element: ElementBase, index: DesignIndex): AssumedConnection | undefined;
   servedStorage?(element: ElementBase, paths: PathContext): ServedStorage | undefined;
+  /**
+   * Defined for the elements of which a volume consists, from its disks to its services. It overrides the fields that only name or size the element
+   * with what the simulation derives from them. Volumes that are then equal are simulated once.
+   */
+  volumeTraits?(element: ElementBase, index: DesignIndex): object | undefined;
+  /** True if the number or the order of the volumes can have decided something on the way to this state. */
+  countsVolumes?(view: ViewContext): boolean;
   /** By default, storage has the worst status of the layers below it. `statusOf` returns the status of other storage. */
   dataStatus?(storage: ElementBase, view: ViewContext, statusOf: (id: ElementId) => DataStatus): DataStatus | undefined;
   /** True if the subject has lost redundancy outside its storage. */

@@ -8,6 +8,7 @@ import type { KindResilience } from '#kinds/contract/kindResilience.ts';
 import { Address, isSeparated, Server, wiringOf } from '#kinds/common/index.ts';
 import { Cluster, FenceDevice, Member, QuorumDevice } from '../model/elements.ts';
 import { isPdu } from '../model/fenceMethod.ts';
+import { importedCibOf } from '../model/importedCib.ts';
 import { isReactor } from '../model/managers.ts';
 import { clusterState } from '../simulation/facts.ts';
 import { o2cbPhases } from './o2cbPhases.ts';
@@ -19,6 +20,13 @@ import { hardware } from './hardware.ts';
 export const resilience: KindResilience = {
   hardware,
   remedies,
+  // An imported configuration can tie any resources together, and the priority of a node is a sum over its resources.
+  countsVolumes: ({ index, simulation }) =>
+    index
+      .all(Cluster)
+      .some(
+        (one) => one.priorityDelay !== undefined || importedCibOf(one) || clusterState(simulation, one.id)?.hasBalanced,
+      ),
   // A PDU switches one feed, so it cannot fence a server that has a second.
   singleFeedIds: (index) =>
     index.all(FenceDevice).flatMap((device) => (isPdu(device) ? [device.id, ...device.targetIds] : [])),

@@ -74,6 +74,13 @@ function decideRound(cluster: Cluster, context: SimulationContext): ClusterDecis
   const vote = describeVote(cluster, before, context);
   const units = arrangeUnits(managed, memberIds);
   const unlinked = new Map(isFencing ? before?.unlinked : []);
+  const stalled = unclean.length > 0 ? running : partitions.filter((_, at) => !counts[at]?.quorate).flatMap(serversOf);
+  const { placements, isBalanced } = isFencing
+    ? { placements: keepPlacements(units, running, context), isBalanced: false }
+    : placeAll(
+        { cluster, units, memberIds, unlinked, partitions, quorate, frozen: unclean.length > 0, stalled },
+        context,
+      );
   const state: ClusterState = {
     running,
     partitions: partitions.map(serversOf),
@@ -85,15 +92,9 @@ function decideRound(cluster: Cluster, context: SimulationContext): ClusterDecis
     blocked: block.blocked,
     ranBefore: isFencing ? units.filter((unit) => wasUp(unit, cluster, simulation)).map(({ id }) => id) : [],
     lacksVote: vote.lacksVote,
+    ...((isBalanced || before?.hasBalanced) && { hasBalanced: true }),
     ...(importedCibOf(cluster) && { unlinked }),
   };
-  const stalled = unclean.length > 0 ? running : partitions.filter((_, at) => !counts[at]?.quorate).flatMap(serversOf);
-  const placements = isFencing
-    ? keepPlacements(units, running, context)
-    : placeAll(
-        { cluster, units, memberIds, unlinked, partitions, quorate, frozen: unclean.length > 0, stalled },
-        context,
-      );
   const all = withBootElements(cluster, placements, state);
   if (context.isQuiet) return { state, placements: all, fence, steps: [] };
   const membership = describeMembership({ cluster, before, state, counts, partitions }, context);
@@ -160,11 +161,18 @@ interface Round {
   readonly stalled: readonly ElementId[];
 }
 
-function placeAll(round: Round, context: SimulationContext): ReadonlyMap<string, Placement> {
+interface Placed {
+  readonly placements: ReadonlyMap<string, Placement>;
+  readonly isBalanced?: boolean;
+}
+
+function placeAll(round: Round, context: SimulationContext): Placed {
   const parts = round.partitions.map((partition) => placePartition(partition, round, context));
   const merged = new Map<string, Placement>();
   for (const resource of round.units.flatMap((unit) => unit.resources)) {
-    const placements = parts.map((part) => part.get(resource.id)).filter((placement) => placement !== undefined);
+    const placements = parts
+      .map((part) => part.placements.get(resource.id))
+      .filter((placement) => placement !== undefined);
     const apart = placements.filter(({ startedOn }) => startedOn.length > 0).length > 1;
     const startedOn = placements.flatMap((placement) => placement.startedOn);
     const stalledOn = resource.id === DLM_ID ? startedOn.filter((id) => round.stalled.includes(id)) : [];
@@ -175,15 +183,11 @@ function placeAll(round: Round, context: SimulationContext): ReadonlyMap<string,
       ...(stalledOn.length > 0 ? { stalledOn } : {}),
     });
   }
-  return merged;
+  return { placements: merged, isBalanced: parts.some(({ isBalanced }) => isBalanced) };
 }
 
 /** A quorate partition places all resources. Otherwise `no-quorum-policy` decides (Pacemaker Explained). */
-function placePartition(
-  partition: Partition,
-  round: Round,
-  context: SimulationContext,
-): ReadonlyMap<string, Placement> {
+function placePartition(partition: Partition, round: Round, context: SimulationContext): Placed {
   const { cluster, units, quorate, frozen } = round;
   const serverIds = serversOf(partition);
   const { index, simulation } = context;
@@ -200,14 +204,14 @@ function placePartition(
       isStart,
     });
     for (const [id, placement] of placed.unlinked) round.unlinked.set(id, placement);
-    return placed.managed;
+    return { placements: placed.managed, isBalanced: placed.isBalanced };
   }
-  if (cluster.noQuorumPolicy === 'freeze') return keepPlacements(units, serverIds, context);
-  if (cluster.noQuorumPolicy !== 'demote') return new Map();
+  if (cluster.noQuorumPolicy === 'freeze') return { placements: keepPlacements(units, serverIds, context) };
+  if (cluster.noQuorumPolicy !== 'demote') return { placements: new Map() };
   const promotedUnits = new Set(units.filter((unit) => unit.type === 'promotable').map((unit) => unit.id));
   const kept = units.filter((unit) => !unit.needs.some((need) => promotedUnits.has(need.unitId)));
   const placements = keepPlacements(kept, serverIds, context);
-  return new Map([...placements].map(([id, { startedOn }]) => [id, { startedOn, promotedOn: [] }]));
+  return { placements: new Map([...placements].map(([id, { startedOn }]) => [id, { startedOn, promotedOn: [] }])) };
 }
 
 function within({ startedOn, promotedOn }: Placement, serverIds: readonly ElementId[]): Placement {

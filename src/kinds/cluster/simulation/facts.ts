@@ -26,6 +26,8 @@ export interface ClusterState {
   readonly ranBefore: readonly string[];
   /** The placements of the imported primitives that have no design element. */
   readonly unlinked?: ReadonlyMap<string, Placement>;
+  /** Set once the number of resources on each node has decided where a resource runs. */
+  readonly hasBalanced?: true;
   /** True if the quorum device is lost. */
   readonly lacksVote: boolean;
 }

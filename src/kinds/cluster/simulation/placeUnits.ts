@@ -34,6 +34,8 @@ export interface Placements {
   readonly managed: ReadonlyMap<string, Placement>;
   /** The placements of the imported primitives that have no design element, by primitive id. */
   readonly unlinked: ReadonlyMap<string, Placement>;
+  /** True if the loads of the nodes have decided where a managed resource runs. */
+  readonly isBalanced: boolean;
 }
 
 /** Places the resources of a cluster on the servers of one partition. */
@@ -68,6 +70,7 @@ export function placeUnits(task: PlacementTask): Placements {
   }
   return {
     managed,
+    isBalanced: [...assignments].some(([id, { isBalanced }]) => isBalanced && linked.has(id)),
     unlinked: new Map([...assignments].flatMap(([id, one]) => (linked.has(id) ? [] : [[id, toPlacement(one)]]))),
   };
 }

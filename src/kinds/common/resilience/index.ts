@@ -14,6 +14,7 @@ import {
   Server,
   Service,
   Site,
+  Standby,
 } from '../model/elements/index.ts';
 import { isBonded } from '../model/links/links.ts';
 import { directUsersOf, tiersOf } from '../model/services/dependencies.ts';
@@ -25,6 +26,7 @@ import { activeHosts } from '../simulation/currentHost.ts';
 import { lockPhases } from './lockPhases.ts';
 import { remedies } from './remedies.ts';
 import { takeoverPhases } from './takeoverPhases.ts';
+import { volumeTraits } from './volumeTraits.ts';
 import { hardware } from './hardware.ts';
 
 const DOMAIN_CLASSES: Readonly<Record<FailureDomain['sort'], ComponentClass>> = {
@@ -37,6 +39,9 @@ const DOMAIN_CLASSES: Readonly<Record<FailureDomain['sort'], ComponentClass>> = 
 export const resilience: KindResilience = {
   hardware,
   remedies,
+  volumeTraits,
+  // A standby is matched with production by names.
+  countsVolumes: ({ index }) => index.all(Standby).length > 0,
   componentClass: (element, index) => {
     if (isA(Server, element)) return 'server';
     // A bond is treated as never failing, because both ports are rarely down at once.

@@ -29,6 +29,11 @@ import { isServing } from '../simulation/remoteStates.ts';
 
 export const resilience: KindResilience = {
   remedies,
+  volumeTraits: (element) => {
+    if (isA(Resource, element)) return { resourceName: element.resourceName !== '', port: 0 };
+    if (isA(Volume, element)) return { minor: 0, volumeGroup: Boolean(element.volumeGroup) };
+    return isA(Replica, element) ? {} : undefined;
+  },
   componentClass: () => undefined,
   assumedConnection: (resource, index) =>
     isA(Resource, resource)

@@ -18,7 +18,7 @@ import type {
   ServedStorage,
 } from '#kinds/contract/kindResilience.ts';
 import { brickSetsOf, bricksOf, type BrickSet } from '../model/brickSets.ts';
-import { GlusterVolume, Peer, Pool } from '../model/elements.ts';
+import { Brick, GlusterVolume, Peer, Pool } from '../model/elements.ts';
 import { TCP_TIMEOUT } from '../model/timeouts.ts';
 import { usableSize } from '../model/usableSize.ts';
 import { blameIn, isSplitBrain, healSourcesAmong } from '../simulation/blame.ts';
@@ -28,6 +28,10 @@ import { remedies } from './remedies.ts';
 
 export const resilience: KindResilience = {
   remedies,
+  volumeTraits: (element) => {
+    if (isA(GlusterVolume, element)) return { volumeName: element.volumeName !== '' };
+    return isA(Brick, element) ? { path: 0, mountPoint: 0 } : undefined;
+  },
   componentClass: () => undefined,
   assumedConnection: (element, index) => (isA(Pool, element) ? assumedConnection(element, index) : undefined),
   servedStorage: (element, paths) => (isA(GlusterVolume, element) ? servedVolume(element, paths) : undefined),

@@ -11,6 +11,7 @@ import { hardware } from './hardware.ts';
 
 export const resilience: KindResilience = {
   hardware,
+  volumeTraits: (element) => (isA(Export, element) ? { path: 0, size: 0, fsid: 0 } : undefined),
   componentClass: (element) => (isA(Filer, element) ? (element.heads === 'pair' ? 'array' : 'controller') : undefined),
   assumedConnection: (filer, index) =>
     isA(Filer, filer) && filer.networkId === undefined

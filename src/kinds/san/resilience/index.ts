@@ -20,6 +20,10 @@ const CLASSES: Readonly<Record<string, ComponentClass>> = {
 
 export const resilience: KindResilience = {
   hardware,
+  volumeTraits: (lun) =>
+    isA(Lun, lun)
+      ? { number: 0, size: 0, wwid: lun.wwid !== '', alias: lun.alias !== '', volumeGroup: lun.volumeGroup !== '' }
+      : undefined,
   componentClass: ({ type }) => CLASSES[type],
   // A switch without a network stands for its whole fabric.
   assumedConnection: (fabric, index) =>

@@ -2,6 +2,7 @@ import type { ConnectivityState } from '#kinds/common/index.ts';
 import { startsDisconnected } from '#core/model/defect.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
+import { asOneRead } from '#core/simulation/trackContext.ts';
 import {
   noOffer,
   type Offer,
@@ -76,10 +77,10 @@ const pathCounter = memoizeFor((wiring: ConnectivityState, arrayId: ElementId) =
 function lunLoss(element: Lun, array: SanArray, serverId: ElementId, index: DesignIndex): StorageLoss {
   return {
     ...waitsFor(index, array)(serverId),
-    whyLost: (simulation) => {
+    whyLost: asOneRead((simulation) => {
       const { access, why } = offerDevice(element, serverId, { index, simulation });
       return access === 'none' ? why : undefined;
-    },
+    }),
   };
 }
 

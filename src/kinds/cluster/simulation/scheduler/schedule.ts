@@ -8,6 +8,8 @@ import { memoize } from '#core/lazy.ts';
 export interface Assignment {
   readonly started: readonly number[];
   readonly promoted: readonly number[];
+  /** Set if another node had the same score, so that their loads decided. */
+  readonly isBalanced?: true;
 }
 
 /** The scheduler's inputs other than the configuration. Resources are named by the id of a primitive, and nodes by their position. */
@@ -159,18 +161,19 @@ function assign(item: Item, run: Run): Assignment | undefined {
   }
   const fixed = fixedNodes(item, run);
   const most = item.enabled === 0 || !item.isManaged ? 0 : (item.clone?.max ?? 1);
-  const ranked = rankNodes(
-    item,
-    item.clone ? scores.map((score, at) => ((own[at] ?? 0) < 0 ? -INFINITY : score)) : scores,
-    run,
-  );
+  const usable = item.clone ? scores.map((score, at) => ((own[at] ?? 0) < 0 ? -INFINITY : score)) : scores;
+  const ranked = rankNodes(item, usable, run);
+  const [last, next] = [ranked[most - 1], ranked[most]];
+  const isBalanced =
+    next !== undefined && fixed.length < most && (fixed.length > 0 || usable[last ?? next] === usable[next]);
   const started = [...new Set([...fixed, ...ranked])].slice(0, Math.max(most, fixed.length)).sort((a, b) => a - b);
   for (const at of started) {
     run.load[at] = (run.load[at] ?? 0) + item.primitiveIds.length;
     for (const { name, value } of item.utilization)
       run.free[at]?.set(name, (run.free[at].get(name) ?? 0) - Number(value));
   }
-  const assignment = { started, promoted: item.clone ? promote(item, started, scores, run) : [] };
+  const promoted = item.clone ? promote(item, started, scores, run) : [];
+  const assignment: Assignment = isBalanced ? { started, promoted, isBalanced } : { started, promoted };
   // Once assigned, a resource has no preference for other nodes.
   run.scores.set(
     item,
@@ -324,7 +327,7 @@ function applyOrders(run: Run): void {
     const old = assigned.get(item) ?? NOWHERE;
     const keeps = (at: number): boolean => allows(at) || fixedNodes(item, run).includes(at);
     const [started, promoted] = [isPromotion ? old.started : old.started.filter(keeps), old.promoted.filter(keeps)];
-    assigned.set(item, { started, promoted });
+    assigned.set(item, { ...old, started, promoted });
     return started.length + promoted.length < old.started.length + old.promoted.length;
   };
   const planned = new Map(assigned);

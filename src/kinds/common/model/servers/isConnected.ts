@@ -15,10 +15,11 @@ export interface ConnectivityState {
 
 /** The same arguments give the same object, so results can be cached for it. */
 export function wiringOf(index: DesignIndex, simulation: SimulationState): ConnectivityState {
-  return wirings(simulation, [index], () => ({ index, failed: simulation.failed, isolations: simulation.isolations }));
+  const { failed, isolations } = simulation;
+  return wirings(failed, [index, isolations], () => ({ index, failed, isolations }));
 }
 
-const wirings = createKeyedCache<SimulationState, ConnectivityState>();
+const wirings = createKeyedCache<SimulationState['failed'], ConnectivityState>();
 
 /** True if the server has a working address in the given network (default: any working network). A server without addresses counts as connected. */
 export function isOnNetwork(

@@ -11,6 +11,9 @@ class Site {
   readonly #server: Server;
   isCut = false;
   build = '';
+  /** Graphviz is held back until this resolves. */
+  graphviz = Promise.resolve();
+  readonly asked: string[] = [];
 
   constructor(origin: string) {
     this.#server = createServer((request, response) => {
@@ -19,7 +22,9 @@ class Site {
         return;
       }
       const path = request.url ?? '/';
+      this.asked.push(path);
       void fetch(new URL(path, origin)).then(async (answer) => {
+        if (path.includes('layoutWorker')) await this.graphviz;
         // Many servers say “Vary: Origin”, so that the browser keeps what it gets for one sort of request only.
         for (const name of ['content-type', 'content-security-policy', 'vary']) {
           response.setHeader(name, answer.headers.get(name) ?? '');
@@ -107,6 +112,22 @@ async function expectToWorkOffline(kept: Workbench, site: Site) {
   await page.context().setOffline(false);
   site.isCut = false;
 }
+
+test('a first visit downloads the rest of the app only after the first diagram', async ({ site, page }) => {
+  await page.clock.install();
+  const graphviz = Promise.withResolvers<void>();
+  site.graphviz = graphviz.promise;
+  await page.goto(await site.start());
+  const workbench = new Workbench(page);
+  await workbench.part(testIds.start).getByRole('button', { name: /^NAS/ }).click();
+  await expect(page.getByRole('img', { name: 'Laying out the diagram' })).toBeVisible();
+  await page.clock.runFor(10_000);
+  const later = /sw\.js|editorParts|\/engine-/;
+  expect(site.asked.filter((path) => later.test(path))).toEqual([]);
+  graphviz.resolve();
+  await expect(workbench.drawn(/^NFS Mount/).first()).toBeVisible();
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+});
 
 test('with full storage, a newer build is loaded only after the design was saved to a file @full', async ({
   kept,

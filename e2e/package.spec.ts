@@ -95,6 +95,18 @@ async function expectWebApp(folder: Folder, page: Page) {
     const policyOf = async (path: string) => (await get(path)).headers.get('content-security-policy');
     expect(await policyOf('/view.html')).not.toContain('frame-ancestors');
     expect(await policyOf('/index.html?/view.html')).toContain('frame-ancestors');
+    for (const [accepted, encoding] of [
+      ['gzip, br', 'br'],
+      ['br;q=0, GZIP;q=0.5', 'gzip'],
+      ['identity', null],
+    ] as const) {
+      const answer = await get('/', { headers: { 'accept-encoding': accepted } });
+      expect(answer.headers.get('content-encoding')).toBe(encoding);
+      expect(answer.headers.get('vary')).toBe('Accept-Encoding');
+      expect(await answer.text()).toContain('</html>');
+      const headers = { 'accept-encoding': accepted, 'if-none-match': answer.headers.get('etag')! };
+      expect((await get('/', { headers })).status).toBe(304);
+    }
     expect((await get('/missing')).status).toBe(404);
     expect((await get('/%2e%2e%2fpackage.json')).status).toBe(404);
     expect((await get('/', { method: 'POST' })).status).toBe(405);

@@ -27,8 +27,8 @@ watchForLinks();
 const page = createRoot(root);
 // Render in a transition, so that a slow device stays responsive.
 startTransition(() => page.render(<App />));
-// The files of the dev server change constantly, so only a production build is cached for offline use.
-if (import.meta.env.PROD) watchForUpdates();
+// On a first visit, the offline cache waits for the first diagram or for a pause on the start page.
+if ('serviceWorker' in navigator && navigator.serviceWorker.controller) watchForUpdates();
 if (navigator.webdriver) Object.assign(window, { restartApp });
 
 /** Lets the browser tests share one load of the app; see e2e/support/sharedPage.ts. They empty the storage in `whileStopped`. */

@@ -5,10 +5,13 @@ import { useFocusOnSelection } from '../commands/useFocusOnSelection.ts';
 import { ElementOverlays } from '../components/ElementOverlays.tsx';
 import { Announcer } from '../features/findings/Announcer.tsx';
 import { useFocusTracking } from '../state/selection.ts';
+import { cacheWhenIdle } from '../state/updating.ts';
 import { designCommands } from './commands/commands.ts';
 import { useReplayedKeys } from './commands/useKeyBuffer.ts';
 import { useShortcuts } from './commands/useShortcuts.ts';
 import { preloadPanels } from './lazyPanels.tsx';
+
+const PAUSE_BEFORE_CACHE_MS = 1_000;
 
 /** The parts of the editor that have no pane: keyboard shortcuts, menus and screen reader announcements. */
 export function EditorTools() {
@@ -20,6 +23,7 @@ export function EditorTools() {
   useReplayedKeys();
   // Ignore preload errors. A panel that fails to load shows the error when it is opened.
   useEffect(() => void preloadPanels().catch(() => undefined), []);
+  useEffect(() => cacheWhenIdle(PAUSE_BEFORE_CACHE_MS), []);
   return (
     <>
       <ElementOverlays />

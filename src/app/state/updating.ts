@@ -1,4 +1,5 @@
 import { registerWorker } from '#platform/offline/registerWorker.ts';
+import { whenIdle } from '#platform/whenIdle.ts';
 import { hasUnsavedChanges } from './pendingWrites.ts';
 import { saveNow } from './saving.ts';
 import { notify } from './store.ts';
@@ -13,12 +14,21 @@ interface UpdateState {
 }
 
 let isAskedFor = false;
+let isWatching = false;
 
 /** Whether a newer build of the app is waiting to be activated. */
 export const useUpdate = createStore<UpdateState>(() => ({ activate: undefined, isReplaced: false, isPutOff: false }));
 
+/** Fills the offline cache after a pause in milliseconds, because it downloads the whole app. Returns a function that cancels this. */
+export function cacheWhenIdle(pause: number): () => void {
+  return whenIdle(pause, watchForUpdates);
+}
+
 /** Registers the service worker for offline use, and reports a newer build. It never reloads without being asked. */
 export function watchForUpdates(): void {
+  // The files of the dev server change constantly, so only a production build is cached.
+  if (isWatching || !import.meta.env.PROD) return;
+  isWatching = true;
   // Without service workers the app still works, but only online.
   registerWorker({
     onWaiting: (activate) => useUpdate.setState({ activate, isPutOff: false }),

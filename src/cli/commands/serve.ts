@@ -8,6 +8,7 @@ import sirv from 'sirv';
 import { hostHeaders } from '#platform/hostHeaders.ts';
 import { integerOption, readArguments, textOption, UsageError } from '../arguments.ts';
 import { EXIT, Failure, type Command } from '../command.ts';
+import { compressResponse } from '../io/compressResponse.ts';
 import { writeOutput } from '../io/output.ts';
 import { codeOf, reasonOf } from '../io/systemError.ts';
 
@@ -64,6 +65,10 @@ function serveFolder(folder: string): RequestListener {
     }
     // The app needs no partial content, and sirv throws on a reversed range.
     delete request.headers.range;
-    files(request, response, () => void response.writeHead(404, { 'Content-Type': 'text/plain' }).end('Not found\n'));
+    files(
+      request,
+      compressResponse(request, response),
+      () => void response.writeHead(404, { 'Content-Type': 'text/plain' }).end('Not found\n'),
+    );
   };
 }

@@ -28,6 +28,8 @@ export type LayoutPort = WorkerPort<LayoutRequest, LayoutResponse, 'started'>;
 export interface LayoutClient {
   /** Warms up Graphviz before the first request. */
   prepare(): void;
+  /** Whether a request waits for Graphviz to be downloaded and compiled. */
+  isStarting(): boolean;
   /** The rankings, if all are cached. It sends no request. */
   known(dots: readonly string[]): Rankings | undefined;
   /** Ranks graphs. On failure, the error is a message, or undefined if a newer request from the same `asker` superseded this one. */
@@ -66,6 +68,7 @@ export function createLayoutClient(spawn: () => LayoutPort, stored?: () => Ranki
     );
   return {
     prepare: () => pool.prepare(),
+    isStarting: () => queue.isStarting(),
     known: (dots) => (dots.every((dot) => cache().has(dot)) ? cached(dots) : undefined),
     rank: async (dots, asker) => {
       const rankings = cached(dots);

@@ -5,8 +5,9 @@
 const PREFIX = 'quorate-build-';
 const CACHE = PREFIX + VERSION;
 
-/** Names that carry a hash never change; the others are fetched past the browser's own cache. */
-const fresh = (file) => new Request(file, { cache: file.startsWith('assets/') ? 'default' : 'reload' });
+/** Names that carry a hash never change; the others are fetched past the browser's own cache. What the page asks for goes first. */
+const fresh = (file) =>
+  new Request(file, { cache: file.startsWith('assets/') ? 'default' : 'reload', priority: 'low' });
 
 /** Older pages that are still open may ask for parts of their own build; older builds go. */
 async function dropOldBuilds() {

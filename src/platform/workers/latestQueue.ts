@@ -19,6 +19,8 @@ export interface PendingRequest<Progress = never> {
 /** Runs one request at a time, and keeps only the latest waiting request of each caller. */
 export interface LatestQueue<Question, Answer, Progress = never> {
   submit(question: Question, asking?: PendingRequest<Progress>): Promise<Outcome<Answer>>;
+  /** Whether a request waits for the first worker to start. */
+  isStarting(): boolean;
 }
 
 /** The timeout in milliseconds, and the error messages for a timeout and a crash. */
@@ -94,6 +96,7 @@ export function createLatestQueue<Question, Answer, Progress = never>(
     timer = setTimeout(() => finish({}), Math.max(0, GRACE_MS - (Date.now() - running.startedAt)));
   };
   return {
+    isStarting: () => running !== undefined && !hasStarted,
     submit: (question, { asker, onProgress } = {}) =>
       new Promise((resolve) => {
         serial += 1;

@@ -12,13 +12,18 @@ import { isBlank } from '../../state/isBlank.ts';
 import { openDialog } from '../../state/shellState.ts';
 import { leaveStart, useIsDesignHidden } from '../../state/startPage.ts';
 import { useEditor } from '../../state/store.ts';
+import { cacheWhenIdle } from '../../state/updating.ts';
 import { Button } from '../../ui/Button.tsx';
 import { testIds } from '../../ui/testIds.ts';
 import { TopologyThumbnail } from './TopologyThumbnail.tsx';
 
+/** Long enough for the editor and Graphviz to arrive first, in milliseconds. */
+const PAUSE_BEFORE_CACHE_MS = 8_000;
+
 /** The start page: the designs saved in this browser, the templates, and the other ways to start. */
 export function StartPanel() {
   useEffect(() => onFirstInteraction(loadEditor), []);
+  useEffect(() => cacheWhenIdle(PAUSE_BEFORE_CACHE_MS), []);
   return (
     <main data-test={testIds.start} className="h-full overflow-y-auto bg-sunken">
       <div className="mx-auto flex min-h-full max-w-5xl flex-col gap-5 px-5 py-7">

@@ -6,9 +6,11 @@ import { printDesign } from '../src/core/model/printDesign.ts';
 import type { ScenarioEvent } from '../src/core/model/simulationState.ts';
 import { engine } from '../src/engine/engine.ts';
 import { Disk, Server } from '../src/kinds/common/index.ts';
-import { timeKey, type Evidence, type Wait } from './timeKey.ts';
+import { timeClick, timeKey, type Evidence, type Wait } from './timeKey.ts';
 
 export const EDITS = ['add disk', 'delete server', 'fail server', 'rename', 'undo', 'select'] as const;
+
+export type Device = 'keyboard' | 'mouse';
 
 /** One timed edit, and its result. */
 export interface TimedEdit extends Wait {
@@ -34,10 +36,12 @@ export async function openDesign(browser: Browser, url: string, design: Design):
 }
 
 /**
- * Returns a function that makes each edit once with the keyboard, and the same edit to the design. The servers in view take turns. The added disk
- * stays, so that no round repeats the layouts of another.
+ * Returns a function that makes each edit once, and the same edit to the design. The servers in view take turns. The added disk
+ * stays, so that no round repeats the layouts of another. A name is typed with either device.
  */
-export function startEditing(page: Page, start: Design): () => AsyncGenerator<TimedEdit> {
+export function startEditing(page: Page, start: Design, device: Device = 'keyboard'): () => AsyncGenerator<TimedEdit> {
+  const isMouse = device === 'mouse';
+  const press = isMouse ? click : pressEnter;
   const knownIds = new Set(
     engine
       .analyze(start)
@@ -65,15 +69,19 @@ export function startEditing(page: Page, start: Design): () => AsyncGenerator<Ti
     const otherId = await selectServer(count + 1);
     const other = boxOf(otherId);
     await page.locator(other).focus();
-    const remove = await timeKey(page, 'Delete', { selector: other, change: -1 });
+    const gone: Evidence = { selector: other, change: -1 };
+    const remove = await (isMouse ? click(page, inspectorButton('Delete'), gone) : timeKey(page, 'Delete', gone));
     yield { name: 'delete server', ...remove, design: apply(withDisk, engine.removeVerdict(withDisk, [otherId]), '') };
-    yield { name: 'undo', ...(await timeKey(page, 'Control+z', { selector: other, change: 1 })), design: withDisk };
+    const back: Evidence = { selector: other, change: 1 };
+    const undo = await (isMouse
+      ? click(page, `[data-test="${testIds.undo}"]`, back)
+      : timeKey(page, 'Control+z', back));
+    yield { name: 'undo', ...undo, design: withDisk };
 
     const id = await selectServer(count);
     const server = boxOf(id);
     const down = `${server}:is([aria-label*=", failed"], [aria-label*=", fenced"])`;
-    const button = `[data-test="${testIds.inspector}"] button:text-is("Simulate failure")`;
-    const fail = await press(page, button, { selector: down, change: 1 });
+    const fail = await press(page, inspectorButton('Simulate failure'), { selector: down, change: 1 });
     yield { name: 'fail server', ...fail, design: withDisk, events: [{ type: 'fail', elementId: id }] };
     await findCommand(page, 'Reset simulation');
     await timeKey(page, 'Enter', { selector: down, change: -1 });
@@ -86,13 +94,38 @@ export function startEditing(page: Page, start: Design): () => AsyncGenerator<Ti
     yield { name: 'rename', ...rename, design };
 
     await page.locator(server).focus();
-    const selected = `${server}[aria-pressed="true"]`;
-    yield { name: 'select', ...(await timeKey(page, 'ArrowDown', { selector: selected, change: -1 })) };
+    const left: Evidence = { selector: `${server}[aria-pressed="true"]`, change: -1 };
+    yield { name: 'select', ...(await (isMouse ? clickOtherBox(page, left) : timeKey(page, 'ArrowDown', left))) };
     count += 1;
   };
 }
 
-async function press(page: Page, button: string, evidence: Evidence): Promise<Wait> {
+function inspectorButton(text: string): string {
+  return `[data-test="${testIds.inspector}"] button:text-is("${text}")`;
+}
+
+async function click(page: Page, button: string, evidence: Evidence): Promise<Wait> {
+  await page.locator(button).hover();
+  return timeClick(page, evidence);
+}
+
+/** Clicks the first box in view that is not selected. */
+async function clickOtherBox(page: Page, evidence: Evidence): Promise<Wait> {
+  const point = await page.locator(`${DIAGRAM} [data-element][aria-pressed="false"]`).evaluateAll((boxes) =>
+    boxes
+      .map((box) => {
+        const { left, top, width, height } = box.getBoundingClientRect();
+        return { box, x: left + width / 2, y: top + height / 2 };
+      })
+      .flatMap(({ box, x, y }) => (box.contains(document.elementFromPoint(x, y)) ? { x, y } : []))
+      .at(0),
+  );
+  if (!point) throw new Error('No other box is in view.');
+  await page.mouse.move(point.x, point.y);
+  return timeClick(page, evidence);
+}
+
+async function pressEnter(page: Page, button: string, evidence: Evidence): Promise<Wait> {
   await page.locator(button).focus();
   return timeKey(page, 'Enter', evidence);
 }

@@ -10,6 +10,7 @@ import { benchEdits } from './edits.ts';
 import { benchHeap } from './heap.ts';
 import { benchAgainstRelease } from './release.ts';
 import { benchStart } from './start.ts';
+import { benchWideApp } from './wideApp.ts';
 import { benchWideCommands } from './wideCommands.ts';
 
 /** Measures the built app at `url`, or the built command, and returns blocks of Markdown. */
@@ -20,10 +21,11 @@ const PROGRAM = resolve('dist/cli/quorate.js');
 /** The sections of the page of results, by the name that selects them on the command line. `wide` selects every `wide-…`. */
 const PARTS: Readonly<Record<string, Part>> = {
   edits: benchEdits,
-  start: benchStart,
+  start: (browser) => benchStart(browser, PROGRAM),
   heap: benchHeap,
   commands: () => Promise.resolve(benchAgainstRelease(PROGRAM)),
   'wide-commands': () => Promise.resolve(benchWideCommands(PROGRAM)),
+  'wide-app': benchWideApp,
 };
 
 /**

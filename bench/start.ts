@@ -1,139 +1,111 @@
-import { brotliCompressSync } from 'node:zlib';
-import type { Browser, Page, Response } from '@playwright/test';
+import { join } from 'node:path';
+import type { Browser, Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
+import { buildRelease, RELEASE } from './buildRelease.ts';
+import { serveBuild } from './serveBuild.ts';
+import { openSlowLink } from './slowLink.ts';
 import { percentile, round } from './statistics.ts';
 import { table } from './table.ts';
 
-const RUNS = 7;
-const WORKER = /worker|graphviz/i;
+const RUNS = 5;
+const MEGABITS = 10;
+const TARGET = 2;
 
-interface Loaded {
-  readonly path: string;
-  readonly body: Buffer;
+const STAGES = {
+  start: 'a usable start page',
+  picture: 'the Graphviz picture of a template',
+  offline: 'a full offline cache',
+  reopened: 'the stored design, on the next visit',
+} as const;
+
+type Stage = keyof typeof STAGES;
+
+/** Since the page was asked for. */
+interface Cost {
+  readonly milliseconds: number;
+  readonly bytes: number;
 }
 
-/** Times are in milliseconds. */
-interface Run {
-  readonly firstPaint: number;
-  /** Until the start page takes a click. */
-  readonly usable: number;
-  /** From the click on a template to its diagram. */
-  readonly template: number;
-  /** From opening the page again to the diagram of the stored design. */
-  readonly reopened: number;
-  readonly files: readonly Loaded[];
-  /** Paths of those that were asked for before the start page could be used. */
-  readonly early: ReadonlySet<string>;
-  /** The same before the first diagram. */
-  readonly beforeDiagram: ReadonlySet<string>;
-}
+type Visit = Readonly<Record<Stage, Cost>>;
 
-/** Opens the app in new profiles, takes a template, and opens the page again. */
-export async function benchStart(browser: Browser, url: string): Promise<string[]> {
-  const runs: Run[] = [];
-  for (let run = 0; run < RUNS; run += 1) runs.push(await startOnce(browser, url));
-  const files = runs[0]?.files ?? [];
-  const median = (pick: (run: Run) => number): string => round(percentile(runs.map(pick), 0.5));
-  const size = (isCounted: (path: string) => unknown): string =>
-    round(
-      files.reduce((sum, { path, body }) => sum + (isCounted(path) ? brotliCompressSync(body).length : 0), 0) / 1000,
+/** The page notes these times, as those of `Date.now()`. */
+type Notes = Partial<Record<Stage, number>>;
+
+/** Compares first visits over a slow link with those of the release. Each build is served by its own command. */
+export async function benchStart(browser: Browser, program: string): Promise<string[]> {
+  const runs: Record<'own' | 'base', Visit>[] = [];
+  await serveBuild(program, (own) =>
+    serveBuild(join(buildRelease(), 'cli/quorate.js'), async (base) => {
+      while (runs.length < RUNS) runs.push({ base: await visit(browser, base), own: await visit(browser, own) });
+    }),
+  );
+  const median = (build: 'own' | 'base', stage: Stage, unit: keyof Cost): number =>
+    percentile(
+      runs.map((run) => run[build][stage][unit]),
+      0.5,
     );
-  const beforeDiagram = size((path) => !WORKER.test(path) && runs[0]?.beforeDiagram.has(path));
+  const cells = (build: 'own' | 'base', stage: Stage): string[] => [
+    round(median(build, stage, 'milliseconds')),
+    round(median(build, stage, 'bytes') / 1_000),
+  ];
+  const speed = median('base', 'picture', 'milliseconds') / median('own', 'picture', 'milliseconds');
   return [
-    '## Start',
+    '## First visit',
     table([
-      ['from', 'to', 'ms', 'downloaded so far, kB with Brotli'],
-      ['opening the page in a new profile', 'the first paint', median((run) => run.firstPaint), ''],
-      ['the same', 'a usable start page', median((run) => run.usable), size((path) => runs[0]?.early.has(path))],
-      ['a click on a template, after 0.3 s of hovering', 'its diagram', median((run) => run.template), beforeDiagram],
-      ['opening the page again', 'the diagram of the stored design', median((run) => run.reopened), ''],
+      ['from opening the page to', 'ms', 'kB', `${RELEASE.version}: ms`, `${RELEASE.version}: kB`],
+      ...(Object.keys(STAGES) as Stage[]).map((stage) => [
+        STAGES[stage],
+        ...cells('own', stage),
+        ...cells('base', stage),
+      ]),
     ]),
-    `The server is local. The download does not count Graphviz, which is another ${size((path) => WORKER.test(path))} kB. It is loaded ahead. Both diagrams are in the Graphviz style, the default, and wait for it. In Workbench, a template appears without it, because its ranks are stored.`,
+    `The picture comes ${speed.toFixed(2)} times as fast as in ${RELEASE.version}. The target of ${TARGET} is ${speed >= TARGET ? 'met' : '**missed**'}.`,
+    `A proxy in front of \`quorate serve\` limits the download to ${MEGABITS} Mbit/s, adds no latency, and counts all bytes for the page, its workers and the service worker, with headers. The first template is clicked as soon as it is shown. Figures are medians of ${RUNS} visits in new profiles, in turn with the release.`,
   ];
 }
 
-async function startOnce(browser: Browser, url: string): Promise<Run> {
+async function visit(browser: Browser, server: string): Promise<Visit> {
+  const link = await openSlowLink(server, MEGABITS * 1e6);
   const context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
-  const page = await context.newPage();
-  await page.addInitScript(watchFor, {
-    selector: `[data-test="${testIds.diagram}"] svg [data-element]`,
-    note: 'firstDiagram',
-  } satisfies Sight);
-  await page.addInitScript(watchFor, {
-    selector: `[data-test="${testIds.start}"] button`,
-    note: 'startUsable',
-  } satisfies Sight);
-  const files: Promise<Loaded>[] = [];
-  const collect = (response: Response): void => {
-    files.push(response.body().then((body) => ({ path: new URL(response.url()).pathname, body })));
-  };
-  page.on('response', collect);
-  await page.goto(url);
-  const start = page.locator(`[data-test="${testIds.start}"]`);
-  await start.waitFor();
-  const usable = await page.evaluate(
-    () => (globalThis as unknown as { startUsable?: number }).startUsable ?? Number.NaN,
-  );
-  const early = await requestedBefore(page, usable);
-  await page.waitForLoadState('networkidle');
-  const firstPaint = await page.evaluate(
-    () => performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? Number.NaN,
-  );
-  await page.locator(`[data-test="${testIds.start}"] li button`).first().hover();
-  await page.waitForTimeout(300);
-  const clicked = await page.evaluate((mark) => {
-    const started = performance.now();
-    document.querySelector<HTMLElement>(`[data-test="${mark}"] li button`)?.click();
-    return started;
-  }, testIds.start);
-  const shown = await firstDiagram(page);
-  // A request has a timing entry only when it has ended.
-  await page.locator(`[data-test="${testIds.findingsCount}"]`).waitFor();
-  const beforeDiagram = await requestedBefore(page, shown);
-  page.off('response', collect);
-  // A second worker comes out of the cache.
-  const loaded = [...new Map((await Promise.all(files)).map((file) => [file.path, file])).values()];
-  await page.waitForTimeout(1_500);
-  await page.reload();
-  const reopened = await firstDiagram(page);
-  await context.close();
-  return { files: loaded, early, beforeDiagram, firstPaint, usable, template: shown - clicked, reopened };
-}
-
-/** The paths that the page requested before a time. */
-async function requestedBefore(page: Page, time: number): Promise<ReadonlySet<string>> {
-  const paths = await page.evaluate(
-    (until) =>
-      performance
-        .getEntries()
-        .filter(({ entryType, startTime }) => /^(navigation|resource)$/.test(entryType) && startTime < until)
-        .map(({ name }) => new URL(name).pathname),
-    time,
-  );
-  return new Set(paths);
-}
-
-/** What is waited for, and the name under which the page notes when it was first seen. */
-interface Sight {
-  readonly selector: string;
-  readonly note: 'startUsable' | 'firstDiagram';
-}
-
-/** Runs in the page before anything else: notes when the frame in which something is first seen has been made. */
-function watchFor({ selector, note }: Sight): void {
-  const page = globalThis as unknown as Record<Sight['note'], number>;
-  new MutationObserver((_records, observer) => {
-    if (!document.querySelector(selector)) return;
-    observer.disconnect();
-    requestAnimationFrame(() => {
-      const { port1, port2 } = new MessageChannel();
-      port1.onmessage = () => (page[note] = performance.now());
-      port2.postMessage(undefined);
+  try {
+    const page = await context.newPage();
+    page.setDefaultTimeout(120_000);
+    await page.addInitScript(watch, {
+      template: `[data-test="${testIds.start}"] [aria-label="Templates"] button`,
+      picture: `[data-test="${testIds.diagram}"] svg [data-element]`,
     });
-  }).observe(document, { childList: true, subtree: true });
+    const costOf = async (stage: Stage): Promise<Cost> => {
+      const [opened, time] = [await page.evaluate(() => performance.timeOrigin), await noted(page, stage)];
+      return { milliseconds: time - opened, bytes: link.bytesAt(time) - link.bytesAt(opened) };
+    };
+    await page.goto(link.url);
+    const first = { start: await costOf('start'), picture: await costOf('picture'), offline: await costOf('offline') };
+    await page.reload();
+    return { ...first, reopened: await costOf('picture') };
+  } finally {
+    await context.close();
+    link.close();
+  }
 }
 
-async function firstDiagram(page: Page): Promise<number> {
-  const seen = await page.waitForFunction(() => (globalThis as unknown as { firstDiagram?: number }).firstDiagram);
-  return (await seen.jsonValue()) ?? Number.NaN;
+async function noted(page: Page, stage: Stage): Promise<number> {
+  const note = await page.waitForFunction((name) => (globalThis as Notes)[name], stage, { polling: 200 });
+  return (await note.jsonValue()) ?? Number.NaN;
+}
+
+/** Runs in the page before anything else. Clicks the template, and notes when each stage is reached. */
+function watch({ template, picture }: Readonly<Record<'template' | 'picture', string>>): void {
+  const notes = globalThis as Notes;
+  const afterFrameWith = (selector: string, run: () => void): void =>
+    new MutationObserver((_records, observer) => {
+      if (!document.querySelector(selector)) return;
+      observer.disconnect();
+      requestAnimationFrame(() => void scheduler.postTask(run, { priority: 'user-blocking' }));
+    }).observe(document, { childList: true, subtree: true });
+  afterFrameWith(template, () => {
+    notes.start = Date.now();
+    document.querySelector<HTMLElement>(template)?.click();
+  });
+  afterFrameWith(picture, () => (notes.picture = Date.now()));
+  navigator.serviceWorker.addEventListener('controllerchange', () => (notes.offline = Date.now()));
 }

@@ -13,8 +13,6 @@ import {
 /** A design whose edits are timed. */
 export interface Subject {
   readonly design: Design;
-  /** The least speed of the finished picture, as a multiple of the baseline's. */
-  readonly target?: number;
   /** A small design is timed on several pages, because a pause of a few milliseconds changes its times by half. */
   readonly isSmall?: true;
   readonly hasBaseline?: false;
@@ -23,10 +21,14 @@ export interface Subject {
 export function timedSubjects(): Subject[] {
   const small = smallDesigns().map((design): Subject => ({ design, isSmall: true }));
   const arranged: Subject[] = [
-    ...small.map((subject) => ({ ...subject, target: 0.5 })),
-    { design: withNetworks(designOfPairs(100)), target: 3 },
-    { design: designOfDependencies(100), target: 1 },
-    ...[designOfPairs(100), designOfGlusterPool(), designOfSanCluster()].map((design) => ({ design })),
+    ...small,
+    ...[
+      withNetworks(designOfPairs(100)),
+      designOfDependencies(100),
+      designOfPairs(100),
+      designOfGlusterPool(),
+      designOfSanCluster(),
+    ].map((design) => ({ design })),
     { design: designOfPairs(1_000), hasBaseline: false },
   ];
   const drawn: Subject[] = [...small, { design: designOfPairs(100) }, { design: designOfDependencies(100) }];

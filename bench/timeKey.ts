@@ -7,7 +7,7 @@ export interface Evidence {
   readonly change: 1 | -1;
 }
 
-/** Milliseconds from a key to the end of a frame. */
+/** Milliseconds from a key or a click to the end of a frame. */
 export interface Wait {
   /** The first frame that shows the evidence. */
   readonly first: number;
@@ -25,15 +25,27 @@ const FRAME = 1000 / 60;
 
 /** Times a key, such as `Control+z`. */
 export async function timeKey(page: Page, key: string, evidence: Evidence): Promise<Wait> {
-  await page.evaluate(watch, evidence);
-  // The browser goes on with frames for a while, and a key that comes among them waits for the next. A user's key finds the page at rest.
-  await sleep(FRAME * (6 + Math.random()));
+  await watchAtRest(page, evidence);
   // The keys are released afterwards, because the browser handles input before the task that ends the measurement.
   const keys = key.split('+');
   for (const one of keys) await page.keyboard.down(one);
   await page.evaluate(() => (globalThis as unknown as WatchedWindow).shown);
   for (const one of keys.reverse()) await page.keyboard.up(one);
   return page.evaluate(() => (globalThis as unknown as WatchedWindow).settled);
+}
+
+/** Times a click where the mouse is, from the release of its button. */
+export async function timeClick(page: Page, evidence: Evidence): Promise<Wait> {
+  await page.mouse.down();
+  await watchAtRest(page, evidence);
+  await page.mouse.up();
+  return page.evaluate(() => (globalThis as unknown as WatchedWindow).settled);
+}
+
+async function watchAtRest(page: Page, evidence: Evidence): Promise<void> {
+  await page.evaluate(watch, evidence);
+  // The browser goes on with frames for a while, and input that comes among them waits for the next. A user's input finds the page at rest.
+  await sleep(FRAME * (6 + Math.random()));
 }
 
 /** Runs in the page. Waits until earlier work is done, and then observes. */
@@ -48,10 +60,11 @@ async function watch({ selector, change }: Evidence): Promise<void> {
   const expected = count() + change;
   const listening = new AbortController();
   let started = 0;
-  const onKey = ({ key, timeStamp }: KeyboardEvent): void => {
-    if (key !== 'Control') started ||= timeStamp;
+  const onInput = (event: Event): void => {
+    if (!(event instanceof KeyboardEvent && event.key === 'Control')) started ||= event.timeStamp;
   };
-  addEventListener('keydown', onKey, { capture: true, signal: listening.signal });
+  for (const type of ['keydown', 'pointerup'])
+    addEventListener(type, onInput, { capture: true, signal: listening.signal });
 
   // The badges of findings and the selection frame are not shapes of the picture.
   const changesShape = ({ target, attributeName, addedNodes, removedNodes }: MutationRecord): boolean =>

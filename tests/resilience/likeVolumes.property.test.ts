@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
 import { createPlainProber, createProber } from '../../src/engine/resilience/createProber.ts';
-import { likeVolumesOf } from '../../src/engine/resilience/likeVolumes.ts';
+import { volumesOf } from '../../src/engine/resilience/volumes.ts';
 import { reportSubjectsOf } from '../../src/engine/resilience/subjects.ts';
 import { withImplied } from '../../src/engine/resilience/withImplied.ts';
 import { designNear } from '../arbitraries/nearDesign.ts';
@@ -39,7 +39,7 @@ const BASES = Object.entries({
 }).map(([name, make]) => [name, () => smallerDesign(make())] as const);
 
 const groupsOf = (design) => withImplied(engine.simulate(design)).groups;
-const classesOf = (design) => groupsOf(design).flatMap((group) => likeVolumesOf(group).classes);
+const classesOf = (design) => groupsOf(design).flatMap((group) => volumesOf(group).classes);
 const sizesOf = (design) => classesOf(design).map(({ length }) => length);
 
 /** A field that nothing reads makes each element unlike all others, so that every sequence is simulated in the whole group. */

@@ -20,8 +20,9 @@ import { describeAssumed, listStandbys } from '../standbyStates.ts';
 import { assessServices } from './assessServices.ts';
 import { classOf, describeComponents, isPlaceholderHardware } from './components.ts';
 import { dependencyWarnings } from './dependencyWarnings.ts';
+import { simulateSingleFailures } from './outcomes.ts';
 import { recoverFrom, type Comeback } from './recoverFrom.ts';
-import { searchGroup, searchSize } from './searchGroup.ts';
+import { searchGroup, searchOrder, searchSize } from './searchGroup.ts';
 import { isStandby, reportSubjectsOf, unfencedIsolationsOf, type ReportSubject } from './subjects.ts';
 import { describeImpliedSite, isOfImpliedSite, withImplied } from './withImplied.ts';
 
@@ -61,7 +62,11 @@ export function analyzeResilience(
     );
   }
   const services = groups.flatMap((group, at) => {
-    const search = runSteps(searchGroup(group, order, (done) => onProgress?.((at + done) / groups.length)));
+    const report = (done: number): void => onProgress?.((at + done) / groups.length);
+    // The highest order takes nearly all of the time.
+    const isSingle = searchOrder(group, order) === 1;
+    const singles = simulateSingleFailures(group, assumptions, isSingle ? report : undefined);
+    const search = runSteps(searchGroup(group, order, singles, isSingle ? undefined : report));
     const splitIds = search.cutSets
       .flat()
       .flatMap(({ elementIds, status }) => (status === 'split-brain' && elementIds.length === 1 ? elementIds : []));
@@ -77,7 +82,7 @@ export function analyzeResilience(
       );
     }
     if (search.isUnsettled) warnings.push(`A simulation did not converge. The results for ${names} may be wrong.`);
-    return assessServices(group, { search, components: own, assumptions, takeoverSeconds }).map(
+    return assessServices(group, { search, singles, components: own, assumptions, takeoverSeconds }).map(
       (service): ServiceResilience => ({
         ...service,
         ...(isStandby(service.id, healthy.index) && { isStandby: true }),

@@ -15,7 +15,7 @@ import type { Component, ServiceResilience, SingleFailure } from '#core/resilien
 import { isOutage } from '#core/resilience/serviceStatus.ts';
 import { tiersOf } from '#kinds/common/index.ts';
 import type { GroupAnalysis } from '../groupAnalysis.ts';
-import { createOutcomeFinder } from './outcomes.ts';
+import { outcomesOf, type SingleFailures } from './outcomes.ts';
 import { recoveryObjectives, withoutBounds } from './recoveryObjectives.ts';
 import type { GroupSearch } from './searchGroup.ts';
 import { statusOf } from './serviceStatus.ts';
@@ -26,6 +26,7 @@ type Assessment = Omit<ServiceResilience, 'group'>;
 
 export interface AssessmentInput {
   readonly search: GroupSearch;
+  readonly singles: SingleFailures;
   readonly components: readonly Component[];
   readonly assumptions: Assumptions;
   /** The seconds after which an operator has ended an outage by switching to a standby, if that works. */
@@ -35,10 +36,9 @@ export interface AssessmentInput {
 /** The figures for each service of a group. */
 export function assessServices(
   group: GroupAnalysis,
-  { search, components, assumptions, takeoverSeconds }: AssessmentInput,
+  { search, singles, components, assumptions, takeoverSeconds }: AssessmentInput,
 ): Assessment[] {
   const subjects = reportSubjectsOf(group.paths);
-  const outcomesOf = createOutcomeFinder(group, components, assumptions);
   const byId = new Map(components.map((one) => [one.id, one]));
   const isListed = memoizeText((id) => !isOfImpliedSite(id));
   const reliabilityFor = (id: string, hasSiteLoss: boolean): Reliability => {
@@ -51,7 +51,7 @@ export function assessServices(
     search.order,
   );
   const services = subjects.map((subject, at): Assessment => {
-    const own = outcomesOf(subject);
+    const own = outcomesOf(subject, group, singles);
     const status = statusOf(subject, group);
     const all = search.cutSets[at] ?? [];
     const points = all.flatMap(({ elementIds }) => (elementIds.length === 1 ? elementIds : []));
@@ -77,7 +77,9 @@ export function assessServices(
         : estimateDowntime(
             counted,
             own.flatMap(({ elementId, recovery, isUnfenced }) =>
-              recovery && !isUnfenced ? { componentId: elementId, ...recovery } : [],
+              recovery && !isUnfenced && (recovery.seconds > 0 || recovery.isFailover)
+                ? { componentId: elementId, ...recovery }
+                : [],
             ),
             (id) => {
               const [plain, seconds] = [reliabilityFor(id, hasSiteLoss), takeovers.get(id)];

@@ -1,3 +1,4 @@
+import { memoize } from '#core/lazy.ts';
 import type { Assumptions, ComponentClass } from '#core/model/assumptions.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
@@ -33,6 +34,12 @@ export function componentsOf({ index }: GroupAnalysis): readonly ElementBase[] {
       !isUncountedEntry(element, index),
   );
 }
+
+/** Those elements, and then the network partitions. */
+export const componentIdsOf = memoize((group: GroupAnalysis): readonly string[] => [
+  ...componentsOf(group).map(({ id }) => id),
+  ...isolationsOf(group.paths).map(isolationId),
+]);
 
 /** The users are not a cause of their own outage. */
 function isUncountedEntry(element: ElementBase, index: DesignIndex): boolean {

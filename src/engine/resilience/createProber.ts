@@ -2,7 +2,7 @@ import { memoize, memoizeFor, memoizeText } from '#core/lazy.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { eventOfComponent } from '#core/simulation/isolations.ts';
 import type { GroupAnalysis } from '../groupAnalysis.ts';
-import { countsVolumes, likeVolumesOf, type Volume } from './likeVolumes.ts';
+import { countsVolumes, volumesOf, type Volume } from './volumes.ts';
 import { reportSubjectsOf, type ReportSubject } from './subjects.ts';
 
 /** Components that fail one after the other. */
@@ -23,7 +23,7 @@ interface Place {
 
 /** Simulates each sequence in the whole group. */
 export function createPlainProber<T>(group: GroupAnalysis, observe: Observe<T>): Prober<T> {
-  const stateAfter = createSequencer(group);
+  const stateAfter = createSequencer(group.withProbeCache());
   return (sequence) => observe(group, stateAfter(sequence));
 }
 
@@ -36,7 +36,7 @@ export function createProber<T>(group: GroupAnalysis, observe: Observe<T>): Prob
   const plain = createPlainProber(group, observe);
   const places = placesIn(group);
   if (places.size === 0) return plain;
-  const sequencerOf = memoize(createSequencer);
+  const sequencerOf = memoize((one: GroupAnalysis) => createSequencer(one.withProbeCache()));
   const resultsOf = (sequence: Sequence, copies: number): ReadonlyMap<ElementId, T> | undefined => {
     const before = withCopies(group, copies);
     const after = sequencerOf(before)(sequence);
@@ -71,7 +71,7 @@ export function createProber<T>(group: GroupAnalysis, observe: Observe<T>): Prob
 const placesIn = memoize(
   (group: GroupAnalysis): ReadonlyMap<ElementId, Place> =>
     new Map(
-      likeVolumesOf(group).classes.flatMap((volumes) =>
+      volumesOf(group).classes.flatMap((volumes) =>
         volumes.flatMap((volume) => volume.map((id, position) => [id, { volumes, volume, position }] as const)),
       ),
     ),
@@ -79,7 +79,7 @@ const placesIn = memoize(
 
 /** The group with at most that many volumes of each class, if leaving out the others changes nothing else. */
 const withCopies = memoizeFor((group: GroupAnalysis, copies: number): GroupAnalysis => {
-  const { classes, agreesWith } = likeVolumesOf(group);
+  const { classes, agreesWith } = volumesOf(group);
   const surplus = classes.flatMap((volumes) => volumes.slice(copies).flat());
   if (surplus.length === 0) return group;
   const smaller = group.without(new Set(surplus));
@@ -87,8 +87,8 @@ const withCopies = memoizeFor((group: GroupAnalysis, copies: number): GroupAnaly
 });
 
 /** Simulates sequences. It keeps the state before the last failure, from which others continue. */
-function createSequencer(group: GroupAnalysis): (sequence: Sequence) => GroupAnalysis {
-  const prefixes = new Map([['', group.withProbeCache()]]);
+export function createSequencer(group: GroupAnalysis): (sequence: Sequence) => GroupAnalysis {
+  const prefixes = new Map([['', group]]);
   // One object for each event, because the cache compares them by identity.
   const eventOf = memoizeText(eventOfComponent);
   const stateAfter = (sequence: Sequence): GroupAnalysis => {

@@ -2,11 +2,12 @@ import { memoizeText } from '#core/lazy.ts';
 import { ancestorsOf } from '#core/model/ancestorsOf.ts';
 import type { Assumptions } from '#core/model/assumptions.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
-import type { Component } from '#core/resilience/report.ts';
 import { isOutage, type ServiceStatus } from '#core/resilience/serviceStatus.ts';
 import { Server } from '#kinds/common/index.ts';
 import type { GroupAnalysis } from '../groupAnalysis.ts';
-import { createProber, type Observe } from './createProber.ts';
+import { componentIdsOf } from './components.ts';
+import { createLocalProber } from './createLocalProber.ts';
+import type { Observe } from './createProber.ts';
 import { createRecoveryTimer, type RecoveryTime } from './recoveryTime.ts';
 import { statusOf } from './serviceStatus.ts';
 import { reportSubjectsOf, unfencedIsolationsOf, type ReportSubject } from './subjects.ts';
@@ -24,17 +25,22 @@ export interface Outcome {
   readonly isUnfenced: boolean;
 }
 
-type Observation = Omit<Outcome, 'elementId' | 'isUnfenced'>;
+interface Observation extends Omit<Outcome, 'elementId' | 'isUnfenced'> {
+  readonly isUnsettled: boolean;
+}
 
-/** Creates a function that lists what the failure of each component does to a subject. */
-export function createOutcomeFinder(
+/** What the failure of a component does to a subject. */
+export type SingleFailures = (componentId: string, subject: ReportSubject) => Observation;
+
+/** Simulates the failure of each component of a group. */
+export function simulateSingleFailures(
   group: GroupAnalysis,
-  components: readonly Component[],
   assumptions: Assumptions,
-): (subject: ReportSubject) => readonly Outcome[] {
+  onProgress?: (done: number) => void,
+): SingleFailures {
   const serverOf = memoizeText((id) => ancestorsOf(group.index, id).find((one) => isA(Server, one))?.id ?? id);
   const observe: Observe<Observation> = (before, after) => {
-    const { failed, fenced } = after.simulation;
+    const { failed, fenced, isUnsettled = false } = after.simulation;
     const recoveryTime = createRecoveryTimer(before, after, assumptions);
     const down = [...failed].filter((id) => !fenced.has(id));
     const hit = new Set(down.flatMap((id) => (fenced.has(serverOf(id)) ? [] : serverOf(id))));
@@ -42,6 +48,7 @@ export function createOutcomeFinder(
       const status = statusOf(subject, after);
       return {
         status,
+        isUnsettled,
         recovery: isOutage(status) ? undefined : recoveryTime(subject),
         lostIds: subject.serverIds.filter((id) => down.includes(id)),
         hitIds: subject.serverIds.filter((id) => hit.has(id)),
@@ -49,15 +56,25 @@ export function createOutcomeFinder(
     };
   };
   const subjects = reportSubjectsOf(group.paths);
-  const probe = createProber(group, observe);
+  const probe = createLocalProber(group, observe);
+  const positions = new Map(subjects.map((subject, at) => [subject, at]));
   // One component at a time, so that only one simulated state is in memory.
-  const rows = components.map(({ id }) => subjects.map(probe([id])));
-  return (subject) => {
-    const [at, splitIds] = [subjects.indexOf(subject), unfencedIsolationsOf(subject, group)];
-    return components.map(({ id: elementId }, row): Outcome => {
-      const { status, recovery, lostIds, hitIds } = rows[row]?.[at] as Observation;
-      const isUnfenced = recovery?.isUnfenced === true || splitIds.includes(elementId);
-      return { elementId, status, recovery, lostIds, hitIds, isUnfenced };
-    });
-  };
+  const rows = new Map(
+    componentIdsOf(group).map((id, at, { length }) => {
+      const row = subjects.map(probe([id]));
+      onProgress?.((at + 1) / length);
+      return [id, row];
+    }),
+  );
+  return (id, subject) => rows.get(id)?.[positions.get(subject) ?? 0] as Observation;
+}
+
+/** The effect of each component's failure on a subject. */
+export function outcomesOf(subject: ReportSubject, group: GroupAnalysis, singles: SingleFailures): readonly Outcome[] {
+  const splitIds = unfencedIsolationsOf(subject, group);
+  return componentIdsOf(group).map((elementId) => {
+    const { status, recovery, lostIds, hitIds } = singles(elementId, subject);
+    const isUnfenced = recovery?.isUnfenced === true || splitIds.includes(elementId);
+    return { elementId, status, recovery, lostIds, hitIds, isUnfenced };
+  });
 }

@@ -1,10 +1,11 @@
 import { findCutSets, type CutSet, type FailureModel } from '#core/resilience/cutSets.ts';
-import { isolationId } from '#core/simulation/isolations.ts';
+import type { ServiceStatus } from '#core/resilience/serviceStatus.ts';
 import type { Steps } from '#core/steps.ts';
 import type { GroupAnalysis } from '../groupAnalysis.ts';
-import { componentsOf } from './components.ts';
-import { createProber } from './createProber.ts';
+import { componentIdsOf, componentsOf } from './components.ts';
+import { createLocalProber } from './createLocalProber.ts';
 import { isolationsOf } from './isolationsOf.ts';
+import type { SingleFailures } from './outcomes.ts';
 import { statusOf } from './serviceStatus.ts';
 import { reportSubjectsOf, type ReportSubject } from './subjects.ts';
 
@@ -26,27 +27,43 @@ export function searchSize(group: GroupAnalysis): number {
   return componentsOf(group).length + isolationsOf(group.paths).filter(({ fromId }) => fromId !== undefined).length;
 }
 
-/** The cut sets of a group without failures. The last result is kept until the group changes. */
+/** The highest order up to `wanted` that the size of a group allows. */
+export function searchOrder(group: GroupAnalysis, wanted: 1 | 2 | 3): number {
+  const count = searchSize(group);
+  return Math.min(wanted, count <= MAX_COMPONENTS[3] ? 3 : count <= MAX_COMPONENTS[2] ? 2 : 1);
+}
+
+/** The cut sets of a group without failures. The last result is kept until the group changes. `singles` need no second simulation. */
 export function* searchGroup(
   group: GroupAnalysis,
   wanted: 1 | 2 | 3,
+  singles?: SingleFailures,
   onProgress?: (done: number) => void,
 ): Steps<GroupSearch> {
-  const count = searchSize(group);
-  const order = Math.min(wanted, count <= MAX_COMPONENTS[3] ? 3 : count <= MAX_COMPONENTS[2] ? 2 : 1);
+  const order = searchOrder(group, wanted);
   const known = searches.get(group);
   if (known?.order === order) return known;
   const subjects = reportSubjectsOf(group.paths);
   let isUnsettled = group.simulation.isUnsettled === true;
-  const probe = createProber(group, (_before, after) => {
-    isUnsettled ||= after.simulation.isUnsettled === true;
-    return (subject) => statusOf(subject, after);
-  });
+  const note = (seen: {
+    readonly status: ServiceStatus;
+    readonly isUnsettled?: boolean | undefined;
+  }): ServiceStatus => {
+    isUnsettled ||= seen.isUnsettled === true;
+    return seen.status;
+  };
+  const probe = createLocalProber(
+    group,
+    (_before, after) => (subject) =>
+      note({ status: statusOf(subject, after), isUnsettled: after.simulation.isUnsettled }),
+  );
   const model: FailureModel = {
-    componentIds: [...componentsOf(group).map(({ id }) => id), ...isolationsOf(group.paths).map(isolationId)],
+    componentIds: componentIdsOf(group),
     statuses: subjects.map((subject) => statusOf(subject, group)),
     statusesAfter: (sequence) => {
-      const statusAfter = probe(sequence);
+      const [first = '', second] = sequence;
+      const statusAfter =
+        singles && second === undefined ? (subject: ReportSubject) => note(singles(first, subject)) : probe(sequence);
       return (at) => statusAfter(subjects[at] as ReportSubject);
     },
   };

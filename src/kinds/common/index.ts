@@ -309,3 +309,4 @@ export {
 export { withRequired } from './model/services/dependencies.ts';
 export { describeDependencyChanges } from './simulation/describeDependencies.ts';
 export { namedClientSections } from './generate/runbook/servers/namedClientSections.ts';
+export { createReachCounter } from './model/servers/createReachCounter.ts';

@@ -81,6 +81,8 @@ export interface KindResilience {
   volumeTraits?(element: ElementBase, index: DesignIndex): object | undefined;
   /** True if the number or the order of the volumes can have decided something on the way to this state. */
   countsVolumes?(view: ViewContext): boolean;
+  /** The servers that work differently after a failure elsewhere, in a group without volumes and without a cluster manager. */
+  serversAffected?(before: ViewContext, after: ViewContext): readonly ElementId[];
   /** By default, storage has the worst status of the layers below it. `statusOf` returns the status of other storage. */
   dataStatus?(storage: ElementBase, view: ViewContext, statusOf: (id: ElementId) => DataStatus): DataStatus | undefined;
   /** True if the subject has lost redundancy outside its storage. */

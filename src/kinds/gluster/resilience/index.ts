@@ -23,6 +23,7 @@ import { TCP_TIMEOUT } from '../model/timeouts.ts';
 import { usableSize } from '../model/usableSize.ts';
 import { blameIn, isSplitBrain, healSourcesAmong } from '../simulation/blame.ts';
 import { clientQuorum } from '../simulation/clientQuorum.ts';
+import { hasServerQuorum } from '../simulation/serverQuorum.ts';
 import { bricksUp } from '../simulation/setAccess.ts';
 import { remedies } from './remedies.ts';
 
@@ -32,6 +33,13 @@ export const resilience: KindResilience = {
     if (isA(GlusterVolume, element)) return { volumeName: element.volumeName !== '' };
     return isA(Brick, element) ? { path: 0, mountPoint: 0 } : undefined;
   },
+  serversAffected: (before, after) =>
+    after.index.all(Peer).flatMap(({ poolId, serverId }) => {
+      const [was, is] = [before, after].map((view) =>
+        hasServerQuorum(poolId, serverId, wiringOf(view.index, view.simulation)),
+      );
+      return was === is ? [] : serverId;
+    }),
   componentClass: () => undefined,
   assumedConnection: (element, index) => (isA(Pool, element) ? assumedConnection(element, index) : undefined),
   servedStorage: (element, paths) => (isA(GlusterVolume, element) ? servedVolume(element, paths) : undefined),

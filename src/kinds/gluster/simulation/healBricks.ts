@@ -29,6 +29,7 @@ export function healBricks(before: Blame, returned: ReturnedBricks, context: Sto
   const steps: EventDescription[] = [];
   for (const volume of context.index.all(GlusterVolume)) {
     for (const set of brickSetsOf(context.index, volume)) {
+      if (set.bricks.every(({ id }) => before[id] === undefined)) continue;
       if (isSettled(volume, set, { before, context })) {
         blame = withoutSet(blame, set);
         steps.push(describeLoss(volume, set));

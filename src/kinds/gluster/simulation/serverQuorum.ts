@@ -1,5 +1,5 @@
 import type { ElementId } from '#core/model/element.ts';
-import { isConnected, type ConnectivityState } from '#kinds/common/index.ts';
+import { createReachCounter, type ConnectivityState } from '#kinds/common/index.ts';
 import { Peer, Pool, type GlusterVolume } from '../model/elements.ts';
 import { memoizeText, memoizeFor } from '#core/lazy.ts';
 
@@ -20,8 +20,12 @@ export function peersNeeded(pool: Pool | undefined, total: number): number {
  */
 export function stopsBricks(volume: GlusterVolume, serverId: ElementId, wiring: ConnectivityState): boolean {
   if (volume.serverQuorum === 'off' || wiring.failed.has(serverId)) return false;
-  const { reached, total } = countPeers(volume, serverId, wiring);
-  return reached < peersNeeded(wiring.index.find(Pool, volume.poolId), total);
+  return !hasServerQuorum(volume.poolId, serverId, wiring);
+}
+
+export function hasServerQuorum(poolId: ElementId, serverId: ElementId, wiring: ConnectivityState): boolean {
+  const { reached, total } = peerCounter(wiring, poolId)(serverId);
+  return reached >= peersNeeded(wiring.index.find(Pool, poolId), total);
 }
 
 /** Counts the pool's peers, and the peers that the server reaches, including itself. */
@@ -33,13 +37,9 @@ export function countPeers(
   return peerCounter(wiring, volume.poolId)(serverId);
 }
 
-const peerCounter = memoizeFor((wiring: ConnectivityState, poolId: ElementId) =>
-  memoizeText((serverId) => {
-    const networkId = wiring.index.find(Pool, poolId)?.networkId;
-    const peers = wiring.index.by(Peer, 'poolId', poolId);
-    const reached = peers.filter(
-      (peer) => !wiring.failed.has(peer.id) && isConnected(wiring, serverId, peer.serverId, networkId),
-    );
-    return { reached: reached.length, total: peers.length };
-  }),
-);
+const peerCounter = memoizeFor((wiring: ConnectivityState, poolId: ElementId) => {
+  const peers = wiring.index.by(Peer, 'poolId', poolId);
+  const serverIds = peers.filter(({ id }) => !wiring.failed.has(id)).map(({ serverId }) => serverId);
+  const countFrom = createReachCounter(wiring, serverIds, wiring.index.find(Pool, poolId)?.networkId);
+  return memoizeText((serverId) => ({ reached: countFrom(serverId), total: peers.length }));
+});

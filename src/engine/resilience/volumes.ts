@@ -12,14 +12,15 @@ import { reportSubjectsOf } from './subjects.ts';
 /** Storage with what runs on it: elements that need the servers and networks of a cluster, and that nothing else needs. */
 export type Volume = readonly ElementId[];
 
-export interface LikeVolumes {
+export interface Volumes {
+  readonly all: readonly Volume[];
   /** Each class has two or more volumes that differ only in names and sizes. Their elements correspond by position. */
   readonly classes: readonly (readonly Volume[])[];
   /** True if the elements of a group that lacks some of these volumes are simulated as in the whole group. */
   agreesWith(smaller: GroupAnalysis): boolean;
 }
 
-const NONE: LikeVolumes = { classes: [], agreesWith: () => true };
+const NONE: Volumes = { all: [], classes: [], agreesWith: () => true };
 
 /** The fields of every element that no simulation reads. */
 const UNREAD = { name: 0, order: 0, note: 0, frameId: 0, valueOrigins: 0, identifiers: 0, procurement: 0 } as const;
@@ -32,8 +33,8 @@ export function countsVolumes(state: GroupAnalysis): boolean {
   return state.simulation.isUnsettled ?? resilienceOfKinds.some((kind) => kind.countsVolumes?.(state));
 }
 
-/** The volumes of a group without failures that can stand in for each other. */
-export const likeVolumesOf = memoize((group: GroupAnalysis): LikeVolumes => {
+/** The volumes of a group without failures. It has none if their number matters. */
+export const volumesOf = memoize((group: GroupAnalysis): Volumes => {
   if (reportSubjectsOf(group.paths).length < 2 || countsVolumes(group)) return NONE;
   const { index } = group;
   const partIds = new Set(index.elements.flatMap((element) => (traitsOf(element, group) ? element.id : [])));
@@ -48,14 +49,13 @@ export const likeVolumesOf = memoize((group: GroupAnalysis): LikeVolumes => {
     index.elements.filter(({ id }) => partIds.has(id) && sets.find(id) !== sets.find(SHARED)),
     ({ id }) => sets.find(id),
   );
-  const bySignature = groupBy(
-    [...volumes.values()].map((parts) => parts.toSorted(byType).map(({ id }) => id)),
-    (ids) => {
-      const positions = new Map(ids.map((id, at) => [id, at]));
-      return ids.map((id) => print(facts.get(id), (text) => positions.get(text))).join();
-    },
-  );
+  const all = [...volumes.values()].map((parts) => parts.toSorted(byType).map(({ id }) => id));
+  const bySignature = groupBy(all, (ids) => {
+    const positions = new Map(ids.map((id, at) => [id, at]));
+    return ids.map((id) => print(facts.get(id), (text) => positions.get(text))).join();
+  });
   return {
+    all,
     classes: [...bySignature.values()].filter(({ length }) => length > 1),
     agreesWith: (smaller) =>
       [...describeElements(smaller, sharedIds)].every(([id, own]) => print(own) === print(facts.get(id))),

@@ -32,7 +32,7 @@ export interface DesignSpace extends SearchSpace {
 }
 
 /** The search for a smaller set stops after about this many simulated failures. Unlike a time limit, a count gives the same result everywhere. */
-const MAX_WORK = 25_000;
+export const MAX_WORK = 25_000;
 /** Building and assessing a variant costs about as much as simulating each of its failures this many times. */
 const WORK_PER_COMPONENT = 4;
 

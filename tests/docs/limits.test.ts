@@ -20,6 +20,18 @@ import * as limits from '../../src/import/limits.ts';
 import { LAYOUT_TIMEOUT_MS } from '../../src/platform/layout/layoutClient.ts';
 import { TRASH_DAYS } from '../../src/platform/persistence/trash.ts';
 import { MAX_VERSIONS } from '../../src/platform/persistence/versions.ts';
+import { MAX_DISKS } from '../../src/kinds/common/edits/hostTable/hostCells.ts';
+import { MAX_SETTINGS } from '../../src/kinds/drbd/import/config/resolveOptions.ts';
+import { MAX_CLUSTERS } from '../../src/import/config/applyCommands.ts';
+import { MAX_REFERENCED } from '../../src/formats/pacemaker/parseCib.ts';
+import { MAX_CHANGED } from '../../src/formats/gluster/applyGlusterCommand.ts';
+import { MAX_HOST_VOLUMES, MAX_HOSTS } from '../../src/formats/drbd/parseDrbd.ts';
+import { MAX_NODES } from '../../src/kinds/cluster/import/config/importClusters.ts';
+import { MAX_PAIRS } from '../../src/kinds/cluster/import/config/resourceGraph.ts';
+import { MAX_ELEMENTS } from '../../src/kinds/common/rules/singlePoints.ts';
+import { MAX_WORK } from '../../src/improve/createSearchSpace.ts';
+import { MAX_EDITED } from '../../src/formats/pacemaker/configEditor.ts';
+import { MAX_COMPONENTS } from '../../src/engine/resilience/searchGroup.ts';
 import { checkedFigures } from './manual.ts';
 
 test('the reference page states the limits that the code enforces', () => {
@@ -48,10 +60,20 @@ test('the reference page states the limits that the code enforces', () => {
     limits.MAX_CONFIG_LENGTH,
     MAX_CONFIG_DEPTH,
     limits.MAX_IMPORTED_ELEMENTS,
+    MAX_CLUSTERS,
+    MAX_NODES,
+    MAX_PAIRS,
+    MAX_REFERENCED,
+    MAX_EDITED,
+    MAX_CHANGED,
+    MAX_HOSTS,
+    MAX_HOST_VOLUMES,
+    MAX_SETTINGS,
     limits.MAX_SHEET_ROWS,
     limits.MAX_SHEET_COLUMNS,
     limits.MAX_SHEET_LENGTH,
     limits.MAX_NEW_SERVERS,
+    MAX_DISKS,
     MAX_LINK_LENGTH,
     MAX_LINKED_BYTES,
     MAX_LINKED_ELEMENTS,
@@ -61,5 +83,15 @@ test('the reference page states the limits that the code enforces', () => {
     MAX_PNG_SIDE,
     MAX_RANKED_EDGES,
     LAYOUT_TIMEOUT_MS / 1000,
+    MAX_COMPONENTS[2],
+  ]);
+});
+
+test('it states where less is searched', () => {
+  expect(checkedFigures('reference/limits.md', 'tests/docs/limits.test.ts', 1).flat()).toEqual([
+    MAX_COMPONENTS[3],
+    MAX_COMPONENTS[2],
+    MAX_ELEMENTS,
+    MAX_WORK,
   ]);
 });

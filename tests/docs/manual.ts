@@ -15,8 +15,8 @@ export async function expectGeneratedPart(page: string, text: string): Promise<v
 }
 
 /** The numeric cells in each row of the table that follows the comment `<!-- Checked by TEST. -->`. */
-export function checkedFigures(page: string, test: string): number[][] {
-  const [, rest] = readFileSync(join(DOCS, page), 'utf8').split(`<!-- Checked by ${test}. -->`);
+export function checkedFigures(page: string, test: string, position = 0): number[][] {
+  const rest = readFileSync(join(DOCS, page), 'utf8').split(`<!-- Checked by ${test}. -->`)[position + 1];
   if (rest === undefined) throw new Error(`docs/${page} has no table that is checked by ${test}.`);
   const [table = ''] = rest.trim().split('\n\n');
   return table

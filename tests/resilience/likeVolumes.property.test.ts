@@ -105,7 +105,7 @@ test('the number and the size of the simulations do not grow with the number of 
     const sizes = [];
     const probe = createProber(group, (before) => (sizes.push(before.index.elements.length), () => true));
     for (const first of ids) for (const second of ids) probe([first, second]);
-    return sizes.toSorted();
+    return sizes.toSorted((a, b) => a - b);
   };
   expect(workFor(8)).toEqual(workFor(4));
 });

@@ -43,7 +43,9 @@ export const volumesOf = memoize((group: GroupAnalysis): Volumes => {
   const sets = createDisjointSets();
   for (const [id, own] of facts) {
     // What the rest of the cluster needs joins it, and so is like nothing else.
-    print(own, (text) => void (partIds.has(text) && sets.join(partIds.has(id) ? id : SHARED, text)));
+    print(own, (text): undefined => {
+      if (partIds.has(text)) sets.join(partIds.has(id) ? id : SHARED, text);
+    });
   }
   const volumes = groupBy(
     index.elements.filter(({ id }) => partIds.has(id) && sets.find(id) !== sets.find(SHARED)),

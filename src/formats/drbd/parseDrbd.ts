@@ -221,8 +221,8 @@ function withPeers(
 }
 
 /** The most hosts that are parsed per resource. It exceeds DRBD's limit of 32 nodes, so that a rule can report a resource with too many. */
-const MAX_HOSTS = 64;
-const MAX_HOST_VOLUMES = 4_096;
+export const MAX_HOSTS = 64;
+export const MAX_HOST_VOLUMES = 4_096;
 
 function readHost(statement: Statement, inherited: ReadonlyMap<number, DrbdVolume>, report: Report): DrbdHost {
   const { keyword, values, block = [], at } = statement;

@@ -14,7 +14,7 @@ export interface GlusterCommand extends Located {
 }
 
 /** The most bricks or options in a volume that a command changes. The limit keeps each change cheap. */
-const MAX_CHANGED = 2_000;
+export const MAX_CHANGED = 2_000;
 
 export function readGlusterCommand({ words: all, at }: Command): GlusterCommand {
   const [level = '', action = '', name = '', ...words] = all.filter(

@@ -144,7 +144,7 @@ function required(node: XmlNode, name: string): string {
 }
 
 /** The largest set that may be used by reference. References can repeat a set any number of times, so larger sets are refused. */
-const MAX_REFERENCED = 200;
+export const MAX_REFERENCED = 200;
 
 function resolve(node: XmlNode, { byId }: Reader, attribute = 'id-ref'): XmlNode {
   const id = node.attribute(attribute);

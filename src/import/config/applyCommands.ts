@@ -64,7 +64,7 @@ export function applyCommands(
   return [...replay.documents];
 }
 
-const MAX_CLUSTERS = 100;
+export const MAX_CLUSTERS = 100;
 
 /** A `pcs cluster setup` that shares no name with the previous one starts another cluster. */
 function splitClusters(commands: readonly Command[]): readonly (readonly Command[])[] {

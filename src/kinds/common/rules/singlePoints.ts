@@ -35,7 +35,7 @@ import { isAvailable, runsInSeveralPartitions, subjectsOf, type ServiceSubject }
 import { failedWith } from '../simulation/failedWith.ts';
 
 /** The maximum number of elements in a group that is checked. Simulating every failure of a larger one after each edit would delay findings. */
-const MAX_ELEMENTS = 200;
+export const MAX_ELEMENTS = 200;
 
 /** The rules that explain why an element is a single point of failure. */
 export const SPECIFIC_RULES: readonly string[] = [

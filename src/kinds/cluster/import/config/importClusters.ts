@@ -25,7 +25,7 @@ import { mergePacemaker, STATUS_PROPERTY } from './mergePacemaker.ts';
 import { buildGraph } from './resourceGraph.ts';
 
 /** Corosync supports 32 nodes. The import accepts up to this many, so that no node is lost. */
-const MAX_NODES = 256;
+export const MAX_NODES = 256;
 
 export function importClusters(context: ImportContext): void {
   for (const files of groupClusterFiles(context)) importCluster(context, files);

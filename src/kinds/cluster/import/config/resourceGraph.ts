@@ -68,7 +68,7 @@ export function linksFrom(family: Family): readonly CloneLink[] {
 
 /** A safety limit, far above the number of clones that a real resource depends on. */
 const MAX_LINKED = 50;
-const MAX_PAIRS = 100_000;
+export const MAX_PAIRS = 100_000;
 
 /** @throws ConfigLimitError if the sets of the constraints expand to too many pairs. */
 export function buildGraph({ resources, constraints }: PacemakerConfig): ResourceGraph {

@@ -48,7 +48,7 @@ const SIZE_COLUMN: HostColumn = {
 const MEMORY_COLUMN: HostColumn = { key: 'memory', title: 'Memory', rank: COLUMN_RANK.memory, aliases: ['RAM', 'Mem'] };
 
 /** The most data disks per server that a spreadsheet can add. */
-const MAX_DISKS = 12;
+export const MAX_DISKS = 12;
 
 /** The columns that a spreadsheet can fill for any server. A network whose key starts with "new" is added. */
 export function addableColumns(index: DesignIndex): readonly AddableColumn[] {

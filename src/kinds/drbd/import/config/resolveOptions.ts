@@ -49,7 +49,7 @@ export function resolveOptions(definition: Definition): Resolved {
 }
 
 /** The most settings in effect of an import. 1,000 resources with three hosts and 20 options have about 400,000. */
-const MAX_SETTINGS = 2_000_000;
+export const MAX_SETTINGS = 2_000_000;
 /** About as many as a bundle sets. */
 const BUNDLE_OPTIONS = 20;
 

@@ -21,6 +21,7 @@ function runbook(part: DeploymentPart, files: readonly ConfigFile[] = []): Reado
     files,
     index: indexDesign(emptyDesign('A | pair', {}), new Map()),
     groups: [],
+    affectedBy: () => [],
   });
   return new Map(fragments.map(({ path, lines }) => [path, lines.map(({ text }) => text).join('\n')]));
 }
@@ -65,6 +66,7 @@ test('a design without hosts of its own has no runbook', () => {
     files: [],
     index: indexDesign(emptyDesign('Empty', {}), new Map()),
     groups: [],
+    affectedBy: () => [],
   });
   expect(fragments).toEqual([]);
 });

@@ -11,7 +11,10 @@ import type { ElementId } from '#core/model/element.ts';
 import { slugOf } from '#core/model/slug.ts';
 import type { KindGenerator } from '#kinds/contract/kindGenerator.ts';
 import { describeRefusal, secretsOfDesign } from '#secrets/designSecrets.ts';
-import type { Analysis } from './analysis.ts';
+import type { Analysis, GroupAnalysis } from './analysis.ts';
+
+/** The largest share of a group that is worth analyzing by itself. */
+const MAX_REACH = 0.5;
 
 /**
  * The configuration files of all kinds for a design without failures, plus the runbook and playbook that deploy them, sorted by
@@ -41,11 +44,25 @@ export function designFiles(
     files,
     index,
     groups,
+    affectedBy: (elementId) => affectedBy(elementId, printing, healthy),
     onDrill,
   });
   return [...files, ...stepFiles(deployment, hosts), ...collectConfigs(runbook, hosts)].sort((a, b) =>
     a.path < b.path ? -1 : 1,
   );
+}
+
+function affectedBy(
+  elementId: ElementId,
+  printing: readonly KindGenerator[],
+  healthy: Analysis,
+): readonly GroupAnalysis[] {
+  const own = healthy.groupOf(elementId);
+  if (own === healthy.groups[0]) return healthy.groups.filter(({ index }) => index.get(elementId));
+  const [reach] = printing.map((kind) => kind.reachOfLoss?.(elementId, own)).filter((one) => one !== undefined);
+  if (!reach || reach.length > own.index.elements.length * MAX_REACH) return [own];
+  const elements = Object.fromEntries(reach.map((element) => [element.id, element]));
+  return [healthy.startOf({ ...own.design, elements }).groupOf(elementId)];
 }
 
 /** @throws ConfigProblem if the hosts need a secret in a place where they cannot fill it in. A waiver does not change that. */

@@ -39,7 +39,8 @@ export function linesOf(text: string, ...elementIds: ElementId[]): ConfigLine[] 
 
 /** Removes duplicate lines, keeping the first. */
 export function uniqueLines(lines: readonly ConfigLine[]): readonly ConfigLine[] {
-  return lines.filter((line, at) => lines.findIndex(({ text }) => text === line.text) === at);
+  const seen = new Set<string>();
+  return lines.filter(({ text }) => !seen.has(text) && seen.add(text));
 }
 
 /** The content of a file with these lines. */

@@ -76,7 +76,7 @@ function nameLines({ deployment, hosts, index }: RunbookContext): readonly Confi
 }
 
 function drillLines({ elementId, how, back }: Drill, number: number, context: RunbookContext): readonly ConfigLine[] {
-  const affected = context.groups.filter(({ index }) => index.get(elementId));
+  const affected = context.affectedBy(elementId);
   const lost = affected.map((group) => group.after({ type: 'fail', elementId }, 0));
   const returned = lost.map((group) => group.after({ type: 'recover', elementId }, 1));
   const name = escapeMarkdown(context.index.get(elementId)?.name ?? elementId);

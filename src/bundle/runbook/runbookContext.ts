@@ -19,6 +19,8 @@ export interface RunbookContext {
   readonly index: DesignIndex;
   /** The independent groups of the design, before any failure. */
   readonly groups: readonly SimulatedGroup[];
+  /** The groups, or parts of them, that the failure of an element affects. */
+  affectedBy(elementId: ElementId): readonly SimulatedGroup[];
   /** Called before each drill is simulated. */
   readonly onDrill?: OnDrill | undefined;
 }

@@ -38,11 +38,11 @@ export function reasonToSkip({ name, text, error, isFound = false }: ConfigText)
   const start = cleanText(text.slice(0, DETECTED_LENGTH));
   const { sections, commands, programs, otherText } = scanText(name, removeQuoting(start), isFound);
   const hasCommands = [...COMMAND_FORMATS.keys()].some((program) => programs.has(program));
-  const unknown =
+  const unknown = (): string =>
     hostListForm(text) === 'titled'
       ? 'It is a list of hosts. Open it on its own, after the import.'
       : 'It is not configuration in a known format.';
-  if (!isFound) return sections.length > 0 || hasCommands ? undefined : unknown;
+  if (!isFound) return sections.length > 0 || hasCommands ? undefined : unknown();
   const firstOther = otherText.findIndex((line) => line !== '') + 1 || Number.POSITIVE_INFINITY;
   const isRead =
     sections.some(({ firstLine, host, format }) => firstLine < firstOther || host || format === 'multipath-list') ||
@@ -50,5 +50,5 @@ export function reasonToSkip({ name, text, error, isFound = false }: ConfigText)
   if (isRead) return undefined;
   if (programs.has('pcs') || programs.has('crm')) return SCRIPT_IN_FOLDER;
   if (hasCommands) return `Its gluster commands do not start with the creation of a volume. ${SEPARATELY}`;
-  return sections.length > 0 ? `It starts with text that is not configuration. ${SEPARATELY}` : unknown;
+  return sections.length > 0 ? `It starts with text that is not configuration. ${SEPARATELY}` : unknown();
 }

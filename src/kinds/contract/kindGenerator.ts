@@ -11,6 +11,11 @@ export interface KindGenerator {
   configs(context: ViewContext): readonly ConfigFragment[];
   /** The packages, ports, secrets and steps that deploy the design on fresh hosts. The runbook and the playbook are generated from them. */
   deploy(context: ViewContext): DeploymentPart;
+  /**
+   * A part of a group in which the failure and the repair of an element log the same steps as in the whole group. Its drill simulates only that part.
+   * Undefined if the kind knows of none.
+   */
+  reachOfLoss?(elementId: ElementId, group: ViewContext): readonly ElementBase[] | undefined;
   /** @throws ConfigProblem if the files would lose imported configuration. A plan edits the live configuration, so only a bundle asks. */
   requireComplete?(context: ViewContext): void;
   /** An element's imported statements with other element ids in them. */

@@ -1,4 +1,5 @@
 import type { ConfigFragment, ConfigLine } from '#bundle/files/configFragment.ts';
+import { groupBy } from '#core/model/groupBy.ts';
 import { FSTAB_ORDER } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { bricksPerSet } from '../../model/brickSets.ts';
@@ -65,7 +66,7 @@ function script(path: string, lines: ConfigFragment['lines']): ConfigFragment {
 
 /** Keeps the first item for each key. File names come from values that can repeat in an unfinished design. */
 function onePerKey<T>(items: readonly T[], key: (item: T) => string): readonly T[] {
-  return items.filter((item, at) => items.findIndex((other) => key(other) === key(item)) === at);
+  return [...groupBy(items, key).values()].map(([first]) => first);
 }
 
 /**

@@ -71,13 +71,17 @@ export function planVolume(volume: GlusterVolume, index: DesignIndex): VolumePla
   }
   const peers = index.by(Peer, 'poolId', volume.poolId);
   const serverIds = [...new Set([...bricks.map(({ brick }) => brick.serverId), ...peers.map((peer) => peer.serverId)])];
-  const pool = index.find(Pool, volume.poolId);
   return {
     volume,
     hosts: serverIds.map(hostOf),
     hostIds: serverIds,
-    probes: serverIds.slice(1).map((id) => probeNameOf(peers.find((peer) => peer.serverId === id)) ?? hostOf(id)),
-    serverQuorumRatio: pool?.serverQuorumRatio ?? (volume.serverQuorum === 'on' ? SERVER_QUORUM_RATIO : undefined),
+    probes: serverIds
+      .slice(1)
+      .map(
+        (id) =>
+          probeNameOf(index.by(Peer, 'serverId', id).find(({ poolId }) => poolId === volume.poolId)) ?? hostOf(id),
+      ),
+    serverQuorumRatio: serverQuorumRatioOf(volume, index),
     layout: [layoutOf(volume), volume.transport === undefined ? '' : `transport ${volume.transport}`]
       .filter(Boolean)
       .join(' '),
@@ -91,6 +95,11 @@ export function planVolume(volume: GlusterVolume, index: DesignIndex): VolumePla
     ),
     extraOptions,
   };
+}
+
+/** The pool-wide ratio that the setup of a volume sets, if any. */
+export function serverQuorumRatioOf({ poolId, serverQuorum }: GlusterVolume, index: DesignIndex): number | undefined {
+  return index.find(Pool, poolId)?.serverQuorumRatio ?? (serverQuorum === 'on' ? SERVER_QUORUM_RATIO : undefined);
 }
 
 /** The name used to probe a peer, if it differs from its hostname. */

@@ -2,6 +2,7 @@ import type { ChangeStep } from '#bundle/plan/changeStep.ts';
 import type { Design } from '#core/model/design.ts';
 import { referencesOf } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
+import { groupBy } from '#core/model/groupBy.ts';
 import { placementOf, type ScenarioEvent } from '#core/model/simulationState.ts';
 import { isOutage, type ServiceStatus } from '#core/resilience/serviceStatus.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
@@ -30,17 +31,16 @@ export function simulateSteps(
   const start = statusesIn(before, []);
   const checked: ChangeStep[] = [];
   const lastSteps = new Map(steps.flatMap((step) => step.elementIds.map((id) => [id, step] as const)));
+  const changesOf = groupBy(changes, ({ id }) => lastSteps.get(id));
   let design = before;
   for (const step of steps) {
     const events = (step.events ?? []).filter(({ elementId }) => design.elements[elementId]);
     const during: Statuses = events.length > 0 ? statusesIn(design, events) : new Map();
-    const own = withAddedParts(
-      changes.filter(({ id }) => lastSteps.get(id) === step),
-      changes,
-      design,
-    );
+    const own = withAddedParts(changesOf.get(step) ?? [], changes, design);
     const next = step === steps.at(-1) ? after : own.length > 0 ? applyChanges(design, own, after) : design;
-    for (const [id, { name, status }] of [...during, ...(next === design ? [] : statusesIn(next, []))]) {
+    // No status depends on a size.
+    const isSame = next !== after && own.every(({ fields }) => fields.join() === 'size');
+    for (const [id, { name, status }] of [...during, ...(next === design || isSame ? [] : statusesIn(next, []))]) {
       const danger = DANGERS[status];
       if (danger !== undefined && start.has(id) && start.get(id)?.status !== status)
         return fail({ place: step.title, message: `In this step, ${name} ${danger}.` });

@@ -65,7 +65,16 @@ export function findUncovered(context: ChangeContext, parts: readonly ChangePart
     return fields.length > 0 ? { ...change, fields } : [];
   });
   const families = [...groupBy(uncovered, outermostOf(uncovered, context)).values()];
-  const onHosts = families.filter((family, at) => at >= MAX_TESTED || affectsHosts(family, context));
+  // Edits of the same fields are first tested together, because often none of them has an effect.
+  const alike = groupBy(families.slice(0, MAX_TESTED), ([one]) =>
+    one.fields.length > 0 ? `${typeOf(one)} ${one.fields.join()}` : one.id,
+  );
+  const idle = new Set(
+    [...alike.values()].flatMap((some) => (some.length > 1 && !affectsHosts(some.flat(), context) ? some : [])),
+  );
+  const onHosts = families.filter(
+    (family, at) => at >= MAX_TESTED || (!idle.has(family) && affectsHosts(family, context)),
+  );
   const others = families.filter((family) => !onHosts.includes(family)).flat();
   return { onHosts, outside: others.filter((change) => !isDescriptive(change) && change.fields.join() !== 'callsIds') };
 }

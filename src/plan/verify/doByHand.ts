@@ -1,5 +1,6 @@
 import type { ChangeStep } from '#bundle/plan/changeStep.ts';
 import { facts } from '#bundle/runbook/hostFact.ts';
+import { memoizeText } from '#core/lazy.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { inEffect, type Item } from './hostItems.ts';
 import type { SystemState } from './systemState.ts';
@@ -7,10 +8,12 @@ import type { SystemState } from './systemState.ts';
 /** Takes the files and elements that a manual step declares from the target. */
 export function doByHand(step: ChangeStep, hosts: SystemState, target: SystemState): void {
   const declared = new Set([...(step.provides ?? []), ...(step.removes ?? [])].map(({ name }) => name));
-  const isDone = (id: ElementId): boolean =>
-    declared.has(facts.element(id).name) ||
-    declared.has(facts.former(id).name) ||
-    (step.runbookTitle !== undefined && step.elementIds.includes(id));
+  const isDone = memoizeText(
+    (id: ElementId): boolean =>
+      declared.has(facts.element(id).name) ||
+      declared.has(facts.former(id).name) ||
+      (step.runbookTitle !== undefined && step.elementIds.includes(id)),
+  );
   for (const [hostId, items] of hosts) {
     const isCovered = ({ file, ownerIds }: Item): boolean =>
       ownerIds.some(isDone) ||

@@ -29,15 +29,14 @@ export type HostItems = Map<`${ItemKind} ${string}`, Item>;
 
 /** The items of one kind, by name. */
 export function itemsOf(items: HostItems | undefined, kind: ItemKind): ReadonlyMap<string, Item> {
-  return new Map(
-    [...(items ?? [])].flatMap(([key, item]) =>
-      key.startsWith(`${kind} `) ? [[key.slice(kind.length + 1), item]] : [],
-    ),
-  );
+  const [prefix, found] = [`${kind} `, new Map<string, Item>()];
+  for (const [key, item] of items ?? []) if (key.startsWith(prefix)) found.set(key.slice(prefix.length), item);
+  return found;
 }
 
 export function fieldsOf(line: string): readonly string[] {
-  return line.split(' ').map(unescapeOctal);
+  const fields = line.split(' ');
+  return line.includes('\\') ? fields.map(unescapeOctal) : fields;
 }
 
 /** The tables that a plan edits by line, each with the field that names a line, counted from 1. 0 is the whole line. */

@@ -3,7 +3,7 @@ import { Address, isBelow } from '#kinds/common/index.ts';
 import type { ChangeContext } from '#kinds/contract/kindPlanner.ts';
 import { isStandIn } from '../unknownValues.ts';
 import type { ClusterServices } from './clusterServices.ts';
-import { fieldsOf, itemsOf, type HostItems } from './hostItems.ts';
+import { fieldsOf, itemsOf, type HostItems, type Item } from './hostItems.ts';
 import { runningStateOf } from './runningStateOf.ts';
 import { POOL, type SystemState } from './systemState.ts';
 
@@ -20,8 +20,9 @@ export interface Moment {
 
 /** Everything that runs on the hosts and lacks what it needs, as sentences. */
 export function hostProblems(moment: Moment): readonly string[] {
+  const exported = [...moment.hosts.values()].flatMap((items) => [...itemsOf(items, 'exports')]);
   const own = [...moment.hosts].flatMap(([id, items]) =>
-    [...unitProblems(id, items, moment), ...nfsProblems(id, items, moment)].map(
+    [...unitProblems(id, items, moment), ...nfsProblems(id, exported, moment)].map(
       (text) => `On ${moment.nameOf(id)}, ${text}.`,
     ),
   );
@@ -64,15 +65,14 @@ function unitProblems(hostId: ElementId, items: HostItems, { cluster, ends }: Mo
 
 function nfsProblems(
   hostId: ElementId,
-  items: HostItems,
+  lines: readonly (readonly [directory: string, line: Item])[],
   { hosts, cluster, virtualIps, context, nameOf }: Moment,
 ): readonly string[] {
   const ips = [context.before, context.after].flatMap(({ index }) =>
     index.by(Address, 'serverId', hostId).map(({ ip }) => ip),
   );
   const names = [nameOf(hostId), context.after.hostNames.get(hostId)];
-  const lines = [...hosts.values()].flatMap((other) => [...itemsOf(other, 'exports')]);
-  return [...itemsOf(items, 'mount')].flatMap(([point, { value }]) => {
+  return [...itemsOf(hosts.get(hostId), 'mount')].flatMap(([point, { value }]) => {
     const [, path, address = ''] = /^[^/].*:(\/.*) (\S+)$/.exec(value) ?? [];
     if (path === undefined) return [];
     if (virtualIps.has(address) && !cluster.ips.has(address))
@@ -112,25 +112,42 @@ function peerProblems({ hosts, ends, context, nameOf }: Moment): readonly string
     })),
   );
   const active = peers.filter(({ serverId, name: probeName }) =>
-    bricks.some((name) => [probeName, nameOf(serverId)].some((host) => name.includes(` ${host}:`))),
+    [probeName, nameOf(serverId)].map((host) => ` ${host}:`).some((part) => bricks.some((name) => name.includes(part))),
   );
-  const isListed = (kind: 'hosts' | 'port', words: readonly string[], items: HostItems | undefined): boolean =>
-    [...itemsOf(items, kind).keys()].some(
-      (line) => (kind === 'hosts' || line.includes(' 24007')) && fieldsOf(line).some((word) => words.includes(word)),
-    );
-  return active.flatMap((one) =>
-    active.flatMap((other) => {
-      if (one.serverId === other.serverId || one.poolId !== other.poolId) return [];
-      // No step can enter an address that the import lacks, so the plan asks for that.
-      if (other.ips.every((ip) => isStandIn(ip, context))) return [];
-      const lacks = (kind: 'hosts' | 'port', words: readonly string[]): boolean =>
-        ends.some((end) => [...end.values()].some((items) => isListed(kind, words, items))) &&
-        !isListed(kind, [...words, 'all'], hosts.get(one.serverId));
-      const [host, peer] = [nameOf(one.serverId), nameOf(other.serverId)];
-      return [
-        ...(lacks('hosts', [peer]) ? [`${host} cannot resolve its peer ${peer}.`] : []),
-        ...(lacks('port', other.ips) ? [`${host} has no open port for its peer ${peer}.`] : []),
-      ];
-    }),
-  );
+  if (active.length === 0) return [];
+  const atEnds = ends.map((end) => listedIn([...end.values()]));
+  const others = active
+    // No step can enter an address that the import lacks, so the plan asks for that.
+    .filter(({ ips }) => !ips.every((ip) => isStandIn(ip, context)))
+    .map((other) => ({
+      ...other,
+      needsName: atEnds.some(({ names }) => names.has(nameOf(other.serverId))),
+      needsPort: atEnds.some(({ sources }) => other.ips.some((ip) => sources.has(ip))),
+    }));
+  return active.flatMap((one) => {
+    const { names, sources } = listedIn([hosts.get(one.serverId)]);
+    const problems: string[] = [];
+    for (const { serverId, poolId, ips, needsName, needsPort } of others) {
+      if (one.serverId === serverId || one.poolId !== poolId) continue;
+      const [host, peer] = [nameOf(one.serverId), nameOf(serverId)];
+      if (needsName && !names.has(peer) && !names.has('all')) problems.push(`${host} cannot resolve its peer ${peer}.`);
+      if (needsPort && !sources.has('all') && !ips.some((ip) => sources.has(ip)))
+        problems.push(`${host} has no open port for its peer ${peer}.`);
+    }
+    return problems;
+  });
+}
+
+/** The words of /etc/hosts, and of the open ports of glusterd, on any of the hosts. */
+function listedIn(
+  hosts: readonly (HostItems | undefined)[],
+): Readonly<Record<'names' | 'sources', ReadonlySet<string>>> {
+  const keys = new Set<string>();
+  for (const items of hosts) for (const key of items?.keys() ?? []) keys.add(key);
+  const [names, sources] = [new Set<string>(), new Set<string>()];
+  for (const key of keys) {
+    const words = key.startsWith('hosts ') ? names : key.startsWith('port ') && key.includes(' 24007') && sources;
+    if (words) for (const word of fieldsOf(key).slice(1)) words.add(word);
+  }
+  return { names, sources };
 }

@@ -8,6 +8,7 @@ import { servicesOf } from './clusterServices.ts';
 import { commandProblem, serverProblem } from './commandProblems.ts';
 import { doByHand } from './doByHand.ts';
 import { endProblems } from './endProblems.ts';
+import type { HostItems } from './hostItems.ts';
 import { hostProblems, rejectedFiles } from './hostProblems.ts';
 import { runCommands, type Shell } from './runCommands.ts';
 import { deployedState, POOL, type SystemState } from './systemState.ts';
@@ -47,6 +48,7 @@ export function verifyPlan(
   const data = replayData(context, { hosts: ends[0], clusters: clusters.start });
   for (const step of steps) {
     const messages = [...clusters.push(step)];
+    const isUntouched = watch([...step.hostIds, POOL].flatMap((id) => hosts.get(id) ?? []));
     const shellOn = (id: ElementId): Shell => {
       const items = hosts.get(id) ?? new Map();
       const notify: Shell['notify'] = (verb, name) => {
@@ -63,7 +65,9 @@ export function verifyPlan(
       for (const [id, host] of names)
         if (host === name && after.hostNames.has(id)) shellOn(id).notify('use', 'Pacemaker');
     if (step.impact === 'manual' && !step.copies) doByHand(step, hosts, ends[1]);
-    for (const problem of [...lacksIn(hosts, clusters.now), ...rejectedFiles(hosts, nameOf)])
+    // The problems of a state that the step has left as it was are accepted already.
+    const isSame = !step.push && step.impact !== 'manual' && isUntouched();
+    for (const problem of isSame ? [] : [...lacksIn(hosts, clusters.now), ...rejectedFiles(hosts, nameOf)])
       if (step.impact === 'manual') accepted.add(problem);
       else if (!accepted.has(problem)) messages.push(problem);
     messages.push(...data.after(step, { hosts, clusters: clusters.now }));
@@ -71,6 +75,16 @@ export function verifyPlan(
   }
   const last = [...endProblems(hosts, ends, context, nameOf), ...clusters.finish(), ...data.finish()];
   return problemsAt('After the last step', last);
+}
+
+/** Returns a test for whether the hosts still have the items that they have now. */
+function watch(hosts: readonly HostItems[]): () => boolean {
+  const contents = (): unknown[][] => hosts.flatMap((items) => [[...items.keys()], [...items.values()]]);
+  const before = contents();
+  return () =>
+    contents().every(
+      (list, at) => list.length === before[at]?.length && list.every((one, to) => one === before[at]?.[to]),
+    );
 }
 
 function problemsAt(place: string, messages: readonly string[]): PlanRefusal['problems'] {

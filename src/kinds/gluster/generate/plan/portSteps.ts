@@ -14,15 +14,17 @@ export function portSteps({ before, after }: ChangeContext): readonly ChangeStep
     .flatMap((one) => (unknownFields(one, after.index.design).includes('ip') ? [] : one.ip));
   return before.index.all(Peer).flatMap(({ serverId, poolId }): ChangeStep[] => {
     const pool = before.index.find(Pool, poolId);
+    if (!pool?.imported) return [];
     const { first, last } = brickPorts(pool);
     const sourcesIn = ({ deployment }: ChangeSide): readonly string[] =>
       deployment.ports.flatMap(({ hostId, ports, from }) =>
         hostId === serverId && ports === `${first}-${last}` ? from : [],
       );
+    const open = new Set(sourcesIn(before));
     const added = [...new Set(sourcesIn(after))].filter(
-      (ip) => (known.includes(ip) || ip.includes('/')) && !sourcesIn(before).includes(ip),
+      (ip) => (known.includes(ip) || ip.includes('/')) && !open.has(ip),
     );
-    if (!pool?.imported || added.length === 0) return [];
+    if (added.length === 0) return [];
     return [
       {
         phase: 'network',

@@ -5,7 +5,7 @@ import type { ViewContext } from '#kinds/contract/kind.ts';
 import { brickSetsOf } from '../../model/brickSets.ts';
 import { GlusterVolume, Peer } from '../../model/elements.ts';
 import { brickPlaces, type BrickPlace } from '../config/brickPlaces.ts';
-import { planVolume } from '../config/volumePlan.ts';
+import { planVolume, serverQuorumRatioOf } from '../config/volumePlan.ts';
 
 export const QUORUM_RATIO = 'cluster.server-quorum-ratio';
 
@@ -51,7 +51,7 @@ export function volumeState(volume: GlusterVolume, side: ViewContext): VolumeSta
   const { options, extraOptions } = planVolume(volume, index);
   const ratio = index
     .by(GlusterVolume, 'poolId', volume.poolId)
-    .map((one) => planVolume(one, index).serverQuorumRatio)
+    .map((one) => serverQuorumRatioOf(one, index))
     .find((one) => one !== undefined);
   const sets = brickSetsOf(index, volume).map(({ bricks }) =>
     bricks.flatMap(({ id, serverId, path }) =>

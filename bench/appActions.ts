@@ -11,8 +11,8 @@ export interface Sample {
   readonly factor: number;
 }
 
-/** Prepares an action, does it, and returns its time. It leaves the design as it was, unless all later actions open their own. */
-export type AppAction = (app: AppDriver, sample: Sample) => Promise<ActionTime>;
+/** Prepares an action, does it, and returns its time, or undefined if the app refuses it. It leaves the design as it was, unless all later actions open their own. */
+export type AppAction = (app: AppDriver, sample: Sample) => Promise<ActionTime | undefined>;
 
 const USUAL_HOST_ROWS = 20;
 const part = (id: string): string => `[data-test="${id}"]`;

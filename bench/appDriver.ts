@@ -3,6 +3,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { timeAction, type ActionTime } from './timeAction.ts';
 
 export const DIALOG = 'dialog[open]';
+const REFUSAL = '[data-notice] svg.text-bad';
 
 /** Works the app for the benchmark. It finds controls by CSS, because Playwright's search by role would itself block a large page. */
 export class AppDriver {
@@ -60,8 +61,22 @@ export class AppDriver {
     if (!(await this.page.locator(`${DIALOG} ${content}`).count())) await this.command(label, `${DIALOG} ${content}`);
   }
 
-  download(name: string): Promise<ActionTime> {
-    return this.time(() => Promise.all([this.page.waitForEvent('download'), this.click(`${DIALOG} button`, name)]));
+  /** Undefined if the app refuses, as it does with a picture that is too large. */
+  async download(name: string): Promise<ActionTime | undefined> {
+    const button = this.page.locator(`${DIALOG} button:is([aria-label="${name}"], :text-is("${name}"))`);
+    if (await button.isDisabled()) return undefined;
+    const earlier = await this.page.evaluateHandle((css) => document.querySelector(css), REFUSAL);
+    const downloaded = this.page.waitForEvent('download').then(() => true);
+    const refused = this.page
+      .waitForFunction(([css, old]) => (document.querySelector(css) ?? old) !== old, [REFUSAL, earlier] as const, {
+        polling: 200,
+      })
+      .then(() => false);
+    const outcome = Promise.race([downloaded, refused]);
+    const time = await this.time(() =>
+      Promise.all([outcome, button.evaluate((one: HTMLElement) => void setTimeout(() => one.click()))]),
+    );
+    return (await outcome) ? time : undefined;
   }
 
   giveFile(input: string, text: string, until: string, name = 'bench.json'): Promise<ActionTime> {

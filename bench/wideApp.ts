@@ -115,7 +115,7 @@ async function openApp(browser: Browser, url: string): Promise<AppDriver> {
   return new AppDriver(page);
 }
 
-/** Runs the actions on one page. After one without a result, the rest get a new page. */
+/** Runs the actions on one page. After one that takes too long, the rest get a new page. */
 async function measure(browser: Browser, url: string, sample: Sample, names: readonly string[]): Promise<Costs> {
   const costs = new Map<string, Cost>();
   const left = Object.entries(APP_ACTIONS).filter(([name]) => names.includes(name));
@@ -123,9 +123,9 @@ async function measure(browser: Browser, url: string, sample: Sample, names: rea
     const app = await openApp(browser, url);
     const session = await app.page.context().newCDPSession(app.page);
     const run = async (name: string, action: AppAction): Promise<boolean> => {
-      const time = await Promise.race([action(app, sample), sleep(GIVE_UP, undefined, { ref: false })]);
+      const time = await Promise.race([action(app, sample), sleep(GIVE_UP, null, { ref: false })]);
       console.log(`    ${name}: ${time ? `${round(time.total)} ms, block ${round(time.block)}` : 'no result'}`);
-      if (!time) return false;
+      if (!time) return time !== null;
       await session.send('HeapProfiler.collectGarbage');
       if (!costs.has(name)) costs.set(name, { ...time, heap: (await session.send('Runtime.getHeapUsage')).usedSize });
       return true;

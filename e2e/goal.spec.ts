@@ -56,5 +56,5 @@ test('a long search shows its progress and can be canceled @full', async ({ work
   const progress = page.getByRole('progressbar', { name: 'Searching' });
   await expect(progress).not.toHaveAttribute('value', '0');
   await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
-  await expect.poll(() => page.workers().filter((worker) => /improve/.test(worker.url())).length).toBe(0);
+  await expect.poll(() => page.workers().filter((worker) => /jobWorker/.test(worker.url())).length).toBe(0);
 });

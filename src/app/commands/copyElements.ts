@@ -7,10 +7,14 @@ import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { EMPTY_GRID, idsIn, joinGrids, mapGrid } from '#core/model/grid.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { engine } from '#engine/editorEngine.ts';
+import { isSmall } from '../state/isSmall.ts';
+import { runJob } from '../state/jobs/runJob.ts';
+import { shareElements } from '../state/jobs/shareElements.ts';
 import { selectedElements } from '../state/selection.ts';
 import { openDialog } from '../state/shellState.ts';
 import { patchShownView, shownView } from '../state/shownView.ts';
 import { applyVerdict, currentDesign, notify, select, useEditor } from '../state/store.ts';
+import { waitFor } from '../state/waitFor.ts';
 import { focusNewElement, focusedViewOf } from './focusNewElement.ts';
 import { findLastCut } from './lastCut.ts';
 
@@ -27,7 +31,7 @@ export function notifyCopied(word: 'copied' | 'cut'): void {
   notify(names.length === 1 ? `${verb} ${names[0]}.` : `${verb} ${names.length} elements.`);
 }
 
-/** Pastes elements into the design, inside the selected element if that accepts them. On failure, shows the reason and returns false. */
+/** Pastes elements into the design, inside the selected element if that accepts them. On failure, shows the reason and returns false. Many elements are prepared in a worker, and arrive later. */
 export function pasteElements(text: string): boolean {
   const part = engine.readPart(text);
   if (!part.ok) {
@@ -36,10 +40,18 @@ export function pasteElements(text: string): boolean {
   }
   const [selected] = useEditor.getState().selection;
   const place: PastePlace = selected === undefined ? 'beside' : { into: selected };
-  return takeCopies(
-    engine.pasteVerdict(currentDesign(), part.value, place, findLastCut(text)),
-    part.value.roots.flatMap((id) => part.value.elements[id] ?? []),
+  const [design, cut] = [currentDesign(), findLastCut(text)];
+  const roots = part.value.roots.flatMap((id) => part.value.elements[id] ?? []);
+  if (cut || isSmall(part.value)) return takeCopies(engine.pasteVerdict(design, part.value, place, cut), roots);
+  waitFor(
+    'Pasting',
+    (options) => runJob('planPaste', { design, part: part.value, place }, options),
+    (plan) => {
+      if (currentDesign() !== design) notify('Nothing was pasted, because the design has changed meanwhile.', 'bad');
+      else takeCopies(plan.ok ? { ...plan, edit: () => shareElements(design, plan.after) } : plan, roots);
+    },
   );
+  return true;
 }
 
 /** Duplicates the selected elements next to the originals. */

@@ -3,6 +3,7 @@ import { useCopyKeys } from '../commands/useCopyKeys.ts';
 import { useElementKeys } from '../commands/useElementKeys.ts';
 import { useFocusOnSelection } from '../commands/useFocusOnSelection.ts';
 import { ElementOverlays } from '../components/ElementOverlays.tsx';
+import { WaitDialog } from '../components/WaitDialog.tsx';
 import { Announcer } from '../features/findings/Announcer.tsx';
 import { useFocusTracking } from '../state/selection.ts';
 import { cacheWhenIdle } from '../state/updating.ts';
@@ -27,6 +28,7 @@ export function EditorTools() {
   return (
     <>
       <ElementOverlays />
+      <WaitDialog />
       <Announcer />
     </>
   );

@@ -14,6 +14,11 @@ export function runInSlices<T>(steps: Steps<T>, signal: AbortSignal, onDone: (re
   inNextTask(() => runInSlices(steps, signal, onDone));
 }
 
+/** Lets the page handle input before the caller goes on. */
+export function nextTask(): Promise<void> {
+  return new Promise(inNextTask);
+}
+
 /** Schedules with a message, because chained timers are delayed by 4 ms each, and by a second in a hidden tab. */
 function inNextTask(run: () => void): void {
   const { port1, port2 } = new MessageChannel();

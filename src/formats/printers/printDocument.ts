@@ -21,7 +21,7 @@ export interface DocumentFile {
 }
 
 /** 192 dots per inch. */
-const PNG_SCALE = 2;
+export const PNG_SCALE = 2;
 
 /** The files of a document: the main file, and for Markdown and reST the figures beside it. */
 export async function printDocument(

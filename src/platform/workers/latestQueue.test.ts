@@ -69,6 +69,19 @@ test('a newer request supersedes only those of the same asker, and never one wit
   expect(workers).toHaveLength(1);
 });
 
+test('a canceled request leaves the queue, and ends the worker only if it is running', async () => {
+  const queue = freshQueue();
+  const [first, second] = [new AbortController(), new AbortController()];
+  const asked = [queue.submit('running', first), queue.submit('waiting', second), queue.submit('kept')];
+  second.abort();
+  expect(workers).toHaveLength(1);
+  first.abort();
+  expect(workers[1]?.questions).toEqual([{ serial: 3, question: 'kept' }]);
+  workers[1]?.report({ serial: 3, answer: 3 });
+  expect(await Promise.all(asked)).toEqual([{}, {}, { answer: 3 }]);
+  expect(await queue.submit('late', first)).toEqual({});
+});
+
 test('the spare started after a first crash gets the next request', async () => {
   const queue = freshQueue(100);
   const crashed = queue.submit('a');

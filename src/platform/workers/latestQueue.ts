@@ -14,6 +14,8 @@ export interface PendingRequest<Progress = never> {
   /** Identifies the caller. A newer request from the same caller supersedes this one. Without it, the request is never superseded. */
   readonly asker?: string | undefined;
   readonly onProgress?: ((progress: Progress) => void) | undefined;
+  /** Cancels the request, and ends the worker if that is working on it. The outcome is that of a superseded request. */
+  readonly signal?: AbortSignal | undefined;
 }
 
 /** Runs one request at a time, and keeps only the latest waiting request of each caller. */
@@ -95,12 +97,25 @@ export function createLatestQueue<Question, Answer, Progress = never>(
     clearTimeout(timer);
     timer = setTimeout(() => finish({}), Math.max(0, GRACE_MS - (Date.now() - running.startedAt)));
   };
+  const cancel = (pending: Pending<Question, Answer, Progress>): void => {
+    if (running?.pending === pending) return finish({});
+    waiting = waiting.filter((other) => other !== pending);
+    pending.settle({});
+  };
   return {
     isStarting: () => running !== undefined && !hasStarted,
-    submit: (question, { asker, onProgress } = {}) =>
+    submit: (question, { asker, onProgress, signal } = {}) =>
       new Promise((resolve) => {
+        if (signal?.aborted) return resolve({});
         serial += 1;
-        enter({ asked: { serial, question }, asker, report: (progress) => onProgress?.(progress), settle: resolve });
+        const pending: Pending<Question, Answer, Progress> = {
+          asked: { serial, question },
+          asker,
+          report: (progress) => onProgress?.(progress),
+          settle: resolve,
+        };
+        signal?.addEventListener('abort', () => cancel(pending));
+        enter(pending);
       }),
   };
 }

@@ -1,8 +1,15 @@
 import { useId } from 'react';
-import type { BundleProgress } from '#bundle/printBundle.ts';
+import { Button } from '../../ui/Button.tsx';
+import type { BundleWork } from './packing.ts';
 
 /** The progress of the bundle: centered in the empty view at first, and above the previous files afterward. */
-export function BuildProgress({ progress, isFirst }: { readonly progress: BundleProgress; readonly isFirst: boolean }) {
+export function BuildProgress({
+  work: { progress, cancel },
+  isFirst,
+}: {
+  readonly work: BundleWork;
+  readonly isFirst: boolean;
+}) {
   const id = useId();
   const percent = Math.round(progress.done * 100);
   return (
@@ -23,6 +30,9 @@ export function BuildProgress({ progress, isFirst }: { readonly progress: Bundle
         value={percent}
         className={`h-1.5 overflow-hidden rounded-full appearance-none bg-line [&::-moz-progress-bar]:bg-accent [&::-webkit-progress-bar]:bg-line [&::-webkit-progress-value]:bg-accent ${isFirst ? 'w-56 max-w-full' : 'w-24 min-w-8'}`}
       />
+      <Button size="small" onClick={cancel}>
+        Cancel
+      </Button>
     </div>
   );
 }

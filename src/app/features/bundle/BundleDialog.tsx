@@ -19,7 +19,7 @@ import { useBlockers } from './useBlockers.ts';
 /** The only place that downloads a bundle. It shows what blocks the bundle, unapplied host changes, leftover example values and waived findings. */
 export function BundleDialog({ onClose }: { readonly onClose: () => void }) {
   const design = useEditor((state) => state.history.present);
-  const packing = usePacking((state) => state.progress);
+  const packing = usePacking((state) => state.work);
   const isPending = usePendingChanges().entry.length > 0;
   const isChecked = useFindingsOf(design) !== undefined;
   const findings = useFindings();
@@ -59,7 +59,7 @@ export function BundleDialog({ onClose }: { readonly onClose: () => void }) {
           )}
           {packing && (
             <div className="flex basis-full">
-              <BuildProgress progress={packing} isFirst={false} />
+              <BuildProgress work={packing} isFirst={false} />
             </div>
           )}
           <Button

@@ -22,15 +22,15 @@ export function BundleHeader({
   readonly count: number;
   readonly changes: Changes | undefined;
 }) {
-  const packing = usePacking((one) => one.progress);
-  const progress = state.phase === 'building' ? state.progress : packing;
+  const packing = usePacking((one) => one.work);
+  const work = state.phase === 'building' ? state : packing;
   const showsChanges = useBundleView((view) => view.showsChanges);
   const { examples } = useHostTable(design);
   const noun = examples.length === 1 ? 'example' : 'examples';
   return (
     <div className="flex min-h-11 shrink-0 flex-wrap items-center gap-x-2 gap-y-1 border-b border-line px-3 py-1.5">
-      {progress ? (
-        <BuildProgress progress={progress} isFirst={false} />
+      {work ? (
+        <BuildProgress work={work} isFirst={false} />
       ) : (
         <span
           role="status"

@@ -38,7 +38,7 @@ export function BundleView({ design }: { readonly design: Design }) {
 
 function BundleBody({ design, state }: { readonly design: Design; readonly state: BundleState }) {
   if (state.phase === 'failed') return <BuildFailure refusal={state.refusal} onRetry={state.retry} />;
-  if (!state.files) return state.phase === 'building' ? <BuildProgress progress={state.progress} isFirst /> : null;
+  if (!state.files) return state.phase === 'building' ? <BuildProgress work={state} isFirst /> : null;
   return <BundleFiles design={design} state={state} files={state.files} />;
 }
 

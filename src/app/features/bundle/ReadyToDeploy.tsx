@@ -12,9 +12,10 @@ import type { Finding, Fix } from '#core/rules/rule.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { showFinding } from '../../commands/showFinding.ts';
 import { withFindings } from '../../state/findings/checkedAnalysis.ts';
-import { planFix } from '../../state/findings/planFix.ts';
+import { withFixPlan } from '../../commands/withFixPlan.ts';
+import { keyOf } from '../../state/findings/findSameFinding.ts';
 import { closeDialog, openDialog } from '../../state/shellState.ts';
-import { commit } from '../../state/store.ts';
+import { currentDesign, commit } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { SchemaField } from '../inspector/SchemaField.tsx';
 import { TargetOsField } from '../inspector/TargetOsField.tsx';
@@ -156,12 +157,14 @@ function ErrorItem({ finding, canFix }: { readonly finding: Finding; readonly ca
   const { elementName, message, remedy } = finding;
   const fixes = fixesOf(finding);
   const apply = (fix: Fix): void =>
-    withFindings(({ design }, checking) => {
-      const plan = planFix(checking, design, finding, fix);
-      const isSafe = plan.outages.length === 0 && plan.come.every(({ severity }) => severity === 'info');
-      if (isSafe) commit(fix.label, () => plan.after);
-      else openDialog({ name: 'fix', plan });
-    });
+    withFindings(({ design }, checking) =>
+      withFixPlan(checking, { design, finding: keyOf(finding), at: fixes.indexOf(fix) }, (plan) => {
+        if (plan?.before !== currentDesign()) return;
+        const isSafe = plan.outages.length === 0 && plan.come.every(({ severity }) => severity === 'info');
+        if (isSafe) commit(fix.label, () => plan.after);
+        else openDialog({ name: 'fix', plan });
+      }),
+    );
   const show = (): void => {
     closeDialog();
     showFinding(finding);

@@ -1,3 +1,4 @@
+import type { BundleProgress } from '#bundle/printBundle.ts';
 import type { Design } from '#core/model/design.ts';
 import { succeed } from '#core/result.ts';
 import { printImage } from '#diagram/image/printImage.ts';
@@ -10,7 +11,7 @@ import { withoutSecrets } from '#secrets/designSecrets.ts';
 import { notify } from '../../state/store.ts';
 import { pngOf } from '../diagram/pngOf.ts';
 import { layOutInWorker } from '../diagram/svgOf.ts';
-import { setPackingProgress } from './packing.ts';
+import { usePacking } from './packing.ts';
 import { bundleService } from './service/bundleService.ts';
 
 /** The queue of designs whose bundles were requested. The first is being packed. */
@@ -24,31 +25,40 @@ export async function downloadBundle(design: Design): Promise<void> {
   if (wanted.includes(design)) return;
   wanted.push(design);
   if (wanted.length > 1) return;
+  const controller = new AbortController();
+  const { signal } = controller;
+  const onProgress = (progress: BundleProgress): void =>
+    usePacking.setState({ work: { progress, cancel: () => controller.abort() } });
   try {
-    for (let next = wanted[0]; next; next = wanted[0]) {
-      setPackingProgress({ doing: 'Rendering the diagram', done: 0 });
-      await packAndDownload(next);
+    for (let next = wanted[0]; next && !signal.aborted; next = wanted[0]) {
+      onProgress({ doing: 'Rendering the diagram', done: 0 });
+      await packAndDownload(next, signal, onProgress);
       wanted.shift();
     }
   } finally {
     wanted.length = 0;
-    setPackingProgress(undefined);
+    usePacking.setState({ work: undefined });
   }
 }
 
-async function packAndDownload(design: Design): Promise<void> {
+async function packAndDownload(
+  design: Design,
+  signal: AbortSignal,
+  onProgress: (progress: BundleProgress) => void,
+): Promise<void> {
   const name = `${downloadStem(design.title)}.zip`;
   const analysis = engine.analyze(withoutSecrets(design, engine.catalog));
   const laidOut = await layOutInAnyStyle(figureIn(engine, analysis, { style: 'docs' }), layOutInWorker());
   const svg = laidOut.ok
     ? succeed(printImage(laidOut.value.layout, laidOut.value.diagram, { style: laidOut.value.style, theme: 'light' }))
     : laidOut;
-  const png = svg.ok ? await pngOf(svg.value, undefined, 2) : svg;
+  const png = svg.ok && !signal.aborted ? await pngOf(svg.value, undefined, 2) : undefined;
   const images = {
     ...(svg.ok ? { svg: svg.value.text } : {}),
-    ...(png.ok ? { png: png.value } : {}),
+    ...(png?.ok ? { png: png.value } : {}),
   };
-  const zip = await bundleService.zip(design, images, setPackingProgress);
+  const zip = await bundleService.zip(design, images, { signal, onProgress });
+  if (signal.aborted) return notify('The download was canceled.');
   if (!zip.ok) return notify(zip.error?.message ?? 'The bundle archive could not be created.', 'bad');
   downloadFile(name, zip.value.bytes, 'application/zip');
   if (svg.ok) notify(`Downloaded ${name} (${zip.value.count} files).`);

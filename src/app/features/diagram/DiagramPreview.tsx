@@ -5,6 +5,7 @@ import type { Result } from '#core/result.ts';
 import type { SvgImage } from '#diagram/image/printImage.ts';
 import { engine } from '#engine/engine.ts';
 import { chosenStyle } from '../../state/diagramStyle.ts';
+import { isSmall } from '../../state/isSmall.ts';
 import { useTheme } from '../../state/theme.ts';
 import { Skeleton } from '../../ui/Skeleton.tsx';
 import { svgOf } from './svgOf.ts';
@@ -21,9 +22,12 @@ export function DiagramPreview({
   const [image, setImage] = useState<Result<SvgImage, string>>();
   useEffect(() => {
     let isWanted = true;
-    void svgOf(engine.analyze(design), { style: chosenStyle(), theme, only }, asker).then((result) => {
-      if (isWanted) setImage(result);
-    });
+    // Badges need a check of the whole design.
+    void svgOf(engine.analyze(design), { style: chosenStyle(), theme, only, hasBadges: isSmall(design) }, asker).then(
+      (result) => {
+        if (isWanted) setImage(result);
+      },
+    );
     return () => {
       isWanted = false;
     };

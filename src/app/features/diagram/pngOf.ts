@@ -11,7 +11,7 @@ export const PNG_SCALES = [1, 2, 3, 4] as const;
 
 /** Renders a diagram as a PNG at `scale`. If it embeds the design, it can be opened again. */
 export async function pngOf(
-  image: SvgImage,
+  image: Omit<SvgImage, 'withDesign'>,
   design: Design | undefined,
   scale: number,
 ): Promise<Result<Uint8Array, string>> {

@@ -8,6 +8,7 @@ import { figureIn, type Figure, type FigureChoice } from '#figures/figure.ts';
 import { layOutFigure, type LaidOutFigure, type LayOut } from '#figures/layOutFigure.ts';
 import { layoutService } from '#platform/layout/layoutService.ts';
 import { needsWorker } from '#diagram/layout/layOutGraph.ts';
+import { nextTask } from '../../state/runInSlices.ts';
 
 const SUPERSEDED = 'Rendering was superseded by a newer diagram.';
 
@@ -20,6 +21,7 @@ export async function svgOf(
   options: ImageOptions,
   asker?: string,
 ): Promise<Result<SvgImage, string>> {
+  await nextTask();
   const figure = figureIn(engine, analysis, options);
   if (figure.scope === 'nothing') return fail('None of the selected elements is shown in the diagram.');
   const laidOut = await layOut(figure, options.theme, asker);
@@ -27,9 +29,16 @@ export async function svgOf(
   return succeed(printImage(laidOut.value.layout, laidOut.value.diagram, options, options));
 }
 
-/** Lays out a figure in the worker. */
-export function layOut(figure: Figure, theme?: DrawingTheme, asker?: string): Promise<Result<LaidOutFigure, string>> {
-  return layOutFigure(figure, layOutInWorker(asker), theme);
+/** Lays out a figure in the worker. What the page does before and after that gets tasks of its own. */
+export async function layOut(
+  figure: Figure,
+  theme?: DrawingTheme,
+  asker?: string,
+): Promise<Result<LaidOutFigure, string>> {
+  await nextTask();
+  const laidOut = await layOutFigure(figure, layOutInWorker(asker), theme);
+  await nextTask();
+  return laidOut;
 }
 
 /** Runs Graphviz in the worker. A newer request from the same `asker` cancels an older one. */

@@ -1,8 +1,8 @@
 import { useMemo, useState } from 'react';
 import type { Design } from '#core/model/design.ts';
-import { engine } from '#engine/engine.ts';
-import { describeChanges } from '#figures/describeChanges.ts';
 import { Dialog } from '../../components/Dialog.tsx';
+import { WorkProgress } from '../../components/WorkProgress.tsx';
+import { useJob } from '../../state/jobs/useJob.ts';
 import { useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
@@ -33,12 +33,17 @@ export function DiffDialog({ onClose }: { readonly onClose: () => void }) {
 }
 
 function Changes({ other, design }: { readonly other: PickedDesign; readonly design: Design }) {
-  const { sentences, figure } = useMemo(() => describeChanges(engine, other, design), [other, design]);
+  const live = useJob(
+    'describeDifferences',
+    useMemo(() => ({ other, design }), [other, design]),
+  );
+  const found = live.phase === 'ready' ? live.output : undefined;
+  if (!found) return <WorkProgress live={live} label="Comparing" what="The comparison" />;
   return (
     <>
-      <ChangeSummary sentences={sentences} earlier={other} design={design} />
-      <ChangeFigure figure={figure} design={design} />
-      <DifferenceList other={other} name={other.name} />
+      <ChangeSummary sentences={found.sentences} earlier={other} design={design} />
+      <ChangeFigure drawn={found.image} design={design} />
+      <DifferenceList found={found} name={other.name} />
     </>
   );
 }

@@ -1,5 +1,4 @@
 import { useState } from 'react';
-import { buildComparison } from '#document/buildDocument.ts';
 import { printHtml } from '#formats/printers/printHtml.ts';
 import { downloadStem } from '#platform/downloadName.ts';
 import { downloadFile } from '#platform/files.ts';
@@ -21,7 +20,7 @@ export function CompareDialog({ onClose }: { readonly onClose: () => void }) {
   const [choices, setChoices] = useState(inDocument);
   const options = useChosen(choices);
   const { input, pending } = useAnalyzed(design, options);
-  const live = useChapters(buildComparison, input);
+  const live = useChapters('comparison', input);
   const { chapters } = live;
   const isComplete = live.isReady && options.length > 0;
   return (

@@ -10,7 +10,7 @@ import { formatShortcut } from '../../ui/formatShortcut.ts';
 import { DesignPicker, type PickedDesign } from '../import/DesignPicker.tsx';
 import { CheckRow } from './CheckRow.tsx';
 import { DocumentFields } from './DocumentFields.tsx';
-import { DocumentLayout, DocumentStatus, Progress } from './DocumentLayout.tsx';
+import { DocumentLayout, DocumentStatus } from './DocumentLayout.tsx';
 import { DocumentPreview } from './DocumentPreview.tsx';
 import { downloadDocument } from './downloadDocument.ts';
 import { FindingFields } from './FindingFields.tsx';
@@ -48,7 +48,6 @@ export function DocumentDialog({
   const { document, isReady } = live;
   const [isPrintWanted, setPrintWanted] = useState(prints);
   const onPrinted = useCallback(() => setPrintWanted(false), []);
-  const [isSaving, setSaving] = useState(false);
   const onKeyDown = useCallback(
     (event: KeyboardEvent): void => {
       if (event.key === 'Escape' && event.view !== window) onClose();
@@ -62,12 +61,6 @@ export function DocumentDialog({
     addEventListener('keydown', onKeyDown);
     return () => removeEventListener('keydown', onKeyDown);
   }, [onKeyDown]);
-  const save = async (format: DocumentFormat): Promise<void> => {
-    if (!document || isSaving) return;
-    setSaving(true);
-    await downloadDocument(document, format);
-    setSaving(false);
-  };
   return (
     <Dialog title="Design document" wide="table" onClose={onClose}>
       <DocumentLayout
@@ -105,7 +98,7 @@ export function DocumentDialog({
       </DocumentLayout>
       <DialogActions>
         <div className="flex min-w-36 flex-1 items-center text-sm max-sm:basis-full">
-          {isSaving ? <Progress label="Creating the file" /> : <DocumentStatus {...live} />}
+          <DocumentStatus {...live} />
         </div>
         <Button disabled={!isReady} onClick={() => setPrintWanted(true)}>
           <Printer aria-hidden="true" size={14} /> Print or save as PDF…
@@ -116,7 +109,7 @@ export function DocumentDialog({
             look={format === 'docx' ? 'accent' : 'plain'}
             aria-label={`Download ${FORMAT_NAMES[format]}`}
             disabled={!isReady}
-            onClick={() => void save(format)}
+            onClick={() => document && downloadDocument(document, format)}
           >
             <Download aria-hidden="true" size={14} /> {FORMAT_NAMES[format]}
           </Button>

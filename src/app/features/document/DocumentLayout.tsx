@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { WorkProgress } from '../../components/WorkProgress.tsx';
 import { ReportProgress } from '../resilience/ReportProgress.tsx';
 import type { LiveDocument } from './useDocument.ts';
 
@@ -38,26 +39,12 @@ export function DocumentLayout({
 }
 
 /** What a document still waits for, or why it has failed. */
-export function DocumentStatus({
-  pending,
-  isReady,
-  done,
-  error,
-}: Pick<LiveDocument, 'pending' | 'isReady' | 'done' | 'error'>) {
+export function DocumentStatus({ pending, work, error }: Pick<LiveDocument, 'pending' | 'work' | 'error'>) {
   if (pending) return <ReportProgress live={pending} />;
-  if (error === undefined) return isReady ? null : <Progress label="Drawing the figures" done={done} />;
+  if (error === undefined) return <WorkProgress live={work} label="Writing the document" what="The document" />;
   return (
     <p role="alert" className="text-bad">
       {error}
     </p>
-  );
-}
-
-export function Progress({ label, done }: { readonly label: string; readonly done?: number }) {
-  return (
-    <label className="flex min-w-0 flex-1 items-center gap-2 text-muted">
-      {label}
-      <progress value={done} className="min-w-0 flex-1 accent-accent" />
-    </label>
   );
 }

@@ -1,15 +1,12 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { patchView } from '#core/edits/patchView.ts';
 import type { Design } from '#core/model/design.ts';
 import { styleFields } from '#core/model/views.ts';
-import { fail, type Result } from '#core/result.ts';
 import type { ComparisonInput } from '#document/buildDocument.ts';
 import type { Chapters } from '#document/ownSections.ts';
-import type { Engine } from '#engine/addRules.ts';
-import { engine } from '#engine/engine.ts';
-import type { LayOut } from '#figures/layOutFigure.ts';
 import { useDiagramStyle } from '../../state/diagramStyle.ts';
-import { layOutInWorker } from '../diagram/svgOf.ts';
+import type { JobInput } from '../../state/jobs/jobs.ts';
+import { useJob, type LiveWork } from '../../state/jobs/useJob.ts';
 import { knownReport } from '../resilience/service/requestReport.ts';
 import { useReport, type LiveReport } from '../resilience/useReport.ts';
 
@@ -17,8 +14,7 @@ export interface LiveChapters {
   /** The newest ones. They belong to an earlier input unless `isReady`. */
   readonly chapters: Chapters | undefined;
   readonly isReady: boolean;
-  /** The progress of the figures, from 0 to 1. */
-  readonly done: number;
+  readonly work: LiveWork;
   readonly error: string | undefined;
 }
 
@@ -48,46 +44,17 @@ export function useAnalyzed(
   return { input, pending };
 }
 
-/** Builds the chapters of a document whenever the input changes. */
-export function useChapters<Input extends ComparisonInput>(
-  build: (engine: Engine, input: Input, layOut: LayOut) => Promise<Result<Chapters, string>>,
-  input: Input | undefined,
+/** Builds the chapters of a document in a worker whenever the input changes. */
+export function useChapters<Name extends 'document' | 'comparison'>(
+  name: Name,
+  input: JobInput<Name> | undefined,
 ): LiveChapters {
-  const [done, setDone] = useState(0);
-  const [built, setBuilt] = useState<{ readonly input: Input; readonly result: Result<Chapters, string> }>();
-  useEffect(() => {
-    if (!input) return undefined;
-    const controller = new AbortController();
-    const { signal } = controller;
-    const onProgress = (now: number): void => {
-      if (!signal.aborted) setDone(now);
-    };
-    void build(engine, { ...input, onProgress }, layOutUntil(signal)).then((result) => {
-      if (signal.aborted) return;
-      setBuilt({ input, result });
-      setDone(0);
-    });
-    return () => controller.abort();
-  }, [build, input]);
-  const result = built?.result;
-  const isCurrent = built?.input === input;
+  const work = useJob<'document' | 'comparison'>(name, input);
+  const { output, phase } = work;
   return {
-    chapters: result?.ok ? result.value : undefined,
-    isReady: isCurrent && result?.ok === true,
-    done,
-    error: isCurrent && result?.ok === false ? result.error : undefined,
-  };
-}
-
-/** Lays out figures until the signal is aborted. It yields before each, so that the page responds even if all layouts are cached. */
-function layOutUntil(signal: AbortSignal): LayOut {
-  const inWorker = layOutInWorker('document');
-  const unlessAborted = async <T>(work: () => Promise<Result<T, string>>): Promise<Result<T, string>> => {
-    await new Promise((resume) => setTimeout(resume));
-    return signal.aborted ? fail('The document was canceled.') : work();
-  };
-  return {
-    arrange: (diagram) => unlessAborted(() => inWorker.arrange(diagram)),
-    drawDot: (dot) => unlessAborted(() => inWorker.drawDot(dot)),
+    chapters: output?.ok ? output.value : undefined,
+    isReady: phase === 'ready' && output?.ok === true,
+    work,
+    error: phase === 'ready' && output?.ok === false ? output.error : undefined,
   };
 }

@@ -4,7 +4,6 @@ import { sectionsOf } from '#core/model/documentSettings.ts';
 import { isSameValue } from '#core/model/isSameValue.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
 import type { Finding } from '#core/rules/rule.ts';
-import { buildDocument } from '#document/buildDocument.ts';
 import { withOwnText, type DesignDocument } from '#document/ownSections.ts';
 import { engine } from '#engine/engine.ts';
 import type { DiffInput } from '#engine/findDifferences.ts';
@@ -53,7 +52,7 @@ export function useDocument(
         : undefined,
     [base, content, ports, events, earlier, downtime],
   );
-  const live = useChapters(buildDocument, input);
+  const live = useChapters('document', input);
   const { chapters } = live;
   const document = useMemo(
     () => chapters && withOwnText(chapters, design, engine.catalog, today()),

@@ -6,12 +6,14 @@ import type { DiagramAppearance } from '#diagram/model/theme.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/engine.ts';
 import { figureIn, type FigureChoice } from '#figures/figure.ts';
+import { nextTask } from '../../state/runInSlices.ts';
 import { layOut } from '../diagram/svgOf.ts';
 
 type Choice = DiagramAppearance & Pick<FigureChoice, 'view' | 'only'>;
 
 /** The DOT of a diagram. That of Workbench is placed, so it waits for the layout. Empty if none of the selected elements is drawn. */
 export async function dotOf(analysis: Analysis, choice: Choice, asker?: string): Promise<Result<string, string>> {
+  await nextTask();
   const figure = figureIn(engine, analysis, choice);
   if (figure.scope === 'nothing') return succeed('');
   if (choice.style === 'docs') return succeed(printDiagramDot(figure.diagram, choice.theme));

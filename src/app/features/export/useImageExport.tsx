@@ -174,7 +174,7 @@ export function useImageExport({ analysis, view, only }: DiagramScope, choice: D
         </Row>
       )}
       <Row label="All figures" hint="A zip with SVG and DOT for each saved view, and pages in Markdown and reST">
-        <Button onClick={() => void downloadFigures({ background, hasTitle, hasLegend })}>
+        <Button onClick={() => downloadFigures({ background, hasTitle, hasLegend })}>
           <Download aria-hidden="true" size={14} /> Export all figures
         </Button>
       </Row>

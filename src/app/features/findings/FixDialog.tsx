@@ -1,10 +1,9 @@
-import type { Finding } from '#core/rules/rule.ts';
+import { ChangeList } from '../../components/ChangeList.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
-import type { FixPlan } from '../../state/findings/planFix.ts';
+import type { FixPlan, ListedFinding } from '../../state/findings/planFix.ts';
 import { openDialog } from '../../state/shellState.ts';
 import { currentDesign } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
-import { ChangeItem } from '../../ui/ChangeItem.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { SEVERITY } from '../../ui/severity.ts';
 import { testIds } from '../../ui/testIds.ts';
@@ -21,11 +20,7 @@ export function FixDialog({ plan, onClose }: { readonly plan: FixPlan; readonly 
         <section>
           <Heading>Design changes</Heading>
           {changes.length === 0 && <p className="text-sm text-muted">None.</p>}
-          <ul className="flex flex-col gap-2">
-            {changes.map((change) => (
-              <ChangeItem key={change.elementId ?? ''} change={change} />
-            ))}
-          </ul>
+          <ChangeList changes={changes} />
         </section>
         <FindingNames
           title={gone.length === 1 ? 'Resolves 1 finding' : `Resolves ${gone.length} findings`}
@@ -39,10 +34,7 @@ export function FixDialog({ plan, onClose }: { readonly plan: FixPlan; readonly 
         )}
         {come.length === 0 && <p className="text-sm text-muted">Introduces no new findings.</p>}
         <Sentences title="Reduces availability" sentences={outages} />
-        <Sentences
-          title="Skipped, because they would add a problem"
-          sentences={withheld.map(({ finding, harm }) => `${finding.fix.label}. ${harm[0]}`)}
-        />
+        <Sentences title="Skipped, because they would add a problem" sentences={withheld} />
         <DialogActions>
           <Button onClick={onClose}>Cancel</Button>
           {plan.before.imported && (
@@ -73,7 +65,13 @@ export function FixDialog({ plan, onClose }: { readonly plan: FixPlan; readonly 
   );
 }
 
-export function FindingNames({ title, findings }: { readonly title: string; readonly findings: readonly Finding[] }) {
+export function FindingNames({
+  title,
+  findings,
+}: {
+  readonly title: string;
+  readonly findings: readonly ListedFinding[];
+}) {
   return (
     <section>
       <Heading>{title}</Heading>

@@ -2,12 +2,13 @@ import { inSequence } from '#core/edits/edit.ts';
 import { unwaiveFinding, waiveFinding } from '#core/edits/waive.ts';
 import { fixesOf } from '#core/rules/fixDesign.ts';
 import type { Finding } from '#core/rules/rule.ts';
+import { withFixPlan } from '../../commands/withFixPlan.ts';
 import { findingKey, type Arrangement, type FindingGroup } from '../../state/findings/arrangeFindings.ts';
 import { useCheckedAnalysis, withFindings } from '../../state/findings/checkedAnalysis.ts';
-import { findSameFinding } from '../../state/findings/findSameFinding.ts';
+import { findSameFinding, keyOf } from '../../state/findings/findSameFinding.ts';
 import { activeEntries } from '../../state/findings/findingRows.ts';
 import { arrangementOf, goToRow, rowsOf, useFindingsView } from '../../state/findings/findingsView.ts';
-import { planFix, planFixes, type FixPlan } from '../../state/findings/planFix.ts';
+import type { FixPlan } from '../../state/findings/planFix.ts';
 import { openDialog } from '../../state/shellState.ts';
 import { commit, commitAndNotify, currentDesign, notify } from '../../state/store.ts';
 import { testIds } from '../../ui/testIds.ts';
@@ -20,19 +21,19 @@ export function previewFix(shown: Finding, at = 0): void {
     if (!finding) notify('This finding no longer applies.', 'bad');
     else if (finding.waived !== undefined) notify('This finding is waived. Remove the waiver before fixing it.', 'bad');
     else if (!fix) notify(`No automatic fix is available. ${finding.remedy}`, 'bad');
-    else offer(planFix(engine, design, finding, fix));
+    else withFixPlan(engine, { design, finding: keyOf(finding), at }, offer);
   });
 }
 
 /** Shows what the fixes of a whole group would change. */
-export function previewFixes(group: FindingGroup): void {
-  withFindings(({ design }, engine) => offer(planFixes(engine, design, group)));
+export function previewFixes({ title, entries }: Pick<FindingGroup, 'title' | 'entries'>): void {
+  const findings = entries.flatMap(({ finding, alike = [] }) => [finding, ...alike]).map(keyOf);
+  withFindings(({ design }, engine) => withFixPlan(engine, { design, title, findings }, offer));
 }
 
 /** Shows what the fixes of all findings in the list would change. */
 export function previewAllFixes({ groups }: Arrangement): void {
-  const entries = activeEntries({ groups });
-  withFindings(({ design }, engine) => offer(planFixes(engine, design, { title: 'all safe fixes', entries })));
+  previewFixes({ title: 'all safe fixes', entries: activeEntries({ groups }) });
 }
 
 function offer(plan: FixPlan | undefined): void {

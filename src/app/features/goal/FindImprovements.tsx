@@ -4,8 +4,7 @@ import { currentDesign, useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { GoalFields } from './GoalFields.tsx';
-import { ImproveDialog } from './ImproveDialog.tsx';
-import type { ImproveRequest } from './improveWorker.ts';
+import { ImproveDialog, type ImproveRequest } from './ImproveDialog.tsx';
 
 /** Searches for improvements. If the design has no goal, asks for one first. */
 export function FindImprovements({ onClose }: { readonly onClose: () => void }) {

@@ -1,20 +1,16 @@
-import { useEffect, useState } from 'react';
 import { allow } from '#core/edits/verdict.ts';
 import { describeGoal } from '#core/model/goal.ts';
-import { fail } from '#core/result.ts';
 import { improvementBlocks } from '#formats/resilience/improvementBlocks.ts';
-import { createWorkerCall } from '#platform/workers/workerCall.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DocumentBlock } from '../../components/DocumentSections.tsx';
+import type { JobInput } from '../../state/jobs/jobs.ts';
+import { shareElements } from '../../state/jobs/shareElements.ts';
+import { useJob } from '../../state/jobs/useJob.ts';
 import { applyVerdict, useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
-import type { ImproveAnswer, ImproveRequest } from './improveWorker.ts';
 
-const search = createWorkerCall<ImproveRequest, ImproveAnswer, number>(
-  // Vite finds the worker by exactly this expression.
-  () => new Worker(new URL('./improveWorker.ts', import.meta.url), { type: 'module' }),
-);
+export type ImproveRequest = JobInput<'improve'>;
 
 /** Searches in a worker for the steps that meet a goal, and applies them as one edit. Closing the dialog stops the search. */
 export function ImproveDialog({
@@ -24,22 +20,15 @@ export function ImproveDialog({
   readonly request: ImproveRequest;
   readonly onClose: () => void;
 }) {
-  const [state, setState] = useState<{ readonly done: number } | ImproveAnswer>({ done: 0 });
+  const { output: answer, phase, done = 0 } = useJob('improve', request);
   // Another tab can change the design while the dialog is open.
   const canApply = useEditor(({ history, readOnly }) => history.present === request.design && !readOnly);
-  useEffect(() => {
-    const controller = new AbortController();
-    void search(request, { onProgress: (done) => setState({ done }), signal: controller.signal }).then((answer) =>
-      setState(answer ?? fail('The search failed.')),
-    );
-    return () => controller.abort();
-  }, [request]);
-  const found = 'ok' in state && state.ok ? state.value : undefined;
+  const found = answer?.ok ? answer.value : undefined;
   const count = found?.steps.length ?? 0;
   const apply = (): void => {
     if (found) {
       const label = count === 1 ? 'Apply 1 improvement' : `Apply ${count} improvements`;
-      applyVerdict(allow(label, () => found.design));
+      applyVerdict(allow(label, () => shareElements(request.design, found.design)));
     }
     onClose();
   };
@@ -47,13 +36,14 @@ export function ImproveDialog({
     <Dialog title="Improvements" wide onClose={onClose}>
       <div className="report flex flex-col gap-2 text-sm">
         <p>Goal: {describeGoal(request.goal)}.</p>
-        {'done' in state && <progress aria-label="Searching" value={state.done} className="w-full accent-accent" />}
+        {phase === 'running' && <progress aria-label="Searching" value={done} className="w-full accent-accent" />}
         <div role="status">
-          {'ok' in state && !state.ok && <p className="text-bad">{state.error}</p>}
+          {phase === 'failed' && <p className="text-bad">The search failed.</p>}
+          {answer?.ok === false && <p className="text-bad">{answer.error}</p>}
           {found && improvementBlocks(found).map((block, at) => <DocumentBlock key={at} block={block} />)}
         </div>
         <DialogActions>
-          <Button onClick={onClose}>{'done' in state || count > 0 ? 'Cancel' : 'Close'}</Button>
+          <Button onClick={onClose}>{phase === 'running' || count > 0 ? 'Cancel' : 'Close'}</Button>
           {count > 0 && (
             <Button look="accent" disabled={!canApply} onClick={apply}>
               {count === 1 ? 'Apply 1 step' : `Apply ${count} steps`}

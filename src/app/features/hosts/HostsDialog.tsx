@@ -145,7 +145,7 @@ export function HostsDialog({
                 ? 'The hosts of the design with this sheet:'
                 : 'Type in a cell, or paste rows from a spreadsheet, with or without a header row. Missing servers are added, and subnets follow pasted addresses.'}
             </p>
-            <HostGrid table={table} isCompact={isPending} renderCell={renderCell} />
+            <HostGrid table={table} isCompact={isPending} initialRow={initial.rowIndex} renderCell={renderCell} />
             <span id={EXAMPLE_HINT_ID} hidden>
               Example value
             </span>

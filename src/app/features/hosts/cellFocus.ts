@@ -1,4 +1,9 @@
+import { flushSync } from 'react-dom';
 import type { HostTable, TableCell } from '#hosts/hostTable.ts';
+import { createStore } from '../../ui/createStore.ts';
+
+/** The index of the row that had the focus last. It stays rendered in a long table. */
+export const useFocusedRow = createStore<number>(() => 0);
 
 /** The DOM id of a cell's text box. */
 export function cellId({ rowIndex, columnIndex }: TableCell): string {
@@ -7,6 +12,7 @@ export function cellId({ rowIndex, columnIndex }: TableCell): string {
 
 /** Focuses a cell and selects its text, so that typing replaces it. */
 export function focusCell(cell: TableCell): void {
+  if (!document.getElementById(cellId(cell))) flushSync(() => useFocusedRow.setState(cell.rowIndex, true));
   const input = document.getElementById(cellId(cell));
   if (!(input instanceof HTMLInputElement)) return;
   input.focus();

@@ -10,6 +10,7 @@ import type { ImportProblem } from '#import/draft.ts';
 import { Dialog } from '../../components/Dialog.tsx';
 import { KeptValueList } from '../../components/KeptValueList.tsx';
 import { currentDesign } from '../../state/store.ts';
+import { listDifferences } from '../../state/jobs/listDifferences.ts';
 import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { formatTypes } from '../../ui/formatTypes.ts';
@@ -70,7 +71,9 @@ export function ConfigPreviewDialog({
             ))}
           </ul>
         </details>
-        {isComparing && <DifferenceList other={{ ...result, isConfig: true }} name="the files" />}
+        {isComparing && (
+          <DifferenceList found={listDifferences(currentDesign(), { ...result, isConfig: true })} name="the files" />
+        )}
         <p className="text-muted">Importing replaces the open design. Use Undo to restore it.</p>
         <DialogActions>
           <Button onClick={onClose}>Cancel</Button>

@@ -1,27 +1,18 @@
-import { useMemo } from 'react';
-import {
-  describeDifference,
-  describeIgnored,
-  findComparisonCaveats,
-  findDifferences,
-  type DiffInput,
-} from '#engine/findDifferences.ts';
+import { describeDifference } from '#engine/findDifferences.ts';
 import { SourceLineText } from '../../components/SourceLineText.tsx';
-import { currentDesign } from '../../state/store.ts';
+import type { ListedDifferences } from '../../state/jobs/listDifferences.ts';
 import { ProblemList } from './ProblemList.tsx';
 
 const MAX_SHOWN = 500;
 
 /** Lists the differences between the open design and another design or configuration, as `quorate diff` does. */
-export function DifferenceList({ other, name }: { readonly other: DiffInput; readonly name: string }) {
-  const { design, isConfig, losses } = other;
-  const [differences, caveats, ignored] = useMemo(() => {
-    const sides = [
-      { design: currentDesign(), isConfig: false },
-      { design, isConfig, ...(losses && { losses }) },
-    ] as const;
-    return [findDifferences(...sides), findComparisonCaveats(...sides), describeIgnored(...sides)] as const;
-  }, [design, isConfig, losses]);
+export function DifferenceList({
+  found: { differences, caveats, ignored },
+  name,
+}: {
+  readonly found: ListedDifferences;
+  readonly name: string;
+}) {
   const { length } = differences;
   return (
     <>

@@ -78,7 +78,11 @@ export function PlanDialog({
         <div role="status" className="font-semibold">
           {versions === 'failed' && choice !== 'files' && 'Cannot read the saved versions from browser storage.'}
           {current?.ok === false && 'The current state cannot be read.'}
-          {current?.ok && !answer && 'Planning…'}
+          {current?.ok && !answer && (
+            <>
+              Planning… <progress aria-label="Planning" className="align-middle accent-accent" />
+            </>
+          )}
           {answer && (answer.ok ? summarizeSteps(answer.value.steps) : REFUSALS[answer.error.reason])}
         </div>
         {versions !== 'loading' && choice === undefined && (

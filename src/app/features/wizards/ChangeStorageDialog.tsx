@@ -1,27 +1,28 @@
-import { memo, useMemo, useState, type FormEvent } from 'react';
-import { changeStorage } from '#convert/changeStorage.ts';
+import { useMemo, useState, type FormEvent } from 'react';
 import { dataSetsAt, isOfType } from '#convert/dataSets.ts';
-import { storageOption } from '#convert/storageOption.ts';
 import { allow } from '#core/edits/verdict.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { viewName, viewsOf } from '#core/model/views.ts';
-import type { ResilienceReport } from '#core/resilience/report.ts';
+import type { Result } from '#core/result.ts';
 import { joinNames } from '#core/rules/formatNames.ts';
 import { engine } from '#engine/engine.ts';
 import { describeDefects } from '#core/model/defect.ts';
-import { factsOf } from '#document/facts.ts';
-import { optionRows } from '#document/optionBlocks.ts';
-import { optionsOf } from '#document/options.ts';
-import { newId } from '#platform/newId.ts';
 import { storageTypes } from '#templates/wizards/index.ts';
+import { ChangeList } from '../../components/ChangeList.tsx';
 import { Dialog } from '../../components/Dialog.tsx';
 import { DocumentBlock } from '../../components/DocumentSections.tsx';
+import { WorkProgress } from '../../components/WorkProgress.tsx';
 import { saveAnother } from '../../state/designList.ts';
-import { planOf } from '../../state/findings/planFix.ts';
+import type { FixPlan } from '../../state/findings/planFix.ts';
+import { isSmall } from '../../state/isSmall.ts';
+import { previewStorage, storageRows, storageToSave } from '../../state/jobs/previewStorage.ts';
+import { runJob } from '../../state/jobs/runJob.ts';
+import { shareElements } from '../../state/jobs/shareElements.ts';
+import { useJob } from '../../state/jobs/useJob.ts';
 import { applyVerdict, select, useEditor } from '../../state/store.ts';
+import { waitFor } from '../../state/waitFor.ts';
 import { Button } from '../../ui/Button.tsx';
-import { ChangeItem } from '../../ui/ChangeItem.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { formatTypes } from '../../ui/formatTypes.ts';
 import { FindingNames } from '../findings/FixDialog.tsx';
@@ -42,23 +43,35 @@ export function ChangeStorageDialog({
   const sets = dataSetsAt(analysis, elementId);
   const current = storageTypes.find((one) => sets.every((data) => isOfType(data, one, analysis.index)));
   const [type = storageTypes[0], setType] = useState(storageTypes.find((one) => one !== current));
-  const result = useMemo(() => changeStorage(engine, design, { elementId, type }, newId), [design, elementId, type]);
+  const wanted = useMemo(() => ({ design, elementId, typeId: type.id }), [design, elementId, type]);
+  const live = useJob('previewStorage', wanted, isSmall(design) ? previewStorage : undefined);
+  const result = live.phase === 'ready' ? live.output : undefined;
+  const plan = useMemo(
+    () =>
+      result?.ok ? { ...result.value, before: design, after: shareElements(design, result.value.after) } : undefined,
+    [design, result],
+  );
   const paths = joinNames(sets.map(({ mounts }) => mounts[0].path));
   const [saved, setSaved] = useState<Readonly<Record<string, string | undefined>>>({});
   const [status, setStatus] = useState('');
-  const saveOption = async (): Promise<void> => {
-    const option = storageOption(engine, design, { elementId, type });
+  const save = async (option: Result<Design, string>): Promise<void> => {
     const title = option.ok ? await saveAnother(option.value) : undefined;
     setSaved((all) => ({ ...all, [type.id]: title }));
     setStatus(title === undefined ? 'Could not save the design in this browser.' : `Saved “${title}” in this browser.`);
   };
+  const saveOption = (): void => {
+    if (isSmall(design)) void save(storageToSave(wanted));
+    else
+      waitFor(
+        'Preparing the design',
+        (options) => runJob('storageToSave', wanted, options),
+        (option) => void save(option),
+      );
+  };
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (!result.ok || !applyVerdict(allow(`Change the storage of ${paths} to ${type.title}`, () => result.value)))
-      return;
-    select(
-      [elementId, ...sets.map(({ mounts }) => mounts[0].id)].filter((id) => result.value.elements[id]).slice(0, 1),
-    );
+    if (!plan || !applyVerdict(allow(`Change the storage of ${paths} to ${type.title}`, () => plan.after))) return;
+    select([elementId, ...sets.map(({ mounts }) => mounts[0].id)].filter((id) => plan.after.elements[id]).slice(0, 1));
     onClose();
   };
   return (
@@ -77,9 +90,13 @@ export function ChangeStorageDialog({
               />
             ))}
           </fieldset>
-          {result.ok ? (
-            <StoragePreview before={design} after={result.value} />
-          ) : (
+          {!result && (
+            <div>
+              <WorkProgress live={live} label="Checking" what="The preview" />
+            </div>
+          )}
+          {plan && <StoragePreview plan={plan} />}
+          {result?.ok === false && (
             <p role="alert" className="self-start rounded-lg bg-bad-soft px-3 py-2 text-sm text-bad">
               {result.error}
             </p>
@@ -90,10 +107,10 @@ export function ChangeStorageDialog({
             {status}
           </p>
           <Button onClick={onClose}>{status ? 'Close' : 'Cancel'}</Button>
-          <Button disabled={!result.ok} onClick={() => void saveOption()}>
+          <Button disabled={!plan} onClick={saveOption}>
             Save as another design
           </Button>
-          <Button type="submit" look="accent" disabled={!result.ok}>
+          <Button type="submit" look="accent" disabled={!plan}>
             Apply
           </Button>
         </DialogActions>
@@ -102,11 +119,15 @@ export function ChangeStorageDialog({
   );
 }
 
-function StoragePreview({ before, after }: { readonly before: Design; readonly after: Design }) {
-  const { changes, come } = useMemo(() => planOf(engine, '', before, after), [before, after]);
-  const reports = [useReport(before, 2), useReport(after, 2)];
+function StoragePreview({ plan: { before, after, changes, come } }: { readonly plan: FixPlan }) {
+  const first = useReport(before, 2);
+  const second = useReport(after, 2);
+  const reports = [first, second];
   const pending = reports.find(({ phase }) => phase !== 'ready');
-  const [old, now] = pending ? [] : reports.map(({ report }) => report);
+  const old = first.phase === 'ready' ? first.report : undefined;
+  const now = second.phase === 'ready' ? second.report : undefined;
+  const analyzed = useMemo(() => old && now && { design: before, after, old, now }, [before, after, old, now]);
+  const rows = useJob('storageRows', analyzed, isSmall(before) ? storageRows : undefined);
   const viewNames = new Set(viewsOf(after).map(viewName));
   const lostViews = viewsOf(before)
     .map(viewName)
@@ -120,8 +141,14 @@ function StoragePreview({ before, after }: { readonly before: Design; readonly a
           {defect}
         </p>
       ))}
-      {old && now && <StorageFigures before={before} after={after} old={old} now={now} />}
-      {pending && <ReportProgress live={pending} />}
+      {rows.phase === 'ready' && rows.output && (
+        <DocumentBlock block={{ type: 'table', rows: [['Estimate or hardware', 'Before', 'After'], ...rows.output] }} />
+      )}
+      {pending ? (
+        <ReportProgress live={pending} />
+      ) : (
+        <WorkProgress live={rows} label="Comparing" what="The comparison" />
+      )}
       <p>
         Adds {missingIn(before, after)}. Removes {missingIn(after, before)}.
       </p>
@@ -129,28 +156,9 @@ function StoragePreview({ before, after }: { readonly before: Design; readonly a
       {come.length > 0 && <FindingNames title="New findings" findings={come} />}
       <details>
         <summary className="min-h-6 cursor-pointer">All {changes.length} changes</summary>
-        <ul className="flex flex-col gap-2">
-          {changes.map((change) => (
-            <ChangeItem key={change.elementId ?? change.name} change={change} />
-          ))}
-        </ul>
+        <ChangeList changes={changes} />
       </details>
       <p className="text-xs text-muted">Apply changes the open design. It does not move the data of running servers.</p>
     </div>
   );
 }
-
-/** The table of the document's chapter on options. */
-const StorageFigures = memo(function StorageFigures({
-  before,
-  after,
-  old,
-  now,
-}: Readonly<Record<'before' | 'after', Design> & Record<'old' | 'now', ResilienceReport>>) {
-  const facts = [factsOf(engine, { design: before, report: old }), factsOf(engine, { design: after, report: now })];
-  return (
-    <DocumentBlock
-      block={{ type: 'table', rows: [['Estimate or hardware', 'Before', 'After'], ...optionRows(optionsOf(facts))] }}
-    />
-  );
-});

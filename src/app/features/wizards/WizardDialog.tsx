@@ -5,6 +5,8 @@ import { newId } from '#platform/newId.ts';
 import { wizards } from '#templates/wizards/index.ts';
 import { wizardVerdict, type Wizard, type WizardRequest } from '#templates/wizards/wizard.ts';
 import { Dialog } from '../../components/Dialog.tsx';
+import { WorkProgress } from '../../components/WorkProgress.tsx';
+import type { Picture, Preview } from '../../state/jobs/previewWizard.ts';
 import { blankAppDesign } from '../../state/appDefaults.ts';
 import { applyVerdict, currentDesign, select, useEditor } from '../../state/store.ts';
 import { withDefaultLook } from '../../state/defaultLook.ts';
@@ -13,7 +15,7 @@ import { Button } from '../../ui/Button.tsx';
 import { DialogActions } from '../../ui/DialogActions.tsx';
 import { testIds } from '../../ui/testIds.ts';
 import { DiagramPreview } from '../diagram/DiagramPreview.tsx';
-import { usePreview, type Picture, type Preview } from './usePreview.ts';
+import { usePreview } from './usePreview.ts';
 import { WizardChoice } from './WizardChoice.tsx';
 import { parameterId, WizardFields } from './WizardFields.tsx';
 
@@ -42,16 +44,17 @@ export function WizardDialog({
   };
   const [values, setValues] = useState<Readonly<Record<string, WizardRequest['values']>>>({});
   const wanted = useMemo((): WizardRequest => ({ wizard, values: values[wizard.id] ?? {} }), [wizard, values]);
-  const preview = usePreview(design, wanted);
+  const live = usePreview(design, wanted);
+  const preview = live.output;
   // While a value is invalid, the last picture stays.
   const [picture, setPicture] = useState<Picture>();
-  if (preview.ok && preview.picture !== picture) setPicture(preview.picture);
+  if (preview?.ok && preview.picture !== picture) setPicture(preview.picture);
   const fields = useRef<HTMLDivElement>(null);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     const wrong = [...(fields.current?.querySelectorAll<HTMLElement>('[aria-invalid="true"]') ?? [])];
     // The preview can lag behind, so its invalid parameter may have been corrected. Validate again.
-    const previewErrorId = preview.ok ? undefined : parameterId(wizard, preview.parameter ?? '');
+    const previewErrorId = preview?.ok === false ? parameterId(wizard, preview.parameter ?? '') : undefined;
     const unread = wrong.find(({ id }) => id !== previewErrorId);
     const verdict = wizardVerdict(engine, design, wanted);
     if (unread) unread.focus();
@@ -93,7 +96,8 @@ export function WizardDialog({
           ))}
           <div className="flex flex-col gap-2 self-start @xl:max-@4xl:col-span-2 @4xl:sticky @4xl:top-0">
             {picture && <DiagramPreview {...picture} />}
-            <WizardPreview preview={preview} />
+            {preview && <WizardPreview preview={preview} />}
+            <WorkProgress live={live} label="Checking" what="The preview" />
           </div>
         </div>
         <DialogActions>

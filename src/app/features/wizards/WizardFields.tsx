@@ -4,7 +4,7 @@ import type { Wizard, WizardRequest } from '#templates/wizards/wizard.ts';
 import { useAnalysis } from '../../state/useAnalysis.ts';
 import { FieldEditor } from '../inspector/FieldEditor.tsx';
 import { FieldRow } from '../inspector/FieldRow.tsx';
-import type { Preview } from './usePreview.ts';
+import type { Preview } from '../../state/jobs/previewWizard.ts';
 
 /** The parameters of a wizard, edited like the fields of an element. Unset parameters show their default. */
 export function WizardFields({
@@ -14,7 +14,7 @@ export function WizardFields({
 }: {
   readonly wanted: WizardRequest;
   /** An error in the preview is shown at the parameter that causes it. */
-  readonly preview: Preview;
+  readonly preview: Preview | undefined;
   readonly onChoose: (field: string, value: unknown) => void;
 }) {
   const { index } = useAnalysis();
@@ -33,7 +33,7 @@ export function WizardFields({
               value={name in values ? values[name] : defaults[name]}
               index={index}
               selfId=""
-              problem={preview.ok || preview.parameter !== name ? undefined : preview.text}
+              problem={preview?.ok !== false || preview.parameter !== name ? undefined : preview.text}
               describedBy={note?.help === undefined ? undefined : `${id}-note`}
               store={(value) => onChoose(name, value)}
             />

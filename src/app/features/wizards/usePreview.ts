@@ -1,49 +1,13 @@
 import { useDeferredValue, useMemo } from 'react';
 import type { Design } from '#core/model/design.ts';
-import type { ElementId } from '#core/model/element.ts';
-import { diffFindings } from '#core/rules/diffFindings.ts';
-import { engine } from '#engine/engine.ts';
-import { newId } from '#platform/newId.ts';
-import { wizardVerdict, type WizardRequest } from '#templates/wizards/wizard.ts';
-import { countFindings } from '../../state/findings/countFindings.ts';
-import { formatTypes } from '../../ui/formatTypes.ts';
-import { SEVERITIES, SEVERITY } from '../../ui/severity.ts';
-
-/** The design after a wizard. `only` has the added elements, if there are others. */
-export interface Picture {
-  readonly design: Design;
-  readonly only: readonly ElementId[] | undefined;
-}
-
-/** A summary of what a wizard would add to the open design, or why it fails and which parameter is the cause. */
-export type Preview =
-  | { readonly ok: true; readonly text: string; readonly findings: string; readonly picture: Picture }
-  | { readonly ok: false; readonly text: string; readonly parameter: string | undefined };
+import type { WizardRequest } from '#templates/wizards/wizard.ts';
+import { previewWizard, type Preview } from '../../state/jobs/previewWizard.ts';
+import { isSmall } from '../../state/isSmall.ts';
+import { useJob, type LiveJob } from '../../state/jobs/useJob.ts';
 
 /** Tries the wizard on a design. While the user types, the result may lag behind. */
-export function usePreview(design: Design, wanted: WizardRequest): Preview {
+export function usePreview(design: Design, wanted: WizardRequest): LiveJob<Preview> {
   const latest = useDeferredValue(wanted);
-  return useMemo(() => previewOf(design, latest), [design, latest]);
-}
-
-function previewOf(design: Design, wanted: WizardRequest): Preview {
-  const verdict = wizardVerdict(engine, design, wanted);
-  if (!verdict.ok) return { ok: false, text: verdict.why, parameter: verdict.parameter };
-  const after = verdict.edit(design, newId);
-  const added = engine.analyze(after).index.elements.filter(({ id }) => !Object.hasOwn(design.elements, id));
-  const { come } = diffFindings(engine.analyze(design).findings, engine.analyze(after).findings);
-  const counts = countFindings(come);
-  const words = SEVERITIES.flatMap((severity) => {
-    const { one, many } = SEVERITY[severity];
-    const count = counts[severity];
-    return count === 0 ? [] : [`${count} ${count === 1 ? one : many}`];
-  });
-  const titles = new Set(come.filter(({ severity }) => severity !== 'info').map(({ title }) => ` ${title}.`));
-  return {
-    ok: true,
-    picture: { design: after, only: Object.keys(design.elements).length > 0 ? added.map(({ id }) => id) : undefined },
-    text: `Adds ${formatTypes(added)}.`,
-    findings:
-      words.length === 0 ? 'Introduces no new findings.' : `Introduces ${words.join(', ')}.${[...titles].join('')}`,
-  };
+  const input = useMemo(() => ({ design, wizardId: latest.wizard.id, values: latest.values }), [design, latest]);
+  return useJob('previewWizard', input, isSmall(design) ? previewWizard : undefined);
 }

@@ -6,6 +6,7 @@ import type { CheckedAnalysis, Engine } from '#engine/addRules.ts';
 import { afterDiagram } from '../afterDiagram.ts';
 import { afterEdit } from '../afterEdit.ts';
 import { afterFirstDiagram } from '../firstDiagram.ts';
+import { isSmall } from '../isSmall.ts';
 import { runInSlices } from '../runInSlices.ts';
 import { currentDesign, notify, useEditor } from '../store.ts';
 import { createStore } from '../../ui/createStore.ts';
@@ -38,9 +39,14 @@ export function useFindingsOf(design: Design): readonly Finding[] | undefined {
   return useCheckedAnalysis(({ analysis }) => (analysis?.design === design ? analysis.findings : undefined));
 }
 
-/** For commands: checks the current design now and passes its analysis to `run`. Synchronous once the rules are loaded. */
+/** For commands: checks the current design now and passes its analysis to `run`. Once the rules are loaded, that is synchronous, except for a large design that is not checked yet. */
 export function withFindings(run: (analysis: CheckedAnalysis, engine: Engine) => void, onLoadError?: () => void): void {
-  withRules((engine) => run(check(engine), engine), onLoadError);
+  withRules((engine) => {
+    const design = currentDesign();
+    const finish = (): void => run(check(engine), engine);
+    if (isSmall(design) || useCheckedAnalysis.getState().analysis?.design === design) finish();
+    else runInSlices(engine.checkInSteps(design), new AbortController().signal, finish);
+  }, onLoadError);
 }
 
 /** Runs the rules after the frame that shows each edit. Returns a function that stops this. */

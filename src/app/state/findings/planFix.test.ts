@@ -11,7 +11,7 @@ const PORT = 'drbd/port-duplicate';
 
 test('a plan lists the changes and the resolved findings, and holds the resulting design', () => {
   const finding = analysis.findings.find(({ ruleId }) => ruleId === PORT);
-  const plan = finding?.fix && planFix(engine, design, finding, finding.fix);
+  const plan = finding && planFix(engine, { design, finding, at: 0 });
   expect(plan?.changes.flatMap(({ fields }) => fields)).toEqual([{ label: 'TCP port', before: '7788', after: '7789' }]);
   expect(plan?.gone.map(({ ruleId }) => ruleId)).toEqual([PORT, PORT]);
   expect(plan?.come).toEqual([]);
@@ -21,7 +21,8 @@ test('a plan lists the changes and the resolved findings, and holds the resultin
 test('fixing a group applies only the fixes of its findings', () => {
   const { groups } = arrangeFindings(analysis.findings, analysis.index, { filter: EMPTY_FILTER, grouping: 'rule' });
   const group = groups.find(({ detail }) => detail === PORT);
-  const plan = group && planFixes(engine, design, group);
+  const plan =
+    group && planFixes(engine, { design, title: group.title, findings: group.entries.map(({ finding }) => finding) });
   expect(plan?.changes).toHaveLength(1);
   expect(plan?.gone).toHaveLength(2);
 });
@@ -29,5 +30,5 @@ test('fixing a group applies only the fixes of its findings', () => {
 test('a finding without a fix has no plan', () => {
   const finding = analysis.findings.find(({ fix }) => fix === undefined);
   expect(finding).toBeDefined();
-  expect(planFixes(engine, design, { title: 'A group', entries: [{ key: 'one', finding }] })).toBeUndefined();
+  expect(planFixes(engine, { design, title: 'A group', findings: [finding] })).toBeUndefined();
 });

@@ -7,7 +7,7 @@ import { createWorkerPool } from '#platform/workers/workerPool.ts';
 import type { BundlePort, BundleZip } from './bundleMessages.ts';
 import { readBundle, type ReadFile } from './readBundle.ts';
 
-/** Why a request failed. Undefined if a newer request from the same caller superseded it. */
+/** Why a request failed. Undefined if a newer request from the same caller superseded it, or if it was canceled. */
 type Failure = BundleRefusal | undefined;
 
 /** Requests bundles from a worker. Only each caller's latest request is answered, and recent bundles are cached. */
@@ -18,7 +18,7 @@ export interface BundleClient {
   zip(
     design: Design,
     images: BundleImages,
-    onProgress?: (progress: BundleProgress) => void,
+    asking?: PendingRequest<BundleProgress>,
   ): Promise<Result<BundleZip, Failure>>;
 }
 
@@ -59,8 +59,8 @@ export function createBundleClient(spawn: () => BundlePort): BundleClient {
       kept.splice(MAX_KEPT);
       return succeed(files);
     },
-    zip: async (design, zip, onProgress) => {
-      const { answer, problem } = await queue.submit({ key: keyOf(design), design, zip }, { onProgress });
+    zip: async (design, zip, asking) => {
+      const { answer, problem } = await queue.submit({ key: keyOf(design), design, zip }, asking);
       return answer?.ask === 'zip' ? answer.zip : fail(asRefusal(problem));
     },
   };

@@ -30,6 +30,7 @@ export function createValueAssigner(
   const assigned = memoize(createClaimTable);
   const subnets = [...subnetsOf(there.elements)];
   const searchOf = memoize((_type: ClaimType) => createSearch(subnets));
+  const numberRunOf = memoize((_type: ClaimType): number[] => []);
   const assign = (copy: ElementBase, type: ClaimType): ElementBase => {
     const { field, namespace } = type;
     if (field === undefined) return copy;
@@ -46,7 +47,7 @@ export function createValueAssigner(
       const isGlobal = !type.scopesOf || type.isAllocatedGlobally === true;
       const next =
         typeof old === 'number'
-          ? ownNumber(old, available)
+          ? ownNumber(old, available, isGlobal ? numberRunOf(type) : [])
           : ownText(claim.text, available, {
               renamed,
               isGlobal,
@@ -65,29 +66,49 @@ export function createValueAssigner(
   };
 }
 
-function ownNumber(value: number, { canKeep, isFree }: Availability): number {
+/** `run` is the first and the last of the numbers that earlier searches found taken. They are skipped, and it is updated. */
+function ownNumber(value: number, { canKeep, isFree }: Availability, run: number[]): number {
   if (canKeep(value)) return value;
-  let next = value + 1;
+  const [first = value, last = value] = run;
+  const isInRun = first <= value && value <= last;
+  let next = (isInRun ? last : value) + 1;
   while (!isFree(next)) next += 1;
+  run.splice(0, 2, isInRun ? first : value, next);
   return next;
 }
 
 type Search = (wanted: string, isFree: Availability['isFree']) => string | undefined;
 
-/** Finds the next free value. It skips the addresses that the last search of a subnet found taken, or many copies would take quadratic time. */
+/** Finds the next free value. It skips the values that the last search of a series found taken, or many copies would take quadratic time. */
 function createSearch(subnets: readonly string[]): Search {
-  const runs = new Map<string | undefined, readonly [first: string, last: string]>();
-  const numberOf = (address: string): bigint => parseIp(address)?.value ?? 0n;
+  const runs = new Map<string, readonly [first: bigint, last: bigint, lastText: string]>();
   return (wanted, isFree) => {
-    if (!isIpAddress(wanted)) return nextFreeValue(wanted, isFree, subnets);
-    const subnet = narrowestSubnet(wanted, subnets) ?? defaultSubnet(wanted);
-    const run = runs.get(subnet);
-    const isInRun = run && numberOf(run[0]) <= numberOf(wanted) && numberOf(wanted) <= numberOf(run[1]);
-    const [first, from] = isInRun ? run : [wanted, wanted];
+    const place = placeInSeries(wanted, subnets);
+    if (!place) return nextFreeValue(wanted, isFree, subnets);
+    const run = runs.get(place.series);
+    const [first, , from] = run && run[0] <= place.number && place.number <= run[1] ? run : [place.number, 0n, wanted];
     const next = nextFreeValue(from, isFree, subnets);
-    if (next !== undefined) runs.set(subnet, [first, next]);
+    const last = next === undefined ? undefined : placeInSeries(next, subnets);
+    if (next !== undefined && last) runs.set(place.series, [first, last.number, next]);
     return next;
   };
+}
+
+/** The series of an address, or of a text that ends in a number without leading zeros. */
+function placeInSeries(
+  text: string,
+  subnets: readonly string[],
+): { readonly series: string; readonly number: bigint } | undefined {
+  if (isIpAddress(text))
+    return {
+      series: `address ${narrowestSubnet(text, subnets) ?? defaultSubnet(text)}`,
+      number: parseIp(text)?.value ?? 0n,
+    };
+  const [, stem, digits, domain] = /^([^.]*[^.\d])([1-9]\d{0,5}|0)(\.[a-z][a-z\d.-]*)?$/i.exec(text) ?? [];
+  // Only a hostname is counted before its first dot, and a manufacturer's identifier is not counted at all.
+  if (digits === undefined || nextFreeValue(text, () => true) !== `${stem}${Number(digits) + 1}${domain ?? ''}`)
+    return undefined;
+  return { series: `${stem}#${domain ?? ''}`, number: BigInt(digits) };
 }
 
 interface TextContext {

@@ -1,4 +1,3 @@
-import { isUnclaimed } from '#core/claims/allocate.ts';
 import { inSequence, type Edit } from '#core/edits/edit.ts';
 import { buildEdit } from '#core/edits/editBuilder.ts';
 import { containerMembers } from '#core/model/containerMembers.ts';
@@ -6,16 +5,13 @@ import type { Design } from '#core/model/design.ts';
 import { isA } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { MAX_NOTE_LENGTH } from '#core/model/nameLength.ts';
-import { isHostName } from '#core/network/isHostName.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
 import {
-  Address,
-  HOST_NAMES,
   HOST_NAME_COLUMN,
   Network,
   Server,
-  addServer,
   addableColumns,
+  createServerAdder,
   hostNamePattern,
 } from '#kinds/common/index.ts';
 import type { HostTable } from './hostTable.ts';
@@ -57,20 +53,19 @@ export function addMissing(engine: EditorEngine, design: Design, matched: Matche
     hostNamePattern(names[rowKeys.indexOf(id)] || hostName),
   );
   const add = buildEdit(engine.catalog, (builder) => {
+    // With addresses, the sheet says which servers are in its networks.
+    const addServer = createServerAdder(builder, !hasAddresses);
     for (const [nth, hostName] of names.entries()) {
       if (targets[nth] !== 'new server') continue;
       scope = `${rows[nth]?.line}`;
-      // Any other name is entered afterward, which reports it in its cell.
-      const isValid = isHostName(hostName) && isUnclaimed(builder.index, { namespace: HOST_NAMES }, hostName);
-      const { id } = addServer(builder, isValid ? { hostName } : {});
-      rowKeys[nth] = id;
-      // The sheet says which servers are in its networks.
-      const madeUp = hasAddresses ? builder.index.by(Address, 'serverId', id) : [];
-      if (madeUp.length > 0) builder.remove(madeUp.map((one) => one.id));
+      // A name that it does not accept is entered afterward, which reports it in its cell.
+      rowKeys[nth] = addServer(hostName).id;
     }
-    let addable = addableColumns(index);
+    const withServers = builder.index;
+    let addable = addableColumns(withServers);
+    const notesOf = new Map<string, string>();
     for (const [nth, { line, values }] of rows.entries()) {
-      const host = builder.index.get(rowKeys[nth]);
+      const host = withServers.get(rowKeys[nth]);
       for (const value of values) {
         scope = `${line}-${value.at}`;
         const column = addable.find(({ key }) => key === keyOf(value));
@@ -80,11 +75,15 @@ export function addMissing(engine: EditorEngine, design: Design, matched: Matche
         networkIds.set(`${value.target} ${value.subnet}`, networkId);
         addable = addableColumns(builder.index);
       }
+      if (!host) continue;
+      const old = notesOf.get(host.id) ?? host.note;
       const notes = values
         .flatMap(({ at, target, text }) => (target === NOTE ? `${columns?.[at]?.title}: ${text}` : []))
-        .filter((note) => !host?.note?.includes(note));
-      if (host && notes.length > 0)
-        builder.patch(host, { note: [host.note ?? [], notes].flat().join('\n').slice(0, MAX_NOTE_LENGTH) });
+        .filter((note) => !old?.includes(note));
+      if (notes.length === 0) continue;
+      const note = [old ?? [], notes].flat().join('\n').slice(0, MAX_NOTE_LENGTH);
+      notesOf.set(host.id, note);
+      builder.patch(host, { note });
     }
   });
   const joins = names.map((name, at): Edit => (current) => {

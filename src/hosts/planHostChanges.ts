@@ -1,10 +1,10 @@
-import { inSequence, type Edit } from '#core/edits/edit.ts';
-import { nameAfterFieldChange, patchWithDerivedNames } from '#core/edits/rename.ts';
+import { inSequence, putElements, type Edit } from '#core/edits/edit.ts';
+import { nameAfterFieldChange, versionsAfterPatch } from '#core/edits/rename.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
 import { markEntered } from '#core/edits/valueOrigins.ts';
 import type { Design } from '#core/model/design.ts';
-import type { DesignIndex } from '#core/model/designIndex.ts';
-import type { ElementCatalog } from '#core/model/element.ts';
+import { indexDesign, type DesignIndex } from '#core/model/designIndex.ts';
+import type { ElementBase, ElementCatalog, ElementId } from '#core/model/element.ts';
 import { metadataOf } from '#core/model/field.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { normalizeValue, type Normalized } from '#core/model/valueFormat.ts';
@@ -44,7 +44,6 @@ export function planHostChanges(engine: EditorEngine, design: Design, entered: C
   for (const { cell, cidr, isCertain } of inferred) if (isCertain) changes.set(cell.key, cidr);
 
   const values = new Map<TableCell, string>();
-  const edits: Edit[] = [];
   const joint = new Map<JointCodec['writeAll'], [TableCell, string][]>();
   const invalid = new Map<TableCell, CellProblem>();
   const read = (cells: readonly TableCell[], context: DesignIndex): void => {
@@ -56,9 +55,8 @@ export function planHostChanges(engine: EditorEngine, design: Design, entered: C
         else joint.set(syntax.writeAll, [...(joint.get(syntax.writeAll) ?? []), [cell, text]]);
         continue;
       }
-      const result = 'write' in syntax ? syntax.write(text) : readCell(context, { ...cell, syntax }, text);
+      const result = readCell(context, { ...cell, syntax }, text);
       if (!result.ok) invalid.set(cell, { cell, message: result.error });
-      else if (typeof result.value !== 'string') edits.push(result.value);
       else if (result.value !== cell.value) values.set(cell, result.value);
     }
   };
@@ -69,7 +67,7 @@ export function planHostChanges(engine: EditorEngine, design: Design, entered: C
     changed.filter((cell) => !isSubnet(cell)),
     engine.analyze(writeCells(engine.catalog, design, values)).index,
   );
-  for (const [writeAll, texts] of joint) edits.push(writeAll(engine.catalog, texts));
+  const edits = [...joint].map(([writeAll, texts]) => writeAll(engine.catalog, texts));
 
   const write = withFollowUpEdits(engine.kinds, engine.analyze).edit(
     inSequence([(current) => writeCells(engine.catalog, current, values), ...edits]),
@@ -124,16 +122,14 @@ function readCell(
 
 /** Puts texts into the fields behind their cells. Names derived from the old texts follow, as in the inspector. */
 function writeCells(catalog: ElementCatalog, design: Design, values: Iterable<readonly [TableCell, string]>): Design {
-  let current = design;
+  const [index, patched] = [indexDesign(design, catalog), new Map<ElementId, ElementBase>()];
   for (const [{ elementId, field, entry }, text] of values) {
-    const element = current.elements[elementId];
+    const element = patched.get(elementId) ?? index.get(elementId);
     if (!element) continue;
     const old = fieldValue(element, field);
     const value = Array.isArray(old) ? old.with(entry ?? 0, text) : text;
-    current = patchWithDerivedNames(catalog, current, elementId, {
-      [field]: value,
-      ...nameAfterFieldChange(element, field, value),
-    });
+    const fields = { [field]: value, ...nameAfterFieldChange(element, field, value) };
+    for (const version of versionsAfterPatch(index, elementId, fields, patched)) patched.set(version.id, version);
   }
-  return current;
+  return putElements(design, [...patched.values()]);
 }

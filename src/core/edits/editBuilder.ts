@@ -1,7 +1,7 @@
 import { changedElements } from '../model/changedElements.ts';
 import { indexDesign, type DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementCatalog, ElementId, ElementType, FieldsOf } from '../model/element.ts';
-import { patchElement, putElements, removeElements, type Edit } from './edit.ts';
+import { putElements, removeElements, type Edit } from './edit.ts';
 import { markedVersions } from './valueOrigins.ts';
 import { createWorkingCopy } from './workingCopy.ts';
 
@@ -36,12 +36,13 @@ export function buildEdit(catalog: ElementCatalog, draw: (builder: EditBuilder) 
         while (copy.has(id)) id = newId(type.type);
         return copy.add(type, id, name, fields);
       },
-      patch: (element, fields) => copy.change((current) => patchElement(current, element.id, fields)),
+      patch: (element, fields) => copy.patch(element.id, fields),
       remove: (ids) => copy.change((current) => removeElements(catalog, current, ids)),
     });
-    // The last additions and the marks are merged together, which saves a copy of the design.
+    // The last changes and the marks are merged together, which saves a copy of the design.
     const pending = copy.takePending();
-    const changed = [...changedElements(design.elements, copy.design.elements).added, ...pending];
+    const versions = [...changedElements(design.elements, copy.design.elements).added, ...pending];
+    const changed = [...new Map(versions.map((element) => [element.id, element])).values()];
     return putElements(copy.design, [...pending, ...markedVersions(catalog, design, changed, 'mark')]);
   };
 }

@@ -1,5 +1,5 @@
 import type { Design } from '../model/design.ts';
-import { indexDesign } from '../model/designIndex.ts';
+import { indexDesign, type DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementCatalog, ElementId } from '../model/element.ts';
 import { metadataOf, type FieldMetadata } from '../model/field.ts';
 import { fieldValue } from '../model/fieldValue.ts';
@@ -88,25 +88,31 @@ export function patchWithDerivedNames(
   id: ElementId,
   fields: Readonly<Record<string, unknown>>,
 ): Design {
-  const before = design.elements[id];
-  if (!before) return design;
+  return putElements(design, versionsAfterPatch(indexDesign(design, catalog), id, fields));
+}
+
+/** The elements that `patchWithDerivedNames` changes. `patched` has the results of earlier patches, which must not have changed a reference. */
+export function versionsAfterPatch(
+  index: DesignIndex,
+  id: ElementId,
+  fields: Readonly<Record<string, unknown>>,
+  patched: ReadonlyMap<ElementId, ElementBase> = new Map(),
+): readonly ElementBase[] {
+  const before = patched.get(id) ?? index.get(id);
+  if (!before) return [];
   const now = withFields(before, fields);
   const machine = changes(machineNamesOf(before), machineNamesOf(now));
   const shown = new Map([...machine, ...changes([['name', before.name]], [['name', now.name]])]);
-  const referrers = new Set(
-    indexDesign(design, catalog)
-      .referrers(id)
-      .map(({ element }) => element),
-  );
+  const referrers = new Set(index.referrers(id).map(({ element }) => patched.get(element.id) ?? element));
   const called = [...referrers].flatMap((element) => {
     if (element.id === id || !refersTo(element, id)) return [];
     // Only memberships are named after their server. A service that has its server's name was named by the user.
-    const lender = catalog.get(element.type)?.namedAfter;
+    const lender = index.catalog.get(element.type)?.namedAfter;
     if (element.name === before.name && (lender === undefined || fieldValue(element, lender) !== id)) return [];
     const name = derivedName(element.name, shown, machine);
     return name === element.name ? [] : [{ ...element, name }];
   });
-  return putElements(design, [now, ...called]);
+  return [now, ...called];
 }
 
 type Texts = readonly (readonly [field: string, text: string])[];

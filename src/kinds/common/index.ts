@@ -212,7 +212,13 @@ export {
 } from './edits/networks/networks.ts';
 export { putInOwnSite } from './edits/servers/failureDomains.ts';
 export { offerAddresses } from './edits/networks/offerAddresses.ts';
-export { addServer, addServerAmong, continueHostNames, hostNamePattern } from './edits/servers/servers.ts';
+export {
+  addServer,
+  addServerAmong,
+  continueHostNames,
+  createServerAdder,
+  hostNamePattern,
+} from './edits/servers/servers.ts';
 export { retryAtBoot, retryTemplate, startAtBoot } from './generate/config/bootRetries.ts';
 export { staleLocksOf } from './model/services/staleLocks.ts';
 export { RETRY_SECONDS } from './model/services/staleLocks.ts';

@@ -2,7 +2,6 @@ import type { Edit } from '#core/edits/edit.ts';
 import type { EditBuilder } from '#core/edits/editBuilder.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ElementCatalog, ElementId } from '#core/model/element.ts';
-import type { Result } from '#core/result.ts';
 
 /** A row or a column of the host table. Cells with the same key share it. */
 export interface HostAxis {
@@ -24,14 +23,7 @@ export interface CellSyntax {
   test(text: string): boolean;
 }
 
-/** Reads and writes a cell whose text is not stored as it is, such as a size. */
-export interface CellCodec {
-  read(design: Design): string;
-  /** The edit that stores a text, or why the text is invalid. */
-  write(text: string): Result<Edit, string>;
-}
-
-/** Reads a cell whose meaning depends on what is entered in other cells, such as the name of a rack. */
+/** Reads and writes cells whose text is not stored as it is, such as sizes, or depends on other cells, such as the name of a rack. */
 export interface JointCodec {
   read(design: Design): string;
   /** Why a text is invalid. Undefined if it is valid. */
@@ -60,7 +52,7 @@ export interface HostCell {
   readonly entry?: number;
   readonly row: HostAxis;
   readonly column: HostColumn;
-  readonly syntax: CellSyntax | CellCodec | JointCodec;
+  readonly syntax: CellSyntax | JointCodec;
   readonly network?: { readonly id: ElementId; readonly role: NetworkRole } | undefined;
   /** True if the value looks like a default of new elements. It applies only if the origin of the value is not recorded. */
   readonly isDefault: boolean;

@@ -1,14 +1,14 @@
-import { patchElement } from '#core/edits/edit.ts';
+import { putElements, withFields } from '#core/edits/edit.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { isPlainPath } from '#core/model/isPlainPath.ts';
 import { parseSize, printSize } from '#core/model/size.ts';
 import { parseSubnet } from '#core/network/subnet.ts';
-import { fail, succeed } from '#core/result.ts';
-import type { HostCell, HostColumn, AddableColumn, CellCodec } from '#kinds/contract/hostCell.ts';
+import { succeed } from '#core/result.ts';
+import type { HostCell, HostColumn, AddableColumn, JointCodec } from '#kinds/contract/hostCell.ts';
 import { Subnet, Address, Disk, Network, Server } from '../../model/elements/index.ts';
-import { addDisk } from '../storage/disks.ts';
+import { createDiskFiller, dataDisksOf } from '../storage/disks.ts';
 import {
   addressParts,
   COLUMN_RANK,
@@ -21,7 +21,13 @@ import {
   numberedColumn,
 } from './hostTableParts.ts';
 import { LOCATION_COLUMNS, locationCells } from './locationCells.ts';
-import { isDefaultAddress, isDefaultSubnet, assignAddress, addNetwork } from '../networks/networks.ts';
+import {
+  isDefaultAddress,
+  isDefaultSubnet,
+  assignAddress,
+  addNetwork,
+  createAddressAssigner,
+} from '../networks/networks.ts';
 import { subnetsOfNetwork } from '../../model/servers/subnets.ts';
 import { subnetOf } from '../../model/links/subnetOf.ts';
 
@@ -50,15 +56,14 @@ const MEMORY_COLUMN: HostColumn = { key: 'memory', title: 'Memory', rank: COLUMN
 /** The most data disks per server that a spreadsheet can add. */
 export const MAX_DISKS = 12;
 
-/** The columns that a spreadsheet can fill for any server. A network whose key starts with "new" is added. */
+/** The columns that a spreadsheet can fill for any server. A network whose key starts with "new" is added, which makes the list stale. */
 export function addableColumns(index: DesignIndex): readonly AddableColumn[] {
   const networks = index.all(Network);
+  const [fillDisks, assign] = [createDiskFiller(index), createAddressAssigner(index)];
   const diskColumns = (number: number): AddableColumn[] =>
     [DISK_COLUMNS.data, SIZE_COLUMN].map((column) => ({
       ...numberedColumn(column, number),
-      add: (builder, serverId) => {
-        while (dataDisksOf(serverId, builder.index).length < number) addDisk(builder, serverId, 'data');
-      },
+      add: (builder, serverId) => fillDisks(builder, serverId, number),
     }));
   return [
     ...[HOST_NAME_COLUMN, ...Object.values(LOCATION_COLUMNS), DISK_COLUMNS.os, MEMORY_COLUMN].map((column) => ({
@@ -67,7 +72,7 @@ export function addableColumns(index: DesignIndex): readonly AddableColumn[] {
     })),
     ...networks.map((network): AddableColumn => ({
       ...networkColumn(network),
-      add: (builder, serverId) => assignAddress(builder, serverId, network.id),
+      add: (builder, serverId) => assign(builder, serverId, network.id),
     })),
     ...(['client', 'replication', 'cluster', 'storage', 'management'] as const).map((purpose): AddableColumn => ({
       ...networkColumn({ id: `new ${purpose}`, name: purpose, purpose }),
@@ -81,16 +86,12 @@ export function addableColumns(index: DesignIndex): readonly AddableColumn[] {
     {
       ...FENCE_COLUMN,
       add: (builder, serverId) => {
-        const server = builder.index.find(Server, serverId);
+        const server = index.find(Server, serverId);
         if (server) builder.patch(server, { bmcAddress: '' });
       },
     },
     ...Array.from({ length: MAX_DISKS }, (_, at) => diskColumns(at + 1)).flat(),
   ];
-}
-
-function dataDisksOf(serverId: ElementId, index: DesignIndex): readonly Disk[] {
-  return index.by(Disk, 'serverId', serverId).filter(({ purpose }) => purpose === 'data');
 }
 
 /** The host table's cells: the subnets, and the hostname, addresses, disks, location and memory of each server. */
@@ -160,23 +161,32 @@ function bmcCell(server: Server): HostCell {
 }
 
 /** The cell for a field in bytes. */
+const writeSizes: JointCodec['writeAll'] = (_catalog, texts) => (design) =>
+  putElements(
+    design,
+    texts.flatMap(([{ elementId, field }, text]) => {
+      const [element, size] = [design.elements[elementId], parseSize(text)];
+      return element ? withFields(element, { [field]: size.ok ? size.value : undefined }) : [];
+    }),
+  );
+
 function sizeCell(
   server: Server,
   column: HostColumn,
   { type, id, field }: { readonly type: typeof Disk | typeof Server; readonly id: ElementId; readonly field: string },
 ): HostCell {
-  const syntax: CellCodec = {
+  const syntax: JointCodec = {
     read: ({ elements: { [id]: element } }) => {
       const bytes = element && fieldValue(element, field);
       return typeof bytes === 'number' ? printSize(bytes) : '';
     },
-    write: (text) => {
+    whyNot: (text) => {
       const size = text === '' && type === Server ? succeed(undefined) : parseSize(text);
-      if (!size.ok) return size;
-      if (type.fields[field]?.safeParse(size.value).success !== true)
-        return fail(`A ${type.label.toLowerCase()} cannot have ${text}.`);
-      return succeed((design) => patchElement(design, id, { [field]: size.value }));
+      if (!size.ok) return size.error;
+      const isStorable = type.fields[field]?.safeParse(size.value).success === true;
+      return isStorable ? undefined : `A ${type.label.toLowerCase()} cannot have ${text}.`;
     },
+    writeAll: writeSizes,
   };
   return { elementId: id, field, row: hostRow(server), column, syntax, isDefault: false };
 }

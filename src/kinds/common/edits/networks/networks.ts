@@ -60,15 +60,28 @@ function freeSubnet(index: DesignIndex, series: (at: number) => string): string 
 
 /** Gives a server an address in a network, unless it has one, or the subnet is full or invalid. */
 export function assignAddress(builder: EditBuilder, serverId: ElementId, networkId: ElementId): void {
-  const network = routedSubnetAt(serverId, networkId, builder.index) ?? builder.index.find(Network, networkId);
-  if (!network || hasAddress(builder.index, serverId, networkId)) return;
-  const { index } = builder;
-  // The address continues that of the last server.
-  const last = index.by(Address, 'networkId', networkId).findLast((one) => isInSubnet(one.ip, network.cidr));
-  const ip = last
-    ? nextAddressAfter(last.ip, network.cidr, (one) => isUnclaimed(index, SERVER_ADDRESS, one))
-    : nextFreeAddress(index, network);
-  if (ip !== undefined) builder.add(Address, ip, { serverId, networkId, ip });
+  createAddressAssigner(builder.index)(builder, serverId, networkId);
+}
+
+/** Returns an `assignAddress` for many servers. It reads only `index`, so nothing else may add an address while it is in use. */
+export function createAddressAssigner(index: DesignIndex): typeof assignAddress {
+  const [taken, joined] = [new Set<string>(), new Set<string>()];
+  const lastIps = new Map<Pick<Network, 'cidr'>, string>();
+  const isFree = (ip: string): boolean => !taken.has(ip) && isUnclaimed(index, SERVER_ADDRESS, ip);
+  return (builder, serverId, networkId) => {
+    const network = routedSubnetAt(serverId, networkId, index) ?? index.find(Network, networkId);
+    if (!network || hasAddress(index, serverId, networkId) || joined.has(`${serverId} ${networkId}`)) return;
+    // The address continues that of the last server.
+    const last =
+      lastIps.get(network) ??
+      index.by(Address, 'networkId', networkId).findLast((one) => isInSubnet(one.ip, network.cidr))?.ip;
+    const ip = last === undefined ? nextAddress(network.cidr, isFree) : nextAddressAfter(last, network.cidr, isFree);
+    if (ip === undefined) return;
+    builder.add(Address, ip, { serverId, networkId, ip });
+    taken.add(ip);
+    joined.add(`${serverId} ${networkId}`);
+    lastIps.set(network, ip);
+  };
 }
 
 export function hasAddress(index: DesignIndex, serverId: ElementId, networkId: ElementId): boolean {

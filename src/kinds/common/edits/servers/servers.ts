@@ -1,11 +1,16 @@
+import { claimsOn, isUnclaimed } from '#core/claims/allocate.ts';
+import { claimsOf } from '#core/claims/claim.ts';
+import { createClaimTable } from '#core/claims/claimTable.ts';
 import type { EditBuilder } from '#core/edits/editBuilder.ts';
 import { firstUnusedName } from '#core/edits/unused.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
+import { isHostName } from '#core/network/isHostName.ts';
+import { SERVER_NAME } from '../../model/claims.ts';
 import { Network, Server } from '../../model/elements/index.ts';
 import { HOST_NAMES } from '../../model/namespaces.ts';
 import { addDisk } from '../storage/disks.ts';
-import { assignAddress, nextFreeHostName } from '../networks/networks.ts';
+import { assignAddress, createAddressAssigner, nextFreeHostName } from '../networks/networks.ts';
 
 export interface NewServer {
   readonly hostName?: string;
@@ -16,13 +21,33 @@ export interface NewServer {
 export function addServer(
   builder: EditBuilder,
   { hostName = nextServerName(builder.index), siteId }: NewServer = {},
+  assign: typeof assignAddress = assignAddress,
 ): Server {
   const server = builder.add(Server, hostName, { hostName, ...(siteId === undefined ? {} : { siteId }) });
   addDisk(builder, server.id, 'os');
   for (const network of builder.index.all(Network)) {
-    if (network.purpose === 'client') assignAddress(builder, server.id, network.id);
+    if (network.purpose === 'client') assign(builder, server.id, network.id);
   }
   return server;
+}
+
+/**
+ * Returns a function that adds servers like `addServer`, without indexing the design again for each. Nothing else may change the design while it is in
+ * use. A server whose hostname is invalid or taken gets the next free one.
+ */
+export function createServerAdder(builder: EditBuilder, hasAddresses: boolean): (hostName: string) => Server {
+  const { index } = builder;
+  const [assign, added] = [createAddressAssigner(index), createClaimTable(HOST_NAMES)];
+  const unindexed: EditBuilder = Object.create(builder, { index: { value: index } }) as EditBuilder;
+  return (wanted) => {
+    const isFree =
+      isUnclaimed(index, { namespace: HOST_NAMES }, wanted) &&
+      claimsOn(index, { namespace: HOST_NAMES }, wanted, added).length === 0;
+    const hostName = isHostName(wanted) && isFree ? wanted : nextServerName(builder.index);
+    const server = addServer(unindexed, { hostName }, hasAddresses ? assign : () => undefined);
+    for (const claim of claimsOf(server, SERVER_NAME, index)) added.add(claim);
+    return server;
+  };
 }
 
 /** Adds a server that continues the names of its peers, or else is numbered after `stem`. It goes to their location if they have only one. */

@@ -11,19 +11,40 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
 /** Adds a disk with the next free device name. A data disk gets the size of `like` or of the newest data disk, so that pairs match. */
 export function addDisk(builder: EditBuilder, serverId: ElementId, purpose: Disk['purpose'], like?: Disk): Disk {
-  const model = like ?? builder.index.all(Disk).findLast((disk) => disk.purpose === 'data');
-  const size = purpose === 'os' ? 20 * GIB : (model?.size ?? 500 * GIB);
-  const name = purpose === 'os' ? 'OS Disk' : 'Data Disk';
-  return builder.add(Disk, name, { serverId, purpose, size, device: nextDevice(builder.index, serverId, purpose) });
+  const { index } = builder;
+  const device = nextDevice(index, serverId, purpose === 'os' ? 0 : 1);
+  if (purpose === 'os') return builder.add(Disk, 'OS Disk', { serverId, purpose, size: 20 * GIB, device });
+  return builder.add(Disk, 'Data Disk', { serverId, purpose, size: sizeLike(like, index), device });
 }
 
-/** The next free device name: /dev/vda for the operating system, and /dev/vdb, /dev/vdc … for data. */
-function nextDevice(index: DesignIndex, serverId: ElementId, purpose: Disk['purpose']): string {
-  return firstUnclaimed(
-    index,
-    { namespace: DEVICES, scopes: [serverId] },
-    (at) => `/dev/vd${lettersOf(at + (purpose === 'os' ? 0 : 1))}`,
-  );
+/** Returns a function that fills a server up to a number of data disks. It reads only `index`, so nothing else may add a disk while it is in use. */
+export function createDiskFiller(
+  index: DesignIndex,
+): (builder: EditBuilder, serverId: ElementId, count: number) => void {
+  const added = new Map<ElementId, readonly string[]>();
+  return (builder, serverId, count) => {
+    const devices = [...(added.get(serverId) ?? [])];
+    added.set(serverId, devices);
+    while (dataDisksOf(serverId, index).length + devices.length < count) {
+      let first = 1;
+      while (devices.includes(nextDevice(index, serverId, first))) first += 1;
+      const fields = { size: sizeLike(undefined, index), device: nextDevice(index, serverId, first) };
+      devices.push(builder.add(Disk, 'Data Disk', { serverId, purpose: 'data', ...fields }).device);
+    }
+  };
+}
+
+export function dataDisksOf(serverId: ElementId, index: DesignIndex): readonly Disk[] {
+  return index.by(Disk, 'serverId', serverId).filter(({ purpose }) => purpose === 'data');
+}
+
+function sizeLike(like: Disk | undefined, index: DesignIndex): number {
+  return (like ?? index.all(Disk).findLast((disk) => disk.purpose === 'data'))?.size ?? 500 * GIB;
+}
+
+/** The next free device name from a position on: /dev/vda for the operating system, and /dev/vdb, /dev/vdc … for data. */
+function nextDevice(index: DesignIndex, serverId: ElementId, first: number): string {
+  return firstUnclaimed(index, { namespace: DEVICES, scopes: [serverId] }, (at) => `/dev/vd${lettersOf(first + at)}`);
 }
 
 /** a to z, then aa, ab … */

@@ -1,13 +1,15 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { putElements } from '../../src/core/edits/edit.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
 import { createPlainProber, createProber } from '../../src/engine/resilience/createProber.ts';
 import { volumesOf } from '../../src/engine/resilience/volumes.ts';
-import { reportSubjectsOf } from '../../src/engine/resilience/subjects.ts';
+import { hostOf, reportSubjectsOf } from '../../src/engine/resilience/subjects.ts';
 import { withImplied } from '../../src/engine/resilience/withImplied.ts';
 import { designNear } from '../arbitraries/nearDesign.ts';
 import { change } from '../rules/designs.ts';
+import { emptyBuilder } from '../support/builder.ts';
 import { designOf } from '../support/designOf.ts';
 import { threeReplicaDesign } from '../support/drbdVariants.ts';
 import { fencingDesigns } from '../support/fencingDesigns.ts';
@@ -96,6 +98,23 @@ test.each(sample(BASES.slice(0, 4), (_one, at) => at === 3))(
 test('no volume stands in for another where their number decides a fence race', () => {
   const design = smallerDesign(change('drbd-single-primary', { 'cluster-kolab': { priorityDelay: 15 } })());
   expect(sizesOf(withMoreVolumes(design, 3))).toEqual([]);
+});
+
+test('a failure after which the loads of the nodes decide is simulated with all volumes', () => {
+  const build = emptyBuilder();
+  const network = build.network('client', '10.0.0.0/24', 'client');
+  const serverIds = [1, 2, 3, 4].map((at) => build.server(`n${at}`, { [network]: `10.0.0.${at}` }));
+  const fenceIps = serverIds.map((_id, at) => `10.0.1.${at + 1}`);
+  build.cluster({ clusterName: 'web', serverIds, ringNetworkIds: [network], fenceIps });
+  // The location scores are 3, 1, 1 and 0, so the first two standbys are equal.
+  build.patch({ [build.service('custom', '', serverIds)]: { preference: 3 } });
+  const design = withMoreVolumes(putElements(engine.newDesign('Web'), build.elements), 4);
+  const group = groupsOf(design).at(-1);
+  const probe = createProber(group, (_before, after) => (subject) => hostOf(subject, after));
+  const hostsAfter = (id) => reportSubjectsOf(group.paths).map(probe([id]));
+  expect(sizesOf(design)).toEqual([4]);
+  expect(new Set(hostsAfter(serverIds[0]))).toEqual(new Set(serverIds.slice(1, 3)));
+  expectPlainReport(design);
 });
 
 test('the number and the size of the simulations do not grow with the number of like volumes', () => {

@@ -133,6 +133,7 @@ function createResourceDescriber(
     ...resource,
     id: places.get(resource.id),
     identity: 0,
+    agent: resource.agent.standard === 'systemd' ? 0 : resource.agent,
     parameters: 0,
     title: 0,
     elementIds: places.get(resource.id)?.[0] === SHARED ? 0 : resource.elementIds,

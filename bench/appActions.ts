@@ -137,6 +137,7 @@ export const APP_ACTIONS: Readonly<Record<string, AppAction>> = {
     for (const label of ['Select all', 'Copy', 'Clear selection']) await app.command(label);
     return app.undone(await app.command('Paste', `${part(testIds.undo)}[aria-label^="Undo: Paste"]`));
   },
+  'duplicate all': onAll('Duplicate'),
   'delete all': onAll('Delete selection'),
   'Workbench style': async (app) => app.undone(await app.command('Diagram style: Workbench')),
   'Fix all': fixAll,

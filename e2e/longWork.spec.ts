@@ -49,6 +49,8 @@ test('Fix all and a large paste can be canceled, change nothing then, and work a
   await page.keyboard.press('Escape');
   await paste();
   await expect(undo).toHaveAccessibleName(/^Undo: Paste/);
+  await page.keyboard.press('Control+d');
+  await expect(undo).toHaveAccessibleName(/^Undo: Duplicate/);
 });
 
 test('the bundle and the document can be canceled and started again', async ({ workbench, page }) => {
@@ -74,7 +76,10 @@ test('the bundle and the document can be canceled and started again', async ({ w
   expect(name).toMatch(/\.docx$/);
 });
 
-test('a long host table renders the rows in view, and the keys reach the others', async ({ workbench, page }) => {
+test('a long host list is previewed with the rows in view, the keys reach the others, and it is applied on request', async ({
+  workbench,
+  page,
+}) => {
   await workbench.open();
   await workbench.startEmpty();
   const rows = Array.from({ length: 60 }, (_, at) => `host${at},10.9.0.${at + 1}`);
@@ -90,4 +95,9 @@ test('a long host table renders the rows in view, and the keys reach the others'
   await table.locator('..').evaluate((scroller) => scroller.scrollTo(0, scroller.scrollHeight));
   await expect(cell('host59')).toBeVisible();
   await workbench.expectAccessible();
+  await page.getByRole('checkbox', { name: 'Row 2', exact: true }).click();
+  await expect(page.getByRole('region', { name: 'Your sheet' })).toContainText('59 of 60 rows');
+  await page.getByRole('button', { name: 'Apply changes' }).click();
+  await expect(workbench.part(testIds.undo)).toHaveAccessibleName('Undo: Change hosts and addresses');
+  await expect(table).toHaveAttribute('aria-rowcount', /^6\d$/);
 });

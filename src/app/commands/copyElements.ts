@@ -8,6 +8,7 @@ import { EMPTY_GRID, idsIn, joinGrids, mapGrid } from '#core/model/grid.ts';
 import { groupBy } from '#core/model/groupBy.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { isSmall } from '../state/isSmall.ts';
+import type { WantedPaste } from '../state/jobs/planPaste.ts';
 import { runJob } from '../state/jobs/runJob.ts';
 import { shareElements } from '../state/jobs/shareElements.ts';
 import { selectedElements } from '../state/selection.ts';
@@ -43,22 +44,32 @@ export function pasteElements(text: string): boolean {
   const [design, cut] = [currentDesign(), findLastCut(text)];
   const roots = part.value.roots.flatMap((id) => part.value.elements[id] ?? []);
   if (cut || isSmall(part.value)) return takeCopies(engine.pasteVerdict(design, part.value, place, cut), roots);
+  copyInWorker({ design, part: part.value, place }, roots);
+  return true;
+}
+
+function copyInWorker(wanted: WantedPaste, chosen: readonly ElementBase[]): void {
+  const { design } = wanted;
   waitFor(
-    'Pasting',
-    (options) => runJob('planPaste', { design, part: part.value, place }, options),
+    'part' in wanted ? 'Pasting' : 'Duplicating',
+    (options) => runJob('planPaste', wanted, options),
     (plan) => {
-      if (currentDesign() !== design) notify('Nothing was pasted, because the design has changed meanwhile.', 'bad');
-      else takeCopies(plan.ok ? { ...plan, edit: () => shareElements(design, plan.after) } : plan, roots);
+      if (currentDesign() !== design) notify('Nothing was added, because the design has changed meanwhile.', 'bad');
+      else takeCopies(plan.ok ? { ...plan, edit: () => shareElements(design, plan.after) } : plan, chosen);
     },
   );
-  return true;
 }
 
 /** Duplicates the selected elements next to the originals. */
 export function duplicateSelected(): void {
-  const ids = selectedElements();
-  if (ids.length > 0) duplicate(ids, 'beside');
-  else notify('Select an element first.', 'bad');
+  const [design, ids] = [currentDesign(), selectedElements()];
+  if (ids.length === 0) notify('Select an element first.', 'bad');
+  else if (isSmall(design) || isSmall(engine.copy(design, ids))) duplicate(ids, 'beside');
+  else
+    copyInWorker(
+      { design, ids, place: 'beside' },
+      ids.flatMap((id) => design.elements[id] ?? []),
+    );
 }
 
 /** Duplicates elements. `adjust` extends the edit within the same undo step. */

@@ -1,22 +1,15 @@
 import { allow } from '#core/edits/verdict.ts';
-import type { Design } from '#core/model/design.ts';
-import { engine } from '#engine/editorEngine.ts';
-import { planEntry, type Entry, type EntryPlan } from '#hosts/planEntry.ts';
+import type { Entry, EntryPlan } from '#hosts/planEntry.ts';
 import type { Pasted } from '#hosts/readPaste.ts';
 import { newId } from '#platform/newId.ts';
+import { planPending, type PendingChanges } from '../state/jobs/planHosts.ts';
 import { openDialog, useShell } from '../state/shellState.ts';
 import { applyVerdict, currentDesign, select, useEditor } from '../state/store.ts';
 import { createStore } from '../ui/createStore.ts';
 import { startOver } from './startFrom.ts';
 
-/** What was entered in the host table and is not applied yet, because some of it is invalid or the user has not confirmed how a sheet is read. */
-export interface PendingChanges {
-  readonly entry: Entry;
-  /** The targets that the user has chosen for column titles. They outlast the entry, so that each is chosen once. */
-  readonly choices: ReadonlyMap<string, string>;
-  /** Gives the new elements the same ids each time that the entry is planned. */
-  readonly idStem: string;
-}
+/** A sheet with more lines than this is planned in a worker, and always waits until the user applies it. */
+const LONG_SHEET = 30;
 
 const NONE: PendingChanges = { entry: [], choices: new Map(), idStem: '' };
 
@@ -41,14 +34,8 @@ export function discardPendingChanges(): void {
   update(() => NONE);
 }
 
-export function planPending(design: Design, { entry, choices, idStem }: PendingChanges): EntryPlan {
-  const counts = new Map<string, number>();
-  const parts = entry.map((part) => ('text' in part ? { ...part, choices } : part));
-  return planEntry(engine, design, parts, (type, scope = '') => {
-    const stem = `${type}${idStem}-${scope}`;
-    counts.set(stem, (counts.get(stem) ?? 0) + 1);
-    return `${stem}-${counts.get(stem)}`;
-  });
+export function hasLongSheet({ entry }: PendingChanges): boolean {
+  return entry.some((part) => 'text' in part && part.text.trimEnd().split(/\r\n?|\n/).length > LONG_SHEET);
 }
 
 export function chooseColumn(title: string, target: string): void {
@@ -85,18 +72,28 @@ export function openHostList(sheet: Pasted): void {
 }
 
 /**
- * Adds to the pending changes, and applies all of them as one undo step if they are valid together. A sheet that needs a review, and values without
- * a cell, wait until the user has `confirmed` them. Returns the keys of the cells that changed as a consequence, or undefined if nothing is applied.
+ * Adds to the pending changes, and applies all of them as one undo step if they are valid together. A sheet that is long or needs a review, and values
+ * without a cell, wait for `applyPending`. Returns the keys of the cells that changed as a consequence, or undefined if nothing is applied.
  */
-export function enterChanges(added: Entry[number], confirmed = false): readonly string[] | undefined {
+export function enterChanges(added: Entry[number]): readonly string[] | undefined {
   const pending = addPending(added);
-  const { problems, unplaced, reading, edit, followed } = planPending(currentDesign(), pending);
+  return hasLongSheet(pending) ? undefined : applyPending(planPending(currentDesign(), pending), false);
+}
+
+/** Applies the plan of the pending changes, unless it has problems. It returns what `enterChanges` does. */
+export function applyPending(
+  { problems, unplaced, reading, edit, followed }: EntryPlan,
+  confirmed = true,
+): readonly string[] | undefined {
   const isOpen = confirmed
     ? unplaced.some(({ line }) => line === undefined)
     : unplaced.length > 0 || reading?.needsReview === true;
   const { selection } = useEditor.getState();
   if (problems.length > 0 || isOpen || !applyVerdict(allow('Change hosts and addresses', edit))) return undefined;
   select(selection.filter((id) => currentDesign().elements[id]));
-  update(() => ({ ...NONE, choices: new Map([...pending.choices].filter(([title]) => !/^Column \d+$/.test(title))) }));
+  update(({ choices }) => ({
+    ...NONE,
+    choices: new Map([...choices].filter(([title]) => !/^Column \d+$/.test(title))),
+  }));
   return followed.map(({ key }) => key);
 }

@@ -1,14 +1,16 @@
-import { useDeferredValue, useMemo } from 'react';
+import { useEffect, useMemo, useState } from 'react';
+import { runSteps } from '#core/steps.ts';
 import type { DiagramAppearance } from '#diagram/model/theme.ts';
 import { graphvizTiles } from '#diagram/tiles/graphvizTiles.ts';
 import { withRenames } from '#diagram/tiles/withRenames.ts';
 import { useFindings } from '../../state/findings/checkedAnalysis.ts';
+import { nextTask, runInSlices } from '../../state/runInSlices.ts';
 import { useShownView } from '../../state/shownView.ts';
 import { useArrangedDrawing, type LiveDrawing, type Wanted } from './useArrangedDrawing.ts';
-import { dotSourceOf, useGraphviz } from './useGraphviz.ts';
+import { useGraphviz, writeDotSource, type DotSource } from './useGraphviz.ts';
 import { useTypedNames } from './useTypedNames.ts';
 
-/** The DOT of more elements than this takes several frames to write, so the rest of the page updates first. */
+/** The DOT of more elements than this takes several frames to write, so it is written in steps, after the page has updated. */
 const LARGE_DESIGN = 200;
 
 /**
@@ -36,11 +38,21 @@ export function useDrawing(
 
 function useGraphvizDrawing(wanted: Wanted | undefined, { theme }: DiagramAppearance): LiveDrawing {
   const isSlow = wanted !== undefined && wanted.analysis.index.elements.length > LARGE_DESIGN;
-  const deferred = useDeferredValue(isSlow ? wanted : undefined);
-  const asked = (isSlow ? deferred : undefined) ?? wanted;
-  const source = useMemo(() => asked && dotSourceOf(asked.analysis, asked.view, theme), [asked, theme]);
-  const { drawn, isStale, problem, retry } = useGraphviz(source);
+  const atOnce = useMemo(
+    () => (wanted && !isSlow ? runSteps(writeDotSource(wanted.analysis, wanted.view, theme)) : undefined),
+    [wanted, isSlow, theme],
+  );
+  const [late, setLate] = useState<{ readonly wanted: Wanted; readonly theme: string; readonly source: DotSource }>();
+  useEffect(() => {
+    if (!isSlow) return undefined;
+    const controller = new AbortController();
+    const steps = writeDotSource(wanted.analysis, wanted.view, theme);
+    void nextTask().then(() => runInSlices(steps, controller.signal, (source) => setLate({ wanted, theme, source })));
+    return () => controller.abort();
+  }, [wanted, isSlow, theme]);
+  const source = atOnce ?? (late?.wanted === wanted && late?.theme === theme ? late.source : undefined);
+  const { drawn, isStale, problem, retry } = useGraphviz(source, isSlow);
   const findings = useFindings();
   const drawing = useMemo(() => drawn && graphvizTiles(drawn, findings, theme), [drawn, findings, theme]);
-  return { drawing, design: drawn?.index.design, isStale: isStale || asked !== wanted, problem, retry };
+  return { drawing, design: drawn?.index.design, isStale, problem, retry };
 }

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useId, useMemo, useState } from 'react';
 import type { View } from '#core/model/design.ts';
-import type { ElementId } from '#core/model/element.ts';
 import { succeed, type Result } from '#core/result.ts';
+import type { Steps } from '#core/steps.ts';
 import { diagramDot } from '#diagram/dot/diagramDot.ts';
 import type { GraphvizPicture } from '#diagram/drawing/readGraphviz.ts';
 import type { DrawingTheme } from '#diagram/model/theme.ts';
@@ -19,20 +19,17 @@ export interface DotSource extends Omit<DrawnDot, 'layout'> {
   readonly text: string;
 }
 
-export function dotSourceOf(
-  analysis: Analysis,
-  view: View,
-  theme: DrawingTheme,
-  only?: readonly ElementId[],
-): DotSource {
+export function* writeDotSource(analysis: Analysis, view: View, theme: DrawingTheme): Steps<DotSource> {
   // DOT shows no findings, so it does not wait for the rules.
   const withoutRules: FigureEngine = {
     analyze: engine.analyze,
     simulate: (_design, events = []) => analysis.replay(events),
     draw: (state, findings = [], own) => engine.draw(state, findings, own),
   };
-  const { diagram } = figureIn(withoutRules, analysis, { view, style: 'docs', only, hasBadges: false });
+  const { diagram } = figureIn(withoutRules, analysis, { view, style: 'docs', hasBadges: false });
+  yield;
   const graph = diagramDot(diagram, theme);
+  yield;
   return { diagram, index: analysis.index, graph, text: printDot(graph) };
 }
 
@@ -46,8 +43,8 @@ export interface LiveGraphviz {
   readonly retry: () => void;
 }
 
-/** Has the worker draw a source whenever its text changes. */
-export function useGraphviz(source: DotSource | undefined): LiveGraphviz {
+/** Has the worker draw a source whenever its text changes. While a source `isComing`, the last picture stays. */
+export function useGraphviz(source: DotSource | undefined, isComing = false): LiveGraphviz {
   const asker = useId();
   const text = source?.text;
   const [answer, setAnswer] = useState<{
@@ -72,7 +69,7 @@ export function useGraphviz(source: DotSource | undefined): LiveGraphviz {
     [source, picture],
   );
   const [last, setLast] = useState(current);
-  if ((current !== undefined || !source) && current !== last) setLast(current);
+  if ((current !== undefined || !(source || isComing)) && current !== last) setLast(current);
   return {
     drawn: current ?? last,
     isStale: current === undefined,

@@ -1,5 +1,6 @@
 import { Copy, Download, FileCode2 } from 'lucide-react';
 import { useMemo } from 'react';
+import { runSteps } from '#core/steps.ts';
 import type { View } from '#core/model/design.ts';
 import { viewAt } from '#core/model/views.ts';
 import type { DrawingTheme } from '#diagram/model/theme.ts';
@@ -17,7 +18,7 @@ import { Button } from '../../ui/Button.tsx';
 import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
 import { Skeleton } from '../../ui/Skeleton.tsx';
 import { useWide } from '../../ui/useWide.ts';
-import { dotSourceOf } from '../diagram/useGraphviz.ts';
+import { writeDotSource } from '../diagram/useGraphviz.ts';
 import { useDiagramOptions } from './diagramOptions.ts';
 import { dotOf, useDot } from './dotOf.ts';
 import { DotPreview } from './DotPreview.tsx';
@@ -70,7 +71,7 @@ interface SourceProps {
 
 /** The DOT of the Graphviz style, and its picture unless the diagram shows that already. */
 function EditableDot({ analysis, view, theme }: SourceProps) {
-  const source = useMemo(() => dotSourceOf(analysis, view, theme), [analysis, view, theme]);
+  const source = useMemo(() => runSteps(writeDotSource(analysis, view, theme)), [analysis, view, theme]);
   const isGraphviz = useDiagramStyle(({ style }) => style === 'docs');
   const isMaximized = useShell(({ drawer }) => drawer === 'maximized');
   if (useWide() && isGraphviz && !isMaximized) return <DotText source={source} />;

@@ -14,6 +14,7 @@ import { withoutSecrets } from '#secrets/designSecrets.ts';
 import { copyAsPng } from '../../commands/copyAsPng.ts';
 import { CopyButton, DownloadButton, Row, Tick } from '../../components/ExportRow.tsx';
 import { notify } from '../../state/store.ts';
+import { waitFor } from '../../state/waitFor.ts';
 import { Button } from '../../ui/Button.tsx';
 import { PNG_SCALES, pngOf } from '../diagram/pngOf.ts';
 import { layOut, svgOf, type ImageOptions } from '../diagram/svgOf.ts';
@@ -69,11 +70,12 @@ export function useImageExport({ analysis, view, only }: DiagramScope, choice: D
     () => (svgImage ? imageTag(svgImage.text, svgImage.width, svgImage.height, svgImage.title) : ''),
     [svgImage],
   );
-  const savePng = async (image: SvgImage): Promise<void> => {
-    const png = await pngOf(image, held, scale);
-    if (!png.ok) return notify(png.error, 'bad');
-    downloadFile(`${name}.png`, png.value, 'image/png');
-  };
+  const savePng = (image: SvgImage): void =>
+    waitFor(
+      'Painting the PNG',
+      () => pngOf(image, held, scale),
+      (png) => downloadFile(`${name}.png`, png, 'image/png'),
+    );
   const saveAs = async (extension: string, type: string, print: typeof printDrawio): Promise<void> => {
     const laidOut = await layOut(figureIn(engine, analysis, { style: choice.style, view, only }), choice.theme);
     if (!laidOut.ok) return notify(laidOut.error, 'bad');
@@ -154,7 +156,7 @@ export function useImageExport({ analysis, view, only }: DiagramScope, choice: D
         >
           <Copy aria-hidden="true" size={14} /> Copy
         </Button>
-        <DownloadButton name="PNG" disabled={isMissing} onClick={() => svgImage && void savePng(svgImage)} />
+        <DownloadButton name="PNG" disabled={isMissing} onClick={() => svgImage && savePng(svgImage)} />
       </Row>
       <Row label="draw.io" hint="Editable shapes and connectors">
         <DownloadButton

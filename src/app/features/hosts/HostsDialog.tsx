@@ -1,5 +1,5 @@
 import { CircleDashed, Copy, FlaskConical, PackageCheck, Undo2 } from 'lucide-react';
-import { useMemo, useState, useRef, type ClipboardEvent } from 'react';
+import { useState, useRef, type ClipboardEvent } from 'react';
 import { formatExampleCount } from '#core/model/exampleValue.ts';
 import type { TableCell } from '#hosts/hostTable.ts';
 import type { Entry } from '#hosts/planEntry.ts';
@@ -8,14 +8,15 @@ import { decodeBlob } from '#platform/decodeFile.ts';
 import { copyAndNotify } from '../../commands/copyAndNotify.ts';
 import { openHostFile } from '../../commands/openHostFile.ts';
 import {
+  applyPending,
   discardPendingChanges,
   enterChanges,
   includeRows,
   usePendingChanges,
-  planPending,
 } from '../../commands/pendingHosts.ts';
 import { readGivenFiles } from '../../commands/readGivenFiles.ts';
 import { Dialog } from '../../components/Dialog.tsx';
+import { WorkProgress } from '../../components/WorkProgress.tsx';
 import { openDialog } from '../../state/shellState.ts';
 import { undoStep, useEditor, notify } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -28,6 +29,7 @@ import { HostGrid } from './HostGrid.tsx';
 import { PendingProblems, problemId } from './PendingProblems.tsx';
 import { SheetReview } from './SheetReview.tsx';
 import { useHostTable } from './useHostTable.ts';
+import { usePendingPlan } from './usePendingPlan.ts';
 import { joinFirstNames } from '#core/rules/formatNames.ts';
 
 const EXAMPLE_HINT_ID = 'host-table-example';
@@ -45,7 +47,8 @@ export function HostsDialog({
   const [followedKeys, setFollowedKeys] = useState<readonly string[]>([]);
   const pending = usePendingChanges();
   const isPending = pending.entry.length > 0;
-  const plan = useMemo(() => planPending(design, pending), [design, pending]);
+  const { plan, work } = usePendingPlan(design, pending);
+  const isPlanned = work === undefined || work.phase === 'ready';
   const { table, examples } = useHostTable(plan.design);
   const problemList = useRef<HTMLDivElement>(null);
   const fileInput = useRef<HTMLInputElement>(null);
@@ -55,7 +58,7 @@ export function HostsDialog({
 
   const enter = (added: Entry[number]): void => setFollowedKeys(enterChanges(added) ?? []);
   const apply = (): void => {
-    const keys = enterChanges(new Map(), true);
+    const keys = applyPending(plan);
     setFollowedKeys(keys ?? []);
     const cell = keys ? initial : plan.problems[0]?.cell;
     if (cell) focusCell(cell);
@@ -172,7 +175,7 @@ export function HostsDialog({
             />
           </label>
         )}
-        {isPending && !plan.reading && problems}
+        {isPending && isPlanned && !plan.reading && problems}
         <HiddenFileInput
           box={fileInput}
           label="List of hosts"
@@ -181,6 +184,11 @@ export function HostsDialog({
           onFile={(file) => void open(file)}
         />
         <DialogActions>
+          {work && !isPlanned && (
+            <div className="flex basis-full">
+              <WorkProgress live={work} label="Reading the sheet" what="The preview" />
+            </div>
+          )}
           <Button onClick={() => fileInput.current?.click()}>Open a sheet…</Button>
           <Button
             disabled={!initial}
@@ -194,7 +202,7 @@ export function HostsDialog({
           {isPending && <Button onClick={() => thenFocus(initial, discardPendingChanges)}>Discard changes</Button>}
           <Button onClick={close}>Done</Button>
           {isPending && (plan.reading?.needsReview === true || isSkipping || plan.problems.length === 0) ? (
-            <Button key="apply" look="accent" data-autofocus onClick={apply}>
+            <Button key="apply" look="accent" data-autofocus disabled={!isPlanned} onClick={apply}>
               {isSkipping ? 'Skip values without a cell' : 'Apply changes'}
             </Button>
           ) : (

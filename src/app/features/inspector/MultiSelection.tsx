@@ -8,6 +8,7 @@ import { deleteSelected } from '../../commands/deleteSelected.ts';
 import { qualifiedName } from '../../state/referenceTargets.ts';
 import { select } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
+import { VirtualRows } from '../../ui/VirtualRows.tsx';
 import { AppearanceFields } from './AppearanceFields.tsx';
 import { SharedForm } from './SharedForm.tsx';
 
@@ -26,20 +27,29 @@ export function MultiSelection({
   return (
     <div className="flex flex-col gap-3">
       <h2 className="text-sm font-semibold">{elements.length} elements selected</h2>
-      <ul className="flex max-h-56 flex-col overflow-y-auto">
-        {listed.map((element) => (
-          <li key={element.id}>
-            <button
-              type="button"
-              onClick={() => select([element.id])}
-              className="flex min-h-7 w-full items-center gap-2 rounded px-1 py-0.5 text-left text-sm hover:bg-hover max-lg:min-h-9"
-            >
-              <span className="min-w-0 truncate">{qualifiedName(index, element)}</span>
-              <span className="ml-auto shrink-0 text-xs text-faint">{engine.catalog.get(element.type)?.label}</span>
-            </button>
-          </li>
-        ))}
-      </ul>
+      <div role="list" className="max-h-56 overflow-y-auto">
+        <VirtualRows keys={listed.map(({ id }) => id)} rowHeight={28} fullUpTo={60}>
+          {(at) => {
+            const element = listed[at];
+            return (
+              element && (
+                <div role="listitem" aria-posinset={at + 1} aria-setsize={listed.length}>
+                  <button
+                    type="button"
+                    onClick={() => select([element.id])}
+                    className="flex min-h-7 w-full items-center gap-2 rounded px-1 py-0.5 text-left text-sm hover:bg-hover max-lg:min-h-9"
+                  >
+                    <span className="min-w-0 truncate">{qualifiedName(index, element)}</span>
+                    <span className="ml-auto shrink-0 text-xs text-faint">
+                      {engine.catalog.get(element.type)?.label}
+                    </span>
+                  </button>
+                </div>
+              )
+            );
+          }}
+        </VirtualRows>
+      </div>
       <div className="flex flex-wrap gap-1.5">
         <Button look="danger" onClick={deleteSelected}>
           <Trash2 aria-hidden="true" size={14} /> Delete {elements.length}

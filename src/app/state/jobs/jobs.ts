@@ -7,6 +7,7 @@ import { planFix, planFixes, type WantedFix, type WantedFixes } from '../finding
 import { describeDifferences } from './describeDifferences.ts';
 import { layOutHere } from './layOutHere.ts';
 import { packDocument } from './packDocument.ts';
+import { planHosts } from './planHosts.ts';
 import { planPaste } from './planPaste.ts';
 import { previewStorage, storageRows, storageToSave } from './previewStorage.ts';
 import { previewWizard } from './previewWizard.ts';
@@ -26,6 +27,7 @@ export const JOBS = {
   packDocument,
   planFix: (wanted: WantedFix) => planFix(engine, wanted),
   planFixes: (wanted: WantedFixes) => planFixes(engine, wanted),
+  planHosts,
   planPaste,
   previewStorage,
   previewWizard,

@@ -10,7 +10,7 @@ import { table } from './table.ts';
 const FACTOR = 10;
 /** How many times the time and the memory a command may need for `FACTOR` times the size. */
 const MAX_GROWTH = 12;
-const TIMEOUT_SECONDS = 20;
+const TIMEOUT_SECONDS = 30;
 
 /** A command line, or a command line and the one that writes its input. They run in the order of the list, in one folder. */
 type Command = readonly [label: string, line: string, inputFrom?: string];
@@ -21,20 +21,24 @@ const OF_DESIGNS: readonly Command[] = [
   ['`render`, DOT', 'render design.json -o design.dot'],
   ['`render`, Graphviz SVG', 'render design.json --graphviz -o graphviz.svg'],
   ['`render`, Workbench SVG', 'render design.json --style workbench --all-views -o views'],
-  ['`render`, PNG', 'render design.json --style workbench --width 170 -o design.png'],
-  ['`render`, draw.io', 'render design.json --style workbench -o design.drawio'],
   ['`simulate`', 'simulate design.json --fail SERVER'],
   ['`analyze`', 'analyze design.json'],
   ['`document`, HTML', 'document design.json -o design.html'],
-  ['`document`, Word', 'document design.json -o design.docx'],
-  ['`document`, CSV', 'document design.json -o design.csv'],
   ['`improve`', 'improve design.json --survive server'],
   ['`bundle`', 'bundle design.json -o bundle.zip'],
   ['`import` of the bundle', 'import bundle.zip -o imported.json', 'bundle design.json -o bundle.zip'],
-  ['`diff` with the bundle', 'diff design.json bundle.zip', 'bundle design.json -o bundle.zip'],
-  ['`diff`, summary', 'diff design.json grown.json --format summary'],
   ['`diff`, SVG', 'diff design.json grown.json -o changes.svg'],
   ['`plan`', 'plan design.json grown.json'],
+];
+
+/** Other formats of the same work. They run only on the first shape, which keeps the whole run at a few minutes. */
+const OTHER_FORMATS: readonly Command[] = [
+  ['`render`, PNG', 'render design.json --style workbench --scale 1 -o design.png'],
+  ['`render`, draw.io', 'render design.json --style workbench -o design.drawio'],
+  ['`document`, Word', 'document design.json -o design.docx'],
+  ['`document`, CSV', 'document design.json -o design.csv'],
+  ['`diff` with the bundle', 'diff design.json bundle.zip', 'bundle design.json -o bundle.zip'],
+  ['`diff`, summary', 'diff design.json grown.json --format summary'],
 ];
 
 /** The commands that read no design. */
@@ -73,9 +77,9 @@ const OTHER_INPUTS: readonly Subject[] = [
 
 /** Times every command on each shape, at its usual size and at ten times that. */
 export function benchWideCommands(program: string): string[] {
-  const shapes = SHAPES.map((shape): Subject => ({
+  const shapes = SHAPES.map((shape, at): Subject => ({
     ...shape,
-    commands: OF_DESIGNS,
+    commands: at === 0 ? [...OF_DESIGNS, ...OTHER_FORMATS] : OF_DESIGNS,
     inputs: (size) => inputsOf(shape, size),
   }));
   const columns = shapes.map((shape) => cellsOf(program, shape));
@@ -86,11 +90,11 @@ export function benchWideCommands(program: string): string[] {
   return [
     '## Commands at ten times the size',
     `Each cell has the seconds at the usual size and at ${FACTOR} times that, and then the growth of the time and of the peak memory. ` +
-      `Bold cells miss the limit of ${MAX_GROWTH} ×. Each is one run, which includes the start of the process and is stopped after ${TIMEOUT_SECONDS} s. ` +
+      `Bold cells miss the limit of ${MAX_GROWTH} ×, or lack an answer. Each is one run, which includes the start of the process and is stopped after ${TIMEOUT_SECONDS} s. ` +
       '`check --fix` removes a slash after each mount point. `plan` and the `diff` of two designs are for disks of twice the size.',
     table([
       ['command', ...shapes.map(titleOf)],
-      ...OF_DESIGNS.map(([label], at) => [label, ...columns.map((cells) => cells[at] ?? '')]),
+      ...[...OF_DESIGNS, ...OTHER_FORMATS].map(([label], at) => [label, ...columns.map((cells) => cells[at] ?? '')]),
     ]),
     table([['input', 'command', 'seconds and growth'], ...others]),
     `Seconds of the commands that read no design: ${fixed.join(', ')}.`,

@@ -48,6 +48,12 @@ describe('many fixes', () => {
     expect(withheld).toMatchObject([{ finding: { elementId }, harm: ['Harm.'] }]);
   });
 
+  test('are applied if only each one alone would do harm', () => {
+    const design = engine.fromTemplate('drbd-dual-primary');
+    const fixed = engine.applySafeFixes(withSlashes(design), { newId: () => '', wants });
+    expect(fixed.design.elements).toEqual(design.elements);
+  });
+
   test('of a conflict stop when it is resolved', () => {
     const start = designOfPairs(2);
     const ids = ['alice0', 'bob0'].map((name) => Object.values(start.elements).find((one) => one.name === name).id);

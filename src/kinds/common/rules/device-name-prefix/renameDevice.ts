@@ -62,7 +62,8 @@ function renumber({ id, name, minor }: NamedStorage): Fix {
       const all: readonly NamedStorage[] = Object.values(design.elements);
       if (all.find((one) => one.id === id)?.minor !== minor) return design;
       const others = all.flatMap((one) => (one.id === id ? [] : (one.minor ?? [])));
-      return patchElement(design, id, { minor: unusedPrefixFreeNumber(others) });
+      const next = unusedPrefixFreeNumber(others);
+      return next === minor ? design : patchElement(design, id, { minor: next });
     },
   };
 }

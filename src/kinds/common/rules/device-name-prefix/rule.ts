@@ -1,8 +1,10 @@
+import { memoize } from '#core/lazy.ts';
 import { isA } from '#core/model/element.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
 import { joinNames } from '#core/rules/formatNames.ts';
 import { defineRule } from '#core/rules/rule.ts';
+import type { PathContext } from '#core/storage/offer.ts';
 import { unmountsOtherDevice } from '../../model/system/agentFaults.ts';
 import { candidateServersOf } from '../../model/storage/dataMount.ts';
 import { Mount } from '../../model/elements/index.ts';
@@ -26,7 +28,7 @@ export const rule = defineRule({
     const resourceOf = ({ id }: Mount): ManagedResource | undefined =>
       managed.find(({ agent, elementIds }) => agent.type === 'Filesystem' && elementIds.includes(id));
     const device = mountedDeviceOf(mount, paths);
-    if (device === undefined || !managerOn(mount.serverId, managers)) return [];
+    if (device === undefined || !beginningsOf(paths).has(device) || !managerOn(mount.serverId, managers)) return [];
     const neighbors = new Set(
       candidateServersOf(mount).flatMap((id) =>
         index.referrers(id).flatMap(({ element }) => (isA(Mount, element) ? [element] : [])),
@@ -47,6 +49,12 @@ export const rule = defineRule({
       },
     ];
   },
+});
+
+/** The texts with which the name of a mounted device begins, without the whole names. */
+const beginningsOf = memoize((paths: PathContext): ReadonlySet<string> => {
+  const devices = paths.index.all(Mount).flatMap((mount) => mountedDeviceOf(mount, paths) ?? []);
+  return new Set(devices.flatMap((device) => Array.from({ length: device.length }, (_, end) => device.slice(0, end))));
 });
 
 /** True for a later member of the same group, which is already unmounted when the other one stops. */

@@ -124,7 +124,9 @@ async function measure(browser: Browser, url: string, sample: Sample, names: rea
     const session = await app.page.context().newCDPSession(app.page);
     const run = async (name: string, action: AppAction): Promise<boolean> => {
       const time = await Promise.race([action(app, sample), sleep(GIVE_UP, null, { ref: false })]);
-      console.log(`    ${name}: ${time ? `${round(time.total)} ms, block ${round(time.block)}` : 'no result'}`);
+      console.log(
+        `    ${name}: ${time ? `${round(time.total)} ms, block ${round(time.block)}` : time === null ? 'no result' : 'refused'}`,
+      );
       if (!time) return time !== null;
       await session.send('HeapProfiler.collectGarbage');
       if (!costs.has(name)) costs.set(name, { ...time, heap: (await session.send('Runtime.getHeapUsage')).usedSize });

@@ -50,9 +50,11 @@ function useGraphvizDrawing(wanted: Wanted | undefined, { theme }: DiagramAppear
     void nextTask().then(() => runInSlices(steps, controller.signal, (source) => setLate({ wanted, theme, source })));
     return () => controller.abort();
   }, [wanted, isSlow, theme]);
-  const source = atOnce ?? (late?.wanted === wanted && late?.theme === theme ? late.source : undefined);
-  const { drawn, isStale, problem, retry } = useGraphviz(source, isSlow);
+  if (late && !isSlow) setLate(undefined);
+  // The earlier source stays meanwhile, so that an edit that leaves the DOT as it is does not restart its layout.
+  const { drawn, isStale, problem, retry } = useGraphviz(atOnce ?? late?.source, isSlow);
+  const isBehind = isSlow && (late?.wanted !== wanted || late.theme !== theme);
   const findings = useFindings();
   const drawing = useMemo(() => drawn && graphvizTiles(drawn, findings, theme), [drawn, findings, theme]);
-  return { drawing, design: drawn?.index.design, isStale, problem, retry };
+  return { drawing, design: drawn?.index.design, isStale: isStale || isBehind, problem, retry };
 }

@@ -10,11 +10,11 @@ import { isolationId } from '#core/simulation/isolations.ts';
 import { runSteps } from '#core/steps.ts';
 import type { Analysis } from './analysis.ts';
 import type { GroupAnalysis } from './groupAnalysis.ts';
-import { isRespelled } from './isRespelled.ts';
 import { describeComponents } from './resilience/components.ts';
 import { searchGroup } from './resilience/searchGroup.ts';
 import { statusOf } from './resilience/serviceStatus.ts';
 import { nameOfSubject, reportSubjectsOf } from './resilience/subjects.ts';
+import { isSimulatedAlike } from './resilience/volumes.ts';
 import { isFloating, Mount } from '#kinds/common/index.ts';
 
 type Analyze = (design: Design) => Analysis;
@@ -44,7 +44,6 @@ function addedFindings(before: Design, after: Design, runChecks: Fixer['runCheck
 
 /** A sentence for each new single point of failure of something that worked before an edit, and one for what no longer works at all. */
 export function addedOutages(before: Analysis, after: Analysis): readonly string[] {
-  if (isRespelled(before, after)) return [];
   const old = new Map(
     changedGroups(before, after)
       .flatMap(exposuresOf)
@@ -80,7 +79,10 @@ function isSplitMount(id: string, before: DesignIndex, after: DesignIndex): bool
 
 function changedGroups({ groups }: Analysis, other: Analysis): readonly GroupAnalysis[] {
   const same = new Set(other.groups);
-  return groups.filter((group) => !same.has(group) && reportSubjectsOf(group.paths).length > 0);
+  return groups.filter((group) => {
+    const [subject] = same.has(group) ? [] : reportSubjectsOf(group.paths);
+    return subject && !isSimulatedAlike(group, other.groupOf(subject.element.id));
+  });
 }
 
 interface Named {

@@ -32,6 +32,7 @@ import { MAX_ELEMENTS } from '../../src/kinds/common/rules/singlePoints.ts';
 import { MAX_WORK } from '../../src/improve/createSearchSpace.ts';
 import { MAX_EDITED } from '../../src/formats/pacemaker/configEditor.ts';
 import { MAX_COMPONENTS } from '../../src/engine/resilience/searchGroup.ts';
+import { MAX_FIXES } from '../../src/core/rules/fixDesign.ts';
 import { checkedFigures } from './manual.ts';
 
 test('the reference page states the limits that the code enforces', () => {
@@ -93,5 +94,6 @@ test('it states where less is searched', () => {
     MAX_COMPONENTS[2],
     MAX_ELEMENTS,
     MAX_WORK,
+    MAX_FIXES,
   ]);
 });

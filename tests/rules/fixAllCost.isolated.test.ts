@@ -6,8 +6,8 @@ import type { Design } from '../../src/core/model/design.ts';
 import { completeFix, fixDesign, isFixable } from '../../src/core/rules/fixDesign.ts';
 import type { Finding } from '../../src/core/rules/rule.ts';
 import { engine } from '../../src/engine/engine.ts';
-import { isRespelled } from '../../src/engine/isRespelled.ts';
 import { searchGroup } from '../../src/engine/resilience/searchGroup.ts';
+import { isSimulatedAlike } from '../../src/engine/resilience/volumes.ts';
 import { runSteps } from '../../src/core/steps.ts';
 import { Mount } from '../../src/kinds/common/index.ts';
 
@@ -77,24 +77,31 @@ describe('a slash after a mount point', () => {
     expect(searchGroup).not.toHaveBeenCalled();
   });
 
-  test.each(engine.templates.map(({ id }) => id))('changes no cut set of %s where it counts as a respelling', (id) => {
+  const groupOf = (design: Design) => engine.analyze(design).groupOf(mountsOf(design)[0].id);
+
+  test.each(engine.templates.map(({ id }) => id))('changes no cut set of %s where that is not searched', (id) => {
     const design = engine.fromTemplate(id);
     const cutSetsOf = (one: Design): unknown =>
       engine.analyze(one).groups.map((group) => runSteps(searchGroup(group, 1)).cutSets);
     for (const other of [withSlashes(design), withSlashes(design, mountsOf(design).slice(-1))]) {
-      const isSame = isRespelled(engine.analyze(other), engine.analyze(design));
+      const { groups } = engine.analyze(design);
+      const isSame = engine.analyze(other).groups.every((group, at) => isSimulatedAlike(group, groups[at]));
       expect(cutSetsOf(isSame ? other : design)).toEqual(cutSetsOf(design));
     }
   });
 
-  test('is more than a respelling if it separates twins, or comes with another change', () => {
+  test('is searched if it separates the mounts of a clone', () => {
+    const design = engine.fromTemplate('drbd-dual-primary');
+    expect(isSimulatedAlike(groupOf(design), groupOf(withSlashes(design, mountsOf(design).slice(0, 1))))).toBe(false);
+  });
+
+  test('is searched if it comes with another change', () => {
     const design = designOfGlusterPool(6, 4);
-    const [first] = mountsOf(design);
     const others = [
-      withSlashes(design, [first]),
-      patchElement(withSlashes(design), first.id, { options: ['ro'] }),
+      withSlashes(design),
+      patchElement(withSlashes(design), mountsOf(design)[0].id, { options: ['ro'] }),
       { ...withSlashes(design), profile: 'lab' as const },
     ];
-    expect(others.filter((other) => isRespelled(engine.analyze(design), engine.analyze(other)))).toEqual([]);
+    expect(others.map((other) => isSimulatedAlike(groupOf(design), groupOf(other)))).toEqual([true, false, false]);
   });
 });

@@ -31,7 +31,7 @@ export interface Fixer {
 }
 
 /** The most fixes applied in one call. A design that needs more takes several calls. */
-const MAX_FIXES = 500;
+export const MAX_FIXES = 500;
 
 /**
  * Applies the fixes of the findings in order, most severe first; a fix may reveal another finding. A fix is skipped if it does not resolve its

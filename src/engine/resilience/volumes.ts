@@ -64,6 +64,13 @@ export const volumesOf = memoize((group: GroupAnalysis): Volumes => {
   };
 });
 
+/** True if two groups differ only in names, paths and sizes that no simulation reads. */
+export function isSimulatedAlike(a: GroupAnalysis, b: GroupAnalysis): boolean {
+  const describe = (group: GroupAnalysis): string =>
+    print([{ ...group.design, elements: 0 }, ...describeElements(group, new Set())]);
+  return a.index.elements.length === b.index.elements.length && !countsVolumes(a) && describe(a) === describe(b);
+}
+
 function traitsOf(element: ElementBase, { index }: GroupAnalysis): object | undefined {
   if (element.imported) return undefined;
   return resilienceOfKinds.flatMap((kind) => kind.volumeTraits?.(element, index) ?? [])[0];

@@ -40,7 +40,8 @@ export function renameDevice(
     // The name identifies the data on running hosts, so this is never applied automatically.
     return { alternatives: [{ label, edit: (design) => patchElement(design, filesystem.id, { logicalVolume }) }] };
   }
-  if (storage.minor !== undefined) return { fix: renumber(storage) };
+  if (storage.minor !== undefined)
+    return nextMinor(storage.id, index.elements) === storage.minor ? {} : { fix: renumber(storage) };
   const alias =
     storage.alias &&
     extend(
@@ -55,14 +56,17 @@ export function renameDevice(
 
 const SUFFIXES = ['_fs', '_vol', '_dev'] as const;
 
+function nextMinor(id: string, all: readonly NamedStorage[]): number {
+  return unusedPrefixFreeNumber(all.flatMap((one) => (one.id === id ? [] : (one.minor ?? []))));
+}
+
 function renumber({ id, name, minor }: NamedStorage): Fix {
   return {
     label: `Assign another minor number to ${name}`,
     edit: (design) => {
       const all: readonly NamedStorage[] = Object.values(design.elements);
       if (all.find((one) => one.id === id)?.minor !== minor) return design;
-      const others = all.flatMap((one) => (one.id === id ? [] : (one.minor ?? [])));
-      const next = unusedPrefixFreeNumber(others);
+      const next = nextMinor(id, all);
       return next === minor ? design : patchElement(design, id, { minor: next });
     },
   };

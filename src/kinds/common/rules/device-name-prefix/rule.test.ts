@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { putElements } from '#core/edits/edit.ts';
 import type { Design } from '#core/model/design.ts';
 import type { Finding } from '#core/rules/rule.ts';
 import { engine } from '#engine/engine.ts';
@@ -55,4 +56,21 @@ test('renaming the logical volume resolves the finding', () => {
   const rename = findingsOf(design)[0]?.alternatives?.[0];
   expect(rename?.label).toBe('Rename the logical volume to data_fs');
   expect(findingsOf(rename?.edit(design, (type) => type) ?? design)).toEqual([]);
+});
+
+test('no other minor number is offered if none is free of these clashes', () => {
+  const design = minors(1, 10)();
+  const volume = design.elements['drbd-imap-volume-0'];
+  const others = Array.from({ length: 100 }, (_, minor) => ({
+    ...volume,
+    id: `volume-${minor}`,
+    number: minor + 1,
+    minor,
+  }));
+  const crowded = putElements(
+    design,
+    others.filter(({ minor }) => minor !== 1 && minor !== 10),
+  );
+  const found = engine.analyze(crowded).findings.filter(({ ruleId }) => ruleId === rule.id);
+  expect(found.map(({ fix }) => fix)).toEqual([undefined]);
 });

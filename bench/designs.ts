@@ -5,6 +5,7 @@ import type { ElementId } from '../src/core/model/element.ts';
 import { engine } from '../src/engine/engine.ts';
 import { Mount, type Box, type Service } from '../src/kinds/common/index.ts';
 import { Brick, GlusterVolume, Peer, Pool } from '../src/kinds/gluster/index.ts';
+import { Export, Filer } from '../src/kinds/nas/index.ts';
 import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from '../src/kinds/san/index.ts';
 import { DETAIL_LAYERS } from '../src/templates/basic/serverPair.ts';
 import { TIB, type Builder } from '../src/templates/builder.ts';
@@ -131,6 +132,43 @@ function addFabric(build: Builder, fabric: number, arrayId: ElementId, serverIds
     const wwn = `21:00:00:24:ff:4a:${hex(at)}:${hex(fabric + 1)}`;
     return build.add(Initiator, `san-initiator-${at}-${fabric}`, wwn, { serverId, wwn, switchId });
   });
+}
+
+/** A cluster of three nodes on one filer. Each database has an export and an address of its own, and every fourth export uses NFSv3. */
+export function designOfDatabases(count: number): Design {
+  const build = emptyBuilder();
+  const client = build.network('client', '10.0.0.0/16', 'client');
+  const storage = build.network('storage', '10.1.0.0/16', 'storage');
+  const serverIds = [0, 1, 2].map((at) =>
+    build.server(`db${at}`, { [client]: address(0, at), [storage]: address(1, at) }),
+  );
+  const fenceIps = serverIds.map((_id, at) => address(3, at));
+  const clusterId = build.cluster({ clusterName: 'db', serverIds, ringNetworkIds: [storage, client], fenceIps });
+  const filerId = build.add(Filer, 'filer', 'NAS', {
+    hostName: 'nas',
+    networkId: storage,
+    ip: address(1, 9),
+    heads: 'pair',
+  });
+  for (let at = 0; at < count; at += 1) {
+    const exportId = build.add(Export, `export-${at}`, `/export/db${at}`, {
+      filerId,
+      path: `/export/db${at}`,
+      size: TIB,
+      clientIds: serverIds,
+      commit: 'sync',
+      rootSquash: 'no_root_squash',
+      fsid: at + 1,
+      version: at % 4 === 3 ? '3' : '4.2',
+      recovery: 'hard',
+    });
+    const home = serverIds[at % 3] ?? '';
+    const candidates = [home, ...serverIds.filter((id) => id !== home)] as const;
+    build.mount(`/srv/db${at}`, exportId, candidates);
+    const serviceId = build.service('custom', `/srv/db${at}/data`, candidates, `Database ${at}`);
+    build.floatingAddress(address(0, 1_000 + at), client, clusterId, serviceId);
+  }
+  return finish(build, `${count} databases`);
 }
 
 function hex(byte: number): string {

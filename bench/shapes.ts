@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { printDesign } from '../src/core/model/printDesign.ts';
-import { designOfPairs } from './designs.ts';
+import { designOfDatabases, designOfPairs } from './designs.ts';
 
 /** A family of designs that grow in one direction. */
 export interface Shape {
@@ -30,6 +30,7 @@ export const SHAPES: readonly Shape[] = [
   ...generated('gluster', 'nodes in one pool', 30),
   ...generated('sites', 'servers in three sites', 9),
   ...generated('views', 'views of ten servers', 3),
+  { name: 'nas', unit: 'databases on one filer', usualSize: 6, text: (size) => printDesign(designOfDatabases(size)) },
 ];
 
 /** A design file with a slash after each mount point, which gives each mount a finding with a safe fix. */

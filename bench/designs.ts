@@ -166,6 +166,7 @@ export function designOfDatabases(count: number): Design {
     const candidates = [home, ...serverIds.filter((id) => id !== home)] as const;
     build.mount(`/srv/db${at}`, exportId, candidates);
     const serviceId = build.service('custom', `/srv/db${at}/data`, candidates, `Database ${at}`);
+    build.patch({ [serviceId]: { unit: `database@${at}` } });
     build.floatingAddress(address(0, 1_000 + at), client, clusterId, serviceId);
   }
   return finish(build, `${count} databases`);

@@ -8,7 +8,7 @@ import { assumptionsOf } from '#core/resilience/assumptions.ts';
 import type { Capacity, Component, ResilienceReport, ServiceResilience, SiteLoss } from '#core/resilience/report.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
 import { describeCaveat } from '#core/simulation/caveat.ts';
-import { runSteps } from '#core/steps.ts';
+import { runSteps, type Steps } from '#core/steps.ts';
 import type { PathContext } from '#core/storage/offer.ts';
 import { isFencingDisk, Site } from '#kinds/common/index.ts';
 import type { Estimate } from '#kinds/contract/kindResilience.ts';
@@ -35,6 +35,15 @@ export function analyzeResilience(
   order: Order = 2,
   onProgress?: (done: number) => void,
 ): ResilienceReport {
+  return runSteps(analyzeInSteps(given, order, onProgress));
+}
+
+/** Like `analyzeResilience`, with a pause after each simulated failure. */
+export function* analyzeInSteps(
+  given: Analysis,
+  order: Order,
+  onProgress?: (done: number) => void,
+): Steps<ResilienceReport> {
   const healthy = withImplied(given);
   const assumptions = assumptionsOf(healthy.design);
   const groups = healthy.groups.filter(({ paths }) => reportSubjectsOf(paths).length > 0);
@@ -61,12 +70,13 @@ export function analyzeResilience(
       `The imported files do not show the paths to the shared storage, so failures of ${formatNames(invented)} are not counted.`,
     );
   }
-  const services = groups.flatMap((group, at) => {
+  const services: ServiceResilience[] = [];
+  for (const [at, group] of groups.entries()) {
     const report = (done: number): void => onProgress?.((at + done) / groups.length);
     // The highest order takes nearly all of the time.
     const isSingle = searchOrder(group, order) === 1;
-    const singles = simulateSingleFailures(group, assumptions, isSingle ? report : undefined);
-    const search = runSteps(searchGroup(group, order, singles, isSingle ? undefined : report));
+    const singles = yield* simulateSingleFailures(group, assumptions, isSingle ? report : undefined);
+    const search = yield* searchGroup(group, order, singles, isSingle ? undefined : report);
     const splitIds = search.cutSets
       .flat()
       .flatMap(({ elementIds, status }) => (status === 'split-brain' && elementIds.length === 1 ? elementIds : []));
@@ -82,14 +92,11 @@ export function analyzeResilience(
       );
     }
     if (search.isUnsettled) warnings.push(`A simulation did not converge. The results for ${names} may be wrong.`);
-    return assessServices(group, { search, singles, components: own, assumptions, takeoverSeconds }).map(
-      (service): ServiceResilience => ({
-        ...service,
-        ...(isStandby(service.id, healthy.index) && { isStandby: true }),
-        group: at,
-      }),
-    );
-  });
+    for (const service of assessServices(group, { search, singles, components: own, assumptions, takeoverSeconds })) {
+      services.push({ ...service, ...(isStandby(service.id, healthy.index) && { isStandby: true }), group: at });
+      yield;
+    }
+  }
   const siteLosses = once(() => siteLossesOf(healthy, services, comebackFrom));
   return {
     title: shownTitle(healthy.design),

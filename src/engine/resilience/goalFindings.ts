@@ -6,10 +6,7 @@ import { completeFindings, toFinding } from '#core/rules/runRules.ts';
 import type { Steps } from '#core/steps.ts';
 import { describeShortfalls } from '#formats/resilience/describeShortfalls.ts';
 import type { Analysis } from '../analysis.ts';
-import { analyzeResilience } from './analyzeResilience.ts';
-import { searchGroup } from './searchGroup.ts';
-import { reportSubjectsOf } from './subjects.ts';
-import { withImplied } from './withImplied.ts';
+import { analyzeInSteps } from './analyzeResilience.ts';
 
 /** A warning for each way in which the design misses its stored goal. */
 export function* goalFindings(checked: Analysis, findings: readonly Finding[]): Steps<readonly Finding[]> {
@@ -18,9 +15,7 @@ export function* goalFindings(checked: Analysis, findings: readonly Finding[]): 
   const healthy = checked.replay(events, defectsIn(completeFindings(findings, index)));
   // Only the downtime depends on combinations of failures.
   const order = design.goal.maxDowntimeMinutes === undefined ? 1 : 2;
-  for (const group of withImplied(healthy).groups)
-    if (reportSubjectsOf(group.paths).length > 0) yield* searchGroup(group, order);
-  const report = analyzeResilience(healthy, order);
+  const report = yield* analyzeInSteps(healthy, order);
   return describeShortfalls(findShortfalls(design.goal, report), report).flatMap(({ serviceIds, text }) => {
     const [first, ...related] = serviceIds;
     const element = index.get(first);

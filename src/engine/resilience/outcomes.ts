@@ -3,6 +3,7 @@ import { ancestorsOf } from '#core/model/ancestorsOf.ts';
 import type { Assumptions } from '#core/model/assumptions.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import { isOutage, type ServiceStatus } from '#core/resilience/serviceStatus.ts';
+import type { Steps } from '#core/steps.ts';
 import { Server } from '#kinds/common/index.ts';
 import type { GroupAnalysis } from '../groupAnalysis.ts';
 import { componentIdsOf } from './components.ts';
@@ -33,11 +34,11 @@ interface Observation extends Omit<Outcome, 'elementId' | 'isUnfenced'> {
 export type SingleFailures = (componentId: string, subject: ReportSubject) => Observation;
 
 /** Simulates the failure of each component of a group. */
-export function simulateSingleFailures(
+export function* simulateSingleFailures(
   group: GroupAnalysis,
   assumptions: Assumptions,
   onProgress?: (done: number) => void,
-): SingleFailures {
+): Steps<SingleFailures> {
   const serverOf = memoizeText((id) => ancestorsOf(group.index, id).find((one) => isA(Server, one))?.id ?? id);
   const observe: Observe<Observation> = (before, after) => {
     const { failed, fenced, isUnsettled = false } = after.simulation;
@@ -59,13 +60,12 @@ export function simulateSingleFailures(
   const probe = createLocalProber(group, observe);
   const positions = new Map(subjects.map((subject, at) => [subject, at]));
   // One component at a time, so that only one simulated state is in memory.
-  const rows = new Map(
-    componentIdsOf(group).map((id, at, { length }) => {
-      const row = subjects.map(probe([id]));
-      onProgress?.((at + 1) / length);
-      return [id, row];
-    }),
-  );
+  const rows = new Map<string, readonly Observation[]>();
+  for (const id of componentIdsOf(group)) {
+    rows.set(id, subjects.map(probe([id])));
+    onProgress?.(rows.size / componentIdsOf(group).length);
+    yield;
+  }
   return (id, subject) => rows.get(id)?.[positions.get(subject) ?? 0] as Observation;
 }
 

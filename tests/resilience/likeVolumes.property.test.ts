@@ -138,3 +138,11 @@ test('a component that is down already does not fail again', () => {
   expect(probe([disk.id, server])(subject)).toEqual([disk.id]);
   expect(probe([server, disk.id])(subject)).toEqual([server, disk.id]);
 });
+
+test('services that a failure hits alike share its entry in the report', () => {
+  const design = withMoreVolumes(smallerDesign(designOf('drbd-single-primary')), 6);
+  const failures = analyzeResilience(engine.simulate(design), 1).services.flatMap((one) => one.failures);
+  const distinct = new Set(failures.map((one) => JSON.stringify(one)));
+  expect(distinct.size).toBeLessThan(failures.length / 2);
+  expect(new Set(failures).size).toBe(distinct.size);
+});

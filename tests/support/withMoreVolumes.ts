@@ -10,7 +10,10 @@ const raised = (number: number, copy: number): number => number + 20 * copy;
 /** The fields that must differ between the copies of an element. */
 const RENAMED: Readonly<Record<string, (value: never, copy: number) => unknown>> = {
   ...Object.fromEntries(
-    ['name', 'resourceName', 'volumeName', 'volumeGroup', 'alias', 'instanceName', 'iqn'].map((key) => [key, suffixed]),
+    ['name', 'resourceName', 'volumeName', 'volumeGroup', 'alias', 'instanceName', 'iqn', 'unit'].map((key) => [
+      key,
+      suffixed,
+    ]),
   ),
   ...Object.fromEntries(['path', 'dataPath', 'logPath', 'mountPoint'].map((key) => [key, moved])),
   ...Object.fromEntries(['port', 'minor', 'fsid'].map((key) => [key, raised])),

@@ -67,6 +67,7 @@ function givenDown(sets: Sets, id: string): Sets {
 }
 
 function independentParts(sets: Sets): readonly Sets[] {
+  if (sets.length < 2) return sets.map((set) => [set]);
   const parts = createDisjointSets();
   for (const [first = '', ...others] of sets) for (const id of others) parts.join(first, id);
   return [...groupBy(sets, ([first = '']) => parts.find(first)).values()];

@@ -14,7 +14,7 @@ export function propagateFailures(
     if (failed.has(id)) continue;
     failed.add(id);
     const element = index.get(id);
-    if (element) queue.push(...behaviors.flatMap((behavior) => behavior.spread?.(element, index, failed) ?? []));
+    if (element) for (const behavior of behaviors) queue.push(...(behavior.spread?.(element, index, failed) ?? []));
   }
   return failed;
 }

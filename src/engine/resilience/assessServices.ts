@@ -33,6 +33,8 @@ export interface AssessmentInput {
   takeoverSeconds(subject: ReportSubject, componentId: string): number | undefined;
 }
 
+const FAILURE_FIELDS = ['status', 'interruptionSeconds', 'isUnfenced', 'takeoverSeconds'] as const;
+
 /** The figures for each service of a group. */
 export function assessServices(
   group: GroupAnalysis,
@@ -50,6 +52,14 @@ export function assessServices(
     components.map(({ id }) => reliabilityFor(id, false).unavailability),
     search.order,
   );
+  // Most failures do the same to most services. Shared objects keep a large report small, and quick to copy from a worker.
+  const alike = memoizeText((): SingleFailure[] => []);
+  const shared = (failure: SingleFailure): SingleFailure => {
+    const known = alike(failure.elementId);
+    const same = known.find((one) => FAILURE_FIELDS.every((field) => one[field] === failure[field]));
+    if (!same) known.push(failure);
+    return same ?? failure;
+  };
   const services = subjects.map((subject, at): Assessment => {
     const own = outcomesOf(subject, group, singles);
     const status = statusOf(subject, group);
@@ -62,13 +72,13 @@ export function assessServices(
     );
     const failures = own.map(({ elementId, status: after, recovery, isUnfenced }): SingleFailure => {
       const seconds = takeovers.get(elementId);
-      return {
+      return shared({
         elementId,
         status: after,
         interruptionSeconds: recovery?.seconds ?? null,
         ...(isUnfenced && { isUnfenced }),
         ...(seconds !== undefined && { takeoverSeconds: seconds }),
-      };
+      });
     });
     const counted = countedCutSets({ scenarios: all, failures });
     const estimate = (hasSiteLoss: boolean, isTakenOver: boolean): Downtime | undefined =>

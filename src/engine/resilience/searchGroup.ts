@@ -6,7 +6,7 @@ import { componentIdsOf, componentsOf } from './components.ts';
 import { createLocalProber } from './createLocalProber.ts';
 import { isolationsOf } from './isolationsOf.ts';
 import type { SingleFailures } from './outcomes.ts';
-import { statusOf } from './serviceStatus.ts';
+import { roughStatusOf, statusOf } from './serviceStatus.ts';
 import { reportSubjectsOf, type ReportSubject } from './subjects.ts';
 
 /** The most components that a group may have for each cut set order. A larger group is searched to a lower order. */
@@ -55,7 +55,7 @@ export function* searchGroup(
   const probe = createLocalProber(
     group,
     (_before, after) => (subject) =>
-      note({ status: statusOf(subject, after), isUnsettled: after.simulation.isUnsettled }),
+      note({ status: roughStatusOf(subject, after), isUnsettled: after.simulation.isUnsettled }),
   );
   const model: FailureModel = {
     componentIds: componentIdsOf(group),

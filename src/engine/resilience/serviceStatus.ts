@@ -25,13 +25,18 @@ import { resilienceOfKinds } from '#kinds/resilience.ts';
 import type { CompositeSubject, ReportSubject, StorageSubject } from './subjects.ts';
 
 /** The status of a subject. It is down if something that it depends on is down, has lost its data or is in a split brain. */
-export function statusOf(subject: ReportSubject, view: ViewContext): ServiceStatus {
+export function statusOf(subject: ReportSubject, view: ViewContext, ownOf = ownStatusOf): ServiceStatus {
   if ('required' in subject) return compositeStatusOf(subject, view);
   const { element } = subject;
-  if (!isDependent(element) || !takesPart(element, view.index)) return ownStatusOf(subject, view);
+  if (!isDependent(element) || !takesPart(element, view.index)) return ownOf(subject, view);
   const { own, outages } = dependencyStatusIn(view);
   const status = own.get(element.id) ?? 'available';
   return outages.has(element.id) && !isOutage(status) ? 'unavailable' : status;
+}
+
+/** Like `statusOf`, and faster, but it may call a degraded subject available. */
+export function roughStatusOf(subject: ReportSubject, view: ViewContext): ServiceStatus {
+  return statusOf(subject, view, ownRoughStatusOf);
 }
 
 function takesPart(element: Dependent, index: DesignIndex): boolean {
@@ -67,6 +72,13 @@ function compositeStatusOf({ element }: CompositeSubject, view: ViewContext): Se
 }
 
 function ownStatusOf(subject: ServiceSubject | StorageSubject, view: ViewContext): ServiceStatus {
+  const status = ownRoughStatusOf(subject, view);
+  return status === 'available' && resilienceOfKinds.some((kind) => kind.isDegraded?.(subject, view))
+    ? 'degraded'
+    : status;
+}
+
+function ownRoughStatusOf(subject: ServiceSubject | StorageSubject, view: ViewContext): ServiceStatus {
   if (isCorrupted(subject.element, view)) return 'data-lost';
   if (isServedByStandby(subject.element, view)) return 'degraded';
   const data = worstOf(subject.storageIds.map(dataStatusIn(view)));
@@ -74,8 +86,7 @@ function ownStatusOf(subject: ServiceSubject | StorageSubject, view: ViewContext
   if (data === 'split-brain' || data === 'data-lost') return data;
   if (view.simulation.effects['prevents-start'].has(subject.element.id)) return 'unavailable';
   const works = 'served' in subject ? subject.served.hostsIn(view).length > 0 : worksByItself(subject.element, view);
-  if (!works) return 'unavailable';
-  return resilienceOfKinds.some((kind) => kind.isDegraded?.(subject, view)) ? 'degraded' : data;
+  return works ? data : 'unavailable';
 }
 
 function runsTwice(subject: ServiceSubject | StorageSubject, view: ViewContext): boolean {

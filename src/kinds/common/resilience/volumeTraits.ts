@@ -18,6 +18,7 @@ export function volumeTraits(element: ElementBase, index: DesignIndex): object |
   const serverIds = new Set([...candidateServersOf(element), ...(groupOf(element.id, index)?.serverIds ?? [])]);
   return {
     name,
+    unit: Boolean(element.unit),
     instanceName: Boolean(element.instanceName),
     iqn: Boolean(element.iqn),
     dataPath: [...serverIds].map((serverId) => mountsOfService(element, serverId, index).map(({ id }) => id)),

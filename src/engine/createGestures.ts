@@ -1,4 +1,4 @@
-import { inSequence, type Edit } from '#core/edits/edit.ts';
+import { inSequence, type Edit, type NewId } from '#core/edits/edit.ts';
 import { renameElement } from '#core/edits/rename.ts';
 import { markEntered } from '#core/edits/valueOrigins.ts';
 import { mapEdit, refuse, withSubject, type Verdict } from '#core/edits/verdict.ts';
@@ -23,6 +23,8 @@ export const DROP_NOT_SUPPORTED = 'This element cannot be placed here.';
 export interface Gestures extends DesignEditor {
   /** Deletes elements. Mounts and services outlive a server if they have a standby. */
   removeVerdict(design: Design, ids: readonly ElementId[], verb?: 'Delete' | 'Cut'): Verdict;
+  /** Moves elements into containers, each as far as a drop allows it, and makes the follow-up changes once for all. */
+  moveAll(moves: readonly Move[]): Edit;
   /** Draws a plain arrow, whatever else a link between the elements would mean. */
   arrowVerdict(design: Design, fromId: ElementId, toId: ElementId): Verdict;
   /** Undefined for a line that only follows from other settings. */
@@ -31,6 +33,13 @@ export interface Gestures extends DesignEditor {
   settle(edit: Edit): Edit;
   /** Fits pasted copies to their originals. */
   fitCopies(copyIds: ReadonlySet<ElementId>): Edit;
+}
+
+interface Move {
+  readonly id: ElementId;
+  readonly containerId: ElementId;
+  /** For the elements that this move adds. */
+  readonly newId: NewId;
 }
 
 interface Parts {
@@ -67,6 +76,13 @@ export function createGestures({ kinds, catalog, isStorage, analyze, nesting }: 
     settle: settling.edit,
     line: (design, ref) => resolveLine(kinds, at(design), ref, settling.edit),
     dropVerdict: (design, payload, targetId) => settling.verdict(at(design).drop(payload, targetId)),
+    moveAll: (moves) =>
+      settling.edit((design) =>
+        moves.reduce((current, { id, containerId, newId }) => {
+          const verdict = at(current).drop({ move: id }, containerId);
+          return verdict.ok ? verdict.edit(current, newId) : current;
+        }, design),
+      ),
     connectVerdict: (design, fromId, toId) =>
       settling.verdict(linkVerdictWithAdvice(kinds, at(design), [fromId, toId])),
     arrowVerdict: (design, fromId, toId) => {

@@ -1,4 +1,3 @@
-import { inSequence, type Edit } from '#core/edits/edit.ts';
 import { buildEdit } from '#core/edits/editBuilder.ts';
 import { containerMembers } from '#core/model/containerMembers.ts';
 import type { Design } from '#core/model/design.ts';
@@ -86,19 +85,17 @@ export function addMissing(engine: EditorEngine, design: Design, matched: Matche
       builder.patch(host, { note });
     }
   });
-  const joins = names.map((name, at): Edit => (current) => {
+  const added = add(design, (type) => newId(type, scope));
+  const joins = names.flatMap((name, at) => {
     const pattern = targets[at] === 'new server' ? hostNamePattern(name) : undefined;
-    const [groupId, ...others] = new Set(
+    const [containerId = '', ...others] = new Set(
       pattern === undefined ? [] : series.get(pattern)?.map(({ id }) => tree.containerOf(id)),
     );
-    const verdict =
-      others.length === 0 &&
-      containerMembers(index).has(groupId ?? '') &&
-      engine.dropVerdict(current, { move: rowKeys[at] ?? '' }, groupId);
-    return verdict && verdict.ok ? verdict.edit(current, (type) => newId(type, `${rows[at]?.line}`)) : current;
+    if (others.length > 0 || !containerMembers(index).has(containerId)) return [];
+    return { id: rowKeys[at] ?? '', containerId, newId: (type: string) => newId(type, `${rows[at]?.line}`) };
   });
   return {
-    design: inSequence([add, ...joins])(design, (type) => newId(type, scope)),
+    design: engine.moveAll(joins)(added, (type) => newId(type, scope)),
     rows: rows.map(({ line, values }) => ({ line, values: values.map((one) => ({ ...one, target: keyOf(one) })) })),
     rowKeys,
   };

@@ -1,4 +1,5 @@
 import { testIds } from '../src/app/ui/testIds.ts';
+import { manyPairs } from './support/examples.ts';
 import { expect, test, type Workbench } from './support/workbench.ts';
 
 async function downtimeOf(workbench: Workbench): Promise<number> {
@@ -105,4 +106,25 @@ test('the connection between two sites is cut, and then a whole site is cut off'
   await page.keyboard.press('Shift+F10');
   await page.getByRole('menuitem', { name: 'Cut off from the network' }).click();
   await expect(events).toContainText('bob fences alice using fence_alice.');
+});
+
+test('a long failure matrix scrolls to its last row, whose failure can be played', async ({ workbench, page }) => {
+  const design = JSON.parse(JSON.stringify(manyPairs(1)));
+  const disk = Object.values(design.elements).find(({ type }) => type === 'disk');
+  for (let at = 0; at < 160; at += 1) {
+    const id = `spare-${at}`;
+    design.elements[id] = { ...disk, id, name: id, order: 1_000 + at, purpose: 'os', device: `/dev/disk/by-id/${id}` };
+  }
+  await workbench.open();
+  await workbench.openDesign(design);
+  await workbench.openTab('Resilience');
+  const matrix = page.getByRole('table', { name: 'Failure matrix' });
+  await matrix.scrollIntoViewIfNeeded();
+  const count = Number(await matrix.getAttribute('aria-rowcount'));
+  expect(count).toBeGreaterThan(160);
+  const last = matrix.locator(`[aria-rowindex="${count}"]`);
+  await expect(last).toHaveCount(0);
+  await matrix.locator('..').evaluate((box) => box.scrollTo(0, box.scrollHeight));
+  await last.getByRole('button').first().click();
+  await expect(page.getByRole('region', { name: /^Scenario/ })).toBeVisible();
 });

@@ -9,6 +9,14 @@ export function runSteps<T>(steps: Steps<T>): T {
   }
 }
 
+/** Reads properties that are computed on first use, one in each step. */
+export function* readInSteps<T extends object>(lazy: T, ...keys: readonly (keyof T)[]): Steps<void> {
+  for (const key of keys) {
+    Reflect.get(lazy, key);
+    yield;
+  }
+}
+
 /** Caches the result for each argument object, held weakly. An abandoned computation leaves nothing in the cache. */
 export function memoizeSteps<K extends object, V extends object>(compute: (key: K) => Steps<V>): (key: K) => Steps<V> {
   const cache = new WeakMap<K, V>();

@@ -5,6 +5,7 @@ import type { Design } from '#core/model/design.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { NO_EVENTS, type ScenarioEvent, type SimulationState } from '#core/model/simulationState.ts';
 import { createSplitter, type Split, type SplitContext } from '#core/model/splitDesign.ts';
+import type { Steps } from '#core/steps.ts';
 import { resolveOffers, type Offers } from '#core/storage/resolveOffers.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import { createSubgroupFinder } from './findSubgroups.ts';
@@ -42,6 +43,15 @@ export interface Analysis extends Structure {
   readonly view: ViewContext;
   /** The same scenario with other values for the placeholders of an imported design. Empty if no value is unknown. */
   readonly variants: readonly Analysis[];
+}
+
+/** Simulates the start of each group in steps. A large design needs that before anything reads its state, or else the page would freeze. */
+export function* startInSteps(analysis: Analysis): Steps<void> {
+  for (const group of analysis.replay(NO_EVENTS).groups) {
+    yield;
+    yield* group.start();
+  }
+  yield;
 }
 
 /** The same arguments give the same analysis object. */

@@ -29,6 +29,8 @@ export function createChecker(
   const designRulesOf = rulesByType(rules.filter(({ scope }) => scope === 'design'));
   const secretRulesOf = rulesByType(rules.filter(({ seesSecrets }) => seesSecrets));
   const checkGroup = memoizeSteps(function* (group: GroupAnalysis): Steps<readonly Finding[]> {
+    yield;
+    yield* group.start();
     for (const rule of rules) if (rule.prepare) yield* rule.prepare(group);
     const { elements, catalog } = group.index;
     const members = elements.filter(({ type }) => !catalog.get(type)?.isShared);
@@ -36,6 +38,7 @@ export function createChecker(
   });
   return memoizeSteps(function* (given: Analysis): Steps<readonly Finding[]> {
     const healthy = asRulesSee(given);
+    yield;
     const whole = contextOf(healthy);
     const parts: (readonly Finding[])[] = [];
     for (const group of healthy.groups) parts.push(yield* checkGroup(group));

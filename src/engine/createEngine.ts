@@ -11,7 +11,7 @@ import { loadDesign } from '#core/model/loadDesign.ts';
 import type { Nesting } from '#core/model/nesting.ts';
 import { settingsOf, styleFields, viewAt } from '#core/model/views.ts';
 import type { Result } from '#core/result.ts';
-import type { Finding } from '#core/rules/rule.ts';
+import { NO_FINDINGS, type Finding } from '#core/rules/rule.ts';
 import type { StorageLayers } from '#core/storage/offer.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
 import { layersHiddenIn } from '#diagram/model/layerPresets.ts';
@@ -38,8 +38,6 @@ import { reveal } from './reveal.ts';
 import { revealEdit, type EditPlace } from './revealEdit.ts';
 
 export type { Analysis };
-
-const NO_FINDINGS: readonly Finding[] = [];
 
 /**
  * The entry point to loading, editing, simulating and drawing a design. It is assembled from the kinds, and shared by the app, the CLI and

@@ -7,6 +7,7 @@ import type { SimulationStep, ScenarioEvent, SimulationState } from '#core/model
 import type { ManagedResource, ResourceManager } from '#core/resources/managedResource.ts';
 import type { EventDescription } from '#core/simulation/behavior.ts';
 import { toStep, type Simulator } from '#core/simulation/simulate.ts';
+import { memoizeSteps, runSteps, type Steps } from '#core/steps.ts';
 import type { PathContext, StorageLayers } from '#core/storage/offer.ts';
 import { resolveOffers, resolvePaths, type Offers } from '#core/storage/resolveOffers.ts';
 import type { Kind, ViewContext } from '#kinds/contract/kind.ts';
@@ -43,6 +44,8 @@ export interface GroupAnalysis extends Structure, ViewContext {
   readonly offers: Offers;
   /** This analysis as the context that the kinds receive. */
   readonly view: ViewContext;
+  /** Simulates the state before any event in steps, so that reading it later takes no time. */
+  start(): Steps<unknown>;
   /** The group after one more event, at position `at` of the scenario. The result is not cached. */
   after(event: ScenarioEvent, at: number): GroupAnalysis;
   /** Like `after`, for an event or an element's failure, but without an event log. Call only `probe` on the result. */
@@ -80,7 +83,7 @@ function simulatorOf(
 }
 
 const startsIn = memoize((context: AnalysisContext) =>
-  memoize((part: Design) => startRun(simulatorOf(context, lazyStructure(context, part)))),
+  memoizeSteps((part: Design) => startRun(simulatorOf(context, lazyStructure(context, part)))),
 );
 
 /**
@@ -94,66 +97,129 @@ export function analyzeGroup(
   defects: readonly Defect[] = NO_DEFECTS,
 ): GroupAnalysis {
   const structure = lazyStructure(context, design);
-  const inState = (
-    run: () => SimulationRun,
-    nextPosition: number,
-    statusLog: readonly SimulationStep[] = [],
-  ): GroupAnalysis => {
-    const losses = new Map<ElementId, GroupAnalysis>();
-    const group: GroupAnalysis = lazyObject<GroupAnalysis>({
-      ...structure,
-      simulation: () => withSteps(run().simulation, statusLog),
-      view: () => group,
-      offers: () => resolveOffers(group.index, context.layers, group.simulation),
-      offerOf: () => (elementId, serverId) => group.offers.offerOf(elementId, serverId),
-      after: () => (event, at) => {
-        // Computed eagerly, so that the result does not keep a chain of earlier states in memory.
-        const next = run().next(event, at, false);
-        const later = inState(() => next, at + 1);
-        const dependencies = describeDependencyChanges(group, later);
-        const logged = [...next.simulation.steps.filter((step) => step.event === at), ...dependencies];
-        const changes = [...dependencies, ...context.describeChanges([group, later], event, logged)];
-        return inState(() => next, at + 1, [...statusLog, ...changes.map((change) => toStep(change, at))]);
-      },
-      probe: () => (cause, at) => {
-        const next = run().next(typeof cause === 'string' ? { type: 'fail', elementId: cause } : cause, at, true);
-        return inState(() => next, at + 1);
-      },
-      withProbeCache: () => () =>
-        inState(
-          once(() => run().withCache()),
-          nextPosition,
-          statusLog,
-        ),
-      without: () => (elementIds) => {
-        const rest = (whole: Design): Design => ({
-          ...whole,
-          elements: Object.fromEntries(Object.entries(whole.elements).filter(([id]) => !elementIds.has(id))),
-        });
-        return analyzeGroup(context, rest(design), parts.map(rest), defects);
-      },
-      afterLossOf: () => (elementId) => {
-        const later = losses.get(elementId) ?? group.after({ type: 'fail', elementId }, nextPosition);
-        losses.set(elementId, later);
-        return later;
-      },
-    });
-    return group;
-  };
-  const start = once(() => {
+  const start = memoizeSteps(function* (): Steps<SimulationRun> {
     const simulator = simulatorOf(context, structure, defects);
-    return parts.length === 0
-      ? startRun(simulator)
-      : joinRuns(
-          simulator,
-          parts.map((part) =>
-            defects.length === 0
-              ? startsIn(context)(part)
-              : startRun(simulatorOf(context, lazyStructure(context, part), defects)),
-          ),
-        );
+    if (parts.length === 0) return yield* startRun(simulator);
+    const runs: SimulationRun[] = [];
+    for (const part of parts) {
+      runs.push(
+        yield* defects.length === 0
+          ? startsIn(context)(part)
+          : startRun(simulatorOf(context, lazyStructure(context, part), defects)),
+      );
+    }
+    return joinRuns(simulator, runs);
   });
-  return inState(start, 0);
+  const without = (elementIds: ReadonlySet<ElementId>): GroupAnalysis => {
+    const rest = (whole: Design): Design => ({
+      ...whole,
+      elements: Object.fromEntries(Object.entries(whole.elements).filter(([id]) => !elementIds.has(id))),
+    });
+    return analyzeGroup(context, rest(design), parts.map(rest), defects);
+  };
+  return new GroupState(
+    { context, structure, start: () => start(design), without },
+    once(() => runSteps(start(design))),
+    0,
+  );
+}
+
+/** What all states of a group share. */
+interface Group extends Pick<GroupAnalysis, 'start' | 'without'> {
+  readonly context: AnalysisContext;
+  readonly structure: ReturnType<typeof lazyStructure>;
+}
+
+/** A class, because a search creates a state for each of thousands of failures. */
+class GroupState implements GroupAnalysis {
+  readonly #group: Group;
+  readonly #run: () => SimulationRun;
+  /** The position of the next event in the scenario. */
+  readonly #next: number;
+  readonly #statusLog: readonly SimulationStep[];
+  #simulation: SimulationState | undefined;
+  #offers: Offers | undefined;
+  #losses: Map<ElementId, GroupAnalysis> | undefined;
+
+  constructor(group: Group, run: () => SimulationRun, next: number, statusLog: readonly SimulationStep[] = []) {
+    this.#group = group;
+    this.#run = run;
+    this.#next = next;
+    this.#statusLog = statusLog;
+  }
+
+  get design(): Design {
+    return this.#group.structure.design();
+  }
+
+  get index(): DesignIndex {
+    return this.#group.structure.index();
+  }
+
+  get paths(): PathContext {
+    return this.#group.structure.paths();
+  }
+
+  get managed(): readonly ManagedResource[] {
+    return this.#group.structure.managed();
+  }
+
+  get managers(): readonly ResourceManager[] {
+    return this.#group.structure.managers();
+  }
+
+  get simulation(): SimulationState {
+    return (this.#simulation ??= withSteps(this.#run().simulation, this.#statusLog));
+  }
+
+  get offers(): Offers {
+    return (this.#offers ??= resolveOffers(this.index, this.#group.context.layers, this.simulation));
+  }
+
+  get view(): ViewContext {
+    return this;
+  }
+
+  readonly offerOf: ViewContext['offerOf'] = (elementId, serverId) => this.offers.offerOf(elementId, serverId);
+
+  readonly afterLossOf = (elementId: ElementId): GroupAnalysis => {
+    const later = this.#losses?.get(elementId) ?? this.after({ type: 'fail', elementId }, this.#next);
+    (this.#losses ??= new Map()).set(elementId, later);
+    return later;
+  };
+
+  start(): Steps<unknown> {
+    return this.#group.start();
+  }
+
+  after(event: ScenarioEvent, at: number): GroupAnalysis {
+    // Computed eagerly, so that the result does not keep a chain of earlier states in memory.
+    const run = this.#run().next(event, at, false);
+    const later = inState(this.#group, run, at);
+    const dependencies = describeDependencyChanges(this, later);
+    const logged = [...run.simulation.steps.filter((step) => step.event === at), ...dependencies];
+    const changes = [...dependencies, ...this.#group.context.describeChanges([this, later], event, logged)];
+    return inState(this.#group, run, at, [...this.#statusLog, ...changes.map((change) => toStep(change, at))]);
+  }
+
+  probe(cause: ElementId | ScenarioEvent, at: number): GroupAnalysis {
+    const event: ScenarioEvent = typeof cause === 'string' ? { type: 'fail', elementId: cause } : cause;
+    return inState(this.#group, this.#run().next(event, at, true), at);
+  }
+
+  withProbeCache(): GroupAnalysis {
+    const run = once(() => this.#run().withCache());
+    return new GroupState(this.#group, run, this.#next, this.#statusLog);
+  }
+
+  without(elementIds: ReadonlySet<ElementId>): GroupAnalysis {
+    return this.#group.without(elementIds);
+  }
+}
+
+/** The state after the event at position `at`. */
+function inState(group: Group, run: SimulationRun, at: number, statusLog?: readonly SimulationStep[]): GroupAnalysis {
+  return new GroupState(group, () => run, at + 1, statusLog);
 }
 
 function withSteps(simulation: SimulationState, added: readonly SimulationStep[]): SimulationState {

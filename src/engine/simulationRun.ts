@@ -2,6 +2,7 @@ import { once } from '#core/lazy.ts';
 import type { ScenarioEvent, SimulationState } from '#core/model/simulationState.ts';
 import { cacheReactions } from '#core/simulation/cacheReactions.ts';
 import { simulateNext, simulateStart, type Simulator } from '#core/simulation/simulate.ts';
+import type { Steps } from '#core/steps.ts';
 import { joinSimulations, type Simulated } from './joinSimulations.ts';
 
 /** A simulated state from which events can continue. */
@@ -12,7 +13,7 @@ export interface SimulationRun extends Simulated {
   withCache(): SimulationRun;
 }
 
-export function startRun(simulator: Simulator): SimulationRun {
+export function* startRun(simulator: Simulator): Steps<SimulationRun> {
   const inState = (simulation: SimulationState, quiet: () => Simulator): SimulationRun => ({
     index: simulator.index,
     managed: simulator.managed,
@@ -25,7 +26,7 @@ export function startRun(simulator: Simulator): SimulationRun {
       ),
   });
   return inState(
-    simulateStart(simulator),
+    yield* simulateStart(simulator),
     once(() => ({ ...simulator, isQuiet: true })),
   );
 }

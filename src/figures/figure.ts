@@ -8,12 +8,14 @@ import type { ElementId } from '#core/model/element.ts';
 import { isSameValue } from '#core/model/isSameValue.ts';
 import type { ScenarioEvent } from '#core/model/simulationState.ts';
 import { deletedNames, eventsIn, settingsOf, styleOf } from '#core/model/views.ts';
-import type { Finding } from '#core/rules/rule.ts';
+import { NO_FINDINGS } from '#core/rules/rule.ts';
 import { describeCaveat } from '#core/simulation/caveat.ts';
+import { readInSteps, runSteps, type Steps } from '#core/steps.ts';
 import type { Diagram } from '#diagram/model/diagram.ts';
 import { patchDiagram } from '#diagram/model/patchDiagram.ts';
 import type { DrawingStyle } from '#diagram/model/theme.ts';
 import type { Engine } from '#engine/addRules.ts';
+import { startInSteps } from '#engine/analysis.ts';
 import type { Analysis, EditorEngine } from '#engine/createEngine.ts';
 import { drawPart, emptyPart } from '#engine/drawPart.ts';
 import { findCaveats } from '#engine/findCaveats.ts';
@@ -52,10 +54,12 @@ export interface FigureOptions {
 export type FigureEngine = Pick<EditorEngine, 'analyze'> &
   Pick<Engine, 'draw'> & { readonly simulate: EditorEngine['analyze'] };
 
-const NO_FINDINGS: readonly Finding[] = [];
-
 /** Builds the figure of a view. */
 export function figureOf(engine: FigureEngine, design: Design, view: View, options: FigureOptions = {}): Figure {
+  return runSteps(buildFigure(engine, design, view, options));
+}
+
+function* buildFigure(engine: FigureEngine, design: Design, view: View, options: FigureOptions): Steps<Figure> {
   const {
     style = styleOf(design, view) ?? 'docs',
     events = eventsIn(design, view.scenario),
@@ -64,11 +68,14 @@ export function figureOf(engine: FigureEngine, design: Design, view: View, optio
   // Without a scenario, a figure shows the design as it is meant, and badges mark its errors.
   const analysis =
     events.length === 0 ? engine.analyze(design, undefined, options.faults) : engine.simulate(design, events);
-  const draw = (state: Analysis, hasBadges: boolean): Diagram => {
+  const draw = function* (state: Analysis, hasBadges: boolean): Steps<Diagram> {
+    yield* startInSteps(state);
     const whole = engine.draw(state, hasBadges ? undefined : NO_FINDINGS, view);
-    return only === undefined ? whole : (drawPart(whole, state.index, only) ?? emptyPart(whole));
+    if (only === undefined) return whole;
+    yield* readInSteps(whole, 'name', 'status', 'boxes', 'cards');
+    return drawPart(whole, state.index, only) ?? emptyPart(whole);
   };
-  const drawn = draw(analysis, options.hasBadges ?? true);
+  const drawn = yield* draw(analysis, options.hasBadges ?? true);
   const isEmpty = only !== undefined && drawn.cards.cards.length + drawn.boxes.length + drawn.groups.length === 0;
   const scenario = describeScenario(events, analysis.index, view.appearance);
   const [lostEvents, lostElements] = [
@@ -94,7 +101,7 @@ export function figureOf(engine: FigureEngine, design: Design, view: View, optio
       title: view.name === undefined ? drawn.title : `${shownTitle(design)}: ${view.name}`,
       notes: [...notes.map((text) => ({ text })), ...drawn.notes],
     }),
-    healthy: events.length === 0 ? undefined : once(() => draw(engine.analyze(design), false)),
+    healthy: events.length === 0 ? undefined : once(() => runSteps(draw(engine.analyze(design), false))),
     scenario,
     scope: only === undefined ? 'whole' : isEmpty ? 'nothing' : 'part',
     warnings: [
@@ -117,11 +124,15 @@ export interface FigureChoice extends Omit<FigureOptions, 'events'> {
 }
 
 /** The figure of a view, in the state of an analysis. */
-export function figureIn(
+export function figureIn(engine: FigureEngine, analysis: Analysis, choice: FigureChoice): Figure {
+  return runSteps(figureInSteps(engine, analysis, choice));
+}
+
+export function figureInSteps(
   engine: FigureEngine,
   { design, events }: Analysis,
   { view = settingsOf(design.view), ...options }: FigureChoice,
-): Figure {
+): Steps<Figure> {
   const isSaved = isSameValue(events, eventsIn(design, view.scenario));
-  return figureOf(engine, design, view, { ...options, events: isSaved ? undefined : events });
+  return buildFigure(engine, design, view, { ...options, events: isSaved ? undefined : events });
 }

@@ -1,5 +1,6 @@
 import { succeed, type Result } from '#core/result.ts';
-import { diagramDot } from '#diagram/dot/diagramDot.ts';
+import { runSteps, type Steps } from '#core/steps.ts';
+import { diagramDotInSteps } from '#diagram/dot/diagramDot.ts';
 import { holdLayout } from '#diagram/drawing/holdLayout.ts';
 import type { AnyLayout } from '#diagram/drawing/makeDrawing.ts';
 import type { DiagramLayout } from '#diagram/drawing/parts.ts';
@@ -13,6 +14,8 @@ import type { Figure } from './figure.ts';
 export interface LayOut {
   arrange(diagram: Diagram): Promise<Result<DiagramLayout, string>>;
   drawDot(dot: string): Promise<Result<GraphvizPicture, string>>;
+  /** Runs the steps before Graphviz. Without it, they run in one go. */
+  readonly run?: <T>(steps: Steps<T>) => Promise<T>;
 }
 
 export interface LaidOutFigure extends Figure {
@@ -27,7 +30,7 @@ export async function layOutFigure(
 ): Promise<Result<LaidOutFigure, string>> {
   const { diagram, style } = figure;
   if (style === 'docs') {
-    const graph = diagramDot(diagram, theme);
+    const graph = await (layOut.run ?? runSteps)(diagramDotInSteps(diagram, theme));
     const picture = await layOut.drawDot(printDot(graph));
     return picture.ok ? succeed({ ...figure, layout: { graph, picture: picture.value } }) : picture;
   }

@@ -33,6 +33,9 @@ import { MAX_WORK } from '../../src/improve/createSearchSpace.ts';
 import { MAX_EDITED } from '../../src/formats/pacemaker/configEditor.ts';
 import { MAX_COMPONENTS } from '../../src/engine/resilience/searchGroup.ts';
 import { MAX_FIXES } from '../../src/core/rules/fixDesign.ts';
+import { LONG_SHEET } from '../../src/app/commands/pendingHosts.ts';
+import { SMALL_DESIGN } from '../../src/app/state/isSmall.ts';
+import { LARGE_DESIGN } from '../../src/app/state/useSteps.ts';
 import { checkedFigures } from './manual.ts';
 
 test('the reference page states the limits that the code enforces', () => {
@@ -95,5 +98,13 @@ test('it states where less is searched', () => {
     MAX_ELEMENTS,
     MAX_WORK,
     MAX_FIXES,
+  ]);
+});
+
+test('it states where the web app works in the background', () => {
+  expect(checkedFigures('reference/limits.md', 'tests/docs/limits.test.ts', 2).flat()).toEqual([
+    SMALL_DESIGN,
+    LARGE_DESIGN,
+    LONG_SHEET,
   ]);
 });

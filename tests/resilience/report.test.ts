@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { printDesign } from '../../src/core/model/printDesign.ts';
 import { simulateStart } from '../../src/core/simulation/simulate.ts';
+import { runSteps } from '#core/steps.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
 import { storageLoss } from '../../src/engine/resilience/dataLoss.ts';
@@ -190,11 +191,13 @@ test('a simulation that does not converge says so', () => {
     placements: new Map([['p', { startedOn: [`server-${(moves += 1) % 2}`], promotedOn: [] }]]),
   });
   const { index } = engine.analyze(engine.newDesign('Test'));
-  const state = simulateStart({
-    index,
-    layers: {},
-    managed: [],
-    behaviors: [{ kindId: 'test', simulation: { decide } }],
-  });
+  const state = runSteps(
+    simulateStart({
+      index,
+      layers: {},
+      managed: [],
+      behaviors: [{ kindId: 'test', simulation: { decide } }],
+    }),
+  );
   expect(state).toMatchObject({ isUnsettled: true, steps: [{ text: 'The simulation did not converge.' }] });
 });

@@ -6,11 +6,14 @@ import { bySiblingOrder } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { EMPTY_GRID, idsIn, joinGrids, mapGrid } from '#core/model/grid.ts';
 import { groupBy } from '#core/model/groupBy.ts';
+import { succeed, type Result } from '#core/result.ts';
+import { startInSteps } from '#engine/analysis.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { isSmall } from '../state/isSmall.ts';
 import type { WantedPaste } from '../state/jobs/planPaste.ts';
 import { runJob } from '../state/jobs/runJob.ts';
 import { shareElements } from '../state/jobs/shareElements.ts';
+import { inSlices } from '../state/runInSlices.ts';
 import { selectedElements } from '../state/selection.ts';
 import { openDialog } from '../state/shellState.ts';
 import { patchShownView, shownView } from '../state/shownView.ts';
@@ -52,10 +55,17 @@ function copyInWorker(wanted: WantedPaste, chosen: readonly ElementBase[]): void
   const { design } = wanted;
   waitFor(
     'part' in wanted ? 'Pasting' : 'Duplicating',
-    (options) => runJob('planPaste', wanted, options),
-    (plan) => {
+    async (options): Promise<Result<Verdict, string>> => {
+      const plan = await runJob('planPaste', wanted, options);
+      if (!plan.ok) return plan;
+      if (!plan.value.ok) return succeed(plan.value);
+      const after = shareElements(design, plan.value.after);
+      await inSlices(startInSteps(engine.analyze(after)));
+      return succeed({ ...plan.value, edit: () => after });
+    },
+    (verdict) => {
       if (currentDesign() !== design) notify('Nothing was added, because the design has changed meanwhile.', 'bad');
-      else takeCopies(plan.ok ? { ...plan, edit: () => shareElements(design, plan.after) } : plan, chosen);
+      else takeCopies(verdict, chosen);
     },
   );
 }

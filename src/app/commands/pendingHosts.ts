@@ -9,7 +9,7 @@ import { createStore } from '../ui/createStore.ts';
 import { startOver } from './startFrom.ts';
 
 /** A sheet with more lines than this is planned in a worker, and always waits until the user applies it. */
-const LONG_SHEET = 30;
+export const LONG_SHEET = 30;
 
 const NONE: PendingChanges = { entry: [], choices: new Map(), idStem: '' };
 

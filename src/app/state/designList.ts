@@ -96,8 +96,9 @@ export async function openSaved(id: string): Promise<void> {
  */
 export async function openIdenticalDesign(design: Design): Promise<boolean> {
   try {
+    const all = await readDesigns();
     const text = printDesign(design);
-    const alike = (await readDesigns()).find((saved) => saved.text === text);
+    const alike = all.find((saved) => saved.text === text);
     if (!alike || (await isEditedElsewhere(alike.id))) return false;
     await openSaved(alike.id);
     return useEditor.getState().designId === alike.id;

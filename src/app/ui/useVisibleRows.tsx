@@ -1,9 +1,7 @@
 import { observeElementRect, useVirtualizer } from '@tanstack/react-virtual';
 import type { RefObject } from 'react';
-import { rowsToRender } from '../../ui/VirtualRows.tsx';
+import { rowsToRender } from './VirtualRows.tsx';
 
-/** Tables with up to this many rows are rendered in full. */
-const FULL_UP_TO = 40;
 const ROW_HEIGHT = 36;
 const OVERSCAN = 6;
 
@@ -15,13 +13,14 @@ export interface VisibleRows {
   readonly measure: ((row: Element | null) => void) | undefined;
 }
 
-/** The rows of a long table that are in view or near a pinned row. */
+/** The rows of a long table that are in view or near a pinned row. A table of up to `fullUpTo` rows is rendered in full. */
 export function useVisibleRows(
   scroller: RefObject<HTMLElement | null>,
   count: number,
-  pinned: readonly number[],
+  fullUpTo: number,
+  pinned: readonly number[] = [],
 ): VisibleRows {
-  const enabled = count > FULL_UP_TO;
+  const enabled = count > fullUpTo;
   // The build does not use React Compiler.
   // eslint-disable-next-line react/incompatible-library
   const virtualizer = useVirtualizer({
@@ -45,4 +44,9 @@ export function useVisibleRows(
     gapBelow: virtualizer.getTotalSize() - (items.at(-1)?.end ?? 0),
     measure: virtualizer.measureElement,
   };
+}
+
+/** Takes the place of rows that are out of view. */
+export function Gap({ height }: { readonly height: number }) {
+  return height > 0 && <tr aria-hidden="true" style={{ height }} />;
 }

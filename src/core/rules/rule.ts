@@ -157,3 +157,6 @@ export interface Finding {
   /** The author's reason, if the finding is waived. Waived findings block nothing. */
   readonly waived?: string;
 }
+
+/** One object, because diagrams are cached by their findings. */
+export const NO_FINDINGS: readonly Finding[] = [];

@@ -9,6 +9,7 @@ import {
 } from '../model/simulationState.ts';
 import { stripBidiControls } from '../model/stripBidiControls.ts';
 import type { ManagedResource } from '../resources/managedResource.ts';
+import { runSteps, type Steps } from '../steps.ts';
 import type { StorageLayers } from '../storage/offer.ts';
 import { resolveOffers, type Offers } from '../storage/resolveOffers.ts';
 import type { EventDescription, Reaction, SimulationBehavior, SimulationContext } from './behavior.ts';
@@ -27,7 +28,7 @@ export interface Simulator {
 }
 
 /** The state of a deployment that has started, before any event. */
-export function simulateStart(engine: Simulator): SimulationState {
+export function simulateStart(engine: Simulator): Steps<SimulationState> {
   return advance(engine, initialState(engine.effects ?? NO_EFFECTS), undefined, -1);
 }
 
@@ -44,7 +45,7 @@ export function simulateNext(
   event: ScenarioEvent,
   at: number,
 ): SimulationState {
-  return advance(engine, applyEvent(simulation, event), event, at);
+  return runSteps(advance(engine, applyEvent(simulation, event), event, at));
 }
 
 /** Records an event in `broken`, `fenced`, `revoked` and `isolations`, without its consequences. */
@@ -65,17 +66,18 @@ export function applyEvent(simulation: SimulationState, event: ScenarioEvent): S
   return { ...simulation, broken, fenced, ...(revoked.size < simulation.revoked.size && { revoked }) };
 }
 
-function advance(
+function* advance(
   engine: Simulator,
   before: SimulationState,
   event: ScenarioEvent | undefined,
   at: number,
-): SimulationState {
+): Steps<SimulationState> {
   const now = { event, at };
   let simulation = ask(engine, 'react', spread(engine, before), now);
   // Each round fences a server or moves a resource. A manager that never converges is a bug; the limit keeps it from hanging the
   // page.
   for (let round = 0; round < engine.index.elements.length + MAX_MOVES; round += 1) {
+    yield;
     const { next, fence } = decide(engine, simulation, event, at);
     const fresh = fence.filter((id) => !simulation.failed.has(id));
     if (fresh.length > 0) {

@@ -1,5 +1,6 @@
 import { baseOf } from '#core/model/look.ts';
 import { groupBy } from '#core/model/groupBy.ts';
+import { readInSteps, runSteps, type Steps } from '#core/steps.ts';
 import type { DotAst, DotAttributes, DotDefaults, DotStatement } from '#formats/dot/dotAst.ts';
 import { dotText } from '#formats/dot/dotText.ts';
 import type { Diagram } from '../model/diagram.ts';
@@ -36,11 +37,19 @@ interface Writer {
  * frames, which every Graphviz since 2.42 draws correctly.
  */
 export function diagramDot(diagram: Diagram, theme: DrawingTheme = 'light'): DotAst {
+  return runSteps(diagramDotInSteps(diagram, theme));
+}
+
+export function* diagramDotInSteps(diagram: Diagram, theme: DrawingTheme): Steps<DotAst> {
+  yield* readInSteps(diagram, 'name', 'status', 'boxes');
   const [picture, pen] = [pictureOf(diagram), dotLook(diagram, theme)];
+  yield;
   const names = readableNames(picture);
   const outline = outlineOf(picture, names);
+  yield;
   const sizes = estimateSizes(outline, pen);
   const plan = planDot(outline, diagram, names, sizes.lengthOf);
+  yield;
   const nodes = [...plan.hubs.nodes, ...outline.nodes];
   const writer: Writer = {
     pen,

@@ -3,11 +3,12 @@ import type { Design } from '#core/model/design.ts';
 import { succeed } from '#core/result.ts';
 import { printImage } from '#diagram/image/printImage.ts';
 import { engine } from '#engine/engine.ts';
-import { figureIn } from '#figures/figure.ts';
+import { figureInSteps } from '#figures/figure.ts';
 import { layOutInAnyStyle } from '#figures/layOutFigure.ts';
 import { downloadStem } from '#platform/downloadName.ts';
 import { downloadFile } from '#platform/files.ts';
 import { withoutSecrets } from '#secrets/designSecrets.ts';
+import { inSlices } from '../../state/runInSlices.ts';
 import { notify } from '../../state/store.ts';
 import { pngOf } from '../diagram/pngOf.ts';
 import { layOutInWorker } from '../diagram/svgOf.ts';
@@ -48,7 +49,8 @@ async function packAndDownload(
 ): Promise<void> {
   const name = `${downloadStem(design.title)}.zip`;
   const analysis = engine.analyze(withoutSecrets(design, engine.catalog));
-  const laidOut = await layOutInAnyStyle(figureIn(engine, analysis, { style: 'docs' }), layOutInWorker());
+  const figure = await inSlices(figureInSteps(engine, analysis, { style: 'docs' }));
+  const laidOut = await layOutInAnyStyle(figure, layOutInWorker());
   const svg = laidOut.ok
     ? succeed(printImage(laidOut.value.layout, laidOut.value.diagram, { style: laidOut.value.style, theme: 'light' }))
     : laidOut;

@@ -4,11 +4,11 @@ import { printImage, type ImageExtras, type SvgImage } from '#diagram/image/prin
 import type { DiagramAppearance, DrawingTheme } from '#diagram/model/theme.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/engine.ts';
-import { figureIn, type Figure, type FigureChoice } from '#figures/figure.ts';
+import { figureInSteps, type Figure, type FigureChoice } from '#figures/figure.ts';
 import { layOutFigure, type LaidOutFigure, type LayOut } from '#figures/layOutFigure.ts';
 import { layoutService } from '#platform/layout/layoutService.ts';
 import { needsWorker } from '#diagram/layout/layOutGraph.ts';
-import { nextTask } from '../../state/runInSlices.ts';
+import { inSlices, nextTask } from '../../state/runInSlices.ts';
 
 const SUPERSEDED = 'Rendering was superseded by a newer diagram.';
 
@@ -21,8 +21,7 @@ export async function svgOf(
   options: ImageOptions,
   asker?: string,
 ): Promise<Result<SvgImage, string>> {
-  await nextTask();
-  const figure = figureIn(engine, analysis, options);
+  const figure = await inSlices(figureInSteps(engine, analysis, options));
   if (figure.scope === 'nothing') return fail('None of the selected elements is shown in the diagram.');
   const laidOut = await layOut(figure, options.theme, asker);
   if (!laidOut.ok) return laidOut;
@@ -44,6 +43,7 @@ export async function layOut(
 /** Runs Graphviz in the worker. A newer request from the same `asker` cancels an older one. */
 export function layOutInWorker(asker?: string): LayOut {
   return {
+    run: inSlices,
     arrange: async (diagram) => {
       const parts = partsOf(diagram);
       const ranked = await layoutService.rank(dotsFor(parts), asker);
@@ -53,6 +53,7 @@ export function layOutInWorker(asker?: string): LayOut {
     },
     drawDot: async (dot) => {
       const picture = await layoutService.draw(dot, asker);
+      await nextTask();
       return picture.ok ? picture : fail(picture.error ?? SUPERSEDED);
     },
   };

@@ -1,6 +1,7 @@
 import { useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import type { Design, View } from '#core/model/design.ts';
 import type { Result } from '#core/result.ts';
+import { readInSteps, type Steps } from '#core/steps.ts';
 import { dotsFor } from '#diagram/drawing/parts.ts';
 import type { Rankings } from '#diagram/layout/layout.ts';
 import { needsWorker } from '#diagram/layout/layOutGraph.ts';
@@ -8,11 +9,13 @@ import type { DiagramAppearance } from '#diagram/model/theme.ts';
 import { drawTiles, type LaidOutTiles } from '#diagram/tiles/drawTiles.ts';
 import type { TiledDrawing } from '#diagram/tiles/tiledDrawing.ts';
 import { tilesOf, type Tile } from '#diagram/tiles/tilesOf.ts';
+import { startInSteps } from '#engine/analysis.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { layoutService, saveLayouts } from '#platform/layout/layoutService.ts';
 import { isTypingEdit } from '../../state/afterTyping.ts';
 import { useFindings } from '../../state/findings/checkedAnalysis.ts';
+import { budgetFor, useSteps } from '../../state/useSteps.ts';
 
 /** The diagram of the design on the screen. */
 export interface LiveDrawing {
@@ -41,6 +44,18 @@ interface Answer {
 /** Layouts are saved when the diagram has been unchanged for this many milliseconds. */
 const SAVE_DELAY = 300;
 
+/** An edit of one cluster in a large design is drawn within this many milliseconds, and so in the same frame. */
+const BUDGET_MS = 50;
+
+const NO_TILES: readonly Tile[] = [];
+
+function* cutIntoTiles({ analysis, view }: Wanted): Steps<Omit<LaidOutTiles, 'rankings'>> {
+  yield* startInSteps(analysis);
+  const diagram = engine.drawSections(analysis, view);
+  for (const section of diagram.sections) yield* readInSteps(section.diagram, 'cards');
+  return { diagram, tiles: tilesOf(diagram) };
+}
+
 /** Arranges a view, unless it is undefined. While a worker computes the layout, it gives the old drawing. */
 export function useArrangedDrawing(
   wanted: Wanted | undefined,
@@ -48,9 +63,10 @@ export function useArrangedDrawing(
   savesLayouts: boolean,
 ): LiveDrawing {
   const [last, setLast] = useState<LaidOutTiles & { readonly design: Design }>();
-  const diagram = wanted && engine.drawSections(wanted.analysis, wanted.view);
+  const start = useMemo(() => wanted && (() => cutIntoTiles(wanted)), [wanted]);
+  const { value, isBehind } = useSteps(start, wanted ? budgetFor(wanted.analysis.design, BUDGET_MS) : 0);
+  const { diagram, tiles = NO_TILES } = (!isBehind && value) || {};
   const findings = useFindings();
-  const tiles = useMemo(() => (diagram ? tilesOf(diagram) : []), [diagram]);
   const dots = useMemo(() => dotsFor(tiles), [tiles]);
   const [answer, setAnswer] = useState<Answer>();
 

@@ -1,17 +1,12 @@
-import { useEffect, useMemo, useState } from 'react';
-import { runSteps } from '#core/steps.ts';
+import { useMemo } from 'react';
 import type { DiagramAppearance } from '#diagram/model/theme.ts';
 import { graphvizTiles } from '#diagram/tiles/graphvizTiles.ts';
 import { withRenames } from '#diagram/tiles/withRenames.ts';
 import { useFindings } from '../../state/findings/checkedAnalysis.ts';
-import { nextTask, runInSlices } from '../../state/runInSlices.ts';
 import { useShownView } from '../../state/shownView.ts';
 import { useArrangedDrawing, type LiveDrawing, type Wanted } from './useArrangedDrawing.ts';
-import { useGraphviz, writeDotSource, type DotSource } from './useGraphviz.ts';
+import { useDotSource, useGraphviz } from './useGraphviz.ts';
 import { useTypedNames } from './useTypedNames.ts';
-
-/** The DOT of more elements than this takes several frames to write, so it is written in steps, after the page has updated. */
-const LARGE_DESIGN = 200;
 
 /**
  * Draws the view on the screen whenever it changes. `savesLayouts` stores the layouts for the next page load. `isDraft` is true while a typed name
@@ -37,23 +32,9 @@ export function useDrawing(
 }
 
 function useGraphvizDrawing(wanted: Wanted | undefined, { theme }: DiagramAppearance): LiveDrawing {
-  const isSlow = wanted !== undefined && wanted.analysis.index.elements.length > LARGE_DESIGN;
-  const atOnce = useMemo(
-    () => (wanted && !isSlow ? runSteps(writeDotSource(wanted.analysis, wanted.view, theme)) : undefined),
-    [wanted, isSlow, theme],
-  );
-  const [late, setLate] = useState<{ readonly wanted: Wanted; readonly theme: string; readonly source: DotSource }>();
-  useEffect(() => {
-    if (!isSlow) return undefined;
-    const controller = new AbortController();
-    const steps = writeDotSource(wanted.analysis, wanted.view, theme);
-    void nextTask().then(() => runInSlices(steps, controller.signal, (source) => setLate({ wanted, theme, source })));
-    return () => controller.abort();
-  }, [wanted, isSlow, theme]);
-  if (late && !isSlow) setLate(undefined);
+  const { value: source, isBehind } = useDotSource(wanted?.analysis, wanted?.view, theme);
   // The earlier source stays meanwhile, so that an edit that leaves the DOT as it is does not restart its layout.
-  const { drawn, isStale, problem, retry } = useGraphviz(atOnce ?? late?.source, isSlow);
-  const isBehind = isSlow && (late?.wanted !== wanted || late.theme !== theme);
+  const { drawn, isStale, problem, retry } = useGraphviz(source, isBehind);
   const findings = useFindings();
   const drawing = useMemo(() => drawn && graphvizTiles(drawn, findings, theme), [drawn, findings, theme]);
   return { drawing, design: drawn?.index.design, isStale: isStale || isBehind, problem, retry };

@@ -2,16 +2,17 @@ import { useCallback, useEffect, useId, useMemo, useState } from 'react';
 import type { View } from '#core/model/design.ts';
 import { succeed, type Result } from '#core/result.ts';
 import type { Steps } from '#core/steps.ts';
-import { diagramDot } from '#diagram/dot/diagramDot.ts';
+import { diagramDotInSteps } from '#diagram/dot/diagramDot.ts';
 import type { GraphvizPicture } from '#diagram/drawing/readGraphviz.ts';
 import type { DrawingTheme } from '#diagram/model/theme.ts';
 import type { DrawnDot } from '#diagram/tiles/graphvizTiles.ts';
 import type { Analysis } from '#engine/createEngine.ts';
 import { engine } from '#engine/editorEngine.ts';
-import { figureIn, type FigureEngine } from '#figures/figure.ts';
+import { figureInSteps, type FigureEngine } from '#figures/figure.ts';
 import type { DotAst } from '#formats/dot/dotAst.ts';
 import { printDot } from '#formats/dot/printDot.ts';
 import { layoutService } from '#platform/layout/layoutService.ts';
+import { budgetFor, useSteps, type LiveSteps } from '../../state/useSteps.ts';
 
 /** The DOT of a view, as it is exported. */
 export interface DotSource extends Omit<DrawnDot, 'layout'> {
@@ -19,16 +20,28 @@ export interface DotSource extends Omit<DrawnDot, 'layout'> {
   readonly text: string;
 }
 
-export function* writeDotSource(analysis: Analysis, view: View, theme: DrawingTheme): Steps<DotSource> {
+/** The DOT of a view. That of a large design is written after the page has updated. */
+export function useDotSource(
+  analysis: Analysis | undefined,
+  view: View | undefined,
+  theme: DrawingTheme,
+): LiveSteps<DotSource> {
+  const start = useMemo(
+    () => analysis && view && (() => writeDotSource(analysis, view, theme)),
+    [analysis, view, theme],
+  );
+  return useSteps(start, analysis ? budgetFor(analysis.design) : 0);
+}
+
+function* writeDotSource(analysis: Analysis, view: View, theme: DrawingTheme): Steps<DotSource> {
   // DOT shows no findings, so it does not wait for the rules.
   const withoutRules: FigureEngine = {
     analyze: engine.analyze,
     simulate: (_design, events = []) => analysis.replay(events),
     draw: (state, findings = [], own) => engine.draw(state, findings, own),
   };
-  const { diagram } = figureIn(withoutRules, analysis, { view, style: 'docs', hasBadges: false });
-  yield;
-  const graph = diagramDot(diagram, theme);
+  const { diagram } = yield* figureInSteps(withoutRules, analysis, { view, style: 'docs', hasBadges: false });
+  const graph = yield* diagramDotInSteps(diagram, theme);
   yield;
   return { diagram, index: analysis.index, graph, text: printDot(graph) };
 }

@@ -1,6 +1,5 @@
 import { Copy, Download, FileCode2 } from 'lucide-react';
 import { useMemo } from 'react';
-import { runSteps } from '#core/steps.ts';
 import type { View } from '#core/model/design.ts';
 import { viewAt } from '#core/model/views.ts';
 import type { DrawingTheme } from '#diagram/model/theme.ts';
@@ -18,7 +17,7 @@ import { Button } from '../../ui/Button.tsx';
 import { EmptyPanel } from '../../ui/EmptyPanel.tsx';
 import { Skeleton } from '../../ui/Skeleton.tsx';
 import { useWide } from '../../ui/useWide.ts';
-import { writeDotSource } from '../diagram/useGraphviz.ts';
+import { useDotSource } from '../diagram/useGraphviz.ts';
 import { useDiagramOptions } from './diagramOptions.ts';
 import { dotOf, useDot } from './dotOf.ts';
 import { DotPreview } from './DotPreview.tsx';
@@ -71,10 +70,12 @@ interface SourceProps {
 
 /** The DOT of the Graphviz style, and its picture unless the diagram shows that already. */
 function EditableDot({ analysis, view, theme }: SourceProps) {
-  const source = useMemo(() => runSteps(writeDotSource(analysis, view, theme)), [analysis, view, theme]);
+  const { value: source } = useDotSource(analysis, view, theme);
   const isGraphviz = useDiagramStyle(({ style }) => style === 'docs');
   const isMaximized = useShell(({ drawer }) => drawer === 'maximized');
-  if (useWide() && isGraphviz && !isMaximized) return <DotText source={source} />;
+  const isWide = useWide();
+  if (!source) return <Skeleton label="Writing the DOT" />;
+  if (isWide && isGraphviz && !isMaximized) return <DotText source={source} />;
   return (
     <div className="grid min-h-0 flex-1 grid-rows-2 @lg:grid-cols-2 @lg:grid-rows-1">
       <DotText source={source} />

@@ -2,13 +2,15 @@ import { zipBundle } from '#bundle/zipBundle.ts';
 import { slugOf } from '#core/model/slug.ts';
 import { viewName, viewsOf } from '#core/model/views.ts';
 import { succeed } from '#core/result.ts';
-import { printDiagramDot } from '#diagram/dot/printDiagramDot.ts';
+import { diagramDotInSteps } from '#diagram/dot/diagramDot.ts';
 import { printImage, printPlacedDot, type ImageExtras } from '#diagram/image/printImage.ts';
 import { engine } from '#engine/engine.ts';
 import { printFigures } from '#figures/printFigures.ts';
+import { printDot } from '#formats/dot/printDot.ts';
 import { downloadStem } from '#platform/downloadName.ts';
 import { downloadFile } from '#platform/files.ts';
 import type { CallOptions } from '#platform/workers/workerCall.ts';
+import { inSlices } from '../../state/runInSlices.ts';
 import { currentDesign, notify } from '../../state/store.ts';
 import { waitFor } from '../../state/waitFor.ts';
 import { layOut } from '../diagram/svgOf.ts';
@@ -32,7 +34,8 @@ export function downloadFigures(extras: Pick<ImageExtras, 'background' | 'hasTit
         signal.throwIfAborted();
         onProgress((printed += 1) / (2 * viewsOf(design).length));
         const look = { style: figure.style, theme };
-        if (format === 'dot' && figure.style === 'docs') return succeed(printDiagramDot(figure.diagram, theme));
+        if (format === 'dot' && figure.style === 'docs')
+          return succeed(printDot(await inSlices(diagramDotInSteps(figure.diagram, theme))));
         const laidOut = await layOut(figure, theme);
         if (!laidOut.ok) return laidOut;
         for (const warning of laidOut.value.warnings) warnings.add(`${viewName(figure.view)}: ${warning}`);

@@ -1,8 +1,10 @@
 import { Fragment, useRef, type ReactNode } from 'react';
 import type { HostTable, TableCell } from '#hosts/hostTable.ts';
 import { ROW_TITLE_COLUMN } from '#hosts/printHostTable.ts';
+import { Gap, useVisibleRows } from '../../ui/useVisibleRows.tsx';
 import { useFocusedRow } from './cellFocus.ts';
-import { useVisibleRows } from './useVisibleRows.ts';
+
+const FULL_UP_TO = 40;
 
 /** The rows and columns of the host table. The headers stay in view while it scrolls. */
 export function HostGrid({
@@ -19,7 +21,10 @@ export function HostGrid({
   readonly renderCell: (cell: TableCell) => ReactNode;
 }) {
   const scroller = useRef<HTMLDivElement>(null);
-  const { rows, gapBelow, measure } = useVisibleRows(scroller, table.rows.length, [initialRow, useFocusedRow()]);
+  const { rows, gapBelow, measure } = useVisibleRows(scroller, table.rows.length, FULL_UP_TO, [
+    initialRow,
+    useFocusedRow(),
+  ]);
   return (
     <div
       ref={scroller}
@@ -78,9 +83,4 @@ export function HostGrid({
       </table>
     </div>
   );
-}
-
-/** Takes the place of rows that are out of view. */
-function Gap({ height }: { readonly height: number }) {
-  return height > 0 && <tr aria-hidden="true" style={{ height }} />;
 }

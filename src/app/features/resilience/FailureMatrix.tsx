@@ -1,12 +1,15 @@
-import type { ServiceResilience } from '#core/resilience/report.ts';
+import { Fragment, useRef } from 'react';
+import type { ServiceResilience, SingleFailure } from '#core/resilience/report.ts';
 import { STATUS_LABELS } from '#core/resilience/serviceStatus.ts';
 import { formatCutSet, formatOutcome, type NameOf } from '#formats/resilience/figures.ts';
 import { Button } from '../../ui/Button.tsx';
 import { STATUS_TONES } from '../../ui/statusTones.ts';
+import { Gap, useVisibleRows } from '../../ui/useVisibleRows.tsx';
 import { VirtualRows } from '../../ui/VirtualRows.tsx';
 import type { Scenario } from './ScenarioPlayer.tsx';
 
 const MAX_COLUMNS = 12;
+const FULL_UP_TO = 100;
 
 interface Props {
   readonly service: ServiceResilience;
@@ -24,16 +27,18 @@ export function FailureMatrix({
   const own = services.filter(({ group }) => group === service.group);
   const columns =
     own.length <= MAX_COLUMNS ? own : [service, ...own.filter((other) => other !== service)].slice(0, MAX_COLUMNS);
+  const scroller = useRef<HTMLDivElement>(null);
+  const { rows, gapBelow, measure } = useVisibleRows(scroller, service.failures.length, FULL_UP_TO);
   return (
     <>
       <h2>Effect of each single failure</h2>
       {own.length > columns.length && (
         <p className="text-xs text-muted">{`${columns.length} of ${own.length} services, starting with the selected one.`}</p>
       )}
-      <div className="overflow-x-auto">
-        <table aria-label="Failure matrix" className="text-xs">
-          <thead>
-            <tr>
+      <div ref={scroller} className={measure ? 'max-h-[60vh] overflow-auto' : 'overflow-x-auto'}>
+        <table aria-label="Failure matrix" aria-rowcount={service.failures.length + 1} className="text-xs">
+          <thead className="sticky top-0 bg-surface">
+            <tr aria-rowindex={1}>
               <th scope="col">Failure</th>
               {columns.map(({ id, name }) => (
                 <th key={id} scope="col">
@@ -43,28 +48,35 @@ export function FailureMatrix({
             </tr>
           </thead>
           <tbody>
-            {service.failures.map(({ elementId }, row) => (
-              <tr key={elementId}>
-                <th scope="row">{nameOf(elementId)}</th>
-                {columns.map(({ id, name, failures }) => {
-                  const failure = failures[row];
-                  return (
-                    <td key={id} className="pr-1!">
-                      {failure && (
-                        <button
-                          type="button"
-                          aria-label={`${name} if ${nameOf(elementId)} fails: ${formatOutcome(failure)}`}
-                          className={`min-h-6 w-full rounded px-1.5 text-left hover:underline ${STATUS_TONES[failure.status]}`}
-                          onClick={() => onPlay({ serviceId: id, elementIds: [elementId] })}
-                        >
-                          {formatOutcome(failure)}
-                        </button>
-                      )}
-                    </td>
-                  );
-                })}
-              </tr>
-            ))}
+            {rows.map(({ index: row, gap }) => {
+              const { elementId } = service.failures[row] as SingleFailure;
+              return (
+                <Fragment key={elementId}>
+                  <Gap height={gap} />
+                  <tr ref={measure} data-index={row} aria-rowindex={row + 2}>
+                    <th scope="row">{nameOf(elementId)}</th>
+                    {columns.map(({ id, name, failures }) => {
+                      const failure = failures[row];
+                      return (
+                        <td key={id} className="pr-1!">
+                          {failure && (
+                            <button
+                              type="button"
+                              aria-label={`${name} if ${nameOf(elementId)} fails: ${formatOutcome(failure)}`}
+                              className={`min-h-6 w-full rounded px-1.5 text-left hover:underline ${STATUS_TONES[failure.status]}`}
+                              onClick={() => onPlay({ serviceId: id, elementIds: [elementId] })}
+                            >
+                              {formatOutcome(failure)}
+                            </button>
+                          )}
+                        </td>
+                      );
+                    })}
+                  </tr>
+                </Fragment>
+              );
+            })}
+            <Gap height={gapBelow} />
           </tbody>
         </table>
       </div>
@@ -79,7 +91,7 @@ export function CutSetList({ service, nameOf, onPlay }: Props) {
     <>
       <h2>{`Combinations that take ${service.name} down`}</h2>
       {cutSets.length === 0 && <p>None was found.</p>}
-      <VirtualRows keys={cutSets.map(({ elementIds }) => elementIds.join(' '))} rowHeight={26} fullUpTo={100}>
+      <VirtualRows keys={cutSets.map(({ elementIds }) => elementIds.join(' '))} rowHeight={26} fullUpTo={FULL_UP_TO}>
         {(at) => {
           const cutSet = cutSets[at];
           return (

@@ -1,17 +1,23 @@
-import { useMemo } from 'react';
+import { useCallback } from 'react';
 import type { Design } from '#core/model/design.ts';
+import { readInSteps, type Steps } from '#core/steps.ts';
+import { startInSteps } from '#engine/analysis.ts';
 import { engine } from '#engine/editorEngine.ts';
+import { budgetFor, useSteps } from '../../state/useSteps.ts';
 import { Arrow, Disk, Server } from '../../ui/schematic.tsx';
-import { MACHINE_WIDTH, layoutThumbnail, type ThumbnailMachine } from './layoutThumbnail.ts';
+import { MACHINE_WIDTH, layoutThumbnail, type ThumbnailLayout, type ThumbnailMachine } from './layoutThumbnail.ts';
 
 const HALF = MACHINE_WIDTH / 2;
 const MARGIN = 10;
 /** The minimum size matches a template's thumbnail, so that servers have the same scale in both. */
 const LEAST = { width: 140, height: 70 };
+const BLANK: ThumbnailLayout = { ...LEAST, machines: [], copies: [], uses: [] };
 
 /** A thumbnail of a design in the style of the templates: its machines, their data, and which machines may write to the data. */
 export function DesignThumbnail({ design }: { readonly design: Design }) {
-  const thumbnail = useMemo(() => layoutThumbnail(engine.drawThumbnail(design)), [design]);
+  const start = useCallback(() => thumbnailOf(design), [design]);
+  const { value, isBehind } = useSteps(start, budgetFor(design));
+  const thumbnail = (!isBehind && value) || BLANK;
   const { machines, copies, uses } = thumbnail;
   const byId = new Map(machines.map((machine) => [machine.id, machine]));
   const diskPlaces = new Map(machines.flatMap(({ x, disks }) => disks.map(({ id, y }) => [id, { x: x + HALF, y }])));
@@ -45,6 +51,13 @@ export function DesignThumbnail({ design }: { readonly design: Design }) {
       })}
     </svg>
   );
+}
+
+function* thumbnailOf(design: Design): Steps<ThumbnailLayout> {
+  yield* startInSteps(engine.analyze(design));
+  const diagram = engine.drawThumbnail(design);
+  yield* readInSteps(diagram, 'name', 'status', 'boxes');
+  return layoutThumbnail(diagram);
 }
 
 /** A line from the bottom of one box to the top of the other, or between their middles if they are side by side. */

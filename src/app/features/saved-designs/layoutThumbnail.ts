@@ -1,3 +1,4 @@
+import { memoizeText } from '#core/lazy.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { Diagram, DrawnArrow } from '#diagram/model/diagram.ts';
 import { diagramTree } from '#diagram/model/diagramTree.ts';
@@ -27,6 +28,8 @@ export const MACHINE_WIDTH = 40;
 const DISK_PITCH = 28;
 const MAX_DISKS = 4;
 const MAX_IN_ROW = 8;
+/** For the storage servers, and for the other machines. More would be too small to recognize. */
+const MAX_MACHINES = 3 * MAX_IN_ROW;
 const ROW_GAP = 26;
 
 /** Reduces the diagram of a design to what is recognizable in a thumbnail. */
@@ -35,14 +38,14 @@ export function layoutThumbnail({ groups, boxes, arrows, status }: Diagram): Thu
     .filter(({ shape }) => ['server', 'array', 'filer'].includes(shape))
     .map((one) => one.elementId);
   const ownerOf = new Map(boxes.map(({ elementId, parentId }) => [elementId, parentId]));
-  const machineOf = (id: ElementId): ElementId | undefined =>
-    [id, ownerOf.get(id)].find((one) => one !== undefined && machineIds.includes(one));
+  const isMachine = new Set<ElementId | undefined>(machineIds);
+  const machineOf = (id: ElementId): ElementId | undefined => [id, ownerOf.get(id)].find((one) => isMachine.has(one));
   // A volume, or its pool, stands for the servers of the pool.
   const { pathOf } = diagramTree({ groups, boxes });
-  const inPool = (id: ElementId): ElementId[] => {
+  const inPool = memoizeText((id): ElementId[] => {
     const pool = groups.find(({ elementId, shape }) => shape === 'pool' && [id, ownerOf.get(id)].includes(elementId));
     return pool ? machineIds.filter((one) => pathOf(one).includes(pool.elementId)) : [id];
-  };
+  });
   const uses = usesBetween(
     arrows.flatMap((arrow) =>
       pathOf(arrow.from).includes(ownerOf.get(arrow.to) ?? arrow.to)
@@ -53,7 +56,7 @@ export function layoutThumbnail({ groups, boxes, arrows, status }: Diagram): Thu
   );
   const serving = new Set(uses.map(({ toId }) => toId));
   const rows = [machineIds.filter((id) => !serving.has(id)), machineIds.filter((id) => serving.has(id))].flatMap(
-    inRows,
+    (ids) => inRows(ids.slice(0, MAX_MACHINES)),
   );
   const width = Math.max(...rows.map(rowWidth), MACHINE_WIDTH);
   let y = 0;

@@ -1,7 +1,7 @@
 import { NO_DEFECTS, type Defect } from '#core/model/defect.ts';
 import type { Design } from '#core/model/design.ts';
 import { defectsIn } from '#core/rules/defectsIn.ts';
-import type { Finding } from '#core/rules/rule.ts';
+import { NO_FINDINGS, type Finding } from '#core/rules/rule.ts';
 import type { CheckedAnalysis, Engine } from '#engine/addRules.ts';
 import { afterDiagram } from '../afterDiagram.ts';
 import { afterEdit } from '../afterEdit.ts';
@@ -10,8 +10,6 @@ import { isSmall } from '../isSmall.ts';
 import { runInSlices } from '../runInSlices.ts';
 import { currentDesign, notify, useEditor } from '../store.ts';
 import { createStore } from '../../ui/createStore.ts';
-
-const NO_FINDINGS: readonly Finding[] = [];
 
 /** The newest analysis on which the rules have run. It lags behind the design after an edit, and is undefined at first. */
 export const useCheckedAnalysis = createStore<{ readonly analysis: CheckedAnalysis | undefined }>(() => ({

@@ -30,8 +30,8 @@ test('each step runs the rules of at most one element', () => {
 
 test('each step of the search for single points of failure simulates one failure', () => {
   const group = engine.analyze(groupware()).groups[1]!;
-  const probe = vi.fn(group.probe);
-  const steps = simulateFailures({ ...group, probe });
+  const probe = vi.spyOn(group, 'probe');
+  const steps = simulateFailures(group);
   let count = 0;
   while (!steps.next().done) expect(probe).toHaveBeenCalledTimes(count++);
   expect(count).toBeGreaterThan(5);

@@ -38,8 +38,13 @@ export const LAYERS = {
   lab: ['support', 'plan', 'hosts', 'devices', 'stages'],
 };
 
-const PURE =
-  /^src\/(core|formats|diagram|secrets|bundle|import|kinds|compare|clipboard|templates|engine|convert|figures|hosts|improve|plan|review)\//;
+/**
+ * The folders of `src` that use the browser or Node.js. Every other one is pure, also a new one.
+ * tests/boundaries fails if tsconfig.core.json or .oxlintrc.json exempts other folders.
+ */
+const IMPURE = ['api', 'app', 'cli', 'platform'];
+
+const PURE = new RegExp(`^src/(?!(${IMPURE.join('|')})/)[^/]+/`);
 const TEST = /\.test\.tsx?$/;
 
 /** Imports from a file matching `from` to one matching `to` are forbidden, unless `except` allows them. */

@@ -125,6 +125,29 @@ test('the linter rejects the clock and randomness in the engine', () => {
   expect(rejected.map(({ filename }) => filename).sort()).toEqual(Object.keys(files).sort());
 });
 
+test('the import rules, the linter and the compiler take the same folders as pure', () => {
+  const folders = readdirSync(join(project, 'src')).filter((name) => !name.includes('.'));
+  const foldersOf = (files: string[]) => folders.filter((name) => files.some((file) => file.includes(`src/${name}/`)));
+  const pure = folders.filter((name) =>
+    /pure/.test(importProblems([{ from: `src/${name}/x.ts`, to: 'node:fs' }]).join()),
+  );
+  expect(pure).toEqual(expect.arrayContaining(['core', 'convert', 'figures', 'document']));
+
+  const root = scratchProject(
+    Object.fromEntries(folders.map((name) => [`src/${name}/x.ts`, 'export const x = Date.now();'])),
+  );
+  copyFileSync(join(project, '.oxlintrc.json'), join(root, '.oxlintrc.json'));
+  const rejected = lint(root, '.').diagnostics.filter(({ code }) => code.includes('no-restricted'));
+  expect(foldersOf(rejected.map(({ filename }) => filename)), '.oxlintrc.json').toEqual(pure);
+
+  const tsc = ['node_modules/typescript/bin/tsc', '-p', 'tsconfig.core.json', '--listFilesOnly'];
+  const compiled = spawnSync(process.execPath, tsc, { cwd: project, encoding: 'utf8' }).stdout.split('\n');
+  const own = compiled.filter((file) => !file.includes('/node_modules/')).map((file) => file.slice(project.length));
+  expect(foldersOf(own), 'tsconfig.core.json').toEqual(pure);
+  // The types of a package can bring these in.
+  expect(compiled.filter((file) => /@types\/node\/|lib\.dom\./.test(file))).toEqual([]);
+});
+
 test('the linter reads every source file', () => {
   const sources = readdirSync(join(project, 'src'), { recursive: true, encoding: 'utf8' }).filter((file) =>
     /\.tsx?$/.test(file),

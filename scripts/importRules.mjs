@@ -62,7 +62,7 @@ export const RESTRICTIONS = [
   },
   {
     reason:
-      'a kind is imported through its index.ts, the index.ts of explain, generate, import, resilience or rules, or model/version.ts',
+      'a kind is imported through its index.ts, the index.ts of explain, generate, import or resilience, or model/version.ts',
     from: /^src\//,
     to: /^src\/kinds\/(?!contract\/)\w+\/(?!index\.ts$)/,
     except: (from, to) =>
@@ -70,7 +70,7 @@ export const RESTRICTIONS = [
       // The import of configuration shares its hosts, networks and devices between the kinds.
       (from.includes('/import/config/') && to.startsWith('src/kinds/common/import/config/')) ||
       (/^src\/kinds\/\w+\.ts$/.test(from) &&
-        /\/((explain|generate|import|import\/config|resilience|rules)\/index|model\/version)\.ts$/.test(to)),
+        /\/((explain|generate|import|import\/config|resilience)\/index|model\/version)\.ts$/.test(to)),
   },
   {
     reason: 'only the templates use a kind other than common directly; everything else uses the contract',

@@ -28,14 +28,6 @@ const LISTS = [
     isRequired: true,
   },
   {
-    file: 'rules.ts',
-    entry: 'rules/index.ts',
-    member: 'rules',
-    name: 'rulesByKind',
-    type: 'Readonly<Record<string, readonly Rule[]>>',
-    from: '../core/rules/rule',
-  },
-  {
     file: 'generators.ts',
     entry: 'generate/index.ts',
     member: 'generator',

@@ -1,4 +1,5 @@
 import { Lexer, type MarkedToken, type Token } from 'marked';
+import type { Source } from '#core/rules/rule.ts';
 
 /** Inline content of a rule page: plain text, code or a link. */
 export type PageText =
@@ -23,6 +24,17 @@ export interface RulePage {
 
 /** The sections of every page, in their order. */
 export const PAGE_HEADINGS = ['Description', 'Impact', 'Incorrect', 'Correct', 'Remedy', 'References'] as const;
+
+/** Appends the last two sections, which come from the rule, to its README.md. */
+export function completeRulePage(readme: string, remedy: string, sources: readonly Source[]): string {
+  const references = sources.map((source) => `- ${printSource(source)}\n`).join('');
+  return `${readme}\n## Remedy\n\n${remedy}\n\n## References\n\n${references}`;
+}
+
+/** A source in Markdown, as a link if it has a URL. */
+export function printSource({ title, url }: Source): string {
+  return url === undefined ? title : `[${title}](${url})`;
+}
 
 /** Reads the page of a rule. Markdown other than paragraphs, flat lists, code and https links is kept as plain text. */
 export function parseRulePage(markdown: string): RulePage {

@@ -1,11 +1,10 @@
-// Generated from registry.json by `npm run kinds`.
 import type { Rule } from '../core/rules/rule.ts';
-import { rules as common } from './common/rules/index.ts';
-import { rules as cluster } from './cluster/rules/index.ts';
-import { rules as drbd } from './drbd/rules/index.ts';
-import { rules as san } from './san/rules/index.ts';
-import { rules as nas } from './nas/rules/index.ts';
-import { rules as gluster } from './gluster/rules/index.ts';
+import { versions } from './versions.ts';
 
-// prettier-ignore
-export const rulesByKind: Readonly<Record<string, readonly Rule[]>> = {common, cluster, drbd, san, nas, gluster};
+const all = Object.values(import.meta.glob<Rule>('./*/rules/*/rule.ts', { eager: true, import: 'rule' }));
+all.sort((a, b) => (a.id < b.id ? -1 : 1));
+
+/** The rules in the folders of each kind, sorted by id. */
+export const rulesByKind: Readonly<Record<string, readonly Rule[]>> = Object.fromEntries(
+  Object.keys(versions).map((kind) => [kind, all.filter(({ id }) => id.startsWith(`${kind}/`))]),
+);

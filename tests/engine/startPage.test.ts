@@ -27,7 +27,7 @@ test('the start page comes without engine, kinds, editor and panels', () => {
     expect.arrayContaining(['src/app/shell/start/StartPanel.tsx', 'react', 'src/kinds/versions.ts']),
   );
   const heavy =
-    /^src\/engine\/(engine|editorEngine|generator|rulePages)\.ts$|^src\/kinds\/\w+\/(?!model\/version\.ts)|^react-resizable|^cmdk|^radix-ui/;
+    /^src\/engine\/(engine|editorEngine|generator|rulePages)\.ts$|^src\/kinds\/rules\.ts$|^src\/kinds\/\w+\/(?!model\/version\.ts)|^react-resizable|^cmdk|^radix-ui/;
   expect([...reached].filter((name) => heavy.test(name))).toEqual([]);
 });
 
@@ -36,7 +36,7 @@ test.each(['src/app/shell/Editor.tsx', 'src/app/shell/editorParts.ts', 'src/app/
   (file) => {
     const reached = [...reach(file)];
     expect(reached).toEqual(expect.arrayContaining(['src/engine/editorEngine.ts', 'src/kinds/drbd/index.ts']));
-    expect(reached.filter((name) => /^src\/kinds\/\w+\/rules\//.test(name))).toEqual([]);
+    expect(reached.filter((name) => /^src\/kinds\/(rules\.ts$|\w+\/rules\/)/.test(name))).toEqual([]);
   },
 );
 

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { Rule, Source } from '../../src/core/rules/rule.ts';
-import { PAGE_HEADINGS, parseRulePage, type PageSection } from '../../src/formats/rulePage.ts';
+import { completeRulePage, PAGE_HEADINGS, parseRulePage, type PageSection } from '../../src/formats/rulePage.ts';
 import { engine } from '../../src/engine/engine.ts';
+import { loadRuleText } from '../../src/engine/rulePages.ts';
 import { kinds } from '../../src/kinds/index.ts';
 import { rulesByKind } from '../../src/kinds/rules.ts';
 
@@ -25,7 +25,7 @@ describe.each(catalog)('kind $id', ({ id, rules }) => {
   test('lists exactly the rules that have a folder, sorted by id', () => {
     expect(
       rules.map((rule) => rule.id),
-      `src/kinds/${id}/rules/index.ts`,
+      `the ids of the rules in src/kinds/${id}/rules`,
     ).toEqual(folders.map((name) => `${id}/${name}`).sort());
   });
 });
@@ -33,7 +33,7 @@ describe.each(catalog)('kind $id', ({ id, rules }) => {
 describe.each(catalog.flatMap(({ rules }) => rules).map((rule) => ({ id: rule.id, rule })))('$id', ({ id, rule }) => {
   const [kindId = '', name = ''] = id.split('/');
   const folder = join(KINDS, kindId, 'rules', name);
-  const readme = readFileSync(join(folder, 'README.md'), 'utf8');
+  const readme = completeRulePage(readFileSync(join(folder, 'README.md'), 'utf8'), rule.remedy, rule.sources);
 
   test('is worded as the others', () => {
     expect(id).toMatch(/^[a-z]+\/[a-z0-9]+(-[a-z0-9]+)*$/);
@@ -56,12 +56,6 @@ describe.each(catalog.flatMap(({ rules }) => rules).map((rule) => ({ id: rule.id
       expect({ heading, parts: blocks.length > 0 }).toEqual({ heading, parts: true });
     expect(wordsOn(sections)).not.toMatch(/\*\*|^[|>#]|!\[|<[a-z]/m);
   });
-
-  test('has the same texts on its page and in the code', () => {
-    const page = `src/kinds/${kindId}/rules/${name}/README.md`;
-    expect(sectionOf(readme, 'Remedy'), page).toBe(rule.remedy);
-    expect(sectionOf(readme, 'References').split('\n'), page).toEqual(sourceLines(rule));
-  });
 });
 
 /** The prose of a page. Markdown that the parser does not support would be displayed literally. */
@@ -72,13 +66,12 @@ function wordsOn(sections: readonly PageSection[]): string {
   return texts.map((text) => text.map((part) => (part.kind === 'code' ? '' : part.text)).join('')).join('\n');
 }
 
-function sectionOf(readme: string, heading: string): string {
-  return readme.split(`\n## ${heading}\n`)[1]?.split('\n## ')[0]?.trim() ?? '';
-}
-
-function sourceLines({ sources }: Rule): string[] {
-  return sources.map(({ title, url }: Source) => (url === undefined ? `- ${title}` : `- [${title}](${url})`));
-}
+test('a page ends with the remedy and the sources of its rule', async () => {
+  const sources = [{ title: 'nfs(5)' }, { title: 'RFC 8881', url: 'https://example.org/rfc' }];
+  expect(await loadRuleText({ ruleId: 'nas/soft-mount', remedy: 'Mount it hard.', sources })).toMatch(
+    /hard\.\n\n## Remedy\n\nMount it hard\.\n\n## References\n\n- nfs\(5\)\n- \[RFC 8881\]\(https:\/\/example\.org\/rfc\)\n$/,
+  );
+});
 
 test('the field that a rule leads to exists in each element type that it checks', () => {
   const missing = engine.rules.flatMap(({ id, field, appliesTo }) =>

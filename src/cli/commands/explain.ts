@@ -14,7 +14,8 @@ export const explain: Command = {
   summary: 'Show the documentation for a rule: description, impact, examples, remedy and references.',
   run: async (args) => {
     const ruleId = singleArgument(readArguments(args, {}), 'RULE');
-    const page = await loadRuleText(ruleId);
+    const rule = engine.rules.find(({ id }) => id === ruleId);
+    const page = rule && (await loadRuleText({ ...rule, ruleId }));
     if (page === undefined) throw new Failure(`unknown rule "${ruleId}". ${offer(ruleId)}`);
     await writeOutput(undefined, page);
     return EXIT.fine;

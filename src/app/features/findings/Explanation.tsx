@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Finding, Source } from '#core/rules/rule.ts';
+import type { PageSubject } from '#engine/rulePages.ts';
 import type { PageSection, RulePage } from '#formats/rulePage.ts';
 import { testIds } from '../../ui/testIds.ts';
 import { PageBlocks } from './PageBlocks.tsx';
@@ -15,7 +16,7 @@ export function Explanation({
   /** Group headers are headings too, so headings inside a group are one level deeper. */
   readonly isBelowGroup: boolean;
 }) {
-  const page = useRulePage(finding.ruleId);
+  const page = useRulePage(finding);
   const Heading = isBelowGroup ? 'h4' : 'h3';
   const box = useRef<HTMLDivElement>(null);
   const isLoaded = page !== undefined;
@@ -85,23 +86,23 @@ function SourceList({ sources }: { readonly sources: readonly Source[] }) {
 }
 
 /** The documentation of a rule. Undefined while it loads, and `none` if it is missing or fails to load. */
-function useRulePage(ruleId: string): RulePage | 'none' | undefined {
+function useRulePage({ ruleId, remedy, sources }: PageSubject): RulePage | 'none' | undefined {
   const [loaded, setLoaded] = useState<{ readonly ruleId: string; readonly page: RulePage | 'none' }>();
   useEffect(() => {
     let isWanted = true;
-    pageOf(ruleId).then(
+    pageOf({ ruleId, remedy, sources }).then(
       (page) => isWanted && setLoaded({ ruleId, page: page ?? 'none' }),
       () => isWanted && setLoaded({ ruleId, page: 'none' }),
     );
     return () => {
       isWanted = false;
     };
-  }, [ruleId]);
+  }, [ruleId, remedy, sources]);
   return loaded?.ruleId === ruleId ? loaded.page : undefined;
 }
 
 /** Loads the documentation page of a rule. The index of all pages is large, so it is loaded on demand. */
-async function pageOf(ruleId: string): Promise<RulePage | undefined> {
+async function pageOf(subject: PageSubject): Promise<RulePage | undefined> {
   const { loadRulePage } = await import('#engine/rulePages.ts');
-  return loadRulePage(ruleId);
+  return loadRulePage(subject);
 }

@@ -36,7 +36,7 @@ function Findings({ analysis }: { readonly analysis: CheckedAnalysis }) {
   const pages = useFindingsView((state) => state.pages);
   const isSearch = filter.query.trim() !== '';
   useEffect(() => {
-    if (isSearch) void loadPages(analysis.findings.map(({ ruleId }) => ruleId));
+    if (isSearch) void loadPages(analysis.findings);
   }, [isSearch, analysis.findings]);
   const arrangement = arrangementOf(analysis, { filter, grouping, pages });
   const rows = useMemo(() => findingRows(arrangement, touched), [arrangement, touched]);

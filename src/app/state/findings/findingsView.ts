@@ -1,3 +1,4 @@
+import type { Finding } from '#core/rules/rule.ts';
 import { toSearchText } from '#core/rules/searchRules.ts';
 import type { CheckedAnalysis } from '#engine/addRules.ts';
 import {
@@ -64,13 +65,16 @@ export function groupFindings(grouping: Grouping): void {
   set({ grouping });
 }
 
-/** Loads the pages of these rules for the search. Each is loaded once, and one that fails to load is skipped. */
-export async function loadPages(ruleIds: readonly string[]): Promise<void> {
-  const missing = [...new Set(ruleIds)].filter((id) => !useFindingsView.getState().pages.has(id));
+/** Loads the pages of these findings for the search. Each is loaded once, and one that fails to load is skipped. */
+export async function loadPages(findings: readonly Finding[]): Promise<void> {
+  const byRule = new Map(findings.map((finding) => [finding.ruleId, finding]));
+  const missing = [...byRule].filter(([id]) => !useFindingsView.getState().pages.has(id));
   if (missing.length === 0) return;
   const { loadRuleText } = await import('#engine/rulePages.ts');
   const loaded = await Promise.all(
-    missing.map(async (id) => [id, toSearchText((await loadRuleText(id).catch(() => undefined)) ?? '')] as const),
+    missing.map(
+      async ([id, finding]) => [id, toSearchText((await loadRuleText(finding).catch(() => undefined)) ?? '')] as const,
+    ),
   );
   set(({ pages }) => ({ pages: new Map([...pages, ...loaded]) }));
 }

@@ -1,3 +1,0 @@
-import { rule as rootExported } from './root-exported/rule.ts';
-
-export const rules = [rootExported];

@@ -4,7 +4,7 @@ import { FILES_TOO_LARGE, isZip, readZip, TOO_MANY_FILES, type RawFile } from '#
 import type { ImportProblem } from '#import/draft.ts';
 import { MAX_CONFIG_FILES, MAX_FILE_BYTES } from '#import/limits.ts';
 import { readInput, type DesignLoader } from '#import/readInput.ts';
-import { decodeFile } from './decodeFile.ts';
+import { decodeBytes } from './decodeFile.ts';
 
 /** A file that the user named, or one that was found in a folder. */
 export interface GivenFile extends RawFile {
@@ -56,7 +56,6 @@ export function decodeConfigFiles(
 
 /** Decodes a file leniently. The HA tools read their configuration as bytes, so comments in these files may be in any encoding. */
 function textOf(bytes: Uint8Array): string {
-  const decoded = decodeFile(bytes);
-  if (decoded.ok) return decoded.value.text;
-  return bytes.length > MAX_FILE_BYTES || bytes.subarray(0, 8_000).includes(0) ? '' : new TextDecoder().decode(bytes);
+  const file = decodeBytes(bytes);
+  return 'error' in file ? file.legible : file.text;
 }

@@ -17,6 +17,13 @@ test.each([
   expect(Buffer.from(encodeLike(file.value, TEXT.replaceAll('\r', '')))).toEqual(bytes);
 });
 
+test.each(['é', 'a\0b and more text', '\u001b$B\u001b(B', `${'x'.repeat(31)}東京`, 'a \ufffd'])(
+  'valid UTF-8 is read as such: %j',
+  (text) => {
+    expect(decodeFile(Buffer.from(text))).toMatchObject({ value: { text, encoding: 'utf-8' } });
+  },
+);
+
 test.each([
   ['Windows-1252', '{\n"title": "K\xf6ln"}', /line 2, column 12. Save it as UTF-8/],
   ['UTF-32', '\xff\xfe\0\0{\0\0\0', /UTF-32/],

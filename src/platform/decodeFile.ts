@@ -1,3 +1,4 @@
+import { analyse } from 'chardet';
 import { positionOf } from '#core/model/jsonError.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
 import { extractDesignFromPng } from '#diagram/image/extractDesignFromPng.ts';
@@ -24,32 +25,56 @@ const REFUSED: readonly (readonly [string, string])[] = [
   ['\x1f\x8b', 'The file is compressed with gzip. Decompress it first.'],
   ['%PDF-', 'The file is a PDF document. Open the design file, or an SVG or PNG image exported by Quorate.'],
   ['\xff\xd8\xff', 'The file is a JPEG image, which has no embedded design. Open the design file instead.'],
-  ['\xff\xfe\x00\x00', 'The file is UTF-32 text. Save it as UTF-8.'],
-  ['\x00\x00\xfe\xff', 'The file is UTF-32 text. Save it as UTF-8.'],
 ];
+
+/** A file that cannot be decoded. `legible` is its text with U+FFFD for the invalid bytes, and empty if it is not text. */
+export interface UndecodedFile {
+  readonly error: string;
+  readonly legible: string;
+}
 
 /** Turns the bytes of a file into text for `readInput`: UTF-8, UTF-16, or the design in an exported PNG. */
 export function decodeFile(bytes: Uint8Array): Result<DecodedFile, string> {
-  if (bytes.length > MAX_FILE_BYTES) return fail(FILE_TOO_LARGE);
+  const file = decodeBytes(bytes);
+  return 'error' in file ? fail(file.error) : succeed(file);
+}
+
+/** Like `decodeFile`, for readers that can use a text with invalid bytes. */
+export function decodeBytes(bytes: Uint8Array): DecodedFile | UndecodedFile {
+  const refuse = (error: string, legible = ''): UndecodedFile => ({ error, legible });
+  if (bytes.length > MAX_FILE_BYTES) return refuse(FILE_TOO_LARGE);
   if (isPng(bytes)) {
     const text = extractDesignFromPng(bytes);
-    if (text !== undefined) return succeed({ text, encoding: 'png', hasByteOrderMark: false });
-    return fail(
+    if (text !== undefined) return { text, encoding: 'png', hasByteOrderMark: false };
+    return refuse(
       'The PNG image has no embedded design. It was exported without “Embed design” or --embed, or another program has saved it.',
     );
   }
   const start = String.fromCharCode(...bytes.subarray(0, 8));
   const refused = REFUSED.find(([signature]) => start.startsWith(signature));
-  if (refused) return fail(refused[1]);
-  const encoding = encodingOf(start);
+  if (refused) return refuse(refused[1]);
+  // Only the forms of Unicode are taken from chardet. Its guess of a code page is often wrong for text that is mostly ASCII.
+  const form = analyse(bytes.subarray(0, 32)).find(
+    ({ name, confidence }) => /^UTF-(16|32)/.test(name) && confidence >= 50,
+  );
+  if (form?.name.startsWith('UTF-32')) return refuse('The file is UTF-32 text. Save it as UTF-8.');
+  const decoder = new TextDecoder(form?.name, { fatal: true, ignoreBOM: true });
   try {
-    const text = new TextDecoder(encoding, { fatal: true }).decode(bytes);
-    return succeed({ text, encoding, hasByteOrderMark: /^(?:\xff\xfe|\xfe\xff|\xef\xbb\xbf)/.test(start) });
+    const text = decoder.decode(bytes);
+    const hasByteOrderMark = text.startsWith('\ufeff');
+    return {
+      text: hasByteOrderMark ? text.slice(1) : text,
+      encoding: decoder.encoding as DecodedFile['encoding'],
+      hasByteOrderMark,
+    };
   } catch {
-    const lossy = new TextDecoder(encoding).decode(bytes);
-    if (/[\0-\x08\x7f]/.test(lossy.slice(0, 1000))) return fail('The file is binary data, not UTF-8 or UTF-16 text.');
-    const { line, column } = positionOf(lossy, lossy.indexOf('\ufffd'));
-    return fail(`The file is not UTF-8 or UTF-16 text: see line ${line}, column ${column}. Save it as UTF-8.`);
+    const legible = new TextDecoder(decoder.encoding).decode(bytes);
+    if (legible.slice(0, 8_000).includes('\0')) return refuse('The file is binary data, not UTF-8 or UTF-16 text.');
+    const { line, column } = positionOf(legible, legible.indexOf('\ufffd'));
+    return refuse(
+      `The file is not UTF-8 or UTF-16 text: see line ${line}, column ${column}. Save it as UTF-8.`,
+      legible,
+    );
   }
 }
 
@@ -75,10 +100,4 @@ export function encodeLike(original: DecodedFile, text: string): Uint8Array {
     view.setUint16(at * 2, marked.charCodeAt(at), original.encoding === 'utf-16le');
   }
   return new Uint8Array(view.buffer);
-}
-
-/** Detects the encoding from the first bytes. Without a byte order mark, UTF-16 is recognized by the zero bytes of ASCII characters. */
-function encodingOf(start: string): 'utf-8' | 'utf-16le' | 'utf-16be' {
-  if (/^(?:\xff\xfe|(?:[\t-~]\0){2})/.test(start)) return 'utf-16le';
-  return /^(?:\xfe\xff|(?:\0[\t-~]){2})/.test(start) ? 'utf-16be' : 'utf-8';
 }

@@ -1,7 +1,7 @@
 import { fail, succeed, type Result } from '#core/result.ts';
 import { isZip, readZip } from '#import/config/readZip.ts';
 import { readInput, type DesignLoader } from '#import/readInput.ts';
-import { decodeFile } from './decodeFile.ts';
+import { decodeBytes } from './decodeFile.ts';
 
 /** A list of hosts as text, and what was assumed to get it out of its file. */
 export interface HostFile {
@@ -21,13 +21,14 @@ export async function readHostFile(
     const files = readZip(bytes);
     return files.ok ? (await import('./readWorkbook.ts')).readWorkbook(files.value) : files;
   }
-  const decoded = decodeFile(bytes);
-  if (!decoded.ok && !decoded.error.includes('Save it as UTF-8')) return undefined;
-  const text = decoded.ok ? decoded.value.text : new TextDecoder('windows-1252').decode(bytes);
+  const file = decodeBytes(bytes);
+  if ('error' in file && file.legible === '') return undefined;
+  // Excel saves CSV in the code page of the system, which the file does not name.
+  const text = 'error' in file ? new TextDecoder('windows-1252').decode(bytes) : file.text;
   const input = readInput(text, load);
   if (!input.ok || input.value.format !== 'hosts') return undefined;
-  if (decoded.ok) return succeed({ text, remarks: [] });
-  // Excel saves CSV in the code page of the system. Other scripts than Latin have whole words of other bytes than ASCII.
-  if (/[^\t-~]{3}/.test(text)) return fail(decoded.error);
+  if (!('error' in file)) return succeed({ text, remarks: [] });
+  // In a script other than Latin, whole words consist of bytes outside ASCII.
+  if (/[^\t-~]{3}/.test(text)) return fail(file.error);
   return succeed({ text, remarks: ['The file is not UTF-8, and was read as Western European (Windows-1252).'] });
 }

@@ -54,7 +54,7 @@ export const RESTRICTIONS = [
     from: PURE,
     to: /^(?!src\/)|^src\/platform\//,
     except: (from, to) =>
-      /^(diff|fflate|flatqueue|jsonc-parser|ipaddr\.js|lucide|marked|smol-toml|@rgrove\/parse-xml|@noble\/hashes\/.+)$/.test(
+      /^(diff|fflate|flatqueue|jsonc-parser|ipaddr\.js|lucide|marked|papaparse|smol-toml|@scure\/base|@rgrove\/parse-xml|@noble\/hashes\/.+)$/.test(
         to,
       ) ||
       (/^docx(\/layout)?$/.test(to) && from === 'src/formats/printers/printDocx.ts') ||

@@ -1,28 +1,30 @@
+import papa from 'papaparse';
+
 /**
  * Reads text as spreadsheets copy or save it, separated by tabs, semicolons or commas, and tables in Markdown or with aligned columns. Blank lines at the end are dropped, and so is the apostrophe that marks a
  * cell as text (see `sheetRow`).
  */
 export function parseSheet(text: string): string[][] {
-  const source = withTabs(text.replace(/^\uFEFF?(?:sep=.\r?\n)?/, ''));
-  const mark = separatorOf(source);
-  // A cell in quotes may contain separators, line breaks and doubled quotes.
-  const pattern = new RegExp(`(?: *"((?:[^"]|"")*)"|([^${mark}\\r\\n]*))(${mark}|\\r\\n?|\\n|$)`, 'y');
-  const rows: string[][] = [];
-  let row: string[] = [];
-  for (let match = pattern.exec(source); match; match = pattern.exec(source)) {
-    const [, quoted, plain = '', separator] = match;
-    row.push((quoted?.replaceAll('""', '"') ?? plain).replace(/^'/, ''));
-    if (separator === mark) continue;
-    rows.push(row);
-    row = [];
-    if (separator === '') break;
-  }
+  const source = withTabs(text.replace(/^\uFEFF?(?:sep=.\r?\n)?/, '').replace(/\r\n?/g, '\n'));
+  const delimiter = separatorOf(source);
+  const { data } = papa.parse(withStrictQuotes(source, delimiter), { delimiter, newline: '\n' });
+  const rows = data.map((cells) => cells.map((cell) => cell.replace(/^'/, '')));
   return rows.slice(0, rows.findLastIndex((cells) => cells.some((cell) => cell.trim() !== '')) + 1);
+}
+
+/** Removes the spaces before a quoted cell, and quotes a cell such as `"Big" box`, which would otherwise swallow the rows after it. */
+function withStrictQuotes(text: string, mark: string): string {
+  const cell = new RegExp(`(^|[${mark}\n])(?: *("(?:[^"]|"")*")(?=[${mark}\n]|$)|("[^${mark}\n]*))`, 'g');
+  return text.replace(
+    cell,
+    (_, before: string, quoted: string | undefined, stray: string) =>
+      before + (quoted ?? `"${stray.replaceAll('"', '""')}"`),
+  );
 }
 
 /** Puts tabs between the cells of a table that has bars or spaces between them. Any other text is returned as it is. */
 function withTabs(text: string): string {
-  const lines = text.split(/\r\n?|\n/).map((line) => line.trim());
+  const lines = text.split('\n').map((line) => line.trim());
   const isRule = (line: string): boolean => /^[-+|:=\s]*$/.test(line);
   const filled = lines.filter((line) => !isRule(line));
   const splitAt = (mark: RegExp): string =>
@@ -52,7 +54,7 @@ function withTabs(text: string): string {
 function separatorOf(text: string): string {
   const lines = text
     .replace(/"[^"]*"/g, '')
-    .split(/[\r\n]/)
+    .split('\n')
     .filter((line) => !/^\d+,\d+ *[a-z]*$/i.test(line.trim()));
   const count = (mark: string): number => lines.filter((line) => line.includes(mark)).length;
   if (2 * count('\t') >= Math.max(count(';'), count(','))) return '\t';

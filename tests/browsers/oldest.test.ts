@@ -21,6 +21,7 @@ const IN_SCRIPTS = {
   'React tests for them': ['.startViewTransition', 'Navigator.connection'],
   'Zod and fflate test for them': ['.canParse', 'URL.canParse', '.captureStackTrace', 'Error.captureStackTrace'],
   '@noble/hashes tests for them': ['.toHex', 'Uint8Array.fromHex'],
+  '@scure/base tests for them': ['.fromBase64', '.toBase64', 'Uint8Array.fromBase64'],
   'Graphviz tests for it': ['Symbol.dispose'],
   'diff tests for it': ['JSON.isRawJSON'],
   'smol-toml uses it only on request': ['Temporal'],

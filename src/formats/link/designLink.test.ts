@@ -5,7 +5,6 @@ import { countInflated } from '#tests/support/countInflated.ts';
 import type { Design } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { engine } from '#engine/engine.ts';
-import { fromBase64url, toBase64url } from '../base64url.ts';
 import { inflateWithin } from '../inflateWithin.ts';
 import { MAX_LINK_LENGTH, packLink, printDesignLink, readDesignLink } from './designLink.ts';
 import { isDesignLink } from './linkPrefix.ts';
@@ -78,7 +77,7 @@ test('S-25: a whole link that holds no design is refused by the loader', () => {
 
 test('S-24: a decompression bomb is abandoned long before it is unpacked', () => {
   const bomb = deflateRawSync(new Uint8Array(100_000_000).fill(97));
-  const text = `design=1.00000000.${toBase64url(bomb)}`;
+  const text = `design=1.00000000.${Buffer.from(bomb).toString('base64url')}`;
   expect(text.length).toBeLessThan(MAX_LINK_LENGTH);
   const before = process.memoryUsage().arrayBuffers;
   const inflated = countInflated(() => {
@@ -102,14 +101,15 @@ test('inflating stops at the limit to the byte', () => {
   expect(inflateWithin(packed, 9_999)).toBe('too large');
 });
 
-test('base64url keeps bytes of every length and value', () => {
+test('a link of any length ends in base64url without padding', () => {
   for (const length of [0, 1, 2, 3, 4, 255, 256, 257]) {
-    const bytes = Uint8Array.from({ length }, (_, at) => (at * 37) % 256);
-    expect(fromBase64url(toBase64url(bytes))).toEqual(bytes);
-    expect(toBase64url(bytes)).toBe(Buffer.from(bytes).toString('base64url'));
+    const text = String.fromCharCode(...Array.from({ length }, (_, at) => (at * 37) % 256));
+    const link = packLink(text);
+    expect(link.split('.')[2]).toBe(Buffer.from(deflateSync(Buffer.from(text), { level: 9 })).toString('base64url'));
+    expect(readDesignLink(link)).toEqual({ ok: true, value: text });
   }
-  expect(fromBase64url('A')).toBeUndefined();
-  expect(fromBase64url('AA=')).toBeUndefined();
+  for (const packed of ['A', 'AA='])
+    expect(readDesignLink(`design=1.00000000.${packed}`)).toMatchObject({ error: { what: 'damaged' } });
 });
 
 test('other URL fragments are ignored', () => {

@@ -1,8 +1,8 @@
+import { base64urlnopad } from '@scure/base';
 import { deflateSync, strFromU8, strToU8 } from 'fflate';
 import type { Design } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { fail, succeed, type Result } from '#core/result.ts';
-import { fromBase64url, toBase64url } from '../base64url.ts';
 import { inflateWithin } from '../inflateWithin.ts';
 import { sha256 } from '../sha256.ts';
 import { LINK_PREFIX, normalizeFragment } from './linkPrefix.ts';
@@ -44,7 +44,7 @@ export function printDesignLink(design: Design): string {
 /** Encodes any text as a link fragment, without validating it. */
 export function packLink(text: string): string {
   const bytes = strToU8(text);
-  return `${LINK_PREFIX}${FORM}.${checkOf(bytes)}.${toBase64url(deflateSync(bytes, { level: 9 }))}`;
+  return `${LINK_PREFIX}${FORM}.${checkOf(bytes)}.${base64urlnopad.encode(deflateSync(bytes, { level: 9 }))}`;
 }
 
 /**
@@ -69,6 +69,14 @@ export function readDesignLink(fragment: string): Result<string, LinkError> {
   if (bytes === 'too large') return fail(TOO_LARGE);
   if (bytes === 'damaged' || checkOf(bytes) !== check) return fail(DAMAGED);
   return succeed(strFromU8(bytes));
+}
+
+function fromBase64url(text: string): Uint8Array | undefined {
+  try {
+    return base64urlnopad.decode(text);
+  } catch {
+    return undefined;
+  }
 }
 
 function checkOf(bytes: Uint8Array): string {

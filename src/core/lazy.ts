@@ -32,12 +32,12 @@ export function lazyObject<T extends object>(properties: { readonly [K in keyof 
 }
 
 /** Caches a function's result for each argument object, until that object is garbage collected. */
-export function memoize<K extends object, V extends object>(compute: (key: K) => V): (key: K) => V {
+export function memoize<K extends object, V>(compute: (key: K) => V): (key: K) => V {
   const cache = new WeakMap<K, V>();
   return (key) => {
     let value = cache.get(key);
-    if (!value) cache.set(key, (value = compute(key)));
-    return value;
+    if (value === undefined && !cache.has(key)) cache.set(key, (value = compute(key)));
+    return value as V;
   };
 }
 
@@ -57,17 +57,18 @@ export function memoizeRecent<K extends object, V extends object>(compute: (key:
   };
 }
 
-/** The cache size, which exceeds the number of addresses in the largest design. */
-const MAX_TEXTS = 20_000;
-
-/** Caches the results of a parser. The cache is emptied when it is full. */
-export function memoizeText<V>(parse: (text: string) => V): (text: string) => V {
-  const cache = new Map<string, V>();
+/**
+ * Caches a function's result for each text. It keeps at least the `size` most recently used results, and at most twice as many.
+ * The default exceeds the number of addresses in the largest design.
+ */
+export function memoizeText<V>(compute: (text: string) => V, size = 20_000): (text: string) => V {
+  let [newer, older] = [new Map<string, V>(), new Map<string, V>()];
   return (text) => {
-    if (cache.has(text)) return cache.get(text) as V;
-    if (cache.size >= MAX_TEXTS) cache.clear();
-    const value = parse(text);
-    cache.set(text, value);
+    const known = newer.get(text);
+    if (known !== undefined || newer.has(text)) return known as V;
+    const value = older.has(text) ? (older.get(text) as V) : compute(text);
+    if (newer.size >= size) [newer, older] = [new Map(), newer];
+    newer.set(text, value);
     return value;
   };
 }

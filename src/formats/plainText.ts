@@ -12,6 +12,11 @@ export function cleanText(text: string): string {
     .replace(/[\s\p{Cc}]+/gu, (space) => (space === '\u00a0' ? space : ' '));
 }
 
+/** Text for a terminal, with its spacing kept. A name from a file must not be able to forge a line or control the terminal. */
+export function withoutControls(text: string): string {
+  return stripBidiControls(text).replace(/\p{Cc}+/gu, ' ');
+}
+
 /** The lines of a text that are not empty, each cleaned by `oneLine`. */
 export function linesOf(text: string): string[] {
   return text

@@ -2,13 +2,13 @@ import { ConfigProblem } from '#bundle/files/configProblem.ts';
 import type { ChangeStep } from '#bundle/plan/changeStep.ts';
 import { isUnclaimed } from '#core/claims/allocate.ts';
 import { putElements, withFields } from '#core/edits/edit.ts';
+import { memoize } from '#core/lazy.ts';
 import type { Design } from '#core/model/design.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { fieldValue } from '#core/model/fieldValue.ts';
 import { hasPlaceholder, placeholderFields, placeholderText, unknownFields } from '#core/model/unknownFields.ts';
 import { describeUnknown } from '#core/rules/describeUnknown.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { IP_ADDRESSES, Mount } from '#kinds/common/index.ts';
 import type { ChangeContext, ChangeSide } from '#kinds/contract/kindPlanner.ts';
 
@@ -37,8 +37,8 @@ function standInFields(element: ElementBase | undefined): readonly string[] {
   return element?.imported?.standIns?.filter((field) => hasPlaceholder(element, field)) ?? [];
 }
 
-const standInValues = memoizePerIndex(
-  ({ elements }) =>
+const standInValues = memoize(
+  ({ elements }: DesignIndex) =>
     new Set(elements.flatMap((element) => standInFields(element).map((field) => fieldValue(element, field)))),
 );
 

@@ -1,3 +1,4 @@
+import { memoize } from '../lazy.ts';
 import type { Design } from './design.ts';
 import type { ElementBase } from './element.ts';
 
@@ -38,15 +39,9 @@ export function printDesign(design: Design): string {
 const EMPTY = '\n  "elements": {}';
 
 /** Caches the text of each element, so that only changed elements are serialized after an edit. */
-const printed = new WeakMap<ElementBase, string>();
-
-function printElement(element: ElementBase): string {
-  const known = printed.get(element);
-  if (known !== undefined) return known;
-  const text = JSON.stringify(sortKeys(element), null, 2).replaceAll('\n', '\n    ');
-  printed.set(element, text);
-  return text;
-}
+const printElement = memoize((element: ElementBase) =>
+  JSON.stringify(sortKeys(element), null, 2).replaceAll('\n', '\n    '),
+);
 
 /** Sorts the keys of a value and of all objects in it; arrays keep their order. */
 export function sortKeys(value: unknown): unknown {

@@ -1,4 +1,4 @@
-import { createRecentCache } from '../recentCache.ts';
+import { memoizeText } from '../lazy.ts';
 import { fail, succeed, type Result } from '../result.ts';
 import { readNumber, type DecimalSeparator } from './readNumber.ts';
 
@@ -41,11 +41,11 @@ export function parseSize(text: string, mark: DecimalSeparator = '.'): Result<nu
  * diagrams and messages use a decimal point; input fields use the user's separator.
  */
 export function printSize(bytes: number, mark: DecimalSeparator = '.'): string {
-  return printed(String(bytes), () => ({ text: shortestForm(bytes) })).text.replace('.', mark);
+  return printed(String(bytes)).replace('.', mark);
 }
 
 /** A diagram prints the same few sizes for every disk after every edit. */
-const printed = createRecentCache<{ readonly text: string }>(100);
+const printed = memoizeText((bytes) => shortestForm(Number(bytes)), 100);
 
 function shortestForm(bytes: number): string {
   const exact = Object.entries(UNITS).flatMap(([unit, factor]) => {

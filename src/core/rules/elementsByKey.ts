@@ -1,7 +1,7 @@
+import { memoize } from '../lazy.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementType } from '../model/element.ts';
 import { byName } from './formatNames.ts';
-import { memoizePerIndex } from './memoizePerIndex.ts';
 
 /** Returns the lookup keys of an element. There may be none or several. */
 export type KeysOf<T extends ElementBase> = (element: T, index: DesignIndex) => readonly string[];
@@ -11,7 +11,7 @@ export function elementsByKey<T extends ElementBase>(
   type: ElementType<T>,
   keysOf: KeysOf<T>,
 ): (index: DesignIndex) => ReadonlyMap<string, readonly T[]> {
-  return memoizePerIndex((index) => {
+  return memoize((index: DesignIndex) => {
     const groups = new Map<string, T[]>();
     for (const element of byName(index.all(type))) {
       for (const key of new Set(keysOf(element, index))) {

@@ -1,3 +1,4 @@
+import { memoizeFor } from '../lazy.ts';
 import type { DesignIndex } from '../model/designIndex.ts';
 import type { ElementBase, ElementId } from '../model/element.ts';
 import type { SimulationState } from '../model/simulationState.ts';
@@ -86,20 +87,11 @@ export function layerOf(layers: StorageLayers, element: ElementBase): Layer | un
   return Object.hasOwn(layers, element.type) ? (layers[element.type] as unknown as Layer) : undefined;
 }
 
-const cycles = new WeakMap<DesignIndex, WeakMap<StorageLayers, Cycles>>();
-
 /** The dependency cycles in the storage stack. They do not depend on the simulated state, so they are found once per design. */
-function cyclesIn(index: DesignIndex, layers: StorageLayers): Cycles {
-  let perLayers = cycles.get(index);
-  if (!perLayers) cycles.set(index, (perLayers = new WeakMap()));
-  let found = perLayers.get(layers);
-  if (!found) {
-    found = findCycles(index, (id) => {
-      const element = index.get(id);
-      const layer = element && layerOf(layers, element);
-      return element && layer ? layer.restsOn(element, index) : [];
-    });
-    perLayers.set(layers, found);
-  }
-  return found;
-}
+const cyclesIn = memoizeFor((index: DesignIndex, layers: StorageLayers): Cycles =>
+  findCycles(index, (id) => {
+    const element = index.get(id);
+    const layer = element && layerOf(layers, element);
+    return element && layer ? layer.restsOn(element, index) : [];
+  }),
+);

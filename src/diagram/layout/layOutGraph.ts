@@ -1,6 +1,5 @@
 import { EMPTY_GRID } from '#core/model/grid.ts';
 import { groupBy } from '#core/model/groupBy.ts';
-import { createRecentCache } from '#core/recentCache.ts';
 import { arrangeContents } from './arrangeContents.ts';
 import { graphTree } from './graphTree.ts';
 import { PAGE, type Layout, type LayoutGraph, type Rankings } from './layout.ts';
@@ -9,13 +8,13 @@ import { atOrigin } from './packLayouts.ts';
 import { placeCells, type Gap } from './placeCells.ts';
 import { gapBetween } from './rects.ts';
 import { routeEdges, type Shortage } from './routes/routeEdges.ts';
-import { memoize } from '#core/lazy.ts';
+import { memoize, memoizeText } from '#core/lazy.ts';
 
 /** Most edits change text or state, and leave the graph as it is. */
-const known = createRecentCache<{ layout?: Layout | undefined }>(32);
+const known = memoizeText((): { layout?: Layout | undefined } => ({}), 32);
 
 /** The cache entry of a graph and of those equal to it. The page fills it with the answers of its worker. */
-export const cacheEntryOf = memoize((graph: LayoutGraph) => known(JSON.stringify(graph), () => ({})));
+export const cacheEntryOf = memoize((graph: LayoutGraph) => known(JSON.stringify(graph)));
 
 /** Routing more edges than these would stall the page, or delay the next key of a word. */
 const MOST_ON_PAGE = { usually: 120, whileTyping: 8 };

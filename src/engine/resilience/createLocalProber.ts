@@ -32,7 +32,7 @@ export function createLocalProber<T>(group: GroupAnalysis, observe: Observe<T>):
     const stateAfter = createSequencer(part);
     const probe: Prober<T> = (sequence) => observe(part, stateAfter(sequence));
     // The failure of nothing, because time passes with every event.
-    const untouched = once(() => memoizeSubjects(probe([''])));
+    const untouched = once(() => memoize(probe([''])));
     return { part, probe, untouched, usedIds: withReferenced(ids, group) };
   });
   if (![bare, ...blocks.map(({ part }) => part)].every(agreesWith)) return createProber(group, observe);
@@ -48,11 +48,6 @@ export function createLocalProber<T>(group: GroupAnalysis, observe: Observe<T>):
     );
     return ({ element: { id } }) => results[blockOf.get(id) ?? 0]?.(subjectIn.get(id) as ReportSubject) as T;
   };
-}
-
-function memoizeSubjects<T>(resultOf: (subject: ReportSubject) => T): (subject: ReportSubject) => T {
-  const boxed = memoize((subject: ReportSubject) => [resultOf(subject)] as const);
-  return (subject) => boxed(subject)[0];
 }
 
 /** The elements, and all that they refer to, directly or indirectly. */

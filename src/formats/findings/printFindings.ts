@@ -3,6 +3,7 @@ import { isToDo, UNKNOWN_VALUE_RULE } from '#core/model/unknownFields.ts';
 import type { FindingsReport } from '#core/rules/findingsReport.ts';
 import type { Finding, Severity } from '#core/rules/rule.ts';
 import { printSarif } from '../sarif/printSarif.ts';
+import { withoutControls } from '../plainText.ts';
 
 /** One finding in the JSON of `quorate check`. */
 export interface PlainFinding {
@@ -56,10 +57,10 @@ export function findingsAsText(findings: readonly Finding[], { fileName }: Pick<
     ...printToDo(toDo),
     ...waived.map(
       (finding) =>
-        `waived   ${finding.ruleId}\n  ${oneLine(finding.message)}\n  Reason: ${oneLine(finding.waived ?? '')}\n`,
+        `waived   ${finding.ruleId}\n  ${withoutControls(finding.message)}\n  Reason: ${withoutControls(finding.waived ?? '')}\n`,
     ),
   ];
-  return [...blocks, `${oneLine(fileName)}: ${summarize(open, toDo.length, waived.length)}\n`].join('\n');
+  return [...blocks, `${withoutControls(fileName)}: ${summarize(open, toDo.length, waived.length)}\n`].join('\n');
 }
 
 /**
@@ -77,14 +78,16 @@ export function findingsAsSarif(reports: readonly FindingsReport[], failures: re
 }
 
 function printOpen({ severity, ruleId, message, remedy, origin }: Finding): string {
-  const place = origin ? `  ${oneLine(`${origin.file}:${origin.line}${origin.text && `: ${origin.text}`}`)}\n` : '';
-  return `${WORDS[severity][0].padEnd(8)} ${ruleId}\n  ${oneLine(message)}\n${place}  ${remedy}\n`;
+  const place = origin
+    ? `  ${withoutControls(`${origin.file}:${origin.line}${origin.text && `: ${origin.text}`}`)}\n`
+    : '';
+  return `${WORDS[severity][0].padEnd(8)} ${ruleId}\n  ${withoutControls(message)}\n${place}  ${remedy}\n`;
 }
 
 function printToDo(findings: readonly Finding[]): readonly string[] {
   const [first] = findings;
   if (!first) return [];
-  const items = findings.map(({ message }) => `  - ${oneLine(message)}\n`);
+  const items = findings.map(({ message }) => `  - ${withoutControls(message)}\n`);
   return [`to do    ${UNKNOWN_VALUE_RULE}\n${items.join('')}  ${first.remedy}\n`];
 }
 
@@ -94,9 +97,4 @@ function summarize(open: readonly Finding[], toDo: number, waived: number): stri
     return `${count} ${WORDS[severity][count === 1 ? 0 : 1]}`;
   });
   return `${counts.join(', ')}${toDo > 0 ? `, ${toDo} to do` : ''}${waived > 0 ? `, ${waived} waived` : ''}.`;
-}
-
-/** Names may contain newlines and terminal escapes, which must not be able to forge lines in a report. */
-function oneLine(text: string): string {
-  return text.replace(/\p{Cc}+/gu, ' ');
 }

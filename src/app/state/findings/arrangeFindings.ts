@@ -1,3 +1,4 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
@@ -137,16 +138,9 @@ function passes(finding: Finding, { hiddenSeverities, kind, only }: FindingsFilt
   return !only || only.elementIds.has(finding.elementId);
 }
 
-const texts = new WeakMap<Finding, string>();
-
-function searchText(finding: Finding): string {
-  let text = texts.get(finding);
-  if (text === undefined) {
-    const { title, message, elementName, ruleId, remedy } = finding;
-    texts.set(finding, (text = toSearchText(title, message, elementName, ruleId, remedy)));
-  }
-  return text;
-}
+const searchText = memoize(({ title, message, elementName, ruleId, remedy }: Finding) =>
+  toSearchText(title, message, elementName, ruleId, remedy),
+);
 
 function makeGroup(
   key: string,

@@ -55,12 +55,11 @@ function buildUnits(managed: readonly ManagedResource[], memberIds: readonly Ele
 }
 
 /** For each array of managed resources, maps a server to the positions of its resources. Cached because all clusters share one array. */
-const positions = new WeakMap<readonly ManagedResource[], ReadonlyMap<ElementId, readonly number[]>>();
+const positionsIn = memoize(positionsByServer);
 
 /** Resources that may run on one of the servers, in the order of the list. */
 export function managedOnAny(serverIds: readonly ElementId[], managed: readonly ManagedResource[]): ManagedResource[] {
-  let known = positions.get(managed);
-  if (!known) positions.set(managed, (known = positionsByServer(managed)));
+  const known = positionsIn(managed);
   const found = new Set<number>();
   for (const id of serverIds) for (const at of known.get(id) ?? []) found.add(at);
   return [...found].sort((a, b) => a - b).map((at) => managed[at] as ManagedResource);

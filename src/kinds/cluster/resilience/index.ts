@@ -1,8 +1,8 @@
+import { memoize } from '#core/lazy.ts';
 import { ancestorsOf } from '#core/model/ancestorsOf.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import { formatAllNames } from '#core/rules/formatNames.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import type { KindResilience } from '#kinds/contract/kindResilience.ts';
 import { Address, isSeparated, Server, wiringOf } from '#kinds/common/index.ts';
@@ -55,8 +55,8 @@ export const resilience: KindResilience = {
   describeDivision: describePartitions,
 };
 
-const partsByCluster = memoizePerIndex(
-  (index) => new Map(index.all(Cluster).map(({ id }) => [id, partsOf(id, index)])),
+const partsByCluster = memoize(
+  (index: DesignIndex) => new Map(index.all(Cluster).map(({ id }) => [id, partsOf(id, index)])),
 );
 
 /** The elements that a failover relies on: those that provide votes, the Corosync links and the fence devices, with their disks and what holds those. */

@@ -1,12 +1,11 @@
+import { memoize } from '#core/lazy.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 
-const known = new WeakMap<readonly ManagedResource[], ReadonlyMap<ElementId, readonly ManagedResource[]>>();
+const byServerIn = memoize(groupByServer);
 
 export function managedOn(serverId: ElementId, managed: readonly ManagedResource[]): readonly ManagedResource[] {
-  let byServer = known.get(managed);
-  if (!byServer) known.set(managed, (byServer = groupByServer(managed)));
-  return byServer.get(serverId) ?? [];
+  return byServerIn(managed).get(serverId) ?? [];
 }
 
 function groupByServer(managed: readonly ManagedResource[]): ReadonlyMap<ElementId, readonly ManagedResource[]> {

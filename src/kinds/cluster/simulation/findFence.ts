@@ -1,9 +1,9 @@
+import { memoize } from '#core/lazy.ts';
 import { ancestorsOf } from '#core/model/ancestorsOf.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import type { SimulationState } from '#core/model/simulationState.ts';
 import { subnetLookup } from '#core/network/subnet.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { formatAllNames } from '#core/rules/formatNames.ts';
 import type { SimulationContext } from '#core/simulation/behavior.ts';
 import {
@@ -82,7 +82,7 @@ export function networksTo(device: FenceDevice, index: DesignIndex): readonly Ne
   );
 }
 
-const networkLookup = memoizePerIndex((index) =>
+const networkLookup = memoize((index: DesignIndex) =>
   subnetLookup([...index.all(Network), ...index.all(Subnet)], ({ cidr }) => cidr),
 );
 

@@ -1,3 +1,4 @@
+import { memoize } from '#core/lazy.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { placementOf } from '#core/model/simulationState.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
@@ -41,14 +42,11 @@ export function startedOn(
 }
 
 type Managed = PlacementContext['managed'];
-const known = new WeakMap<Managed, ReadonlyMap<ElementId, Managed[number]>>();
+const byElementIn = memoize(
+  (managed: Managed) => new Map(managed.flatMap((one) => one.elementIds.map((id) => [id, one] as const)).toReversed()),
+);
 
 /** The first managed resource of the element. It is cached, because each simulated failure looks up every service. */
 function managerOf(id: ElementId, managed: Managed): Managed[number] | undefined {
-  let byElement = known.get(managed);
-  if (!byElement) {
-    const pairs = managed.flatMap((one) => one.elementIds.map((elementId) => [elementId, one] as const));
-    known.set(managed, (byElement = new Map(pairs.toReversed())));
-  }
-  return byElement.get(id);
+  return byElementIn(managed).get(id);
 }

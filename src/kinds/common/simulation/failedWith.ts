@@ -1,6 +1,6 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { propagateFailures } from '#core/simulation/propagateFailures.ts';
 import { simulation } from './index.ts';
 
@@ -12,4 +12,4 @@ export function failedWith(domainId: ElementId, index: DesignIndex): ReadonlySet
   return fallen;
 }
 
-const knownFalls = memoizePerIndex(() => new Map<ElementId, ReadonlySet<ElementId>>());
+const knownFalls = memoize((_index: DesignIndex) => new Map<ElementId, ReadonlySet<ElementId>>());

@@ -1,3 +1,4 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { groupBy } from '#core/model/groupBy.ts';
@@ -5,7 +6,6 @@ import { identify } from '#core/model/identifiers.ts';
 import { slugOf } from '#core/model/slug.ts';
 import type { ManagedResource } from '#core/resources/managedResource.ts';
 import { formatName } from '#core/rules/formatNames.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { FloatingAddress } from '../model/services/floatingAddresses.ts';
 import { hasLink } from '../model/servers/isLinked.ts';
 import { commonInterface, serversOfAddress } from '../model/links/links.ts';
@@ -39,7 +39,7 @@ export function requireMonitoredLink(
   };
 }
 
-const monitorsOf = memoizePerIndex((index): readonly Monitor[] => {
+const monitorsOf = memoize((index: DesignIndex): readonly Monitor[] => {
   const unique = uniqueNames();
   const watched = index
     .all(FloatingAddress)

@@ -1,10 +1,10 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
 import { identify, type Identified } from '#core/model/identifiers.ts';
 import { placementOf } from '#core/model/simulationState.ts';
 import type { ManagedOperation, ManagedResource } from '#core/resources/managedResource.ts';
 import { byName } from '#core/rules/formatNames.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { noOffer, type Need, type Offer, type PathContext, type StorageContext } from '#core/storage/offer.ts';
 import { candidateServersOf, isFloating } from '../model/storage/dataMount.ts';
 import { logicalVolumesOn } from '../model/storage/logicalVolumes.ts';
@@ -26,7 +26,7 @@ function uniqueActivationId(storage: ElementBase, index: DesignIndex): string {
   return activationIds(index).get(storage.id)?.id ?? activationId(volumeGroupOn(storage));
 }
 
-const activationIds = memoizePerIndex((index): ReadonlyMap<ElementId, Identified> => {
+const activationIds = memoize((index: DesignIndex): ReadonlyMap<ElementId, Identified> => {
   const unique = uniqueNames();
   return new Map(
     storageWithVolumeGroups(index).map((storage) => [

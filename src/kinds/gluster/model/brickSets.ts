@@ -1,5 +1,5 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { Brick, GlusterVolume } from './elements.ts';
 
 /** Consecutive bricks that hold the same files. */
@@ -38,7 +38,7 @@ export function setOf(brickId: string, index: DesignIndex): BrickSet | undefined
   return volume && brickSetsOf(index, volume).find(({ bricks }) => bricks.some(({ id }) => id === brickId));
 }
 
-const arbiters = memoizePerIndex((index) => {
+const arbiters = memoize((index: DesignIndex) => {
   const sets = index.all(GlusterVolume).flatMap((volume) => brickSetsOf(index, volume));
   return new Set(sets.flatMap(({ arbiter }) => (arbiter === undefined ? [] : arbiter.id)));
 });

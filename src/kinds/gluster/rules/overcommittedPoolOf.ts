@@ -1,5 +1,5 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { Disk } from '#kinds/common/index.ts';
 
 /** A thin pool and the thin volumes that the design specifies for it. */
@@ -10,7 +10,7 @@ export interface ThinPool {
   readonly size: number;
 }
 
-const thinPools = memoizePerIndex((index): ReadonlyMap<string, ThinPool> => {
+const thinPools = memoize((index: DesignIndex): ReadonlyMap<string, ThinPool> => {
   const pools = new Map<string, ThinPool>();
   for (const disk of index.all(Disk)) {
     if (!disk.thinPool) continue;

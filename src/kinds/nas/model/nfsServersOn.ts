@@ -1,10 +1,10 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { candidateServersOf, Mount } from '#kinds/common/index.ts';
 import { NfsServer } from './elements.ts';
 
-const serversByHome = memoizePerIndex((index) => {
+const serversByHome = memoize((index: DesignIndex) => {
   const homes = new Map<ElementId, NfsServer[]>();
   for (const server of index.all(NfsServer)) {
     const mount = index.find(Mount, server.mountId);

@@ -1,6 +1,6 @@
+import { memoize } from '#core/lazy.ts';
 import { bySiblingOrder, type DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { candidateServersOf, groupOf, Mount } from '#kinds/common/index.ts';
 import { NfsServer } from './elements.ts';
 import { nfsServersOn } from './nfsServersOn.ts';
@@ -12,7 +12,7 @@ export interface SharedDaemon {
   readonly hostIds: readonly ElementId[];
 }
 
-const daemons = memoizePerIndex((index) => {
+const daemons = memoize((index: DesignIndex) => {
   const found = new Map<ElementId, SharedDaemon | undefined>();
   const eligible = new Set(index.all(NfsServer).filter((server) => canShare(server, index)));
   for (const first of eligible) {

@@ -1,8 +1,8 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { identify, type Identified } from '#core/model/identifiers.ts';
 import { placementOf, type SimulationState } from '#core/model/simulationState.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import type { Offer } from '#core/storage/offer.ts';
 import { groupOf, isExternal, Mount, sourceOffer, uniqueNames } from '#kinds/common/index.ts';
 import { NfsServer } from '../model/elements.ts';
@@ -10,7 +10,7 @@ import { floatingAddressOf } from '../model/nfsHosts.ts';
 import { sharedDaemonOf } from '../model/sharedDaemon.ts';
 
 /** The Pacemaker ids of the NFS servers whose mount fails over. */
-export const idsOfServers = memoizePerIndex((index): ReadonlyMap<ElementId, Identified> => {
+export const idsOfServers = memoize((index: DesignIndex): ReadonlyMap<ElementId, Identified> => {
   const unique = uniqueNames();
   return new Map(
     index.all(NfsServer).flatMap((server) => {

@@ -1,6 +1,6 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { Address, isOnNetwork, type ConnectivityState, isSeparated } from '#kinds/common/index.ts';
 import { Initiator, Lun, SanArray, SanController, SanPath, SanSwitch } from './elements.ts';
 
@@ -24,7 +24,7 @@ export function arraysUsedBy(index: DesignIndex, serverId: ElementId): readonly 
   return [...(arraysByServer(index).get(serverId) ?? [])];
 }
 
-const arraysByServer = memoizePerIndex((index) => {
+const arraysByServer = memoize((index: DesignIndex) => {
   const servers = new Map<ElementId, Set<SanArray>>();
   for (const lun of index.all(Lun)) {
     const array = index.find(SanArray, lun.arrayId);

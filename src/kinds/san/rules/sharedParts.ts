@@ -1,12 +1,12 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementBase, ElementId } from '#core/model/element.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { Network, placeOf, nonRedundantDomains, sharedPortOf, type Server } from '#kinds/common/index.ts';
 import { SanController, SanPath, SanSwitch, type SanArray } from '../model/elements.ts';
 import { portsOf } from '../model/sanPaths.ts';
 
 /** For each array, the switches that lead to it. */
-const fabricsOf = memoizePerIndex((index) => {
+const fabricsOf = memoize((index: DesignIndex) => {
   const fabrics = new Map<ElementId, Set<ElementId>>();
   for (const { controllerId, switchId } of index.all(SanPath)) {
     const arrayId = index.find(SanController, controllerId)?.arrayId;

@@ -1,10 +1,10 @@
-import { withElements } from '#core/model/changedElements.ts';
 import type { Defect } from '#core/model/defect.ts';
 import type { Design } from '#core/model/design.ts';
 import type { ResilienceReport } from '#core/resilience/report.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { analyzeResilience, type Order } from '#engine/resilience/analyzeResilience.ts';
 import { serveRequests } from '#platform/workers/serveRequests.ts';
+import { shareElements } from '../../../state/jobs/shareElements.ts';
 
 export interface ResilienceRequest {
   readonly design: Design;
@@ -16,7 +16,7 @@ export interface ResilienceRequest {
 let last: Design | undefined;
 
 serveRequests<ResilienceRequest, ResilienceReport, number>(({ design, order, defects }, reply) => {
-  last = last ? asEditOf(last, design) : design;
+  last = last ? shareElements(last, design) : design;
   let percent = 0;
   const report = analyzeResilience(engine.analyze(last, undefined, defects), order, (done) => {
     if (Math.floor(done * 100) === percent) return;
@@ -25,12 +25,3 @@ serveRequests<ResilienceRequest, ResilienceReport, number>(({ design, order, def
   });
   reply.answer(report);
 });
-
-/** Each message is a deep copy. Reusing the previous objects for unchanged elements lets the engine reuse results for unchanged clusters. */
-function asEditOf(before: Design, after: Design): Design {
-  const changed = Object.values(after.elements).filter(
-    (element) => JSON.stringify(element) !== JSON.stringify(before.elements[element.id]),
-  );
-  const deleted = Object.keys(before.elements).filter((id) => !Object.hasOwn(after.elements, id));
-  return { ...after, elements: withElements(before, changed, deleted).elements };
-}

@@ -1,7 +1,7 @@
 import { buildEdit } from '#core/edits/editBuilder.ts';
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { byName } from '#core/rules/formatNames.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { Server, sharedFailures } from '#kinds/common/index.ts';
 import { Cluster, Member, QuorumDevice } from '../../model/elements.ts';
 import { quorumDeviceAddress } from '../../model/quorumDeviceAddress.ts';
@@ -44,7 +44,7 @@ export const rule = definePacemakerRule({
 const MAX_CANDIDATES = 8;
 
 /** Servers that are not in any cluster, sorted by name. */
-const spareWitness = memoizePerIndex((index) =>
+const spareWitness = memoize((index: DesignIndex) =>
   byName(index.all(Server).filter(({ id }) => index.by(Member, 'serverId', id).length === 0)).slice(0, MAX_CANDIDATES),
 );
 

@@ -1,6 +1,6 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { Address, Network } from '../../model/elements/index.ts';
 import { isIpAddress } from '#core/network/isIpAddress.ts';
 
@@ -19,8 +19,8 @@ export function canonicalAddress(index: DesignIndex, serverId: ElementId): Addre
   )[0];
 }
 
-const namingNetworks = memoizePerIndex(
-  (index) =>
+const namingNetworks = memoize(
+  (index: DesignIndex) =>
     new Set(
       index.all(Network).flatMap(({ id }) => (index.referrers(id).some(({ spec }) => spec.namesHosts) ? [id] : [])),
     ),

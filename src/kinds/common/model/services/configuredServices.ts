@@ -1,8 +1,9 @@
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
+import { memoize } from '#core/lazy.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
 import { Service } from '../elements/index.ts';
 
 /** The services that the bundle installs and starts: all but those that other software fails over. */
-export const configuredServices = memoizePerIndex((index): readonly Service[] =>
+export const configuredServices = memoize((index: DesignIndex): readonly Service[] =>
   index.all(Service).filter(isConfigured),
 );
 

@@ -1,6 +1,7 @@
+import { memoize } from '#core/lazy.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { byName, formatNames } from '#core/rules/formatNames.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { dataMountOf, isFloating } from '../storage/dataMount.ts';
 import { Service } from '../elements/index.ts';
 import { pathInside } from '../values/pathInside.ts';
@@ -22,7 +23,7 @@ export const MAX_OWNERS_NAMED = 9;
 const OWNED: ReadonlySet<string> = new Set(['database', 'mailbox', 'queue', 'files']);
 
 /** Maps each service to all services that use the same data, including itself. Omits services whose data needs no single owner. */
-export const ownersOf = memoizePerIndex((index): ReadonlyMap<ElementId, DataOwners> => {
+export const ownersOf = memoize((index: DesignIndex): ReadonlyMap<ElementId, DataOwners> => {
   const groups = new Map<string, { services: Service[]; serverIds: Set<ElementId> }>();
   for (const service of byName(index.all(Service).filter((each) => OWNED.has(presetOf(each).data)))) {
     const mount = dataMountOf(service, service.serverId, index);

@@ -1,8 +1,8 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { defineElement, type ElementOf } from '#core/model/element.ts';
 import { field } from '#core/model/field.ts';
 import { ref } from '#core/model/reference.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { z } from '#core/schema.ts';
 import { addressFormat } from '../values/addressFormats.ts';
 import { metaOptionsField, failoverByField, takeoverSecondsField } from '../elements/fieldSchemas.ts';
@@ -44,7 +44,7 @@ export const FloatingAddress = defineElement(
 );
 export type FloatingAddress = ElementOf<typeof FloatingAddress>;
 
-const addressesByGroup = memoizePerIndex((index) => {
+const addressesByGroup = memoize((index: DesignIndex) => {
   const addresses = new Map<string, FloatingAddress[]>();
   for (const address of index.all(FloatingAddress)) {
     const group = address.followsId === undefined ? undefined : groupOf(address.followsId, index);

@@ -1,3 +1,4 @@
+import { memoize } from '#core/lazy.ts';
 import { bySiblingOrder, type DesignIndex } from '#core/model/designIndex.ts';
 import { createDisjointSets } from '#core/model/disjointSets.ts';
 import type { ElementId } from '#core/model/element.ts';
@@ -5,7 +6,6 @@ import { groupBy } from '#core/model/groupBy.ts';
 import { identify, type Identified } from '#core/model/identifiers.ts';
 import { slugOf } from '#core/model/slug.ts';
 import { elementsByKey } from '#core/rules/elementsByKey.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import type { Need } from '#core/storage/offer.ts';
 import {
   candidateServersOf,
@@ -50,7 +50,7 @@ export interface Grouping {
 }
 
 /** Arranges mounts and services into groups and clones. Cached per design index. */
-export const groupServices = memoizePerIndex(makeGrouping);
+export const groupServices = memoize(makeGrouping);
 
 /** The group that a mount or service fails over with. Undefined if it does not fail over. */
 export function groupOf(elementId: ElementId, index: DesignIndex): ServiceGroup | undefined {
@@ -62,8 +62,8 @@ export function possibleServersOf(service: Service, index: DesignIndex): readonl
   return [...new Set([...candidateServersOf(service), ...(groupOf(service.id, index)?.serverIds ?? [])])];
 }
 
-const groupsByMember = memoizePerIndex(
-  (index): ReadonlyMap<ElementId, ServiceGroup> =>
+const groupsByMember = memoize(
+  (index: DesignIndex): ReadonlyMap<ElementId, ServiceGroup> =>
     new Map(
       [...groupServices(index).groups, ...groupServices(index).unmanaged]
         .toReversed()
@@ -77,7 +77,7 @@ export function serviceResourceId(service: Service, index: DesignIndex): string 
 }
 
 /** The Pacemaker ids of the managed services. */
-export const serviceIds = memoizePerIndex((index): ReadonlyMap<ElementId, Identified> => {
+export const serviceIds = memoize((index: DesignIndex): ReadonlyMap<ElementId, Identified> => {
   const unique = uniqueNames();
   const services = groupServices(index).groups.flatMap((group) => group.services);
   return new Map(

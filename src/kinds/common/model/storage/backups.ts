@@ -1,11 +1,11 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { Mount } from '../elements/index.ts';
 
 /** The storage that is backed up to another machine through any of its mounts. */
-const backedUp = memoizePerIndex(
-  (index): ReadonlySet<ElementId> =>
+const backedUp = memoize(
+  (index: DesignIndex): ReadonlySet<ElementId> =>
     new Set(
       index.all(Mount).flatMap(({ backup, sourceId }) => {
         const isElsewhere = backup === 'other-machine' || backup === 'other-site';

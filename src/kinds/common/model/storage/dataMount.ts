@@ -1,12 +1,12 @@
+import { memoize } from '#core/lazy.ts';
 import { bySiblingOrder, type DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { isClusterFilesystem, usesDlm } from '../elements/filesystem.ts';
 import { Filesystem, Mount, Server, type Service } from '../elements/index.ts';
 import { isStateless } from '../presets/workload.ts';
 
 /** A finder among the mounts that run on or can fail over to each server, longest path first, then in the design's element order. */
-const mountsByServer = memoizePerIndex((index) => {
+const mountsByServer = memoize((index: DesignIndex) => {
   const mounts = new Map<ElementId, Mount[]>();
   for (const mount of index.all(Mount).toSorted((a, b) => b.path.length - a.path.length)) {
     for (const serverId of candidateServersOf(mount)) {

@@ -1,6 +1,6 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { Mount } from '../elements/index.ts';
 
 /** The number of servers that mount a source concurrently when nothing has failed. */
@@ -10,7 +10,7 @@ export interface MountingServers {
   readonly writing: number;
 }
 
-const serversBySource = memoizePerIndex((index) => {
+const serversBySource = memoize((index: DesignIndex) => {
   const servers = new Map<ElementId, { all: Set<ElementId>; writing: Set<ElementId> }>();
   for (const { sourceId, serverId, options } of index.all(Mount)) {
     if (sourceId === undefined) continue;

@@ -1,6 +1,7 @@
+import { memoize } from '#core/lazy.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { elementsByKey } from '#core/rules/elementsByKey.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { dataMountOf } from './dataMount.ts';
 import { Service } from '../elements/index.ts';
 
@@ -15,7 +16,7 @@ export interface StoredData {
 }
 
 /** The specified amounts of data, by the storage that holds each service's data on its preferred server. */
-export const storedData = memoizePerIndex((index): ReadonlyMap<ElementId, StoredData> => {
+export const storedData = memoize((index: DesignIndex): ReadonlyMap<ElementId, StoredData> => {
   return new Map([...servicesByStorage(index)].map(([id, keepers]) => [id, sumUp(keepers)]));
 });
 

@@ -1,6 +1,6 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase, type ElementId } from '#core/model/element.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { isDlmMount, isFloating } from './dataMount.ts';
 import { isClusterFilesystem } from '../elements/filesystem.ts';
 import { Filesystem, Mount, Service } from '../elements/index.ts';
@@ -45,6 +45,6 @@ export function movingGroupUnder(user: Mount | Service, index: DesignIndex): Ele
 }
 
 /** All storage that holds a volume group, in the design's element order. */
-export const storageWithVolumeGroups = memoizePerIndex((index) =>
+export const storageWithVolumeGroups = memoize((index: DesignIndex) =>
   index.elements.filter((element) => volumeGroupOn(element) !== ''),
 );

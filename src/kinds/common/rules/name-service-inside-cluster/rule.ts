@@ -1,4 +1,5 @@
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
+import { memoize } from '#core/lazy.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Server } from '../../model/elements/index.ts';
 import { groupServices } from '../../model/services/serviceGroups.ts';
@@ -25,7 +26,7 @@ export const rule = defineRule({
 });
 
 /** Servers on which the cluster manager starts a service of this kind. */
-const managedServers = memoizePerIndex((index) => {
+const managedServers = memoize((index: DesignIndex) => {
   const { groups, clones } = groupServices(index);
   return new Set([
     ...groups.flatMap(({ serverIds }) => serverIds),

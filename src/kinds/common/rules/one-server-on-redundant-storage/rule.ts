@@ -1,8 +1,8 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementBase } from '#core/model/element.ts';
 import { managerOn } from '#core/resources/managerOn.ts';
 import { byName, formatNames } from '#core/rules/formatNames.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { defineRule, type Gesture, type RuleContext } from '#core/rules/rule.ts';
 import { clusterPeersOf } from '../../edits/servers/failoverServers.ts';
 import { candidateServersOf, dataMountOf } from '../../model/storage/dataMount.ts';
@@ -62,7 +62,7 @@ function standbyGestures(
 }
 
 /** The servers that can run each service role. Another service with the same role counts as a standby. */
-const serversOf = memoizePerIndex((index) => {
+const serversOf = memoize((index: DesignIndex) => {
   const servers = new Map<string, Set<string>>();
   for (const service of index.all(Service)) {
     const known = servers.get(softwareOf(service)) ?? new Set();

@@ -1,6 +1,6 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { formatNames } from '#core/rules/formatNames.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Address, Disk, Mount, Server, Service } from '../../model/elements/index.ts';
 import { LOCATION_RANK, placeOf, locationsOf } from '../../model/servers/failureDomains.ts';
@@ -37,8 +37,8 @@ export const rule = defineRule({
  * Storage or cluster servers that might share a location: those with no location at the chosen level that are not
  * separated at a higher level. The finding is reported once, on the first server by name.
  */
-const openServers = memoizePerIndex(
-  (index): { readonly servers: ReadonlySet<Server>; readonly spokesman: string | undefined } => {
+const openServers = memoize(
+  (index: DesignIndex): { readonly servers: ReadonlySet<Server>; readonly spokesman: string | undefined } => {
     const holders = index.all(Server).filter((server) => takesPart(server, index));
     const inside = new Map<string, number>();
     for (const server of holders) {

@@ -1,6 +1,6 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Site } from '../../model/elements/index.ts';
 
@@ -18,7 +18,7 @@ export const rule = defineRule({
   },
 });
 
-const nestedSites = memoizePerIndex((index) => {
+const nestedSites = memoize((index: DesignIndex) => {
   const above = (site: Site | undefined): Site | undefined => index.find(Site, site?.siteId);
   const nested = new Set<ElementId>();
   const done = new Set<ElementId>();

@@ -1,7 +1,7 @@
-import { referencesOf, type Referrer } from '#core/model/designIndex.ts';
+import { memoize } from '#core/lazy.ts';
+import { referencesOf, type Referrer, type DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import { formatNames, formatQualifiedName } from '#core/rules/formatNames.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Filesystem, Mount, Service } from '../../model/elements/index.ts';
 import { volumeGroupOn } from '../../model/storage/volumeGroups.ts';
@@ -39,7 +39,7 @@ export const rule = defineRule({
   },
 });
 
-const usedStorage = memoizePerIndex(({ elements, catalog }) => {
+const usedStorage = memoize(({ elements, catalog }: DesignIndex) => {
   const ids = new Set<ElementId>();
   for (const element of elements)
     for (const { spec, targetId } of referencesOf(element, catalog)) if (spec.to === 'storage') ids.add(targetId);

@@ -1,7 +1,7 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { byName, formatName, formatNames } from '#core/rules/formatNames.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { dataMountOf, Service } from '#kinds/common/index.ts';
 import { Resource } from '../../model/elements.ts';
@@ -40,8 +40,8 @@ export const rule = defineRule({
 });
 
 /** For each DRBD resource, the services that store data on it when they run on their preferred server. */
-const servicesByResource: (index: DesignIndex) => ReadonlyMap<ElementId, readonly Service[]> = memoizePerIndex(
-  (index) => {
+const servicesByResource: (index: DesignIndex) => ReadonlyMap<ElementId, readonly Service[]> = memoize(
+  (index: DesignIndex) => {
     const users = new Map<ElementId, Service[]>();
     for (const service of byName(index.all(Service))) {
       const resource = resourceUnder(dataMountOf(service, service.serverId, index)?.sourceId, index);

@@ -1,5 +1,6 @@
+import { memoize } from '#core/lazy.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
 import { formatQualifiedName } from '#core/rules/formatNames.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { brickSetsOf } from '../../model/brickSets.ts';
 import { Brick, GlusterVolume } from '../../model/elements.ts';
@@ -34,7 +35,7 @@ export const rule = defineRule({
 const ARBITER = /\barbiter\b/i;
 
 /** Maps each data brick to the arbiter of its set. The arbiter is undetermined if the brick order is ambiguous. */
-const arbiterBeside = memoizePerIndex((index) => {
+const arbiterBeside = memoize((index: DesignIndex) => {
   const volumes = index.all(GlusterVolume).filter((volume) => hasUniqueBrickPositions(volume, index));
   const sets = volumes.flatMap((volume) => brickSetsOf(index, volume));
   const pairs = sets.flatMap(({ bricks, arbiter }) =>

@@ -1,7 +1,8 @@
+import { memoize } from '#core/lazy.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { defineConflictRule } from '#core/rules/defineConflictRule.ts';
 import { formatQualifiedName } from '#core/rules/formatNames.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { takeFreeNumber } from '#core/rules/takeFreeNumber.ts';
 import { BRICK_POSITION } from '../../model/claims.ts';
 import { Brick } from '../../model/elements.ts';
@@ -25,7 +26,7 @@ export const rule = defineConflictRule({
 });
 
 /** Volumes with more than one brick on some server. Their order determines whether copies share a server, so the user must decide. */
-const crowdedVolumes = memoizePerIndex((index) => {
+const crowdedVolumes = memoize((index: DesignIndex) => {
   const seen = new Set<string>();
   const crowded = new Set<ElementId>();
   for (const { volumeId, serverId } of index.all(Brick)) {

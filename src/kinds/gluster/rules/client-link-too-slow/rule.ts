@@ -1,6 +1,6 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { formatName } from '#core/rules/formatNames.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { candidateServersOf, dataMountOf, Mount, Network, Service } from '#kinds/common/index.ts';
 import { GlusterVolume, Pool } from '../../model/elements.ts';
@@ -37,7 +37,7 @@ export const rule = defineRule({
 });
 
 /** The write rate of services in Mbit/s, by mount and by each server that they may run on. */
-const writeRates = memoizePerIndex((index: DesignIndex): ReadonlyMap<string, number> => {
+const writeRates = memoize((index: DesignIndex): ReadonlyMap<string, number> => {
   const rates = new Map<string, number>();
   for (const service of index.all(Service)) {
     if (service.writeRate === undefined) continue;

@@ -1,7 +1,7 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
 import { formatName, formatNames } from '#core/rules/formatNames.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Address, candidateServersOf, isConnected, Mount, offerAddresses } from '#kinds/common/index.ts';
 import { Brick, GlusterVolume, Pool } from '../../model/elements.ts';
@@ -49,7 +49,7 @@ function reachesAll(serverId: ElementId, volume: GlusterVolume, index: DesignInd
 
 const NOTHING: ReadonlySet<ElementId> = new Set();
 
-const brickServers = memoizePerIndex((index) => {
+const brickServers = memoize((index: DesignIndex) => {
   const servers = new Map<ElementId, Set<ElementId>>();
   for (const { volumeId, serverId } of index.all(Brick)) {
     const known = servers.get(volumeId);

@@ -1,9 +1,9 @@
 import { patchElement } from '#core/edits/edit.ts';
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isA, type ElementId } from '#core/model/element.ts';
 import { elementsByKey } from '#core/rules/elementsByKey.ts';
 import { formatName, formatQualifiedName } from '#core/rules/formatNames.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { Address, Mount, Server } from '#kinds/common/index.ts';
 import { GlusterVolume, Peer } from '../../model/elements.ts';
@@ -69,7 +69,7 @@ function withoutServers(options: readonly string[], servers: ReadonlySet<string>
 }
 
 /** The hostnames and addresses by which a client can refer to the servers of each pool. */
-const namesOfPeers = memoizePerIndex((index: DesignIndex): ReadonlyMap<ElementId, ReadonlySet<string>> => {
+const namesOfPeers = memoize((index: DesignIndex): ReadonlyMap<ElementId, ReadonlySet<string>> => {
   const names = new Map<ElementId, Set<string>>();
   for (const { poolId, serverId, probeName } of index.all(Peer)) {
     const known = names.get(poolId) ?? new Set();

@@ -1,8 +1,8 @@
 import { linesOf, type ConfigLine } from '#bundle/files/configFragment.ts';
 import { requireGrammar } from '#bundle/files/configProblem.ts';
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import { isPlainPath } from '#core/model/isPlainPath.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { idPart, isDeviceMapperName, uniqueNames } from '#kinds/common/index.ts';
 import { backstoreOf } from '../../model/backstoreOf.ts';
 import { Lun, SanArray, SanController, type Initiator } from '../../model/elements.ts';
@@ -37,7 +37,7 @@ export function lioScript(array: SanArray, index: DesignIndex): readonly ConfigL
   ];
 }
 
-const scriptNames = memoizePerIndex((index) => {
+const scriptNames = memoize((index: DesignIndex) => {
   const unique = uniqueNames();
   return new Map(index.all(SanArray).map(({ id, name }) => [id, `san/lio-${unique(idPart(name))}.sh`]));
 });

@@ -1,5 +1,6 @@
+import { memoize } from '#core/lazy.ts';
+import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { SanArray } from '../../model/elements.ts';
 import { hasMultipath, SERVER_FIELDS } from '../../model/pathSettings.ts';
@@ -27,7 +28,7 @@ export const rule = defineRule({
 });
 
 /** The values that the arrays of each server specify for per-server settings. */
-const settingsByServer = memoizePerIndex((index) => {
+const settingsByServer = memoize((index: DesignIndex) => {
   const servers = new Map<ElementId, Map<string, Set<unknown>>>();
   for (const array of index.all(SanArray).filter(hasMultipath)) {
     for (const serverId of serversOf(array, index)) {

@@ -1,6 +1,6 @@
+import { memoize } from '#core/lazy.ts';
 import type { DesignIndex } from '#core/model/designIndex.ts';
 import type { ElementId } from '#core/model/element.ts';
-import { memoizePerIndex } from '#core/rules/memoizePerIndex.ts';
 import { defineRule } from '#core/rules/rule.ts';
 import { SanArray } from '../../model/elements.ts';
 import { hasMultipath, noPathRetry, serverSettings } from '../../model/pathSettings.ts';
@@ -31,7 +31,7 @@ export const rule = defineRule({
   },
 });
 
-const known = memoizePerIndex(() => new Map<ElementId, number>());
+const known = memoize((_index: DesignIndex) => new Map<ElementId, number>());
 
 /** The polling interval of a server in seconds, computed once per server. */
 function pollingOn(serverId: ElementId, index: DesignIndex): number {

@@ -1,4 +1,4 @@
-// The package's entry point. It is covered by the compatibility promise: add to it, but do not change or remove.
+// The package's entry point.
 import { changeGoal, goalSchema } from '#core/model/goal.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { printHardwareCsv } from '#document/printHardwareCsv.ts';

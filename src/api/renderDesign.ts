@@ -25,19 +25,14 @@ import { withLook } from './readLook.ts';
 import { scenarioOf } from './scenarioOf.ts';
 import type { RenderOptions, RenderViewsOptions } from './types.ts';
 
-/** Options as a caller gives them: the choices are still to be validated. */
-type Unchecked<Options> = Omit<Options, Choice | 'pages'> &
-  Partial<Readonly<Record<Choice, string | undefined>>> & { readonly onLayout?: OnLayout };
-export type UncheckedRenderOptions = Unchecked<RenderOptions>;
-export type UncheckedViewsOptions = Unchecked<RenderViewsOptions> & { readonly pages?: readonly string[] | undefined };
 type OnLayout = (done: number) => void;
-type Choice = 'format' | 'style' | 'theme' | 'background';
+export type DrawOptions = RenderOptions & RenderViewsOptions & { readonly onLayout?: OnLayout };
 
 const FORMATS = ['svg', 'dot', 'png', 'drawio'] as const;
 type Format = (typeof FORMATS)[number];
 
 /** Draws a design as DOT, SVG, PNG or draw.io. An image embeds the design only on request, and never if it is limited to some elements. */
-export async function renderDesign(source: Design, options: UncheckedRenderOptions): Promise<string | Uint8Array> {
+export async function renderDesign(source: Design, options: DrawOptions): Promise<string | Uint8Array> {
   const format = formatOf(options);
   const named = findView(source, options.view);
   const design = withLook(named ? source : withPreset(source, options.view), options);
@@ -57,7 +52,7 @@ export async function renderDesign(source: Design, options: UncheckedRenderOptio
 }
 
 /** Draws every view of a design, and writes the pages that include them. */
-export async function renderViews(source: Design, options: UncheckedViewsOptions): Promise<FigureFile[]> {
+export async function renderViews(source: Design, options: DrawOptions): Promise<FigureFile[]> {
   const design = withLook(source, options);
   const { pages = [] } = options;
   if (!Array.isArray(pages)) throw invalidOption('pages', 'expected an array of page formats.');
@@ -92,7 +87,7 @@ function printEmbedded(design: Design): string {
 export async function printFigure(
   figure: Figure,
   format: Format | 'placed.dot',
-  options: UncheckedViewsOptions,
+  options: DrawOptions,
   metadata: string | undefined,
 ): Promise<Result<string | Uint8Array, string>> {
   const { style } = figure;
@@ -141,30 +136,27 @@ function isEnabled(option: string, value: unknown, byDefault: boolean): boolean 
   return value ?? byDefault;
 }
 
-function formatOf(options: UncheckedViewsOptions): Format {
+function formatOf(options: DrawOptions): Format {
   const isPlaced = isEnabled('placed', options.placed, false);
   const format = oneOf('format', options.format ?? (isPlaced ? 'dot' : undefined), FORMATS);
   if (isPlaced && format !== 'dot') throw invalidOption('placed', 'applies only to DOT.');
   return format;
 }
 
-export function pageOf({ width }: UncheckedViewsOptions): ViewPatch {
+export function pageOf({ width }: DrawOptions): ViewPatch {
   const { least, most } = PAGE_WIDTHS;
   if (width === undefined) return {};
   if (typeof width === 'number' && width >= least && width <= most) return { pageWidth: width };
   throw invalidOption('width', `expected a number of millimeters from ${least} to ${most}.`);
 }
 
-/** Undefined leaves the choice to the view. `style` takes precedence over `graphviz`. */
-function styleOf({ style, graphviz }: UncheckedViewsOptions): DrawingStyle | undefined {
-  const isGraphviz = isEnabled('graphviz', graphviz, false);
-  if (style !== undefined) return oneOf('style', style, STYLES);
-  if (graphviz === undefined) return undefined;
-  return isGraphviz ? 'docs' : 'workbench';
+/** Undefined leaves the choice to the view. */
+function styleOf({ style }: DrawOptions): DrawingStyle | undefined {
+  return style === undefined ? undefined : oneOf('style', style, STYLES);
 }
 
 /** The view with this name or file name. It takes precedence over a preset. */
-function findView(design: Design, name: unknown): View | undefined {
+export function findView(design: Design, name: unknown): View | undefined {
   return viewsOf(design).find((view) => typeof name === 'string' && viewStem(viewName(view)) === viewStem(name));
 }
 

@@ -74,7 +74,7 @@ export interface Simulation {
   readonly fenced: readonly string[];
   /** What happened, in order. */
   readonly events: readonly SimulationEvent[];
-  /** The status and the events as text, as `quorate tell` prints them. */
+  /** The status and the events as text, as `quorate simulate` prints them. */
   readonly report: string;
 }
 
@@ -130,8 +130,6 @@ export interface RenderOptions extends SimulateOptions {
   readonly format?: 'dot' | 'svg' | 'png' | 'drawio' | undefined;
   /** `docs` is the Graphviz style. Default: the style of the view, as in the app. */
   readonly style?: 'docs' | 'workbench' | undefined;
-  /** Another way to choose the style: true is `docs`, and false is `workbench`. `style` takes precedence. */
-  readonly graphviz?: boolean | undefined;
   /** Replaces the look of the design. */
   readonly look?: Look | undefined;
   /** Default: `light`. */
@@ -263,7 +261,7 @@ export interface ImportedLine {
 /** A design imported from DOT graphs, and what was left out, simplified or assumed. */
 export type DotImport = Pick<Import, 'design' | 'remarks'>;
 
-/** The result of `diff`, as in `quorate diff --format json --caveats`. */
+/** The result of `diff`, as in `quorate diff --format json`. */
 export interface Diff {
   readonly differences: Difference[];
   /** The statements of the files that were not compared as written. */
@@ -277,7 +275,6 @@ export interface DiffSummary {
   readonly downtime: string[];
 }
 
-/** The options of `writeDocument`. Customer, author, revision, paper and sections replace the settings in the design. */
 /** A built-in look, or the content of a look file. */
 export type Look =
   | 'modern'
@@ -302,6 +299,7 @@ export interface LookImport {
   readonly notTaken: readonly string[];
 }
 
+/** The options of `writeDocument`. Customer, author, revision, paper and sections replace the settings in the design. */
 export interface DocumentOptions extends Pick<RenderOptions, 'look' | 'fonts' | 'onWarning'> {
   /** Default: `docx`. */
   readonly format?: 'docx' | 'html' | 'md' | 'rst' | undefined;

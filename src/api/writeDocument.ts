@@ -18,14 +18,8 @@ import { withLook } from './readLook.ts';
 import { layOutInThread, valueOf } from './renderDesign.ts';
 import type { DocumentOptions } from './types.ts';
 
-/** Options as a caller gives them: the choices are still to be validated. */
-export interface UncheckedDocumentOptions extends Omit<
-  DocumentOptions,
-  'format' | 'paper' | 'sections' | 'since' | 'alternatives'
-> {
-  readonly format?: string | undefined;
-  readonly paper?: string | undefined;
-  readonly sections?: readonly string[] | undefined;
+/** The options of the API, with designs in the engine's types. */
+interface WriteOptions extends Omit<DocumentOptions, 'since' | 'alternatives'> {
   readonly since?: DiffInput | undefined;
   readonly alternatives?: readonly Design[] | undefined;
   /** Default: an analysis of two failures at once. */
@@ -34,10 +28,7 @@ export interface UncheckedDocumentOptions extends Omit<
 }
 
 /** The files of the design document, the main file first. The options replace the settings that are stored in the design. */
-export async function writeDocument(
-  source: Design,
-  options: UncheckedDocumentOptions,
-): Promise<[DocumentFile, ...DocumentFile[]]> {
+export async function writeDocument(source: Design, options: WriteOptions): Promise<[DocumentFile, ...DocumentFile[]]> {
   const { name = 'design', date = today(), since, alternatives = [], fonts, onWarning, onProgress } = options;
   const format = oneOf('format', options.format, DOCUMENT_FORMATS);
   if (typeof name !== 'string' || !/^[^/\\\0]+$/.test(name))
@@ -77,10 +68,7 @@ export async function writeDocument(
   return files;
 }
 
-function withSettings(
-  design: Design,
-  { customer, author, revision, paper, sections }: UncheckedDocumentOptions,
-): Design {
+function withSettings(design: Design, { customer, author, revision, paper, sections }: WriteOptions): Design {
   const given = Object.entries({ customer, author, revision, paper, sections }).filter(
     ([, value]) => value !== undefined,
   );

@@ -1,67 +1,40 @@
-import { parseArgs } from 'node:util';
-import { oneOf } from '#api/options.ts';
+import { parseArgs, type ParseArgsOptionsConfig } from 'node:util';
+import type { Command, RefuseUnless } from './command.ts';
+import { spell, UsageError, type Options } from './options.ts';
 
-/** Declares the options of a command: whether each takes a value or is a flag, its short form, and whether it can be repeated. */
-export type OptionSpec = Readonly<
-  Record<string, { readonly type: 'string' | 'boolean'; readonly short?: string; readonly multiple?: boolean }>
->;
-
-/** A parsed command line. */
-export interface Arguments {
-  readonly words: readonly string[];
-  readonly options: Readonly<Record<string, string | boolean | readonly string[] | undefined>>;
+/** Parses the arguments of a command as it declares them. A lone `-` is an operand. @throws UsageError */
+export function readArguments(args: readonly string[], command: Command): Parameters<Command['run']> {
+  const { options, operands, only = {} } = command;
+  const { values, positionals } = parse(args, options);
+  const missing = operands.slice(positionals.length).find((name) => !name.startsWith('['));
+  if (missing !== undefined) throw new UsageError(`${missing.replace('…', '')} is missing.`);
+  if (positionals.length > operands.length && !operands.at(-1)?.includes('…'))
+    throw new UsageError(`Unexpected argument "${positionals[operands.length]}".`);
+  const entries = Object.entries(options).map(([name, option]): [string, unknown] => {
+    const [first, ...others] = [values[name] ?? []].flat().map(String);
+    if (first === undefined && option.isRequired) throw new UsageError(`${spell(name)} ${option.value} is missing.`);
+    // An empty value is usually an unset shell variable.
+    if ([first, ...others].includes('')) throw new UsageError(`${spell(name)} is empty.`);
+    if (others.some((other) => other !== first) && !option.isRepeatable)
+      throw new UsageError(`${spell(name)} is given twice, with different values.`);
+    return [name, first === undefined ? undefined : option.read([first, ...others], name)];
+  });
+  const refuseUnless: RefuseUnless = (facts) => {
+    for (const [condition, names] of Object.entries(only)) {
+      const given = names.find((name) => name in values);
+      if (given && !facts[condition]) throw new UsageError(`${spell(given)} applies only ${condition}.`);
+    }
+  };
+  return [Object.fromEntries(entries), positionals, refuseUnless];
 }
 
-/** The command was used incorrectly. The message is shown to the user, and the exit code is 2. */
-export class UsageError extends Error {}
-
-/** Parses the arguments of a command. Unknown options and missing values throw a `UsageError`. A lone `-` is a positional argument. */
-export function readArguments(args: readonly string[], options: OptionSpec): Arguments {
+function parse(args: readonly string[], declared: Options): ReturnType<typeof parseArgs> {
+  const options: ParseArgsOptionsConfig = {};
+  for (const [name, { value }] of Object.entries(declared))
+    options[name] = { type: value ? 'string' : 'boolean', multiple: true, ...(name === 'output' && { short: 'o' }) };
   try {
-    const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true, strict: true });
-    return { words: positionals, options: values as Arguments['options'] };
+    return parseArgs({ args, options, allowPositionals: true });
   } catch (error) {
     throw new UsageError(error instanceof Error ? error.message : String(error));
   }
-}
-
-/** The value of an option with fixed choices. The default is the first choice. */
-export function choiceOption<const W extends string>(args: Arguments, option: string, words: readonly [W, ...W[]]): W {
-  return oneOf(option, args.options[option], words);
-}
-
-/** The only positional argument, which the usage text calls `name`. */
-export function singleArgument(args: Arguments, name: string): string {
-  const [word, ...more] = args.words;
-  if (word === undefined) throw new UsageError(`${name} is missing.`);
-  if (more.length > 0) throw new UsageError(`Expected one ${name}, got ${args.words.length}.`);
-  return word;
-}
-
-/** The value of a text option, if it was given. An empty value is usually an unset shell variable, and is refused. */
-export function textOption(args: Arguments, option: string): string | undefined {
-  const value = args.options[option];
-  if (value === '') throw new UsageError(`--${option} is empty.`);
-  return typeof value === 'string' ? value : undefined;
-}
-
-/** The values of an option that can be repeated. */
-export function repeatedOption(args: Arguments, option: string): readonly string[] {
-  const value = args.options[option];
-  const values = typeof value === 'object' ? value : [];
-  if (values.includes('')) throw new UsageError(`--${option} is empty.`);
-  return values;
-}
-
-/** The items of a comma-separated option, if it was given. */
-export function listOption(args: Arguments, option: string): readonly string[] | undefined {
-  return textOption(args, option)?.split(',');
-}
-
-/** The value of an option that is a whole number, 0 or more, if it was given. */
-export function integerOption(args: Arguments, option: string): number | undefined {
-  const value = textOption(args, option);
-  if (value !== undefined && !/^\d+$/.test(value))
-    throw new UsageError(`--${option}: expected a whole number, not "${value}".`);
-  return value === undefined ? undefined : Number(value);
 }

@@ -1,3 +1,4 @@
+import type { Options, Values } from './options.ts';
 import { progress } from './progress.ts';
 import { streams } from './streams.ts';
 
@@ -10,14 +11,34 @@ export const EXIT = {
   usageError: 2,
 } as const;
 
+type Words = readonly string[];
+
+/** Refuses each given option whose condition is false. @throws UsageError */
+export type RefuseUnless<Only extends string = string> = (facts: Readonly<Record<Only, boolean>>) => void;
+
 /** A subcommand of the CLI. */
-export interface Command {
-  /** An earlier name that scripts may still use. */
-  readonly alias?: string;
-  readonly usage: string;
+export interface Command<O extends Options = Options, Names extends Words = Words, Only extends string = string> {
+  /** The names of its arguments. `…` marks one that can be repeated, and brackets one that can be left out. */
+  readonly operands: Names;
   readonly summary: string;
-  /** Runs the command with the arguments after its name, and returns the exit code. Messages go to standard error. */
-  run(args: readonly string[]): Promise<number>;
+  /** What the help of this command adds to the summary. */
+  readonly details?: string;
+  readonly options: O;
+  /** The options that apply only in some cases, by the words that complete "applies only". */
+  readonly only?: Readonly<Record<Only, readonly (keyof O & string)[]>>;
+  /** Returns the exit code. Messages go to standard error. */
+  run(
+    values: Values<O>,
+    operands: readonly [...{ [At in keyof Names]: string }, ...string[]],
+    refuseUnless: RefuseUnless<Only>,
+  ): Promise<number>;
+}
+
+/** Gives the parameters of `run` the types of the declared options and operands. */
+export function defineCommand<O extends Options, const Names extends Words, Only extends string>(
+  command: Command<O, Names, Only>,
+): Command {
+  return command;
 }
 
 /** The command cannot do its job, for example because a file is unreadable. Each line is reported on standard error, and the exit code is 2. */

@@ -1,8 +1,10 @@
 import manifest from '../../package.json' with { type: 'json' };
 import { QuorateError } from '#api/errors.ts';
-import { UsageError } from './arguments.ts';
+import { readArguments } from './arguments.ts';
 import { EXIT, Failure, printError, type Command } from './command.ts';
+import { printCommandHelp, printHelp, printUsage } from './help.ts';
 import { writeOutput } from './io/output.ts';
+import { UsageError } from './options.ts';
 import { progress } from './progress.ts';
 import { streams, withStreams, type Streams } from './streams.ts';
 
@@ -25,60 +27,28 @@ const COMMANDS = new Map<string, () => Promise<Command>>([
   ['serve', async () => (await import('./commands/serve.ts')).serve],
 ]);
 
-const loadAll = (): Promise<Command[]> => Promise.all([...COMMANDS.values()].map((load) => load()));
-
-/** The line width of the help text, in characters. */
-const WIDTH = 100;
-
-async function help(): Promise<string> {
-  const lines = (await loadAll()).flatMap(({ usage, summary }) => [
-    wrapText(`  quorate ${usage}`, WIDTH, '    '),
-    wrapText(`      ${summary}`, WIDTH, '      '),
-    '',
-  ]);
-  return [
-    'Quorate designs, checks and generates configuration for redundant storage.',
-    '',
-    ...lines,
-    'Use "-" as FILE to read standard input. Without -o, output goes to standard output.',
-    'Exit codes: 0 success, 1 the design has errors or differences or misses its goal, 2 invalid usage or unreadable input.',
-    '',
-  ].join('\n');
-}
-
-async function commandNamed(word = ''): Promise<Command | undefined> {
-  return COMMANDS.get(word)?.() ?? (await loadAll()).find(({ alias }) => word === alias);
+export async function loadCommands(): Promise<ReadonlyMap<string, Command>> {
+  return new Map(await Promise.all([...COMMANDS].map(async ([name, load]) => [name, await load()] as const)));
 }
 
 /** Runs `quorate` with these arguments, and returns its exit code. */
-export function run(args: readonly string[], io: Streams): Promise<number> {
+export async function run([name = '', ...args]: readonly string[], io: Streams): Promise<number> {
+  const command = await COMMANDS.get(name)?.();
   return withStreams(io, () =>
-    dispatch(args).catch(async (error: unknown) => report(error, (await commandNamed(args[0]))?.usage)),
+    dispatch(name, command, args).catch((error: unknown) =>
+      report(error, command && printUsage('Usage: ', name, command)),
+    ),
   );
 }
 
-async function dispatch([name, ...args]: readonly string[]): Promise<number> {
-  if (name === '--version' || name === '-V') {
-    await writeOutput(undefined, `${manifest.version}\n`);
-    return EXIT.fine;
-  }
-  if (name === '--help' || name === '-h' || name === 'help') {
-    await writeOutput(undefined, await help());
-    return EXIT.fine;
-  }
-  const command = await commandNamed(name);
-  if (!command) {
-    printError(name === undefined ? 'no command specified. Try --help.' : `unknown command "${name}". Try --help.`);
-    return EXIT.usageError;
-  }
-  if (args.includes('--help') || args.includes('-h')) {
-    await writeOutput(
-      undefined,
-      `${wrapText(`quorate ${command.usage}`, WIDTH, '  ')}\n\n${wrapText(command.summary, WIDTH)}\n`,
-    );
-    return EXIT.fine;
-  }
-  return command.run(args).finally(progress.clear);
+async function dispatch(name: string, command: Command | undefined, args: readonly string[]): Promise<number> {
+  if (name === '--version' || name === '-V') await writeOutput(undefined, `${manifest.version}\n`);
+  else if (['--help', '-h', 'help'].includes(name)) await writeOutput(undefined, printHelp(await loadCommands()));
+  else if (!command) throw new Failure(`${name ? `unknown command "${name}"` : 'no command specified'}. Try --help.`);
+  else if (args.includes('--help') || args.includes('-h'))
+    await writeOutput(undefined, printCommandHelp(name, command));
+  else return command.run(...readArguments(args, command)).finally(progress.clear);
+  return EXIT.fine;
 }
 
 /** Reports an expected error and returns the exit code. Anything else is a bug, and keeps its stack trace. */
@@ -86,7 +56,7 @@ function report(error: unknown, usage: string | undefined): number {
   const isOption = error instanceof QuorateError && error.code === 'invalid-option';
   if (error instanceof UsageError || isOption) {
     printError(isOption ? `--${error.message}` : error.message);
-    streams().stderr.write(`${wrapText(`Usage: quorate ${usage}`, WIDTH, '  ')}\n`);
+    streams().stderr.write(`${usage}\n`);
   } else if (error instanceof Failure) error.lines.forEach(printError);
   else if (error instanceof QuorateError) {
     for (const { place, message } of error.problems) printError(place === '' ? message : `${place}: ${message}`);
@@ -95,20 +65,4 @@ function report(error: unknown, usage: string | undefined): number {
     return EXIT.errors;
   } else throw error;
   return EXIT.usageError;
-}
-
-/** Wraps text between words to at most `width` characters per line and indents continuation lines. Leading space is kept. */
-export function wrapText(text: string, width: number, indent = ''): string {
-  const lines: string[] = [];
-  const [start = ''] = /^ */.exec(text) ?? [];
-  let line = '';
-  // Do not break inside brackets.
-  for (const word of text.match(/\[[^[\]]*(?:\[[^[\]]*\][^[\]]*)*\]|\S+/g) ?? []) {
-    const longer = line === '' ? start + word : `${line} ${word}`;
-    if (line !== '' && longer.length > width) {
-      lines.push(line);
-      line = indent + word;
-    } else line = longer;
-  }
-  return [...lines, line].join('\n');
 }

@@ -38,7 +38,7 @@ test('quorate diff lists the drift of a cluster', async ({ folder, quorate }) =>
   expect(await quorate('diff design.json before')).toMatchObject({ status: 0, out: 'No differences.\n' });
   expect(await quorate('diff design.json missing')).toMatchObject({ status: 2, out: '' });
   const changed = await quorate('diff design.json after --format json');
-  expect([changed.status, JSON.parse(changed.out)]).toMatchObject([
+  expect([changed.status, JSON.parse(changed.out).differences]).toMatchObject([
     1,
     [
       {

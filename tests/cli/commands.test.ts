@@ -81,7 +81,7 @@ test('an operator asks what happens when servers fail, and which name was meant'
   expect(failed.status).toBe(0);
   expect(failed.out).toMatch(/Status\n- No server is primary for kolab; alice is down; bob has lost its disk\./);
   expect(failed.out).toContain('- bob is promoted for kolab.');
-  expect(await quorate(['tell', '-', '--fail', 'alice,disk-bob-kolab'], design)).toEqual(failed);
+  expect(await quorate('simulate - --fail alice --fail disk-bob-kolab', design)).toEqual(failed);
   expect(await quorate(['simulate', '-', '--fail', 'Data Disk'], design)).toMatchObject({
     status: 2,
     err: expect.stringContaining('"Data Disk" is ambiguous. Use one of these IDs: disk-alice-kolab, disk-bob-kolab'),
@@ -186,12 +186,9 @@ describe('bad input ends with 2 and a message that names the place', () => {
     ['no command', [], '', /no command specified/],
     ['an unknown command', ['draw'], '', /unknown command "draw"/],
     ['an unknown template', ['new', 'ceph'], '', /Unknown template "ceph"/],
-    ['a target without a fix', ['check', '-', '-o', 'x.json'], good, /requires --fix/],
     ['a fix of standard input', ['check', '-', '--fix'], good, /specify a file/],
     ['an unknown rule', ['explain', 'x/y'], '', /unknown rule "x\/y"/],
     ['an unknown option', ['render', '-', '--colour', 'red'], good, /colour/],
-    ['a background of DOT', ['render', '-', '--background', 'transparent'], good, /applies only to SVG/],
-    ['a legend of DOT', ['render', '-', '--legend'], good, /applies only to SVG/],
     ['a part that is not there', ['render', '-', '--only', 'mallory'], good, /"mallory"/],
     ['an unknown format', ['render', '-', '--format', 'gif'], good, /dot, svg/],
     ['a missing file', ['check', 'missing.json'], '', /missing\.json: no such file/],

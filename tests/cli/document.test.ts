@@ -35,9 +35,10 @@ test('quorate document writes the format of the file name, and options replace t
 test('quorate document names the cause of a wrong option', async ({ folder, quorate }) => {
   folder.write('a.json', template('drbd-single-primary'));
   for (const [args, cause] of [
-    ['', /ends in \.docx/],
+    ['', /-o NAME\.docx.* is missing/],
+    ['-o a.txt', /ends in \.docx/],
     ['-o a.pdf', /For a PDF/],
-    ['-o a.md --paper a3', /paper.*a4 or letter/],
+    ['-o a.md --paper a3', /paper.*a4, letter/],
     ['-o a.md --sections summary,prices', /sections.*summary, design/],
     ['-o a.md --date tomorrow', /date.*2030-01-31/],
   ] as const) {

@@ -14,6 +14,9 @@ type Recorded = Call & Observation;
 const runReleased = async (cwd, args, input) =>
   spawnSync(process.execPath, [resolve(RECORD_WITH), ...args], { cwd, input, maxBuffer: 2 ** 28 });
 
+/** A recorded call after the upgrade steps of the release notes. */
+const upgraded = (call: Call): Call => ({ ...call, line: call.line.replace(/^tell /, 'simulate ') });
+
 async function recordingOf(release: Release): Promise<readonly Recorded[]> {
   const file = `${release.folder}.cli.json`;
   if (RECORD_WITH !== undefined && !existsSync(file)) {
@@ -32,7 +35,7 @@ for (const release of releasesWith('waivers-and-options.quorate.json')) {
   const recording = await recordingOf(release);
   describe(`the command line of release ${release.name}`, () => {
     test.each(recording.map((call) => [call.line, call] as const))('quorate %s', async (_, call) => {
-      const { status, format, parts, text } = await observe(runIn, release, call);
+      const { status, format, parts, text } = await observe(runIn, release, upgraded(call));
       const matches = (pattern: string): boolean => new RegExp(pattern, 'm').test(text);
       expect({
         status,

@@ -105,7 +105,8 @@ describe.each(releasesWithExports)(
         const input = read(POSTGRESQL).replace('"stickiness": 200', '"stickiness": 500');
         const run = await runIn(folder, [...line.split(' '), '--format', 'json'], input);
         expect(run.status, run.stderr.toString()).toBe(status);
-        const fields = new Set(fieldsOf(JSON.parse(run.stdout.toString()), ''));
+        const output = JSON.parse(run.stdout.toString());
+        const fields = new Set(fieldsOf(path === 'diff.json' ? output.differences : output, ''));
         expect(fieldsOf(JSON.parse(read(path)), '').filter((field) => !fields.has(field))).toEqual([]);
       },
     );

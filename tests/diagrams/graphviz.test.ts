@@ -62,7 +62,7 @@ async function expectAsGraphviz(design, options = {}) {
   const dot = await renderDesign(design, { ...options, style: 'docs', format: 'dot' });
   const theirs = (await Graphviz.load()).layout(dot, 'svg', 'dot');
   const expected = shapesIn(theirs);
-  const actual = shapesIn(await renderDesign(design, { ...options, graphviz: true }));
+  const actual = shapesIn(await renderDesign(design, { ...options, style: 'docs' }));
   const isNear = (a) => (b) => a.kind === b.kind && a.at.every((value, at) => Math.abs(value - b.at[at]) < 0.02);
   expect(expected.filter((shape) => !actual.some(isNear(shape)))).toEqual([]);
   expect(actual).toHaveLength(expected.length);
@@ -170,7 +170,7 @@ describeShared('the Kolab graphs', KOLAB_ORIGINALS, () => {
 });
 
 test('a failure figure names the failed server, and has the colors of its legend', async () => {
-  const options = { graphviz: true, fail: ['alice'], embed: false };
+  const options = { style: 'docs', fail: ['alice'], embed: false };
   const design = { ...templateNamed('drbd-single-primary'), look: 'kolab' };
   const [plain, explained] = [
     await renderDesign(design, options),

@@ -28,9 +28,8 @@ describe('the style of a figure', () => {
     [{ style: 'docs', positions: { 'filer-nas1': { x: 0, y: 0 } } }, {}, 'workbench'],
     [{ style: 'workbench' }, {}, 'workbench'],
     [{ style: 'workbench', graphviz: true }, {}, 'workbench'],
-    [{ style: 'workbench' }, { graphviz: true }, 'docs'],
-    [{}, { graphviz: false }, 'workbench'],
-    [{}, { graphviz: true, style: 'workbench' }, 'workbench'],
+    [{ style: 'workbench' }, { style: 'docs' }, 'docs'],
+    [{}, { style: 'workbench' }, 'workbench'],
   ])('of the view %j with the options %j is %s', async (view, options, style) => {
     const design = patchView(NAS, view);
     const wanted = await renderDesign(design, { style });

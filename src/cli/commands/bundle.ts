@@ -4,22 +4,18 @@ import { formatExampleCount, type ExampleValue } from '#core/model/exampleValue.
 import { slugOf } from '#core/model/slug.ts';
 import { engine } from '#engine/editorEngine.ts';
 import { listExamples } from '#engine/listExamples.ts';
-import { readArguments, singleArgument, textOption, UsageError } from '../arguments.ts';
-import { EXIT, type Command } from '../command.ts';
+import { defineCommand, EXIT, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
 import { isStandardOutput, refuseToReplaceInput, writeFolder, writeOutput } from '../io/output.ts';
 import { progress } from '../progress.ts';
 import { streams } from '../streams.ts';
+import { required, text } from '../options.ts';
 
-export const bundle: Command = {
-  usage: 'bundle FILE -o FOLDER|FILE.zip',
-  summary:
-    'Generate the configuration for all hosts. "-o -" writes a ZIP archive to standard output. Errors in the design block the bundle.',
-  run: async (args) => {
-    const read = readArguments(args, { output: { type: 'string', short: 'o' } });
-    const output = textOption(read, 'output');
-    if (output === undefined) throw new UsageError('An output is required: -o FOLDER, -o FILE.zip or -o -.');
-    const path = singleArgument(read, 'FILE');
+export const bundle: Command = defineCommand({
+  operands: ['FILE'],
+  summary: 'Generate the configuration for all hosts, unless the design has errors.',
+  options: { output: required(text('FOLDER|FILE.zip', 'Write a folder or a ZIP archive; "-" prints the archive.')) },
+  run: async ({ output }, [path]) => {
     const { design } = await readDesignFile(path);
     refuseToReplaceInput([path], output, 'a bundle');
     const entries = await bundleDesign(design, ({ doing, done }) => progress.show(doing, done));
@@ -30,7 +26,7 @@ export const bundle: Command = {
     reportExamples(listExamples(engine, design));
     return EXIT.fine;
   },
-};
+});
 
 function reportExamples(examples: readonly ExampleValue[]): void {
   if (examples.length === 0) return;

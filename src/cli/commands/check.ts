@@ -8,20 +8,21 @@ import { isBlocking } from '#core/rules/runRules.ts';
 import { engine } from '#engine/engine.ts';
 import { findingsAsJson, findingsAsSarif, findingsAsText, plainFindings } from '#formats/findings/printFindings.ts';
 import { encodeLike } from '#platform/decodeFile.ts';
-import { choiceOption, readArguments, textOption, UsageError, type Arguments } from '../arguments.ts';
-import { EXIT, Failure, printError, type Command } from '../command.ts';
+import { defineCommand, EXIT, Failure, printError, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
-import { isSameFile, requireDesignFileName, writeOutput } from '../io/output.ts';
+import { isSameFile, isStandardOutput, printJson, requireDesignFileName, writeOutput } from '../io/output.ts';
 import { progress } from '../progress.ts';
 import { streams } from '../streams.ts';
+import { choice, flag, text, UsageError, type Values } from '../options.ts';
 
-interface Options {
-  readonly format: 'text' | 'json' | 'sarif';
-  readonly isFix: boolean;
-  readonly isDryRun: boolean;
-  readonly output: string | undefined;
-  readonly hasSeveralFiles: boolean;
-}
+const OPTIONS = {
+  format: choice(['text', 'json', 'sarif'], 'Set the format (default: text).'),
+  fix: flag('Apply the safe fixes to the file.'),
+  'dry-run': flag('Write nothing and report what would remain, with the exit code of the unchanged file.'),
+  output: text('FILE', 'Write the fixed design here, even if nothing is fixed.'),
+};
+
+type Options = Values<typeof OPTIONS> & { readonly hasSeveralFiles: boolean };
 
 interface CheckedFile extends FindingsReport {
   /** Whether the file has errors as it is on disk now: after a fix, but not after a dry run. */
@@ -30,19 +31,18 @@ interface CheckedFile extends FindingsReport {
 
 const findingsOf = (design: Design): readonly Finding[] => engine.analyze(design).findings;
 
-export const check: Command = {
-  usage: 'check FILE… [--format text|json|sarif] [--fix [--dry-run] [-o FILE]]',
-  summary:
-    'Check one or more designs and report each finding with its remedy. --fix applies the safe fixes. With --dry-run, it writes nothing and reports the findings that would remain.',
-  run: async (args) => {
-    const read = readArguments(args, {
-      format: { type: 'string' },
-      fix: { type: 'boolean' },
-      'dry-run': { type: 'boolean' },
-      output: { type: 'string', short: 'o' },
-    });
-    const options = optionsOf(read);
-    const paths = [...new Set(read.words)];
+export const check: Command = defineCommand({
+  operands: ['FILE…'],
+  summary: 'Report each finding with its remedy.',
+  options: OPTIONS,
+  only: { 'with --fix': ['dry-run', 'output'], 'to a single FILE': ['output'] },
+  run: async (values, words, refuseUnless) => {
+    const options = { ...values, hasSeveralFiles: words.length > 1 };
+    const { fix, output, 'dry-run': isDryRun } = values;
+    refuseUnless({ 'with --fix': fix === true, 'to a single FILE': words.length === 1 });
+    if (fix && (output === undefined ? !isDryRun && words.includes('-') : isStandardOutput(output)))
+      throw new UsageError('Findings are written to standard output. Use -o to specify a file for the fixed design.');
+    const paths = [...new Set(words)];
     const checked: CheckedFile[] = [];
     const failures: string[] = [];
     for (const path of paths) {
@@ -58,37 +58,21 @@ export const check: Command = {
     if (checked.length < paths.length) return EXIT.usageError;
     return checked.some(({ hasErrors }) => hasErrors) ? EXIT.errors : EXIT.fine;
   },
-};
-
-function optionsOf(read: Arguments): Options {
-  const format = choiceOption(read, 'format', ['text', 'json', 'sarif']);
-  const [isFix, isDryRun] = [read.options['fix'] === true, read.options['dry-run'] === true];
-  const output = textOption(read, 'output');
-  const hasSeveralFiles = read.words.length > 1;
-  if (read.words.length === 0) throw new UsageError('FILE is missing.');
-  if (isDryRun && !isFix) throw new UsageError('--dry-run requires --fix.');
-  if (output !== undefined && !isFix)
-    throw new UsageError('-o specifies the file for the fixed design and requires --fix.');
-  if (output !== undefined && hasSeveralFiles) throw new UsageError('-o takes a single FILE.');
-  if (isFix && (output === undefined ? !isDryRun && read.words.includes('-') : output === '-')) {
-    throw new UsageError('Findings are written to standard output. Use -o to specify a file for the fixed design.');
-  }
-  return { format, isFix, isDryRun, output, hasSeveralFiles };
-}
+});
 
 async function checkFile(path: string, options: Options): Promise<CheckedFile> {
   const input = await readDesignFile(path);
-  progress.show(`${options.isFix ? 'Fixing' : 'Checking'} ${path}`);
-  const result = (fileName: string, design: Design, text: string | undefined): CheckedFile => ({
+  progress.show(`${options.fix ? 'Fixing' : 'Checking'} ${path}`);
+  const result = (fileName: string, design: Design, source: string | undefined): CheckedFile => ({
     fileName,
     rules: engine.rules,
     design,
-    text,
+    text: source,
     findings: findingsOf(design),
-    hasErrors: findingsOf(options.isDryRun ? input.design : design).some(isBlocking),
+    hasErrors: findingsOf(options['dry-run'] ? input.design : design).some(isBlocking),
   });
   const original = input.format === 'json' ? input.file.text : undefined;
-  if (!options.isFix) return result(path, input.design, original);
+  if (!options.fix) return result(path, input.design, original);
 
   // Findings of severity "info" are advice, so they are not fixed automatically.
   const { design, done, withheld } = engine.applySafeFixes(input.design, {
@@ -98,16 +82,16 @@ async function checkFile(path: string, options: Options): Promise<CheckedFile> {
   const target = options.output ?? path;
   const isInPlace = options.output === undefined || isSameFile(path, target);
   // A separate output file is written even without a fix, because the next step of a script expects it.
-  const isWritten = !options.isDryRun && (done.length > 0 || !isInPlace);
+  const isWritten = !options['dry-run'] && (done.length > 0 || !isInPlace);
   if (isWritten && isInPlace && input.format !== 'json') {
     throw new Failure(`${path}: refusing to replace an image with the fixed design. Specify a design file with -o.`);
   }
   if (!isInPlace) requireDesignFileName(target);
-  const text = printDesign(design);
-  if (isWritten) await writeOutput(target, isInPlace ? encodeLike(input.file, text) : text);
+  const fixed = printDesign(design);
+  if (isWritten) await writeOutput(target, isInPlace ? encodeLike(input.file, fixed) : fixed);
 
   progress.clear();
-  const verb = options.isDryRun ? 'would fix' : 'fixed';
+  const verb = options['dry-run'] ? 'would fix' : 'fixed';
   const lines = done.map(({ ruleId, fix }) => `${verb} ${ruleId}: ${fix.label}.`);
   const skipped = withheld.map(
     ({ finding, harm }) => `skipped ${finding.ruleId}: ${finding.fix.label}. It would add a problem. ${harm[0]}`,
@@ -115,13 +99,13 @@ async function checkFile(path: string, options: Options): Promise<CheckedFile> {
   for (const line of [...(lines.length > 0 ? lines : ['No safe fixes are available.']), ...skipped]) {
     streams().stderr.write(`${`${options.hasSeveralFiles ? `${path}: ` : ''}${line}`.replace(/\p{Cc}+/gu, ' ')}\n`);
   }
-  return result(target, design, isWritten ? text : original);
+  return result(target, design, isWritten ? fixed : original);
 }
 
 function printReport(
   files: readonly CheckedFile[],
   failures: readonly string[],
-  { format, isDryRun, hasSeveralFiles }: Options,
+  { format = 'text', 'dry-run': isDryRun, hasSeveralFiles }: Options,
 ): string {
   if (format === 'sarif')
     return findingsAsSarif(
@@ -141,7 +125,7 @@ function printReport(
       file: fileName,
     })),
   );
-  return `${JSON.stringify(entries, null, 2)}\n`;
+  return printJson(entries);
 }
 
 /** Code scanning matches paths against the repository, so a file below the working directory is named relative to it. */

@@ -4,30 +4,29 @@ import {
   findComparisonCaveats,
   findDifferences,
 } from '#engine/findDifferences.ts';
-import { choiceOption, readArguments, textOption, UsageError } from '../arguments.ts';
-import { EXIT, printError, type Command } from '../command.ts';
+import { defineCommand, EXIT, printError, type Command } from '../command.ts';
 import { readDesignOrConfig } from '../io/givenFiles.ts';
-import { refuseToReplaceInput, writeOutput } from '../io/output.ts';
+import { printJson, refuseToReplaceInput, writeOutput } from '../io/output.ts';
 import { progress } from '../progress.ts';
+import { choice, number } from '../options.ts';
+import { OUTPUT } from '../sharedOptions.ts';
 
-export const diff: Command = {
-  usage: 'diff A B [--format text|json|summary|svg] [--caveats] [--width MM] [-o FILE]',
-  summary:
-    'List the differences between two designs, or between a design and a configuration file, folder or ZIP archive. Elements are matched by name. Of configuration, only the facts that it holds are compared. Statements that could not be compared are listed on standard error; with --caveats, the JSON is an object that has them beside the differences. --format summary describes the change from A to B in a few sentences, with the change in downtime. --format svg, the default if the output file ends in .svg, draws it as one figure for a page of --width millimeters (default: 170), and embeds no design. Exits with 0 if there is no difference, and with 1 if there is one.',
-  run: async (args) => {
-    const read = readArguments(args, {
-      format: { type: 'string' },
-      caveats: { type: 'boolean' },
-      width: { type: 'string' },
-      output: { type: 'string', short: 'o' },
-    });
-    const [output, width] = [textOption(read, 'output'), textOption(read, 'width')];
-    const isImage = read.options['format'] === undefined && /\.svg$/i.test(output ?? '');
-    const format = isImage ? 'svg' : choiceOption(read, 'format', ['text', 'json', 'summary', 'svg']);
-    if (width !== undefined && format !== 'svg') throw new UsageError('--width applies only to --format svg.');
-    const [a, b] = read.words;
-    if (a === undefined || b === undefined || read.words.length > 2)
-      throw new UsageError(`Expected A and B, got ${read.words.length} paths.`);
+export const diff: Command = defineCommand({
+  operands: ['A', 'B'],
+  summary: 'List the differences between designs, or configuration files, folders or ZIP archives.',
+  details:
+    'Elements are matched by name. Of configuration, only the facts that it holds are compared; other statements are listed on standard error. Exits with 1 if there is a difference.',
+  options: {
+    format: choice(
+      ['text', 'json', 'summary', 'svg'],
+      'Set the format: summary has sentences with the change in downtime, and svg (the default for -o NAME.svg) embeds no design.',
+    ),
+    width: number('MM', 'Fit the figure to this page width (default: 170).'),
+    output: OUTPUT,
+  },
+  only: { 'to SVG': ['width'] },
+  run: async ({ output, width, format = /\.svg$/i.test(output ?? '') ? 'svg' : 'text' }, [a, b], refuseUnless) => {
+    refuseUnless({ 'to SVG': format === 'svg' });
     refuseToReplaceInput([a, b], output, 'the differences');
     const sides = [await readDesignOrConfig(a), await readDesignOrConfig(b)] as const;
     const [differences, caveats] = [findDifferences(...sides), findComparisonCaveats(...sides)];
@@ -46,25 +45,24 @@ export const diff: Command = {
       caveats.length === 0
         ? []
         : [`The result may be incomplete: see ${caveats.map(({ place }) => place).join(', ')}.`];
-    const json = read.options['caveats'] === true ? { differences, caveats } : differences;
     const print = async (): Promise<string> => {
-      if (format === 'json') return `${JSON.stringify(json, null, 2)}\n`;
+      if (format === 'json') return printJson({ differences, caveats });
       if (format === 'text')
         return printLines([...(lines.length > 0 ? lines : describeIgnored(...sides)), ...limit, count]);
       const { renderInputs, summarizeInputs } = await import('#api/describeDiff.ts');
       if (format === 'svg') {
         const onWarning = (message: string): void => printError(`warning: ${message}`);
-        return renderInputs(...sides, { width: width === undefined ? undefined : Number(width), onWarning });
+        return renderInputs(...sides, { width, onWarning });
       }
       const { changes, downtime } = summarizeInputs(...sides, (at, done) =>
-        progress.show(`Analyzing ${read.words[at]}`, done),
+        progress.show(`Analyzing ${[a, b][at]}`, done),
       );
       return printLines([...changes, ...downtime, ...limit]);
     };
     await writeOutput(output, await print());
     return differences.length === 0 ? EXIT.fine : EXIT.errors;
   },
-};
+});
 
 function printLines(lines: readonly string[]): string {
   return lines.map((line) => `${line.replace(/\p{Cc}+/gu, ' ')}\n`).join('');

@@ -1,7 +1,6 @@
 import { engine } from '#engine/engine.ts';
 import { loadRuleText } from '#engine/rulePages.ts';
-import { readArguments, singleArgument } from '../arguments.ts';
-import { EXIT, Failure, type Command } from '../command.ts';
+import { defineCommand, EXIT, Failure, type Command } from '../command.ts';
 import { writeOutput } from '../io/output.ts';
 
 /** The most rules suggested for an unknown rule id. */
@@ -9,18 +8,18 @@ const MAX_OFFERS = 8;
 /** Only this many leading letters of a word are compared, which tolerates typos after them. */
 const BEGINNING = 4;
 
-export const explain: Command = {
-  usage: 'explain RULE',
-  summary: 'Show the documentation for a rule: description, impact, examples, remedy and references.',
-  run: async (args) => {
-    const ruleId = singleArgument(readArguments(args, {}), 'RULE');
+export const explain: Command = defineCommand({
+  operands: ['RULE'],
+  summary: 'Show the description, impact, examples, remedy and references of a rule.',
+  options: {},
+  run: async (_, [ruleId]) => {
     const rule = engine.rules.find(({ id }) => id === ruleId);
     const page = rule && (await loadRuleText({ ...rule, ruleId }));
     if (page === undefined) throw new Failure(`unknown rule "${ruleId}". ${offer(ruleId)}`);
     await writeOutput(undefined, page);
     return EXIT.fine;
   },
-};
+});
 
 /** The rules that share the most word prefixes with the input. */
 function offer(wanted: string): string {

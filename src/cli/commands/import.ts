@@ -1,4 +1,4 @@
-import { TARGET_OS, type Design, type TargetOs } from '#core/model/design.ts';
+import type { Design, TargetOs } from '#core/model/design.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { engine } from '#engine/engine.ts';
 import { mistakesIn } from '#engine/importConfig.ts';
@@ -13,69 +13,65 @@ import { readInput } from '#import/readInput.ts';
 import { areConfigFiles, type GivenFile } from '#platform/decodeConfigFiles.ts';
 import { readDot } from '#platform/layout/readDot.ts';
 import { readHostFile } from '#platform/readHostFile.ts';
-import { choiceOption, integerOption, readArguments, textOption, UsageError } from '../arguments.ts';
-import { EXIT, printError, type Command } from '../command.ts';
+import { defineCommand, EXIT, printError, type Command } from '../command.ts';
 import { importGivenFiles, readGivenFiles } from '../io/givenFiles.ts';
 import { importHostList } from '../io/importHostList.ts';
 import { decodeText, formatProblem, unreadableFileError } from '../io/input.ts';
 import { refuseToReplaceInput, requireDesignFileName, writeOutput } from '../io/output.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
+import { flag, list, number, repeated, UsageError } from '../options.ts';
+import { OS, OUTPUT } from '../sharedOptions.ts';
 
-export const importFiles: Command = {
-  usage:
-    'import PATH… [--target-os OS] [--lines] [--graph N] [--column TITLE=TARGET]… [--skip-rows ROWS] [--keep-rows ROWS] [-o FILE] | --collect-script',
-  summary:
-    'Convert configuration files, folders or ZIP archives into one design: DRBD, drbd-reactor, Pacemaker, Corosync, GlusterFS, fstab, exports, multipath and lsblk. Or convert a list of hosts, as CSV or .xlsx: --column changes what a column holds, as in "Mgmt=Fence address" or "Owner=Ignore", or gives it a unit, as in "Disk size=GB". --skip-rows leaves out rows, as in 4,7-9, and --keep-rows imports rows that were not taken for servers. Or convert DOT graphs, including graphs embedded in reST, Markdown or plain text. What is not recognized as storage becomes boxes, frames and arrows. Lists what was assumed or skipped, the secrets that were removed, and the free-text values that were kept. --target-os sets the OS, if the files do not specify it. --lines also prints each line of the files as used, prose or left out. --graph imports only the Nth graph of a file. For an SVG or PNG image exported by Quorate, extract the embedded design. --collect-script prints a read-only script that collects the configuration on a host.',
-  run: async (args) => {
-    const read = readArguments(args, {
-      graph: { type: 'string' },
-      'target-os': { type: 'string' },
-      lines: { type: 'boolean' },
-      column: { type: 'string', multiple: true },
-      'keep-rows': { type: 'string' },
-      'skip-rows': { type: 'string' },
-      'collect-script': { type: 'boolean' },
-      output: { type: 'string', short: 'o' },
-    });
-    const output = textOption(read, 'output');
-    if (read.options['collect-script'] === true) {
-      if (read.words.length > 0) throw new UsageError('--collect-script takes no PATH.');
-      await writeOutput(output, collectScript);
-      return EXIT.fine;
-    }
-    if (read.words.length === 0) throw new UsageError('PATH is missing.');
-    const number = integerOption(read, 'graph');
-    if (number !== undefined && read.words.length > 1) throw new UsageError('--graph takes a single FILE.');
-    const targetOs =
-      read.options['target-os'] === undefined
-        ? undefined
-        : choiceOption(read, 'target-os', Object.keys(TARGET_OS) as [TargetOs, ...TargetOs[]]);
-    refuseToReplaceInput(read.words, output, 'the imported design');
+export const importFiles: Command = defineCommand({
+  operands: ['[PATH…]'],
+  summary: 'Convert configuration, a host list (CSV, .xlsx), DOT graphs or an image with an embedded design.',
+  details:
+    'Configuration is files, folders or ZIP archives of DRBD, drbd-reactor, Pacemaker, Corosync, GlusterFS, fstab, exports, multipath and lsblk. Graphs can be inside reST, Markdown or text; what is not storage becomes boxes, frames and arrows. Assumptions, skipped input, removed secrets and kept free text are reported.',
+  options: {
+    'target-os': OS,
+    lines: flag('Also print each line as used, prose or left out.'),
+    graph: number('N', 'Import only the Nth graph.', { isWhole: true }),
+    column: repeated(
+      'TITLE=TARGET',
+      'Give a column a meaning or a unit: "Mgmt=Fence address", "Owner=Ignore", "Disk size=GB".',
+    ),
+    'skip-rows': list('ROWS', 'Leave out rows, as in 4,7-9.'),
+    'keep-rows': list('ROWS', 'Import rows that were not taken for servers.'),
+    'collect-script': flag('Print a read-only script that collects the configuration on a host.'),
+    output: OUTPUT,
+  },
+  only: {
+    'without PATH': ['collect-script'],
+    'to configuration': ['lines'],
+    'to configuration and host lists': ['target-os'],
+    'to a single host list': ['column', 'skip-rows', 'keep-rows'],
+    'to a single file with DOT graphs': ['graph'],
+  },
+  run: async ({ 'target-os': targetOs, lines = false, graph, output, ...values }, paths, refuseUnless) => {
+    if (paths.length === 0 && !values['collect-script']) throw new UsageError('PATH is missing.');
+    refuseToReplaceInput(paths, output, 'the imported design');
     requireDesignFileName(output);
-    const files = await readGivenFiles(read.words);
+    const files = await readGivenFiles(paths);
     const [only] = files.length === 1 ? files.filter(({ isFound }) => !isFound) : [];
     const hosts = only && (await readHostFile(only.bytes, engine.load));
-    if (!hosts && (read.options['column'] ?? read.options['skip-rows'] ?? read.options['keep-rows']) !== undefined)
-      throw new UsageError('--column, --skip-rows and --keep-rows apply only to a single list of hosts.');
     const isConfig = !hosts && areConfigFiles(files, engine.load);
-    if ((isConfig || hosts) && number !== undefined) throw new UsageError('--graph applies only to DOT graphs.');
-    if (!isConfig && !hosts && targetOs !== undefined)
-      throw new UsageError('--target-os applies only to configuration files and lists of hosts.');
-    const withLines = read.options['lines'] === true;
-    if (!isConfig && withLines) throw new UsageError('--lines applies only to configuration files.');
-    if (hosts) {
+    refuseUnless({
+      'without PATH': paths.length === 0,
+      'to configuration': isConfig,
+      'to configuration and host lists': isConfig || hosts !== undefined,
+      'to a single host list': hosts !== undefined,
+      'to a single file with DOT graphs': only !== undefined && !hosts && !isConfig,
+    });
+    if (paths.length === 0) await writeOutput(output, collectScript);
+    else if (hosts) {
       if (!hosts.ok) throw unreadableFileError(only.name, [{ place: '', message: hosts.error }]);
       const empty = { ...engine.newDesign('Hosts'), ...(targetOs && { targetOs }) };
-      await writeOutput(output, printDesign(importHostList(empty, only.name, hosts.value, read)));
-      return EXIT.fine;
-    }
-    await writeOutput(
-      output,
-      printDesign(isConfig ? importConfiguration(files, targetOs, withLines) : await importDesign(files, number)),
-    );
+      await writeOutput(output, printDesign(importHostList(empty, only.name, hosts.value, values)));
+    } else if (isConfig) await writeOutput(output, printDesign(importConfiguration(files, targetOs, lines)));
+    else await writeOutput(output, printDesign(await importDesign(files, graph)));
     return EXIT.fine;
   },
-};
+});
 
 function importConfiguration(files: readonly GivenFile[], targetOs: TargetOs | undefined, withLines: boolean): Design {
   const { design, secrets, remarks, skipped, lines } = importGivenFiles(files, targetOs);
@@ -100,7 +96,7 @@ function importConfiguration(files: readonly GivenFile[], targetOs: TargetOs | u
   return design;
 }
 
-async function importDesign(files: readonly GivenFile[], number: number | undefined): Promise<Design> {
+async function importDesign(files: readonly GivenFile[], position: number | undefined): Promise<Design> {
   const importer = { importDot, newId: sequentialIds() };
   let draft: Draft | undefined;
   for (const { name: path, bytes } of files) {
@@ -111,29 +107,29 @@ async function importDesign(files: readonly GivenFile[], number: number | undefi
       throw unreadableFileError(path, [{ place: '', message: 'this is a list of hosts. Import it on its own.' }]);
     if (input.value.format === 'json' || input.value.format === 'svg') {
       const isImage = input.value.format === 'svg' || file.encoding === 'png';
-      if (isImage && files.length === 1 && number === undefined) return input.value.design;
+      if (isImage && files.length === 1 && position === undefined) return input.value.design;
       const message = isImage
         ? 'this image contains a complete design. Import it on its own, without --graph.'
         : 'this file is already a Quorate design and does not need to be imported.';
       throw unreadableFileError(path, [{ place: '', message }]);
     }
-    const graphs = await parseGraphs(select(input.value.format === 'dot' ? input.value.graphs : [], number), readDot);
+    const graphs = await parseGraphs(select(input.value.format === 'dot' ? input.value.graphs : [], position), readDot);
     const imported = importGraphs(graphs, importer, draft);
     if (!imported.ok) throw unreadableFileError(path, imported.error);
     draft = imported.value;
     for (const problem of draft.problems) printError(formatProblem(path, problem));
     if (graphs.length > 1) {
-      const list = graphs.map(({ label, graph }) => (graph.ok ? `${label} "${graph.value.name}"` : label)).join(', ');
-      const message = `the file has ${graphs.length} graphs: ${list}. They are merged into one design. Use --graph N to import only one.`;
+      const labels = graphs.map(({ label, graph }) => (graph.ok ? `${label} "${graph.value.name}"` : label)).join(', ');
+      const message = `the file has ${graphs.length} graphs: ${labels}. They are merged into one design. Use --graph N to import only one.`;
       printError(formatProblem(path, { place: '', message }));
     }
   }
   return draft ? engine.openDraft(draft) : engine.newDesign('');
 }
 
-function select(graphs: readonly GraphSource[], number: number | undefined): readonly GraphSource[] {
-  if (number === undefined) return graphs;
-  const graph = graphs[number - 1];
+function select(graphs: readonly GraphSource[], position: number | undefined): readonly GraphSource[] {
+  if (position === undefined) return graphs;
+  const graph = graphs[position - 1];
   if (!graph)
     throw new UsageError(`--graph: expected a number from 1 to ${graphs.length}, the number of graphs in the file.`);
   return [graph];

@@ -1,6 +1,5 @@
-import { oneOf } from '#api/options.ts';
 import { shownTitle } from '#core/model/design.ts';
-import { changeGoal, describeGoal, MAX_GOAL_VALUE, SURVIVABLE, type Goal } from '#core/model/goal.ts';
+import { changeGoal, describeGoal, MAX_GOAL_VALUE, SURVIVABLE } from '#core/model/goal.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { styleOf } from '#core/model/views.ts';
 import { engine } from '#engine/engine.ts';
@@ -8,42 +7,35 @@ import { printDocumentText } from '#formats/printers/printText.ts';
 import { improvementBlocks } from '#formats/resilience/improvementBlocks.ts';
 import { improveDesign } from '#improve/improveDesign.ts';
 import { encodeLike } from '#platform/decodeFile.ts';
-import {
-  choiceOption,
-  listOption,
-  readArguments,
-  singleArgument,
-  textOption,
-  UsageError,
-  type Arguments,
-} from '../arguments.ts';
-import { EXIT, Failure, type Command } from '../command.ts';
+import { defineCommand, EXIT, Failure, type Command } from '../command.ts';
 import { readDesignFile } from '../io/input.ts';
-import { isSameFile, requireDesignFileName, writeOutput } from '../io/output.ts';
+import { isSameFile, isStandardOutput, printJson, requireDesignFileName, writeOutput } from '../io/output.ts';
 import { progress } from '../progress.ts';
+import { choices, number, text, UsageError, type Option } from '../options.ts';
+import { TEXT_OR_JSON } from '../sharedOptions.ts';
 
-export const improve: Command = {
-  usage:
-    'improve FILE [--max-downtime MINUTES] [--max-rto SECONDS] [--max-rpo SECONDS] [--survive server,switch,site] [--format text|json] [-o FILE]',
-  summary:
-    'Find the smallest set of changes with which a design meets a goal, or what limits it. The options override the goal that is stored in the design. The downtime is per year, and the RTO is that of the worst single failure. -o writes the changed design with its goal. Exits with 1 if the goal cannot be met.',
-  run: async (args) => {
-    const text = { type: 'string' } as const;
-    const read = readArguments(args, {
-      'max-downtime': text,
-      'max-rto': text,
-      'max-rpo': text,
-      survive: text,
-      format: text,
-      output: { ...text, short: 'o' },
+const limit = (unit: string, help: string): Option<number> => number(unit, help, { most: MAX_GOAL_VALUE });
+
+export const improve: Command = defineCommand({
+  operands: ['FILE'],
+  summary: 'Find the fewest changes with which a design meets a goal, or what limits it.',
+  details: 'The options override the stored goal. Exits with 1 if it cannot be met.',
+  options: {
+    'max-downtime': limit('MINUTES', 'Limit the downtime per year.'),
+    'max-rto': limit('SECONDS', 'Limit the recovery time of the worst single failure.'),
+    'max-rpo': limit('SECONDS', 'Limit the data loss.'),
+    survive: choices(SURVIVABLE, 'Allow no outage from the loss of one of these.'),
+    format: TEXT_OR_JSON,
+    output: text('FILE', 'Also write the changed design with its goal.'),
+  },
+  run: async ({ survive, format, output, ...limits }, [path]) => {
+    const wanted = changeGoal(undefined, {
+      maxDowntimeMinutes: limits['max-downtime'],
+      maxRtoSeconds: limits['max-rto'],
+      maxRpoSeconds: limits['max-rpo'],
+      survives: [...new Set(survive)],
     });
-    const [path, format, output] = [
-      singleArgument(read, 'FILE'),
-      choiceOption(read, 'format', ['text', 'json']),
-      textOption(read, 'output'),
-    ];
-    const wanted = goalIn(read);
-    if (output === '-')
+    if (output !== undefined && isStandardOutput(output))
       throw new UsageError('The steps are written to standard output. Use -o to specify a file for the design.');
     requireDesignFileName(output);
     const input = await readDesignFile(path);
@@ -65,23 +57,8 @@ export const improve: Command = {
     const sections = [{ title: `Goal: ${describeGoal(goal)}`, blocks: improvementBlocks(result.value) }];
     await writeOutput(
       undefined,
-      format === 'json' ? `${JSON.stringify(report, null, 2)}\n` : printDocumentText(shownTitle(design), sections),
+      format === 'json' ? printJson(report) : printDocumentText(shownTitle(design), sections),
     );
     return report.isMet ? EXIT.fine : EXIT.errors;
   },
-};
-
-function goalIn(read: Arguments): Goal | undefined {
-  const limit = (option: string): number | undefined => {
-    const text = textOption(read, option);
-    if (text === undefined) return undefined;
-    if (/^(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i.test(text) && Number(text) <= MAX_GOAL_VALUE) return Number(text);
-    throw new UsageError(`--${option} must be a number from 0 to ${MAX_GOAL_VALUE}, not "${text}".`);
-  };
-  return changeGoal(undefined, {
-    maxDowntimeMinutes: limit('max-downtime'),
-    maxRtoSeconds: limit('max-rto'),
-    maxRpoSeconds: limit('max-rpo'),
-    survives: [...new Set(listOption(read, 'survive'))].map((word) => oneOf('survive', word.trim(), SURVIVABLE)),
-  });
-}
+});

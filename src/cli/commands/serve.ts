@@ -6,11 +6,11 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import sirv from 'sirv';
 import { hostHeaders } from '#platform/hostHeaders.ts';
-import { integerOption, readArguments, textOption, UsageError } from '../arguments.ts';
-import { EXIT, Failure, type Command } from '../command.ts';
+import { defineCommand, EXIT, Failure, type Command } from '../command.ts';
 import { compressResponse } from '../io/compressResponse.ts';
 import { writeOutput } from '../io/output.ts';
 import { codeOf, reasonOf } from '../io/systemError.ts';
+import { number, text } from '../options.ts';
 
 /** Browsers store designs per origin, so this port and the name "localhost" must stay the same between releases. */
 const DEFAULT_PORT = 4173;
@@ -22,15 +22,17 @@ const LISTEN_ERRORS: Readonly<Record<string, string>> = {
   ENOTFOUND: 'the hostname is unknown.',
 };
 
-export const serve: Command = {
-  usage: 'serve [--port N] [--host H]',
-  summary: `Serve the web app until you press Ctrl+C. The default is port ${DEFAULT_PORT} on ${LOOPBACK}, which is reachable only from this machine. Port 0 selects a free port.`,
-  run: async (args) => {
-    const read = readArguments(args, { port: { type: 'string' }, host: { type: 'string' } });
-    if (read.words.length > 0) throw new UsageError(`Unexpected argument "${read.words[0]}".`);
-    const port = integerOption(read, 'port') ?? DEFAULT_PORT;
-    if (port > 65_535) throw new UsageError('--port: expected a number from 0 to 65535.');
-    const host = textOption(read, 'host');
+export const serve: Command = defineCommand({
+  operands: [],
+  summary: 'Serve the web app until you press Ctrl+C.',
+  options: {
+    port: number('N', `Use this port (default: ${DEFAULT_PORT}), or a free one for 0.`, {
+      most: 65_535,
+      isWhole: true,
+    }),
+    host: text('ADDRESS', `Listen here (default: ${LOOPBACK}, for this machine only).`),
+  },
+  run: async ({ port = DEFAULT_PORT, host }) => {
     const server = createServer(serveFolder(webAppFolder()));
     try {
       await once(server.listen(port, host ?? LOOPBACK), 'listening');
@@ -44,7 +46,7 @@ export const serve: Command = {
     await once(server, 'close');
     return EXIT.fine;
   },
-};
+});
 
 /** The command is built into dist/cli, and the web app into dist. */
 function webAppFolder(): string {

@@ -8,20 +8,24 @@ import type { Pasted, SheetReading } from '#hosts/readPaste.ts';
 import { SIZE_UNITS, unitChoiceOf } from '#hosts/sheet.ts';
 import { MAX_SHEET_ROWS } from '#import/limits.ts';
 import type { HostFile } from '#platform/readHostFile.ts';
-import { listOption, repeatedOption, UsageError, type Arguments } from '../arguments.ts';
 import { Failure, printError } from '../command.ts';
+import { UsageError } from '../options.ts';
 import { formatProblem } from './input.ts';
+
+type SheetOptions = Readonly<Record<'column' | 'keep-rows' | 'skip-rows', readonly string[] | undefined>>;
 
 /**
  * Fills an empty design from a list of hosts, as the host table does, and prints how the list was read.
  * @throws Failure that names the row, the column and the cause of each error.
  */
-export function importHostList(empty: Design, path: string, file: HostFile, args: Arguments): Design {
-  const included = ['keep-rows', 'skip-rows'].flatMap((option) =>
-    linesOf(args, option).map((line) => [line, option === 'keep-rows'] as const),
-  );
-  const sheet: Pasted = { ...file, included: new Map(included) };
-  const wishes = repeatedOption(args, 'column');
+export function importHostList(empty: Design, path: string, file: HostFile, given: SheetOptions): Design {
+  const included = new Map(linesOf(given, 'keep-rows').map((line) => [line, true]));
+  for (const line of linesOf(given, 'skip-rows')) {
+    if (included.get(line)) throw new UsageError(`Row ${line} is in both --keep-rows and --skip-rows.`);
+    included.set(line, false);
+  }
+  const sheet: Pasted = { ...file, included };
+  const wishes = given.column ?? [];
   const found = wishes.length > 0 ? planEntry(engine, empty, [sheet], sequentialIds()).reading : undefined;
   const chosen = { ...sheet, choices: new Map(found && wishes.map((wish) => readChoice(wish, found))) };
   const first = planEntry(engine, empty, [chosen], sequentialIds());
@@ -74,8 +78,8 @@ function readChoice(wish: string, { columns, options }: SheetReading): [string, 
   );
 }
 
-function linesOf(args: Arguments, option: string): readonly number[] {
-  return (listOption(args, option) ?? []).flatMap((range) => {
+function linesOf(given: SheetOptions, option: keyof SheetOptions): readonly number[] {
+  return (given[option] ?? []).flatMap((range) => {
     const [, first, last = first] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
     const length = Math.min(Number(last), MAX_SHEET_ROWS) - Number(first) + 1;
     if (!(length > 0)) throw new UsageError(`--${option}: expected row numbers such as 4,7-9, not "${range}".`);

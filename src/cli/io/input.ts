@@ -10,7 +10,6 @@ import { Failure } from '../command.ts';
 import { reasonOf } from './systemError.ts';
 import { streams } from '../streams.ts';
 import { markRepaired } from '#core/edits/markRepaired.ts';
-import type { Arguments } from '../arguments.ts';
 
 /** A design and the file that it was read from. */
 export interface DesignFile {
@@ -51,9 +50,9 @@ export async function readDesignFile(path: string): Promise<DesignFile> {
 }
 
 /** The design in a file. With `--repaired`, it lacks the faults that an imported status shows. @throws Failure */
-export async function readSimulatedDesign(path: string, { options }: Arguments): Promise<Design> {
+export async function readSimulatedDesign(path: string, isRepaired = false): Promise<Design> {
   const { design } = await readDesignFile(path);
-  return options['repaired'] === true ? markRepaired(design, engine.catalog) : design;
+  return isRepaired ? markRepaired(design, engine.catalog) : design;
 }
 
 /** Like `readDesignFile`, for a file that has already been read. @throws Failure */

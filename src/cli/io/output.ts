@@ -32,6 +32,10 @@ export function writeFolder(path: string, entries: readonly BundleEntry[]): Prom
   return writeToDisk(path, () => writeFolderAtomically(path, entries));
 }
 
+export function printJson(value: unknown): string {
+  return `${JSON.stringify(value, null, 2)}\n`;
+}
+
 export function isStandardOutput(path: string): boolean {
   return STANDARD_OUTPUT.has(path);
 }

@@ -3,8 +3,8 @@ import type { Design } from '#core/model/design.ts';
 import { baseOf, LOOK_NAMES, lookChoiceOf, type LookChoice } from '#core/model/look.ts';
 import { readLookText } from '#import/look/readLookText.ts';
 import { readDot } from '#platform/layout/readDot.ts';
-import { UsageError } from '../arguments.ts';
 import { printError } from '../command.ts';
+import { UsageError } from '../options.ts';
 import { decodeText, formatProblem, readFileBytes, unreadableFileError } from './input.ts';
 
 /** The look that `--look` names: a built-in one, a look file, or a DOT file. What is not taken from that is reported. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { wrapText } from './run.ts';
+import { wrapText } from './help.ts';
 
 test('a text is broken between words, and later lines are indented', () => {
   expect(wrapText('Write the design of a template.', 18, '  ')).toBe('Write the design\n  of a template.');

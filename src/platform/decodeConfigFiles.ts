@@ -3,7 +3,7 @@ import type { ConfigText } from '#import/config/holdsConfig.ts';
 import { FILES_TOO_LARGE, isZip, readZip, TOO_MANY_FILES, type RawFile } from '#import/config/readZip.ts';
 import type { ImportProblem } from '#import/draft.ts';
 import { MAX_CONFIG_FILES, MAX_FILE_BYTES } from '#import/limits.ts';
-import { readInput, type DesignLoader } from '#import/readInput.ts';
+import { readInput } from '#import/readInput.ts';
 import { decodeBytes } from './decodeFile.ts';
 
 /** A file that the user named, or one that was found in a folder. */
@@ -14,10 +14,11 @@ export interface GivenFile extends RawFile {
 }
 
 /** Whether to import the files as configuration: they come from a folder or archive, or one of them is a configuration file. */
-export function areConfigFiles(files: readonly GivenFile[], load: DesignLoader): boolean {
+export function areConfigFiles(files: readonly GivenFile[]): boolean {
   return files.some(({ name, bytes, isFound }) => {
     if (isFound || isZip(bytes)) return true;
-    const input = readInput(textOf(bytes), load, name);
+    // A design is no configuration, so it need not be loaded.
+    const input = readInput(textOf(bytes), () => fail([]), name);
     return input.ok && input.value.format === 'config';
   });
 }

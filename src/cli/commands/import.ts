@@ -54,7 +54,7 @@ export const importFiles: Command = defineCommand({
     const files = await readGivenFiles(paths);
     const [only] = files.length === 1 ? files.filter(({ isFound }) => !isFound) : [];
     const hosts = only && (await readHostFile(only.bytes, engine.load));
-    const isConfig = !hosts && areConfigFiles(files, engine.load);
+    const isConfig = !hosts && areConfigFiles(files);
     refuseUnless({
       'without PATH': paths.length === 0,
       'to configuration': isConfig,

@@ -7,7 +7,6 @@ import { MAX_CONFIG_FILES, MAX_FILE_BYTES } from '#import/limits.ts';
 import { areConfigFiles, decodeConfigFiles, type GivenFile } from '#platform/decodeConfigFiles.ts';
 import { Failure } from '../command.ts';
 import { sequentialIds } from '#core/edits/sequentialIds.ts';
-import { engine } from '#engine/engine.ts';
 import type { DiffInput } from '#engine/findDifferences.ts';
 import { formatProblem, parseDesignFile, readFileBytes, unreadableFileError } from './input.ts';
 import { codeOf, reasonOf, systemError } from './systemError.ts';
@@ -92,8 +91,7 @@ export function importGivenFiles(files: readonly GivenFile[], targetOs?: TargetO
 export async function readDesignOrConfig(path: string): Promise<DiffInput & Partial<Pick<ConfigImport, 'skipped'>>> {
   const files = await readGivenFiles([path]);
   const [file] = files;
-  if (file && !areConfigFiles(files, engine.load))
-    return { design: parseDesignFile(path, file.bytes).design, isConfig: false };
+  if (file && !areConfigFiles(files)) return { design: parseDesignFile(path, file.bytes).design, isConfig: false };
   const { design, losses, skipped } = importGivenFiles(files);
   return { design, isConfig: true, losses, skipped };
 }

@@ -1,4 +1,3 @@
-import { engine } from '#engine/editorEngine.ts';
 import { areConfigFiles } from '#platform/decodeConfigFiles.ts';
 import { decodeBlob } from '#platform/decodeFile.ts';
 import { saveRecent } from '#platform/persistence/recentFiles.ts';
@@ -22,7 +21,7 @@ export async function openFile(file: File, handle?: FileSystemFileHandle): Promi
     // The file may be an archive or a workbook, or have text in another encoding.
     const files = await readGivenFiles([file]);
     if (files.ok && (await openHostFile(files.value))) return;
-    if (files.ok && areConfigFiles(files.value, engine.load)) return openConfigFiles([file]);
+    if (files.ok && areConfigFiles(files.value)) return openConfigFiles([file]);
     openDialog({
       name: 'problems',
       title: `Cannot open ${file.name}`,

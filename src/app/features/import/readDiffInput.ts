@@ -15,7 +15,7 @@ export async function readDiffInput(chosen: readonly File[]): Promise<ReadInput>
   const files = await readGivenFiles(chosen);
   if (!files.ok) return files;
   const [only, ...others] = files.value;
-  if (only && others.length === 0 && !areConfigFiles(files.value, engine.load)) {
+  if (only && others.length === 0 && !areConfigFiles(files.value)) {
     const decoded = decodeFile(only.bytes);
     if (!decoded.ok) return fail([{ place: only.name, message: decoded.error }]);
     const input = readDesignInput(decoded.value.text, engine.load, 'Open it in Quorate first.');

@@ -46,7 +46,7 @@ export interface FigureOptions {
   readonly style?: DrawingStyle | undefined;
   readonly events?: readonly ScenarioEvent[] | undefined;
   readonly only?: readonly ElementId[] | undefined;
-  /** Whether to mark elements that have findings. Default: true. */
+  /** Whether Workbench marks elements that have findings. Default: true. */
   readonly hasBadges?: boolean | undefined;
 }
 
@@ -75,7 +75,7 @@ function* buildFigure(engine: FigureEngine, design: Design, view: View, options:
     yield* readInSteps(whole, 'name', 'status', 'boxes', 'cards');
     return drawPart(whole, state.index, only) ?? emptyPart(whole);
   };
-  const drawn = yield* draw(analysis, options.hasBadges ?? true);
+  const drawn = yield* draw(analysis, style === 'workbench' && (options.hasBadges ?? true));
   const isEmpty = only !== undefined && drawn.cards.cards.length + drawn.boxes.length + drawn.groups.length === 0;
   const scenario = describeScenario(events, analysis.index, view.appearance);
   const [lostEvents, lostElements] = [

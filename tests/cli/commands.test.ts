@@ -139,6 +139,12 @@ test('render omits finding badges and embeds the design on request', async ({ qu
   expect(await svg('--no-badges')).not.toContain('has an error');
 });
 
+test('a Graphviz figure has no badges, and does not name findings in its tooltips either', async ({ quorate }) => {
+  const design = template('drbd-dual-primary').replace('"gfs2"', '"ext4"');
+  const { status, out } = await quorate('render - --format svg --style docs', design);
+  expect([status, out]).toEqual([0, expect.not.stringContaining('has an error')]);
+});
+
 test('an engineer reads the catalogue and the page of a rule', async ({ quorate }) => {
   const rules = JSON.parse((await quorate(['rules', '--format', 'json'])).out) as Record<string, unknown>[];
   expect(rules.length).toBeGreaterThanOrEqual(220);

@@ -64,7 +64,7 @@ async function previewHosts(app: AppDriver, { factor }: Sample): Promise<ActionT
 const SHEET = '[aria-label="Rows of your sheet"]';
 
 /** Until the preview of all fixes is shown. It leaves another design open. */
-export async function fixAll(app: AppDriver, { text }: Pick<Sample, 'text'>): Promise<ActionTime> {
+async function fixAll(app: AppDriver, { text }: Pick<Sample, 'text'>): Promise<ActionTime> {
   await app.open(withSlashes(text));
   await app.command('Show Findings', part(testIds.findings));
   return app.time(async () => {

@@ -1,12 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { percentile } from './statistics.ts';
-
-/** The cost of one command, from the start of its process to the end. */
-export interface CommandCost {
-  readonly milliseconds: number;
-  /** The peak resident memory. */
-  readonly bytes: number;
-}
+import type { Cost } from './growth.ts';
 
 /** Writes the peak memory in kB. On Linux, `maxRSS` is at least that of the parent process, and VmHWM is not. */
 const REPORT_MEMORY = `data:text/javascript,${encodeURIComponent(`
@@ -15,7 +8,8 @@ const onLinux = () => readFileSync('/proc/self/status', 'utf8').match(/VmHWM:\\s
 process.on('exit', () => writeSync(3, process.platform === 'linux' ? onLinux() : String(process.resourceUsage().maxRSS)));
 `)}`;
 
-export interface CommandRun extends CommandCost {
+/** One command from the start of its process to the end, with its peak resident memory. */
+export interface CommandRun extends Cost {
   /** The exit code. Null if the command was stopped. */
   readonly status: number | null;
   /** What it wrote to standard error. */
@@ -34,21 +28,4 @@ export function attempt(args: readonly string[], cwd: string, timeout: number = 
   });
   const milliseconds = performance.now() - started;
   return { milliseconds, bytes: Number(String(output[3])) * 1024, status, messages: String(output[2]) };
-}
-
-/** The cost of a command that must succeed. */
-export function measure(args: readonly string[], cwd: string): CommandCost {
-  const run = attempt(args, cwd);
-  if (run.status !== 0) throw new Error(`${args.join(' ')} exited with code ${run.status}.\n${run.messages}`);
-  return run;
-}
-
-export function summarize(costs: readonly CommandCost[]): CommandCost {
-  return {
-    milliseconds: percentile(
-      costs.map(({ milliseconds }) => milliseconds),
-      0.5,
-    ),
-    bytes: Math.max(...costs.map(({ bytes }) => bytes)),
-  };
 }

@@ -6,7 +6,7 @@ import { openBaseline } from './baseline.ts';
 import { EDITS, openDesign, startEditing, type Device, type TimedEdit } from './editRound.ts';
 import { timedSubjects, type Subject } from './subjects.ts';
 import { table } from './table.ts';
-import { percentile, round } from './statistics.ts';
+import { percentile, range, round } from './statistics.ts';
 
 /** The rounds on one page. More would make a small design large. */
 const ROUNDS = { warmUp: 2, counted: 5 };
@@ -27,17 +27,16 @@ export async function benchEdits(browser: Browser, url: string): Promise<string[
     for (let page = 0; page < (subject.isSmall ? PAGES : 1); page += 1)
       byKey.push(...(await measure(browser, url, subject, 'keyboard')));
     const byMouse = await measure(browser, url, subject, 'mouse');
-    const rows = timeRows(subject.design.title, mediansOf(byKey), mediansOf(byMouse));
-    times.push(...rows);
-    for (const row of rows) console.log(`  ${row.join(' | ')}`);
+    const row = timeRow(subject.design.title, mediansOf(byKey), mediansOf(byMouse));
+    times.push(row);
+    console.log(`  ${row.join(' | ')}`);
   }
   return [
     '## Edits',
-    'Milliseconds from the key, or the release of the mouse button, to the end of a frame, and the speed as a multiple of the baseline’s. A 60 Hz display shows a frame at its next refresh, on average 8 ms later; that wait is in neither time. A design is in Workbench unless its row says otherwise. The first three have fewer than ten servers. A name is typed in both cases.',
-    table([['design', 'measured', ...EDITS], ...times]),
-    'The **baseline** is what an online DOT editor does: Graphviz lays out the exported DOT, and `innerHTML` shows it. The **finished picture** is the last frame in which a shape changes. The badges of findings follow it, and so do the inspector and the outline.',
-    'The **first frame** is the first that shows the edit. It comes earlier if the view then pans to the selection, and for a name that is typed in a large design: the name appears in its old box, and the layout follows after a pause of 200 ms. An undo finds its layout in a cache. After a click or a drop, boxes also glide to their places for 240 ms.',
-    `Quorate and the baseline take turns after each edit. Each key is pressed when the page is at rest, at a random moment between two refreshes. Times are medians of ${ROUNDS.counted} rounds on new pages, after ${ROUNDS.warmUp} that are not counted. Each small design gets ${PAGES} such pairs of pages for the keyboard. Each round edits the next server in view, and leaves its new disk in the design.`,
+    'Milliseconds from the key to the last frame in which a shape changes. The badges of findings, the inspector and the outline follow. The **baseline** is what an online DOT editor does: Graphviz lays out the exported DOT, and `innerHTML` shows it. The **speed** is a multiple of the baseline’s. A design is in Workbench unless its row says otherwise. Those with the name of an application have fewer than ten servers.',
+    table([['design', ...EDITS, 'typed name', 'with the mouse', 'baseline', 'speed'], ...times]),
+    'In a large design, a **typed name** appears in its old box first, and the layout follows after a pause of 200 ms. An undo finds its layout in a cache. After a click or a drop, boxes also glide to their places for 240 ms. The wait for the next refresh of the display, on average 8 ms at 60 Hz, is not counted.',
+    `Quorate and the baseline take turns. Each key is pressed when the page is at rest, at a random moment between two refreshes. Times are medians of ${ROUNDS.counted} rounds on a new page, after ${ROUNDS.warmUp} that are not counted, and of ${PAGES} such pages for a small design. Each round edits the next server in view, and leaves its new disk in the design.`,
   ];
 }
 
@@ -70,16 +69,13 @@ function mediansOf(samples: readonly Sample[]): Median {
     );
 }
 
-function timeRows(title: string, byKey: Median, byMouse: Median): string[][] {
-  const cells = (median: Median, time: 'first' | 'finished'): string[] =>
-    EDITS.map((name) => {
-      const speed = median(name, 'baseline') / median(name, time);
-      return `${round(median(name, time))}${Number.isNaN(speed) ? '' : ` (${round(speed)} ×)`}`;
-    });
+function timeRow(title: string, byKey: Median, byMouse: Median): string[] {
   return [
-    [title, 'baseline', ...EDITS.map((name) => round(byKey(name, 'baseline')))],
-    ['', 'finished picture', ...cells(byKey, 'finished')],
-    ['', 'first frame', ...cells(byKey, 'first')],
-    ['', 'finished picture, with the mouse', ...cells(byMouse, 'finished')],
+    title,
+    ...EDITS.map((name) => round(byKey(name, 'finished'))),
+    round(byKey('rename', 'first')),
+    range(EDITS.map((name) => byMouse(name, 'finished'))),
+    range(EDITS.map((name) => byKey(name, 'baseline'))),
+    range(EDITS.map((name) => byKey(name, 'baseline') / byKey(name, 'finished'))),
   ];
 }

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
-import { cpus, totalmem } from 'node:os';
+import { readFile, writeFile } from 'node:fs/promises';
+import { cpus } from 'node:os';
 import { join, resolve } from 'node:path';
 import { chromium, type Browser } from '@playwright/test';
 import { preview } from 'vite';
@@ -8,12 +8,11 @@ import { findBrowser } from '../scripts/findBrowser.mjs';
 import { compareBuilds } from './compareBuilds.ts';
 import { benchEdits } from './edits.ts';
 import { benchHeap } from './heap.ts';
-import { benchAgainstRelease } from './release.ts';
 import { benchStart } from './start.ts';
 import { benchWideApp } from './wideApp.ts';
 import { benchWideCommands } from './wideCommands.ts';
 
-/** Measures the built app at `url`, or the built command, and returns blocks of Markdown. */
+/** Measures the built app at `url`, or the built command, and returns a heading and further blocks of Markdown. */
 type Part = (browser: Browser, url: string) => Promise<readonly string[]>;
 
 const PROGRAM = resolve('dist/cli/quorate.js');
@@ -23,13 +22,12 @@ const PARTS: Readonly<Record<string, Part>> = {
   edits: benchEdits,
   start: (browser) => benchStart(browser, PROGRAM),
   heap: benchHeap,
-  commands: () => Promise.resolve(benchAgainstRelease(PROGRAM)),
   'wide-commands': () => Promise.resolve(benchWideCommands(PROGRAM)),
   'wide-app': benchWideApp,
 };
 
 /**
- * Runs the named parts and prints their results. Without names, runs all and also writes the results to the file.
+ * Runs the named parts, or all, and replaces their sections in the file. A run that QUORATE_ONLY limits is only printed.
  * `--against FOLDER` compares the edits with those of the build in that folder instead.
  */
 export async function main(args: readonly string[], file: string): Promise<void> {
@@ -38,12 +36,20 @@ export async function main(args: readonly string[], file: string): Promise<void>
   if (unknown.length > 0) {
     return refuse(`Unknown part: ${unknown.join(', ')}. The parts are ${Object.keys(PARTS).join(', ')}.`);
   }
-  const text = await runParts(
-    Object.entries(PARTS).filter(([name]) => args.length === 0 || args.some((word) => selects(word, name))),
-  );
-  if (args.length > 0) return;
-  await writeFile(file, text);
-  console.log(`Written to ${file}.`);
+  const parts = Object.entries(PARTS).filter(([name]) => args.length === 0 || args.some((word) => selects(word, name)));
+  for (const [name, part] of parts) {
+    const section = await runPart(name, part);
+    if (process.env['QUORATE_ONLY'] === undefined)
+      await writeFile(file, withSection(await readFile(file, 'utf8'), section));
+  }
+}
+
+/** The page with `section` in place of the one that has its heading. */
+function withSection(page: string, section: string): string {
+  const headingOf = (text: string): string => text.slice(0, text.indexOf('\n'));
+  const sections = page.trimEnd().split(/\n\n(?=## )/);
+  const at = sections.findIndex((own) => headingOf(own) === headingOf(section));
+  return `${(at === -1 ? [...sections, section] : sections.with(at, section)).join('\n\n')}\n`;
 }
 
 function selects(word: string, name: string): boolean {
@@ -57,7 +63,7 @@ async function runComparison([folder, word, ...rest]: readonly string[]): Promis
     );
   }
   await withServer(folder, (other) =>
-    runParts([['both builds', (browser, own) => compareBuilds(browser, { own, other }, word)]]),
+    runPart('both builds', (browser, own) => compareBuilds(browser, { own, other }, word)),
   );
 }
 
@@ -81,21 +87,14 @@ async function withServer<T>(folder: string, use: (url: string) => Promise<T>): 
 }
 
 /** Prints the results, and returns them as Markdown. */
-async function runParts(parts: readonly (readonly [name: string, run: Part])[]): Promise<string> {
+async function runPart(name: string, part: Part): Promise<string> {
   const browser = await chromium.launch({ executablePath: findBrowser() ?? '' });
   try {
-    const blocks = [
-      '# Performance',
-      `These figures are from one run of \`npm run bench\`, on ${machine(browser.version())}.`,
-    ];
-    for (const [name, run] of parts) {
-      console.log(`Measuring ${name} ...`);
-      const own = await withServer('dist', (url) => run(browser, url));
-      // Printed at once, so that a later failure loses nothing.
-      console.log(`\n${own.join('\n\n')}\n`);
-      blocks.push(...own);
-    }
-    return `${blocks.join('\n\n')}\n`;
+    console.log(`Measuring ${name} ...`);
+    const blocks = await withServer('dist', (url) => part(browser, url));
+    const section = [...blocks, `Measured on ${machine(browser.version())}.`].join('\n\n');
+    console.log(`\n${section}\n`);
+    return section;
   } finally {
     await browser.close();
   }
@@ -103,6 +102,5 @@ async function runParts(parts: readonly (readonly [name: string, run: Part])[]):
 
 function machine(browser: string): string {
   const [cpu] = cpus();
-  const memory = Math.round(totalmem() / 1024 ** 3);
-  return `${cpus().length} × ${cpu?.model.trim() ?? 'unknown processor'}, ${memory} GiB; Node ${process.versions.node}; Chromium ${browser}`;
+  return `${cpus().length} × ${cpu?.model.trim() ?? 'unknown processor'}, with Node ${process.versions.node} and Chromium ${browser}`;
 }

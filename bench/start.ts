@@ -1,7 +1,6 @@
-import { join } from 'node:path';
 import type { Browser, Page } from '@playwright/test';
 import { testIds } from '../src/app/ui/testIds.ts';
-import { buildRelease, RELEASE } from './buildRelease.ts';
+import type { Cost } from './growth.ts';
 import { serveBuild } from './serveBuild.ts';
 import { openSlowLink } from './slowLink.ts';
 import { percentile, round } from './statistics.ts';
@@ -9,7 +8,6 @@ import { table } from './table.ts';
 
 const RUNS = 5;
 const MEGABITS = 10;
-const TARGET = 2;
 
 const STAGES = {
   start: 'a usable start page',
@@ -20,47 +18,34 @@ const STAGES = {
 
 type Stage = keyof typeof STAGES;
 
-/** Since the page was asked for. */
-interface Cost {
-  readonly milliseconds: number;
-  readonly bytes: number;
-}
-
+/** The costs since the page was asked for. */
 type Visit = Readonly<Record<Stage, Cost>>;
 
 /** The page notes these times, as those of `Date.now()`. */
 type Notes = Partial<Record<Stage, number>>;
 
-/** Compares first visits over a slow link with those of the release. Each build is served by its own command. */
+/** Times first visits over a slow link. */
 export async function benchStart(browser: Browser, program: string): Promise<string[]> {
-  const runs: Record<'own' | 'base', Visit>[] = [];
-  await serveBuild(program, (own) =>
-    serveBuild(join(buildRelease(), 'cli/quorate.js'), async (base) => {
-      while (runs.length < RUNS) runs.push({ base: await visit(browser, base), own: await visit(browser, own) });
-    }),
-  );
-  const median = (build: 'own' | 'base', stage: Stage, unit: keyof Cost): number =>
+  const visits: Visit[] = [];
+  await serveBuild(program, async (url) => {
+    while (visits.length < RUNS) visits.push(await visit(browser, url));
+  });
+  const median = (stage: Stage, unit: keyof Cost): number =>
     percentile(
-      runs.map((run) => run[build][stage][unit]),
+      visits.map((one) => one[stage][unit]),
       0.5,
     );
-  const cells = (build: 'own' | 'base', stage: Stage): string[] => [
-    round(median(build, stage, 'milliseconds')),
-    round(median(build, stage, 'bytes') / 1_000),
-  ];
-  const speed = median('base', 'picture', 'milliseconds') / median('own', 'picture', 'milliseconds');
   return [
     '## First visit',
     table([
-      ['from opening the page to', 'ms', 'kB', `${RELEASE.version}: ms`, `${RELEASE.version}: kB`],
+      ['from opening the page to', 'ms', 'kB'],
       ...(Object.keys(STAGES) as Stage[]).map((stage) => [
         STAGES[stage],
-        ...cells('own', stage),
-        ...cells('base', stage),
+        round(median(stage, 'milliseconds')),
+        round(median(stage, 'bytes') / 1_000),
       ]),
     ]),
-    `The picture comes ${speed.toFixed(2)} times as fast as in ${RELEASE.version}. The target of ${TARGET} is ${speed >= TARGET ? 'met' : '**missed**'}.`,
-    `A proxy in front of \`quorate serve\` limits the download to ${MEGABITS} Mbit/s, adds no latency, and counts all bytes for the page, its workers and the service worker, with headers. The first template is clicked as soon as it is shown. Figures are medians of ${RUNS} visits in new profiles, in turn with the release.`,
+    `A proxy in front of \`quorate serve\` limits the download to ${MEGABITS} Mbit/s, adds no latency, and counts all bytes for the page, its workers and the service worker, with headers. The first template is clicked as soon as it is shown. Figures are medians of ${RUNS} visits in new profiles.`,
   ];
 }
 

@@ -10,3 +10,9 @@ export function round(value: number): string {
   const digits = value < 1 ? 2 : value < 10 ? 1 : 0;
   return value.toLocaleString('en', { maximumFractionDigits: digits, minimumFractionDigits: digits });
 }
+
+/** The smallest and the largest of the values that are numbers. */
+export function range(values: readonly number[]): string {
+  const known = values.filter(Number.isFinite);
+  return [...new Set([Math.min(...known), Math.max(...known)].map(round))].join('–');
+}

@@ -1,15 +1,14 @@
 import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { groupBy } from '../src/core/model/groupBy.ts';
 import { attempt, type CommandRun } from './commands.ts';
 import { listOfHosts, sketchOfBoxes } from './designs.ts';
+import { FACTOR, GROWTH_COLUMNS, growthCells, MAX_GROWTH, type Cost, type Growth } from './growth.ts';
 import { SHAPES, withTrailingSlashes, type Shape } from './shapes.ts';
-import { round } from './statistics.ts';
+import { range, round } from './statistics.ts';
 import { table } from './table.ts';
 
-const FACTOR = 10;
-/** How many times the time and the memory a command may need for `FACTOR` times the size. */
-const MAX_GROWTH = 12;
 const TIMEOUT_SECONDS = 30;
 
 /** A command line, or a command line and the one that writes its input. They run in the order of the list, in one folder. */
@@ -56,7 +55,7 @@ const OTHER_INPUTS: readonly Subject[] = [
     name: 'hosts',
     unit: 'rows in a list of hosts',
     usualSize: 20,
-    commands: [['`import`', 'import hosts.csv -o design.json']],
+    commands: [['`import` of hosts', 'import hosts.csv -o design.json']],
     inputs: (size) => ({ files: { 'hosts.csv': listOfHosts(size) } }),
   },
   {
@@ -64,12 +63,8 @@ const OTHER_INPUTS: readonly Subject[] = [
     unit: 'boxes in DOT',
     usualSize: 100,
     commands: [
-      ['`import`', 'import sketch.gv -o design.json'],
-      [
-        '`render`, Workbench SVG',
-        'render design.json --style workbench -o sketch.svg',
-        'import sketch.gv -o design.json',
-      ],
+      ['`import` of DOT', 'import sketch.gv -o design.json'],
+      ['`render` of that DOT', 'render design.json --style workbench -o sketch.svg', 'import sketch.gv -o design.json'],
     ],
     inputs: (size) => ({ files: { 'sketch.gv': sketchOfBoxes(size) } }),
   },
@@ -82,27 +77,23 @@ export function benchWideCommands(program: string): string[] {
     commands: at === 0 ? [...OF_DESIGNS, ...OTHER_FORMATS] : OF_DESIGNS,
     inputs: (size) => inputsOf(shape, size),
   }));
-  const columns = shapes.map((shape) => cellsOf(program, shape));
-  const others = OTHER_INPUTS.flatMap((subject) =>
-    cellsOf(program, subject).map((cell, at) => [titleOf(subject), subject.commands[at]?.[0] ?? '', cell]),
+  const subjects = [...shapes, ...OTHER_INPUTS];
+  const byCommand = groupBy(
+    subjects.flatMap((subject) => growthsOf(program, subject)),
+    ({ label }) => label,
   );
-  const fixed = OF_NOTHING.map((line) => `\`${line}\` ${secondsOf(attempt([program, ...line.split(' ')], tmpdir()))}`);
+  const fixed = OF_NOTHING.map((line) => attempt([program, ...line.split(' ')], tmpdir()).milliseconds);
   return [
     '## Commands at ten times the size',
-    `Each cell has the seconds at the usual size and at ${FACTOR} times that, and then the growth of the time and of the peak memory. ` +
-      `Bold cells miss the limit of ${MAX_GROWTH} ×, or lack an answer. Each is one run, which includes the start of the process and is stopped after ${TIMEOUT_SECONDS} s. ` +
-      '`check --fix` removes a slash after each mount point. `plan` and the `diff` of two designs are for disks of twice the size.',
-    table([
-      ['command', ...shapes.map(titleOf)],
-      ...[...OF_DESIGNS, ...OTHER_FORMATS].map(([label], at) => [label, ...columns.map((cells) => cells[at] ?? '')]),
-    ]),
-    table([['input', 'command', 'seconds and growth'], ...others]),
-    `Seconds of the commands that read no design: ${fixed.join(', ')}.`,
+    `The inputs have these shapes: ${subjects.map(titleOf).join('; ')}.`,
+    `Each time is one run in milliseconds, and includes the start of the process. The table has the range over all shapes, and the largest growth of the time and of the peak memory, whose limit is ${MAX_GROWTH} times. ` +
+      `\`check --fix\` removes a slash after each mount point. \`plan\` and the \`diff\` of two designs are for disks of twice the size. The commands that read no design take ${range(fixed)} ms.`,
+    table([['command', ...GROWTH_COLUMNS], ...[...byCommand].map(([label, own]) => [label, ...growthCells(own)])]),
   ];
 }
 
 function titleOf({ name, unit, usualSize }: Subject): string {
-  return `\`${name}\`: ${usualSize} → ${usualSize * FACTOR} ${unit}`;
+  return `\`${name}\`, ${usualSize} and ${usualSize * FACTOR} ${unit}`;
 }
 
 function inputsOf(shape: Shape, size: number): ReturnType<Subject['inputs']> {
@@ -115,10 +106,15 @@ function inputsOf(shape: Shape, size: number): ReturnType<Subject['inputs']> {
   return { files: { 'design.json': text, 'slashes.json': withTrailingSlashes(text), 'grown.json': grown }, server };
 }
 
-function cellsOf(program: string, subject: Subject): string[] {
+function growthsOf(program: string, subject: Subject): (Growth & { readonly label: string })[] {
   console.log(`  ${subject.name}`);
-  const large = runAll(program, subject, subject.usualSize * FACTOR);
-  return runAll(program, subject, subject.usualSize).map((usual, at) => cellOf(usual, large[at]));
+  const runs = [1, FACTOR].map((factor) => runAll(program, subject, subject.usualSize * factor));
+  return subject.commands.map(([label], at) => {
+    const [usual, large] = [outcomeOf(runs[0]?.[at]), outcomeOf(runs[1]?.[at])];
+    const times = [usual, large].map((cost) => (typeof cost === 'string' ? cost : `${round(cost.milliseconds)} ms`));
+    console.log(`    ${label}: ${times.join(', ')}`);
+    return { label, shape: subject.name, usual, large };
+  });
 }
 
 /** The run of each command. Undefined where the command that writes its input did not succeed. */
@@ -135,22 +131,11 @@ function runAll(program: string, subject: Subject, size: number): (CommandRun | 
   return subject.commands.map(([, line]) => runs.get(line));
 }
 
-function cellOf(usual: CommandRun | undefined, large: CommandRun | undefined): string {
-  const times = `${secondsOf(usual)} → ${secondsOf(large)}`;
-  if (!usual || !large) return times;
-  if (!hasAnswered(usual) || !hasAnswered(large)) {
-    return [usual, large].every((run) => hasAnswered(run) || isRefused(run)) ? times : `**${times}**`;
-  }
-  const growth = [large.milliseconds / usual.milliseconds, large.bytes / usual.bytes];
-  const cell = `${times}; ${growth.map((factor) => `${round(factor)} ×`).join(', ')}`;
-  return Math.max(...growth) > MAX_GROWTH ? `**${cell}**` : cell;
-}
-
-function secondsOf(run: CommandRun | undefined): string {
+function outcomeOf(run: CommandRun | undefined): Cost | string {
   if (!run) return 'no input';
-  if (hasAnswered(run)) return round(run.milliseconds / 1000);
-  if (isRefused(run)) return 'refused by a limit';
-  return run.milliseconds >= TIMEOUT_SECONDS * 1000 ? `over ${TIMEOUT_SECONDS}` : 'failed';
+  if (hasAnswered(run)) return run;
+  if (isRefused(run)) return 'refused';
+  return run.milliseconds >= TIMEOUT_SECONDS * 1000 ? `**over ${TIMEOUT_SECONDS} s**` : '**failed**';
 }
 
 /** Exit code 1 is an answer too: a difference, or a goal that cannot be met. Node also exits with it after an uncaught error. */

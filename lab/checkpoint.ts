@@ -13,8 +13,7 @@ export interface Checkpoint {
   /** The manifest of the bundle. After a change, the runbook must start again with its first script. */
   readonly manifest: string;
   readonly results: readonly StageResult[];
-  /** Missing in the checkpoint of an earlier version. */
-  readonly history?: History;
+  readonly history: History;
 }
 
 /** The prefix of a disk image that was replaced after the checkpoint, whose snapshot it holds. */

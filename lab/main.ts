@@ -41,7 +41,7 @@ async function main(): Promise<number> {
   const plan = planLab(design, changedDesign(design, options.changes));
   const missing = missingPrerequisites(plan, options, process.env['PATH']);
   if (missing.length > 0) throw new LabError(missing.join('\n'));
-  checkOptions(options, plan, bundle);
+  checkOptions(options, bundle);
   const stop = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => stop.abort());
   const images = await imagesOf(plan, options, stop.signal).catch((error: unknown) =>
@@ -56,13 +56,7 @@ async function main(): Promise<number> {
   return runLab(options, plan, images, { interrupted, processId });
 }
 
-function checkOptions(
-  { until, ansible, convert, resume, runFolder }: Options,
-  plan: LabPlan,
-  bundle: readonly BundleEntry[],
-): void {
-  if (convert && (!resume || plan.switchover))
-    throw new LabError('--convert requires --resume and a Pacemaker cluster.');
+function checkOptions({ until, ansible, resume, runFolder }: Options, bundle: readonly BundleEntry[]): void {
   const steps = bundle.flatMap(({ path }) => /^runbook\/(\d+)-.*\.sh$/.exec(path)?.[1] ?? []);
   if (until !== undefined && (ansible || !steps.includes(until))) {
     throw new LabError(`--until takes one of ${steps.join(', ')}, and cannot be combined with --ansible.`);
@@ -73,12 +67,12 @@ function checkOptions(
 
 async function imagesOf(
   plan: LabPlan,
-  { imageFolder, update, convert, added }: Options,
+  { imageFolder, update, added }: Options,
   signal: AbortSignal,
 ): Promise<LabImages> {
   const images: Image[] = [];
   const suite = SUITES[plan.analysis.design.targetOs] ?? '';
-  const updated = update || convert ? planUpdates(plan) : [];
+  const updated = update ? planUpdates(plan) : [];
   for (const { id, packageSets } of plan.guests) {
     const image = await withFiles(await ensureImage(imageFolder, suite, packageSets, signal), added, signal);
     for (const { serverId, packages } of updated) if (id === serverId) await ensurePackageFiles(image, packages);

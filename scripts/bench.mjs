@@ -1,4 +1,4 @@
-// npm run bench [-- PART ...]: measures the built app and CLI. A run without names writes docs/reference/performance.md.
+// npm run bench [-- PART ...]: measures the built app and CLI, and writes the results to docs/reference/performance.md.
 // npm run bench -- --against FOLDER [WORD]: compares the edit latency with that of the build in FOLDER.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';

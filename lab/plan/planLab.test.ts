@@ -9,7 +9,7 @@ import { testedServices } from '../stages/serviceData.ts';
 import { afterEvent, afterReboot, faultOf, fencedIn, isWritable, outcomesOf } from './faultPlan.ts';
 import { labDesign } from './labDesign.ts';
 import { planLab, type LabPlan } from './planLab.ts';
-import { planStandbyUpdate, planUpdates } from './updatePlan.ts';
+import { planUpdates } from './updatePlan.ts';
 
 const designOf = (source: string, services?: string[], os?: string) => labDesign({ source, services, os });
 const faultsOf = (plan: LabPlan) =>
@@ -152,8 +152,9 @@ describe('the designs in lab/designs', () => {
       'runbook/91-rolling-update.md',
     );
     expect(testedServices(plan).map(({ service }) => service.role)).toEqual(roles);
-    expect(planStandbyUpdate(plan).packages).toEqual(packages);
-    expect(planStandbyUpdate(plan).serverId).not.toBe(faultsOf(plan)[0].element.id);
+    const [standby] = planUpdates(plan);
+    expect(standby.packages).toEqual(packages);
+    expect(standby.serverId).not.toBe(faultsOf(plan)[0].element.id);
   });
 
   test('only the design without a cluster is switched over manually', () => {

@@ -36,13 +36,6 @@ export function planUpdates(plan: LabPlan): readonly UpdatePlan[] {
     .sort((a, b) => rankOf(a) - rankOf(b));
 }
 
-/** The update of the standby server that takes over after the kill. */
-export function planStandbyUpdate(plan: LabPlan): UpdatePlan {
-  const update = planUpdates(plan).find(({ serverId }) => serverId === mainService(plan)?.standbyIds[0]);
-  if (!update) throw new LabError('--update requires a service with packages.');
-  return update;
-}
-
 function planUpdate({ analysis, switchover }: LabPlan, { id: serverId, isClusterNode }: GuestPlan): UpdatePlan {
   const { index, design, view } = analysis;
   const services = index.all(Service).filter((service) => candidateServersOf(service).includes(serverId));

@@ -42,8 +42,8 @@ export async function enterSecrets({ plan, guests }: Lab, include: (secret: Secr
 /** The names that confirm the destructive steps of the given scripts. */
 export function confirmations({ plan }: Lab, phases: readonly Phase[]): string {
   const steps = plan.deployment.steps.filter(({ phase }) => phases.includes(phase));
-  // The conversion asks for local-data, because the lab has let a package update destroy links. The guests cannot log in to each other.
-  return [...new Set(steps.flatMap(({ destroys }) => destroys?.name ?? [])), 'local-data', 'same-ids'].join(' ');
+  // The guests cannot log in to each other.
+  return [...new Set(steps.flatMap(({ destroys }) => destroys?.name ?? [])), 'same-ids'].join(' ');
 }
 
 /** Runs a script on its hosts: at once where the playbook does so, and otherwise on one host after the other. */

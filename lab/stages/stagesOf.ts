@@ -7,7 +7,6 @@ import type { FaultName } from '../support/faultNames.ts';
 import type { Options } from '../support/options.ts';
 import { applyChange, type Written } from './applyChange.ts';
 import { checkClosedPorts } from './closedPorts.ts';
-import { prepareConversion } from './conversion.ts';
 import { faultEvents, serverEvents, updateEvent } from './faults.ts';
 import { deployWithPlaybook } from './playbook.ts';
 import { playEvents, type NextEvent } from './playEvents.ts';
@@ -22,7 +21,7 @@ import { loseSite } from './loseSite.ts';
 
 /** The stages of a run, after the guests have booted. */
 export function stagesOf(options: Options, { switchover, analysis }: LabPlan): readonly Stage[] {
-  const { ansible, changes, convert, rerun, update, runFolder } = options;
+  const { ansible, changes, rerun, update, runFolder } = options;
   const written: Written[] = [];
   const recheck = (): Promise<readonly Check[]> =>
     Promise.all(written.map(({ writer, change }) => lostCheck(writer, ` from the change "${change}"`)));
@@ -55,7 +54,6 @@ export function stagesOf(options: Options, { switchover, analysis }: LabPlan): r
     },
   });
   return [
-    ...(convert ? [{ name: 'Preparation of the conversion', run: prepareConversion }] : []),
     ...(ansible ? [{ name: 'Ansible playbook', run: deployWithPlaybook }] : scripts),
     { name: 'Closed ports', run: checkClosedPorts },
     ...(rerun ? [{ name: 'Second run of the runbook', run: rerunRunbook }] : []),

@@ -41,7 +41,7 @@ export async function updateHost(lab: Lab, update: UpdatePlan): Promise<readonly
   return checks;
 }
 
-export async function reinstallPackages(lab: Lab, { serverId, packages }: UpdatePlan): Promise<RunResult> {
+async function reinstallPackages(lab: Lab, { serverId, packages }: UpdatePlan): Promise<RunResult> {
   const guest = guestOf(lab, serverId);
   progress(`    Reinstalling ${packages.join(', ')} on ${guest.name}`);
   const input = await readFile(await ensurePackageFiles(guest.image, packages));

@@ -20,7 +20,6 @@ Boots the servers of a design under QEMU, runs its runbook, injects faults, and 
   --dry-runs              Before each script, run it with --dry-run, and check that this changes nothing.
   --rerun                 Run the runbook a second time, and check that this changes nothing.
   --update                Before the faults, follow the rolling update on every host, and reinstall the packages of its services.
-  --convert               With --resume, convert guests that were deployed with symbolic links by an earlier version.
   --changes NAME[,NAME]   Before the faults, plan and apply these changes to the running hosts:
                           fencing, service, grow, brick, resource, node, mount
   --faults NAME[,NAME]    The faults to inject, in this order: ${FAULT_NAMES.join(', ')}.
@@ -49,7 +48,6 @@ export interface Options {
   readonly ansible: boolean;
   readonly rerun: boolean;
   readonly update: boolean;
-  readonly convert: boolean;
   readonly changes: readonly ChangeName[];
   readonly faults: readonly FaultName[];
   readonly slowdown: number;
@@ -85,7 +83,6 @@ export function readOptions(args: readonly string[], env: NodeJS.ProcessEnv): Op
     ansible: values.ansible === true,
     rerun: values.rerun === true,
     update: values.update === true,
-    convert: values.convert === true,
     changes: readNames('--changes', values.changes, CHANGE_NAMES) ?? [],
     faults: readNames('--faults', values.faults, FAULT_NAMES) ?? DEFAULT_FAULTS,
     slowdown: Number(slowdown),
@@ -129,7 +126,6 @@ const CONFIG = {
     ansible: FLAG,
     rerun: FLAG,
     update: FLAG,
-    convert: FLAG,
     resume: FLAG,
     keep: FLAG,
     help: FLAG,

@@ -60,13 +60,12 @@ test('a server can be named by its hostname', () => {
   expect(simulate(design, { isolate: ['node1'] }).fenced).toEqual(['server-alice']);
 });
 
-test('render gives DOT, and images that carry the design on request unless they show a part', async () => {
+test('render gives DOT, and images that carry the design on request but refuses that for a part', async () => {
   const design = load(TEXT);
   expect(await render(design, { format: 'dot' })).toMatch(/^digraph /);
   expect(load(await render(design, { embed: true }))).toEqual(design);
   expect(load(await render(design, { format: 'png', scale: 1, embed: true }))).toEqual(design);
-  const part = await render(design, { format: 'png', scale: 1, only: ['alice'], embed: true });
-  expect(() => load(part)).toThrow(/has no embedded design/);
+  await expect(render(design, { only: ['alice'], embed: true })).rejects.toThrow(/^embed: /);
   await expect(render(design, { theme: 'sepia' as never })).rejects.toThrow('theme: expected one of light, dark');
   await expect(render(design, { format: 'png', scale: Number.NaN })).rejects.toThrow(/^scale: /);
 });

@@ -47,7 +47,8 @@ export async function renderDesign(source: Design, options: DrawOptions): Promis
   if (options.only && figure.scope === 'nothing') {
     throw invalidOption('only', `the diagram does not show ${options.only.join(', ') || 'any of these elements'}.`);
   }
-  const embedsDesign = isEnabled('embed', options.embed, false) && only === undefined;
+  const embedsDesign = isEnabled('embed', options.embed, false);
+  if (embedsDesign && only) throw invalidOption('embed', 'an image of only some elements cannot embed the design.');
   return valueOf(await printFigure(figure, format, options, embedsDesign ? printEmbedded(design) : undefined));
 }
 

@@ -153,7 +153,7 @@ export interface RenderOptions extends SimulateOptions {
   readonly legend?: boolean | undefined;
   /** SVG and PNG: mark elements that have findings (`workbench` style). Default: true. */
   readonly badges?: boolean | undefined;
-  /** SVG and PNG: embed the whole design, including fence addresses, notes and all that is hidden, so that the image can be opened again. Default: false. */
+  /** SVG and PNG: embed the whole design, including fence addresses, notes and all that is hidden, so that the image can be opened again. Not with `only`. Default: false. */
   readonly embed?: boolean | undefined;
   /** PNG: image pixels per diagram pixel, from 0.1 to 8. Default: 2. */
   readonly scale?: number | undefined;

@@ -58,7 +58,7 @@ test('names in the report are text, and a waiver shows its reason', () => {
 
 test('every checksum of the manifest is right', () => {
   const [made, ...lines] = String(textOf('MANIFEST.sha256')).trim().split('\n');
-  expect(made).toBe(`# Quorate ${VERSION}, 7 rules, for Debian 12`);
+  expect(made).toBe(`# Quorate ${VERSION}, 7 rules, for Debian 13`);
   expect(lines).toHaveLength(entries.length - 1);
   for (const line of lines) {
     const [sum, path = ''] = line.split('  ');

@@ -4,7 +4,15 @@ import { putElements, removeElements, type Edit } from '#core/edits/edit.ts';
 import { markInvented } from '#core/edits/valueOrigins.ts';
 import { PALETTE_SECTIONS, type PaletteItem } from '#core/edits/verdict.ts';
 import { memoize, memoizeRecent } from '#core/lazy.ts';
-import { emptyDesign, FIXED_VIEW, waiverKey, type Design, type TargetOs, type View } from '#core/model/design.ts';
+import {
+  emptyDesign,
+  FIXED_VIEW,
+  PAGE_WIDTHS,
+  waiverKey,
+  type Design,
+  type TargetOs,
+  type View,
+} from '#core/model/design.ts';
 import type { ElementCatalog, ElementId } from '#core/model/element.ts';
 import type { LoadProblem } from '#core/model/integrity.ts';
 import { loadDesign } from '#core/model/loadDesign.ts';
@@ -169,7 +177,7 @@ function fillTemplate(engine: EditorEngine, template: Template): Design {
   const waivers = (template.waivers ?? []).map(
     (waiver) => [waiverKey(waiver.ruleId, waiver.elementId), waiver] as const,
   );
-  const settings = { ...FIXED_VIEW, ...template.view };
+  const settings = { ...FIXED_VIEW, pageWidth: PAGE_WIDTHS.page, ...template.view };
   // One of several views is in Workbench unless it specifies Graphviz. The views of a layer preset need the details of the cards.
   const view = { ...settings, ...(template.views && styleFields('docs')) };
   const layers = engine.kinds.flatMap((kind) => kind.layers);

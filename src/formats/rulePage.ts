@@ -32,7 +32,7 @@ export function completeRulePage(readme: string, remedy: string, sources: readon
 }
 
 /** A source in Markdown, as a link if it has a URL. */
-export function printSource({ title, url }: Source): string {
+function printSource({ title, url }: Source): string {
   return url === undefined ? title : `[${title}](${url})`;
 }
 

@@ -109,7 +109,9 @@ test.each<[string, Design, string]>([
   ],
   ['works on DRBD while it is mounted', single, 'op monitor interval=20s timeout=60s on-fail=restart --group'],
 ])('a filesystem in the cluster %s', (_what, design, words) => {
-  const [line] = /^pcs resource create p_fs_kolab .*$/m.exec(fileOf(design, 'cluster/pcs-setup.sh')) ?? [];
+  const [line] =
+    /^pcs resource create p_fs_kolab .*$/m.exec(fileOf({ ...design, targetOs: 'debian-12' }, 'cluster/pcs-setup.sh')) ??
+    [];
   expect(line).toContain(words);
 });
 

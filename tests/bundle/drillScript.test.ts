@@ -102,7 +102,7 @@ describe('the README of a bundle', () => {
   });
 
   test.each([
-    ['debian-12', '- DRBD 8.4 single-primary: deployed and failed over on virtual machines with Debian 12'],
+    ['debian-13', '- DRBD 8.4 single-primary: deployed and failed over on virtual machines with Debian 13'],
     ['ubuntu-24.04', '- DRBD 8.4 single-primary: **not tested on booted hosts with Ubuntu 24.04'],
   ])('says whether its storage type was booted on %s', async (targetOs, line) => {
     expect(await readme({ ...templateDesign('drbd-single-primary'), targetOs })).toContain(line);

@@ -131,7 +131,7 @@ describe('the page on power loss', () => {
   test('forces no promotion of DRBD 8.4, after which the returning host would report a split brain', () => {
     const commandsOf = (id) => sectionOf(id, 'DRBD').match(/(?<=^ {7}).*/gm);
     expect(commandsOf('drbd-single-primary')).toEqual([
-      expect.stringMatching(/^DRBD_RESOURCE=kolab \S+crm-fence-peer\.sh --unreachable-peer-is-outdated/),
+      expect.stringMatching(/^DRBD_RESOURCE=kolab \/etc\/drbd\.d\/fence-peer\.sh --unreachable-peer-is-outdated/),
       'drbdadm primary kolab',
       'drbdadm secondary kolab',
     ]);

@@ -1,4 +1,4 @@
-import { existsSync, lstatSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { joinDeployments, type RunbookStep } from '../../src/bundle/runbook/deployment.ts';
@@ -191,21 +191,6 @@ export -f my_print_defaults`;
     host.put('mounted', `${host.root}/${DIRECTORY}\n`);
     host.put('label', 'u:r:db_t');
     expect(verify().status).toBe(0);
-  });
-
-  test('loses the link of an earlier bundle, and keeps the saved original', () => {
-    const host = linkedHost();
-    expect([preflight(host).status, prepare(host).status]).toEqual([0, 0]);
-    expect(lstatSync(join(host.root, DIRECTORY)).isDirectory()).toBe(true);
-    expect(read(host, `${DIRECTORY}.before-quorate/table`)).toBe('old rows');
-  });
-
-  test('keeps that link while the service is running', () => {
-    const host = linkedHost();
-    host.put('active', '');
-    const refusal = { status: 1, output: expect.stringContaining('Stop mariadb first') as string };
-    expect([preflight(host), prepare(host)]).toEqual([refusal, refusal]);
-    expect(lstatSync(join(host.root, DIRECTORY)).isSymbolicLink()).toBe(true);
   });
 
   test('is refused if its data is elsewhere on the storage', () => {

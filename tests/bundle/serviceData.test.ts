@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { existsSync, lstatSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { existsSync, lstatSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { joinDeployments } from '../../src/bundle/runbook/deployment.ts';
@@ -76,7 +76,7 @@ describe('a package update on a standby host', () => {
       [...installs.text.matchAll(/ConditionPathIsMountPoint=([\w/]+)/g)].map(([, path]) => path).join(' '),
     ]);
     expect(Object.fromEntries(required)).toEqual({
-      'postgresql@15-main': '/srv/pgdata /var/lib/postgresql/15/main',
+      'postgresql@17-main': '/srv/pgdata /var/lib/postgresql/17/main',
       dovecot: '/srv/pgdata',
       nginx: '/srv/pgdata',
       smbd: '/srv/pgdata /var/lib/samba',
@@ -120,47 +120,36 @@ describe('a package update on a standby host', () => {
   });
 });
 
-describe('a directory whose symbolic link dpkg has replaced', () => {
-  function damagedHost() {
+describe('preparing the mount points', () => {
+  test.each(['00-preflight.sh', '15-files.sh'])(
+    '%s stops at a symbolic link into the storage, and leaves it',
+    (file) => {
+      const host = scratchHost(pair(), 'alice', MOCKS);
+      const link = 'mkdir -p var/lib && ln -s "$PWD/srv/kolab/mysql$PWD/var/lib/mysql" var/lib/mysql';
+      expect(run(host, file, /of mariadb (as mount|can be)/, link)).toEqual({
+        status: 1,
+        output: expect.stringContaining('deploy a bundle of Quorate 0.5.0 first'),
+      });
+      expect(lstatSync(join(host.root, 'var/lib/mysql')).isSymbolicLink()).toBe(true);
+    },
+  );
+
+  test('stops if a directory has both local data and a saved original', () => {
     const host = scratchHost(pair(), 'bob', MOCKS);
     host.put('var/lib/mysql.before-quorate/table', 'packaged');
     host.put('var/lib/mysql/table', 'written after a failover');
-    return host;
-  }
-
-  test('is reported, kept, and replaced with a mount point', () => {
-    const host = damagedHost();
-    host.put('state/mail/15-files.sh', '');
-    expect(run(host, '00-preflight.sh', /directories of mariadb/)).toEqual({
-      status: 0,
-      output: expect.stringContaining('warning: a package update has replaced the symbolic link'),
-    });
-    expect(run(host, '15-files.sh', /of mariadb as mount/).output).toContain('CONFIRM=local-data');
-    expect(run(host, '15-files.sh', /of mariadb as mount/, 'CONFIRM="mariadb local-data"').status).toBe(0);
-    expect(readdirSync(join(host.root, 'var/lib/mysql'))).toEqual([]);
-    expect(read(host, 'var/lib/mysql.local.before-quorate/table')).toBe('written after a failover');
-    expect(read(host, 'var/lib/mysql.before-quorate/table')).toBe('packaged');
-  });
-
-  test('is not confused with data that was restored after a teardown', () => {
-    const host = damagedHost();
     expect(run(host, '15-files.sh', /of mariadb as mount/)).toEqual({
       status: 1,
       output: expect.stringContaining('mysql.before-quorate already exists'),
     });
-    expect(lstatSync(join(host.root, 'var/lib/mysql/table')).isFile()).toBe(true);
+    expect(read(host, 'var/lib/mysql/table')).toBe('written after a failover');
   });
-});
 
-describe('the conversion of symbolic links', () => {
-  test.each([
-    ['a linked directory is not copied again', 'ln -s "$PWD/srv/kolab/mysql$PWD/var/lib/mysql" var/lib/mysql', true],
-    ['a directory that was not linked still gets its copy', 'mkdir var/lib/mysql', false],
-  ])('%s', (_name, before, isCopied) => {
+  test('has a directory copied that an earlier bundle did not move', () => {
     const host = scratchHost(pair(), 'alice', MOCKS);
     host.put('state/mail/copied-mariadb', '');
-    expect(run(host, '15-files.sh', /of mariadb as mount/, `mkdir -p var/lib && ${before}`).status).toBe(0);
-    expect(existsSync(join(host.root, 'state/mail/copied-mariadb'))).toBe(isCopied);
+    expect(run(host, '15-files.sh', /of mariadb as mount/, 'mkdir -p var/lib/mysql').status).toBe(0);
+    expect(existsSync(join(host.root, 'state/mail/copied-mariadb'))).toBe(false);
   });
 
   test('guards each unit before the next service can stop the script', () => {

@@ -8,7 +8,7 @@ import { stubbedRun } from '../support/stubbedRun.ts';
 const PATH = 'hosts/charlie/etc/drbd.d/takeover.sh';
 const SCRIPT = textOf(generator.configs(engine.analyze(RECOVERY())).find(({ path }) => path === PATH).lines);
 const START = 'start --production-is-off';
-const DATA = '/var/lib/postgresql/15/main';
+const DATA = '/var/lib/postgresql/17/main';
 
 const status = (disk = 'UpToDate', bob = 'connection:Connecting') =>
   `printf '%s\\n' 'pgdata role:Secondary' '  disk:${disk} open:no' '  alice connection:Connecting' '  bob ${bob}'`;
@@ -28,10 +28,10 @@ const STARTED = [
   'drbdadm primary pgdata',
   'mount -t xfs /dev/drbd0 /srv/pgdata',
   `mount -t none -o bind /srv/pgdata/postgresql${DATA} ${DATA}`,
-  'systemctl start postgresql@15-main',
+  'systemctl start postgresql@17-main',
 ];
 const STOPPED = [
-  'systemctl stop postgresql@15-main',
+  'systemctl stop postgresql@17-main',
   `umount ${DATA}`,
   'umount /srv/pgdata',
   'drbdadm secondary pgdata',

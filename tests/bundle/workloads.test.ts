@@ -58,7 +58,7 @@ test('the inspector shows the unit that will run', () => {
     'dirsrv@mail',
     'mariadb',
     'cyrus-imapd',
-    'postfix@-',
+    'postfix',
     'apache2',
   ]);
 });

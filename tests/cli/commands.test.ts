@@ -42,7 +42,7 @@ test('the command prints its help', async ({ quorate }) => {
 
 test('new selects a target OS, with the DRBD version that it needs', async ({ quorate }) => {
   const made = async (...options: string[]) => (await quorate(['new', 'drbd-single-primary', ...options])).out;
-  expect(await made()).toContain('"targetOs": "debian-12"');
+  expect(await made()).toContain('"targetOs": "debian-13"');
   expect(await made('--target-os', 'ubuntu-26.04')).toContain('"targetOs": "ubuntu-26.04"');
   expect(await made('--target-os', 'el-9')).toContain('"generation": "9"');
   expect((await quorate(['new', 'nas', '--target-os', 'plan9'])).status).toBe(2);
@@ -132,8 +132,7 @@ test('render omits finding badges and embeds the design on request', async ({ qu
   const design = template('drbd-dual-primary').replace('"gfs2"', '"ext4"');
   const svg = async (...flags: string[]) =>
     (await quorate(['render', '-', '--format', 'svg', '--style', 'workbench', ...flags], design)).out;
-  expect(await svg('--no-embed')).toContain('has an error');
-  expect(await svg('--no-embed')).not.toContain('<metadata>');
+  expect(await svg()).toContain('has an error');
   expect(await svg()).not.toContain('<metadata>');
   expect(await svg('--embed')).toContain('<metadata>');
   expect(await svg('--no-badges')).not.toContain('has an error');

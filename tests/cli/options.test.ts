@@ -15,7 +15,7 @@ const FILES = {
   'hosts.csv': 'Hostname,IP address\nalice,10.0.0.1\nbob,10.0.0.2\n',
 };
 
-const IMAGE_OPTIONS = ['--background theme', '--title', '--legend', '--no-badges', '--embed', '--no-embed'];
+const IMAGE_OPTIONS = ['--background theme', '--title', '--legend', '--no-badges', '--embed'];
 const SHEET_OPTIONS = ['--column a=b', '--skip-rows 2', '--keep-rows 2'];
 
 /** A command line, a condition that it does not meet, and the options that it must therefore refuse. */
@@ -28,8 +28,7 @@ const REFUSED: readonly (readonly [line: string, condition: string, options: rea
   ['render d.json', 'to SVG and PNG', IMAGE_OPTIONS],
   ['render d.json -o x.drawio', 'to SVG and PNG', ['--title']],
   ['render d.json --all-views --format dot --page rst -o out', 'to SVG and PNG', ['--title']],
-  ['render d.json -o x.svg --only alice', 'without --only and --no-embed', ['--embed']],
-  ['render d.json -o x.svg --no-embed', 'without --only and --no-embed', ['--embed']],
+  ['render d.json -o x.svg --only alice', 'without --only', ['--embed']],
   ['render d.json --placed', 'to SVG, PNG and the Workbench style', ['--width 80']],
   ['render d.json -o x.drawio', 'to SVG, PNG and the Workbench style', ['--width 80']],
   ['render d.json --style workbench', 'to the Graphviz style and custom looks', ['--look kolab']],

@@ -121,7 +121,6 @@ test('no command replaces its input with another format', async ({ folder, quora
     'render d.json -o link',
     'render d.svg -o d.svg',
     'render d.svg --only alice -o d.svg',
-    'render d.svg --no-embed -o d.svg',
     'render d.svg --embed --view power -o d.svg',
     'check d.json --fix -o d.svg',
     'new nas -o d.svg',

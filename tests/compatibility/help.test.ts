@@ -3,7 +3,7 @@ import { releasesWith } from '../../e2e/support/releases.ts';
 import { test } from '../cli/quorate.ts';
 
 /** Options that were removed, each with an upgrade step in the release notes. */
-const REMOVED = ['diff --caveats'];
+const REMOVED = ['diff --caveats', 'render --no-embed'];
 
 /** The usage of each command in a help text, by the command's name. */
 function usagesIn(help: string): Map<string, string> {

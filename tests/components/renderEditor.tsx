@@ -4,7 +4,6 @@ import type { ReactNode } from 'react';
 import { onTestFinished, vi } from 'vitest';
 import { commands } from '#app/shell/commands/commands.ts';
 import { useShortcuts } from '#app/shell/commands/useShortcuts.ts';
-import { withAppDefaults } from '#app/state/appDefaults.ts';
 import { connectEngine } from '#app/state/connectEngine.ts';
 import { startChecking, withFindings } from '#app/state/findings/checkedAnalysis.ts';
 import { reportFirstDiagram } from '#app/state/firstDiagram.ts';
@@ -29,7 +28,7 @@ function Shortcuts() {
 
 /** Renders parts of the editor for a design or a template, with the shortcuts and the checks running. */
 export async function renderEditor(design: Design | string, parts: ReactNode) {
-  openDesign(typeof design === 'string' ? withAppDefaults(templateNamed(design)) : design, 'design');
+  openDesign(typeof design === 'string' ? templateNamed(design) : design, 'design');
   connectEngine();
   reportFirstDiagram();
   const stopChecking = startChecking();

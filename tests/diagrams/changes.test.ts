@@ -182,7 +182,7 @@ describe('a pair', () => {
     const { diagram } = describeChanges(engine, { ...pair, targetOs: 'el-9' }, later).figure;
     expect(elementsIn(diagram.cards)).not.toContain(bob.id);
     expect(marksOf({ ...pair, targetOs: 'el-9' }, later)).toEqual([]);
-    expect(diagram.notes.slice(1)).toEqual([{ text: 'Not drawn: Target OS from RHEL, Alma, Rocky 9 to Debian 12.' }]);
+    expect(diagram.notes.slice(1)).toEqual([{ text: 'Not drawn: Target OS from RHEL, Alma, Rocky 9 to Debian 13.' }]);
   });
 
   test('of configuration files, only what they specify is marked', () => {

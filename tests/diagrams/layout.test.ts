@@ -14,6 +14,7 @@ test.each([
     direction,
     workbenchDirection: direction,
     autoDirection: undefined,
+    pageWidth: undefined,
   });
   const { items } = await drawingOf(design, [], style);
   const frames = ['box-users', 'box-firewall', 'server-lb1', 'server-web1', 'filer', 'box-backup'].map(

@@ -12,7 +12,7 @@ type Places = Readonly<Record<string, readonly [number, number]>>;
 
 function placing(design: Design, places: Places): Design {
   const positions = Object.fromEntries(Object.entries(places).map(([id, [x, y]]) => [id, { x, y }]));
-  return patchView(design, { positions });
+  return patchView(design, { positions, pageWidth: undefined });
 }
 
 function idsOf(design: Design, type: string): string[] {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
 import { fileRuleOf, readRows, rulesOf } from './catalogueRows.ts';
 import { expectGeneratedPart } from './manual.ts';
-import { printCatalogue, printManualChecks } from './printRows.ts';
+import { printManualChecks } from './printRows.ts';
 
 const project = join(import.meta.dirname, '../..');
 const rows = readRows();
@@ -27,10 +27,6 @@ test('answers name existing tests', () => {
     'test' in answer && !existsSync(join(project, answer.test)) ? [`${id}: ${answer.test}`] : [],
   );
   expect(missing).toEqual([]);
-});
-
-test('docs/reference/rules/catalogue.md accounts for every mistake; npm run docs updates it', async () => {
-  await expectGeneratedPart('reference/rules/catalogue.md', printCatalogue(rows));
 });
 
 test('docs/reference/rules/manual-checks.md lists what a design cannot show; npm run docs updates it', async () => {

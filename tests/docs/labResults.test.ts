@@ -35,40 +35,32 @@ export const BOOTED_STORAGE: Readonly<Partial<Record<TargetOs, readonly string[]
 `).toMatchFileSnapshot('../../src/core/model/bootedStorage.ts');
 });
 
-test('the README counts the templates that have failed over; npm run docs updates it', async () => {
-  const templates = failovers.filter(({ design }) => !design.includes('/'));
-  const booted = new Set();
-  const counts = [...groupBy(templates, ({ system }) => system)].map(([system, own]) => {
-    const before = booted.size;
-    for (const { design } of own) booted.add(design);
-    return `${booted.size - before}${before > 0 ? ' more' : ''} on ${system}`;
-  });
+test('the README has the results of the lab and the benchmark; npm run docs updates it', async () => {
+  const booted = new Set(failovers.map(({ design }) => design).filter((design) => !design.includes('/')));
+  const systems = joinNames([...new Set(failovers.map(({ system }) => system))]);
+  const [graphviz, workbench] = ['groupware, Graphviz style', 'groupware'].map(editTimesOf);
   await expectGeneratedPart(
     '../README.md',
-    `- Of the ${TEMPLATES.length} templates, ${booted.size} [have been deployed on virtual machines and failed over](docs/reference/lab.md#results): ${joinNames(counts)}. The files for the other templates and systems, and for SELinux, have only been checked offline.`,
+    `- With today's scripts, ${booted.size} of the ${TEMPLATES.length} templates [have been deployed on virtual machines and failed over](docs/reference/lab.md#results), on ${systems}. The files for the other templates and systems, and for SELinux, have only been checked offline.
+- An edit of a design with fewer than ten servers is [drawn](docs/reference/performance.md) in ${graphviz} ms on two cores, and in ${workbench} ms in the Workbench style. With 100 servers, it takes ${editTimesOf('100 servers, Graphviz style')} ms and ${editTimesOf('100 servers')} ms.`,
   );
 });
 
-/** Why a design took longer than its estimate. */
-const LEFT_OUT = {
-  'drbd-iscsi': 'the iSCSI agents, which took 25 s to start, and an initiator that retries every 6 s',
-};
+/** The range of the times to add, delete, fail and rename. */
+function editTimesOf(design) {
+  const row = readFileSync('docs/reference/performance.md', 'utf8').split(`\n| ${design} | `)[1];
+  const times = row.split(' | ', 4).map((cell) => Number(cell.replace(',', '')));
+  return `${Math.min(...times)} to ${Math.max(...times)}`;
+}
 
-test('each outage after a kill is within a third of its estimate, or the manual says what that leaves out', async () => {
-  const rows = failovers.flatMap(({ design, deployed, kill }) => {
+test('each outage after a kill is within a third of its estimate, as the manual says', () => {
+  for (const { design, deployed, kill } of failovers) {
     const [worst] = analyzeResilience(engine.analyze(deployed), 1)
       .services.filter(({ rtoSeconds }) => rtoSeconds !== null)
       .toSorted((a, b) => b.rtoSeconds - a.rtoSeconds);
-    if (!worst) return [];
+    if (!worst) continue;
     const storage = worst.rtoPhases.filter(({ phase }) => !/^(?:start|locks)$/.test(phase));
-    const [low, high] = [storage.reduce((sum, { seconds }) => sum + seconds, 0), worst.rtoSeconds];
-    expect(kill, design).toBeGreaterThanOrEqual((low * 2) / 3);
-    expect(kill > (high * 4) / 3, `${design}: ${kill} s against ${high} s`).toBe(design in LEFT_OUT);
-    return design in LEFT_OUT ? `| \`${design}\` | ${Math.round(high)} s | ${kill} s | ${LEFT_OUT[design]} |` : [];
-  });
-  expect(rows).toHaveLength(Object.keys(LEFT_OUT).length);
-  await expectGeneratedPart(
-    'reference/resilience.md',
-    `| Design | RTO | Measured | Left out |\n|---|--:|--:|---|\n${rows.join('\n')}`,
-  );
+    expect(kill, design).toBeGreaterThanOrEqual((storage.reduce((sum, { seconds }) => sum + seconds, 0) * 2) / 3);
+    expect(kill, design).toBeLessThanOrEqual((worst.rtoSeconds * 4) / 3);
+  }
 });

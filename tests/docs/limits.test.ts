@@ -36,6 +36,7 @@ import { MAX_FIXES } from '../../src/core/rules/fixDesign.ts';
 import { LONG_SHEET } from '../../src/app/commands/pendingHosts.ts';
 import { SMALL_DESIGN } from '../../src/app/state/isSmall.ts';
 import { LARGE_DESIGN } from '../../src/app/state/useSteps.ts';
+import { MAX_MACHINES } from '../../src/app/features/saved-designs/layoutThumbnail.ts';
 import { checkedFigures } from './manual.ts';
 
 test('the reference page states the limits that the code enforces', () => {
@@ -97,6 +98,7 @@ test('it states where less is searched', () => {
     MAX_COMPONENTS[2],
     MAX_ELEMENTS,
     MAX_WORK,
+    MAX_MACHINES,
     MAX_FIXES,
   ]);
 });

@@ -1,5 +1,4 @@
 import type { Rule } from '../../src/core/rules/rule.ts';
-import { printSource } from '../../src/formats/rulePage.ts';
 
 /** The rules of one kind, for the list of all rules. */
 export interface RuleChapter {
@@ -21,13 +20,13 @@ function printChapter({ kindId, title, rules }: RuleChapter, pageOf: (rule: Rule
   const rows = rules.map((rule) => {
     const lab = rule.labSeverity === undefined ? '' : ` (${rule.labSeverity})`;
     const effect = rule.effect === undefined ? '' : `, \`${rule.effect}\``;
-    return `| [${rule.id}](${pageOf(rule)}) | ${rule.severity}${lab}${effect} | ${inCell(rule.title)} | ${inCell(rule.remedy)} | ${inCell(rule.sources.map(printSource).join('; '))} |`;
+    return `| [${rule.id}](${pageOf(rule)}) | ${rule.severity}${lab}${effect} | ${inCell(rule.title)} |`;
   });
   return [
     `## ${title} (${kindId})`,
     '',
-    '| Rule | Severity and effect | Problem | Remedy | References |',
-    '| --- | --- | --- | --- | --- |',
+    '| Rule | Severity and effect | Problem |',
+    '| --- | --- | --- |',
     ...rows,
     '',
   ];

@@ -439,11 +439,11 @@ describe('services on NFS', () => {
   });
 
   test('an upgrade of the system refers to its runbook', () => {
-    expect(explanationOf(planOf(nas, { ...nas, targetOs: 'debian-13' }), /Upgrade/)).toContain('its own runbook');
+    expect(explanationOf(planOf({ ...nas, targetOs: 'debian-12' }, nas), /Upgrade/)).toContain('its own runbook');
   });
 
   test('an upgrade of the system asks for downtime, and names a unit that changes', () => {
-    expect(explanationOf(planOf(nas, { ...nas, targetOs: 'debian-13' }), /Upgrade/)).toMatch(
+    expect(explanationOf(planOf({ ...nas, targetOs: 'debian-12' }, nas), /Upgrade/)).toMatch(
       /plan for downtime.*SMTP cannot start on an upgraded host until its unit is changed from postfix@- to postfix\./,
     );
   });

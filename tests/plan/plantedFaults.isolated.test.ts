@@ -123,7 +123,7 @@ const FAULTS = [
     title: 'a drop-in that keeps the old mount point',
     change: newMountPoint,
     step: ifTitle(/require its mounted/, () => []),
-    message: /On alice, postgresql@15-main requires a mount at \/srv\/pgdata, and has none/,
+    message: /On alice, postgresql@17-main requires a mount at \/srv\/pgdata, and has none/,
   },
   {
     title: 'a new name that replaces the resources in one transition',

@@ -49,7 +49,7 @@ describe('a new mount point', () => {
       /Complete the change/,
     );
     expect(plan.steps.filter(({ impact }) => impact === 'manual')).toEqual([]);
-    expect(expectedCib(plan, 'after')).toContain('value="/data/postgresql/var/lib/postgresql/15/main"');
+    expect(expectedCib(plan, 'after')).toContain('value="/data/postgresql/var/lib/postgresql/17/main"');
   });
 
   test('takes a data directory along that the import had to assume, and asks for the configuration of its service', () => {
@@ -271,7 +271,7 @@ test('removing the service that an address follows needs no manual step', () => 
 });
 
 test('a removed service is stopped with the instance that runs its daemon', () => {
-  const design = designOf('kolab-tiers');
+  const design = { ...designOf('kolab-tiers'), targetOs: 'debian-12' };
   const [stop] = inOrder(planOf(design, without(design, 'service-mx1')), ['Stop and disable']);
   expect(stop.commands).toEqual(['systemctl disable --now postfix', 'systemctl stop postfix@-']);
   expect(stop.check).toBe('! systemctl is-active --quiet postfix@-');

@@ -37,7 +37,7 @@ test.each([
     'LVM',
     ON_LVM,
     ['LVM-activate', 'mount', 'systemctl'],
-    [/Install .*postgresql-15.*lvm2/, /system_id_source = "uname"/],
+    [/Install .*postgresql-17.*lvm2/, /system_id_source = "uname"/],
   ],
   [
     'NFS',

@@ -29,7 +29,7 @@ export async function loadApp(page: BrowserPage) {
   const app = await page.run(async () => ({
     ...(await import('#app/state/saving.ts')),
     ...(await import('#app/state/store.ts')),
-    ...(await import('#app/state/appDefaults.ts')),
+    ...(await import('#engine/blankDesign.ts')),
     ...(await import('#app/state/designList.ts')),
     ...(await import('#app/state/lastSave.ts')),
     ...(await import('#app/state/startPage.ts')),

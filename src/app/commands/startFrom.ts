@@ -2,7 +2,7 @@ import type { Design } from '#core/model/design.ts';
 import { styleOf } from '#core/model/views.ts';
 import type { EditorEngine } from '#engine/createEngine.ts';
 import { readDefaultLookText } from '#platform/persistence/defaultLookText.ts';
-import { blankAppDesign, withAppDefaults } from '../state/appDefaults.ts';
+import { blankDesign } from '#engine/blankDesign.ts';
 import { chosenStyle, replaceInChosenStyle } from '../state/diagramStyle.ts';
 import { loadEditor } from '../state/editorLoader.ts';
 import { isBlank } from '../state/isBlank.ts';
@@ -27,17 +27,17 @@ export async function startFromExample(templateId: string): Promise<void> {
 /** Closes the current design and shows the start page. */
 export function startNew(): void {
   startEmpty(false);
-  replaceDesign('New design', blankAppDesign());
+  replaceDesign('New design', blankDesign());
 }
 
 /** Starts an empty design. The open design stays saved in the browser. */
 export function startOver(): void {
   // The start page cannot check a stored look on its own.
   if (readDefaultLookText() !== '')
-    return void startFrom(() => Promise.resolve(blankAppDesign())).then(() => startEmpty(true));
+    return void startFrom(() => Promise.resolve(blankDesign())).then(() => startEmpty(true));
   const design = currentDesign();
   if (!isBlank(design) || chosenStyle() !== styleOf(design, design.view))
-    replaceInChosenStyle('New design', blankAppDesign());
+    replaceInChosenStyle('New design', blankDesign());
   startEmpty(true);
 }
 
@@ -49,7 +49,7 @@ async function startFrom(make: (engine: EditorEngine) => Promise<Design | undefi
       loadEditor(),
     ]);
     const design = await make(engine);
-    if (design) replaceInChosenStyle(`Start from ${design.title}`, withDefaultLook(withAppDefaults(design)));
+    if (design) replaceInChosenStyle(`Start from ${design.title}`, withDefaultLook(design));
   } catch {
     notify('The editor could not be loaded. Check your connection and try again.', 'bad');
   }

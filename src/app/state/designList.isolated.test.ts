@@ -34,8 +34,8 @@ async function openTab() {
 /** A tab that has saved the design “Mail”, with the note “first”, and has then started a new design. */
 async function savedMail() {
   const tab = await openTab();
-  await tab.act('replaceDesign', 'Start', { ...tab.app.blankAppDesign('Mail'), note: 'first' });
-  await tab.act('replaceDesign', 'New design', tab.app.blankAppDesign());
+  await tab.act('replaceDesign', 'Start', { ...tab.app.blankDesign('Mail'), note: 'first' });
+  await tab.act('replaceDesign', 'New design', tab.app.blankDesign());
   const [card] = (await tab.list()).listed;
   return { tab, card, id: card.id };
 }
@@ -60,7 +60,7 @@ afterEach(() => {
 test('a design with only a title and a note stays when another is opened, also after Undo', async () => {
   const tab = await openTab();
   await tab.act('commit', 'Rename', (design) => ({ ...design, title: 'Idea', note: 'first' }));
-  await tab.act('replaceDesign', 'Open link', { ...tab.app.blankAppDesign('Linked'), note: 'theirs' });
+  await tab.act('replaceDesign', 'Open link', { ...tab.app.blankDesign('Linked'), note: 'theirs' });
   await tab.act('undoStep');
   expect(contents(await tab.list())).toEqual(['Idea: first', 'Linked: theirs']);
 });
@@ -211,7 +211,7 @@ test.each([
   [
     'another design',
     async (tab) => {
-      await tab.act('replaceDesign', 'New design', tab.app.blankAppDesign());
+      await tab.act('replaceDesign', 'New design', tab.app.blankDesign());
       await tab.act('undoStep');
     },
   ],
@@ -259,7 +259,7 @@ test('a backup has what is stored now, and restores a named version, also to a d
 
 test('another design is saved once, and gets a number if its title is taken', async () => {
   const { tab } = await savedMail();
-  const other = { ...tab.app.blankAppDesign('Mail'), note: 'other' };
+  const other = { ...tab.app.blankDesign('Mail'), note: 'other' };
   expect([await tab.act('saveAnother', other), await tab.act('saveAnother', other)]).toEqual(['Mail (2)', 'Mail (2)']);
   expect(contents(await tab.list())).toEqual(['Mail (2): other', 'Mail: first']);
 });

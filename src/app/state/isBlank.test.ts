@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { patchView } from '#core/edits/patchView.ts';
-import { blankAppDesign } from './appDefaults.ts';
+import { blankDesign } from '#engine/blankDesign.ts';
 import { isBlank } from './isBlank.ts';
 
-const blank = blankAppDesign();
+const blank = blankDesign();
 
 test.each([
   ['a title', { ...blank, title: 'Mail' }],

@@ -4,7 +4,7 @@ import { lookChoiceOf } from '#core/model/look.ts';
 import { printDesign } from '#core/model/printDesign.ts';
 import { printLook } from '#core/model/printLook.ts';
 import { readDefaultLookText } from '#platform/persistence/defaultLookText.ts';
-import { blankAppDesign } from './appDefaults.ts';
+import { blankDesign } from '#engine/blankDesign.ts';
 import { elementCount } from './elementCount.ts';
 
 /** Whether a design holds no work: it equals a new one, except for the diagram style and the look, which a new design takes from the preferences. */
@@ -12,7 +12,7 @@ export function isBlank(design: Design): boolean {
   if (elementCount(design) > 0) return false;
   const look = lookChoiceOf(design);
   return (
-    contentOf(design) === contentOf({ ...blankAppDesign(), ...(printLook(look) === readDefaultLookText() && { look }) })
+    contentOf(design) === contentOf({ ...blankDesign(), ...(printLook(look) === readDefaultLookText() && { look }) })
   );
 }
 

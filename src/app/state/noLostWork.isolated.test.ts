@@ -120,8 +120,8 @@ async function perform(model: Model, page, { action, card }) {
   if (action === 'edit') model.change(page, () => page.commit('Edit', (design) => ({ ...design, note })));
   if (action === 'undo') model.change(page, page.undoStep);
   if (action === 'redo') model.change(page, page.redoStep);
-  if (action === 'link') model.change(page, () => page.replaceDesign('Link', { ...page.blankAppDesign(), note }), true);
-  if (action === 'new') page.replaceDesign('New design', page.blankAppDesign());
+  if (action === 'link') model.change(page, () => page.replaceDesign('Link', { ...page.blankDesign(), note }), true);
+  if (action === 'new') page.replaceDesign('New design', page.blankDesign());
   if (action === 'list') await page.refreshDesignList();
   if (!item) return;
   if (action === 'open') await page.openSaved(item.id);

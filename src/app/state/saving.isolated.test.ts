@@ -5,7 +5,7 @@ import { engine } from '#engine/engine.ts';
 import { lastOpenId, rememberOpen } from '#platform/persistence/lastOpen.ts';
 import { allParked, park } from '#platform/persistence/parked.ts';
 import { fakeStorage } from '#tests/support/fakeStorage.ts';
-import { blankAppDesign } from './appDefaults.ts';
+import { blankDesign } from '#engine/blankDesign.ts';
 
 /** A fake of the parts of IndexedDB that saving and loading use. Reads wait until `opened` resolves. */
 function fakeDatabase(opened: Promise<void> = Promise.resolve()) {
@@ -237,7 +237,7 @@ test('with full storage, an update waits until the design is saved to a file', a
 
 test('an empty design does not stay in the saving state', async () => {
   const page = await begin(fakeDatabase().database);
-  page.replaceDesign('New design', blankAppDesign());
+  page.replaceDesign('New design', blankDesign());
   await vi.advanceTimersByTimeAsync(SAVED);
   expect(page.useSaving.getState().phase).toBe('saved');
 });
@@ -548,9 +548,9 @@ test('the failed write of a deleted design is not retried', async () => {
 });
 
 test.each([
-  ['elements but no title', { ...nas, title: blankAppDesign().title }],
-  ['a title but no elements', titled('Named')(blankAppDesign())],
-  ['only a note', { ...blankAppDesign(), note: 'Ask Bob.' }],
+  ['elements but no title', { ...nas, title: blankDesign().title }],
+  ['a title but no elements', titled('Named')(blankDesign())],
+  ['only a note', { ...blankDesign(), note: 'Ask Bob.' }],
 ])('a design with %s is saved', async (_what, design) => {
   const { rows, database } = fakeDatabase();
   (await revisit(database)).replaceDesign('Start', design);
@@ -684,7 +684,7 @@ test('the next visit opens the design that was written last, and a mere notice c
 
 test('an empty design does not replace the one that the next visit opens', async () => {
   const { page, id } = await savedPage();
-  page.replaceDesign('New design', blankAppDesign());
+  page.replaceDesign('New design', blankDesign());
   await settle();
   expect(lastOpenId()).toBe(id);
 });

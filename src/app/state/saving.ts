@@ -9,7 +9,7 @@ import { readBase, readSaved, saveBase, writeSaved, type SavedRecord } from '#pl
 import { dropOrphans } from '#platform/persistence/versions.ts';
 import { createStore, onReset } from '../ui/createStore.ts';
 import { afterEdit } from './afterEdit.ts';
-import { blankAppDesign } from './appDefaults.ts';
+import { blankDesign } from '#engine/blankDesign.ts';
 import { elementCount } from './elementCount.ts';
 import { isBlank } from './isBlank.ts';
 import { rememberSave, useLastSave } from './lastSave.ts';
@@ -225,7 +225,7 @@ export function closeDeleted(id: string): void {
   discardUnwritten(id);
   if (useEditor.getState().designId === id) {
     abandon(id, currentDesign());
-    openDesign(blankAppDesign(), newId('design'));
+    openDesign(blankDesign(), newId('design'));
   }
   describeOpenDesign();
 }

@@ -13,7 +13,7 @@ import type { LineRef } from '#kinds/contract/line.ts';
 import { newId } from '#platform/newId.ts';
 import { createStore } from '../ui/createStore.ts';
 import { toPastTense } from '../ui/toPastTense.ts';
-import { blankAppDesign } from './appDefaults.ts';
+import { blankDesign } from '#engine/blankDesign.ts';
 import { firstView, followViews, goToView } from './followViews.ts';
 import { rememberSave } from './lastSave.ts';
 import { sessionAfterEdit, sessionAfterUndo, pruneSession, type Session } from './sessionHistory.ts';
@@ -58,7 +58,7 @@ const NOTHING: readonly ElementId[] = [];
 const savedUnder = new WeakMap<Design, string>();
 
 export const useEditor = createStore<EditorState>(() => ({
-  history: startHistory(blankAppDesign()),
+  history: startHistory(blankDesign()),
   designId: newId('design'),
   readOnly: false,
   selection: NOTHING,

@@ -7,7 +7,7 @@ import { BOOTED_STORAGE } from '#core/model/bootedStorage.ts';
 
 export const LAB_STATUS_HEADING = '## Tested on booted hosts';
 
-/** States for each storage type of the design whether it has ever run on the target system. */
+/** States for each storage type of the design whether today’s scripts have run on the target system. */
 export function printLabStatus({ deployment, index }: RunbookContext): readonly ConfigLine[] {
   const { targetOs } = index.design;
   if (deployment.storageTypes.length === 0) return [];

@@ -47,7 +47,6 @@ const OPTIONS = {
   embed: flag(
     'Embed the whole design, with fence addresses, notes and all that is hidden, so that the image can be opened again.',
   ),
-  'no-embed': flag('Embed no design (default).'),
   scale: number('N', 'Multiply the size in pixels (default: 2).'),
   font: FONT,
   output: OUTPUT,
@@ -65,8 +64,8 @@ export const render: Command = defineCommand({
     'without --style workbench': ['graphviz'],
     'to DOT': ['placed'],
     'to PNG': ['scale', 'font'],
-    'to SVG and PNG': ['background', 'title', 'legend', 'no-badges', 'embed', 'no-embed'],
-    'without --only and --no-embed': ['embed'],
+    'to SVG and PNG': ['background', 'title', 'legend', 'no-badges', 'embed'],
+    'without --only': ['embed'],
     'to SVG, PNG and the Workbench style': ['width'],
     'to the Graphviz style and custom looks': ['look'],
   },
@@ -87,7 +86,7 @@ export const render: Command = defineCommand({
       'to DOT': format === 'dot',
       'to PNG': format === 'png',
       'to SVG and PNG': hasImages,
-      'without --only and --no-embed': !given.only && !given['no-embed'],
+      'without --only': !given.only,
       'to SVG, PNG and the Workbench style': hasImages || styles.includes('workbench'),
       'to the Graphviz style and custom looks': styles.includes('docs') || hasCustomLook,
     });

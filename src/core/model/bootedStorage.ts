@@ -4,17 +4,6 @@ import type { TargetOs } from './design.ts';
 /** The storage types that the lab has deployed and failed over. */
 export const BOOTED_STORAGE: Readonly<Partial<Record<TargetOs, readonly string[]>>> = {
   "debian-13": [
-    "DRBD 8.4 dual-primary",
-    "DRBD 8.4 single-primary",
-    "DRBD 9 remote copy",
-    "DRBD 9 single-primary",
-    "GlusterFS replicate volume",
-    "NFS 4 filer",
-    "NFS 4 server",
-    "iSCSI SAN"
-  ],
-  "debian-12": [
-    "DRBD 8.4 single-primary",
-    "iSCSI SAN"
+    "DRBD 8.4 single-primary"
   ]
 };

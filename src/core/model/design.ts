@@ -24,8 +24,8 @@ export const TARGET_OS = {
 } as const;
 export type TargetOs = keyof typeof TARGET_OS;
 
-/** The target OS of a design that the CLI, the API or an import creates. Scripts rely on it. */
-export const DEFAULT_TARGET_OS: TargetOs = 'debian-12';
+/** The target OS of a new design. */
+export const DEFAULT_TARGET_OS: TargetOs = 'debian-13';
 
 /** How strictly the design is checked. `lab` is lenient about findings that only affect redundancy. */
 export type Profile = 'production' | 'lab';
@@ -145,7 +145,7 @@ export interface Design {
 export const FIXED_VIEW: ViewSettings = { hiddenLayers: [], direction: 'LR', titles: 'names' };
 
 /** The settings of a new design: each style uses its own defaults. */
-const DEFAULT_VIEW: ViewSettings = { ...FIXED_VIEW, shownLayers: [], autoDirection: true };
+const DEFAULT_VIEW: ViewSettings = { ...FIXED_VIEW, shownLayers: [], autoDirection: true, pageWidth: PAGE_WIDTHS.page };
 
 /** The key of a waiver in `Design.waivers`. */
 export function waiverKey(ruleId: string, elementId: ElementId): string {

@@ -1,2 +1,2 @@
 /** The version of Quorate. A test checks that it matches package.json. */
-export const VERSION = '0.5.0';
+export const VERSION = '0.6.0';

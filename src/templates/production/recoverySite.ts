@@ -12,7 +12,6 @@ export const recoverySite: Template = {
     caption: 'The pair and its copy at the recovery site.',
     hiddenLayers: HIDDEN_LAYERS,
     titles: 'names',
-    pageWidth: 170,
   },
   views: [
     NETWORKS,

@@ -76,7 +76,7 @@ if (isFull)
     });
 
     test.each(['workbench', 'docs'])('is drawn in the %s style', (style) => {
-      expect(quorate('render', 'design.json', '--format', 'svg', '--no-embed', '--style', style).stdout).toContain(
+      expect(quorate('render', 'design.json', '--format', 'svg', '--style', style).stdout).toContain(
         '>Share on archive<',
       );
     });

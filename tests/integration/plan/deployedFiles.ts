@@ -17,6 +17,7 @@ export const HOST_FILE =
 
 export const OS_RELEASES = {
   'debian-12': 'PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"\nID=debian\nVERSION_ID="12"\n',
+  'debian-13': 'PRETTY_NAME="Debian GNU/Linux 13 (trixie)"\nID=debian\nVERSION_ID="13"\n',
   'sles-15': 'NAME="SLES"\nID="sles"\nVERSION_ID="15.6"\n',
 };
 

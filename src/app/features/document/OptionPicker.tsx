@@ -7,7 +7,6 @@ import { decodeBlob } from '#platform/decodeFile.ts';
 import { newId } from '#platform/newId.ts';
 import { readStoredText, savePreference } from '#platform/persistence/preferences.ts';
 import { productionExamples } from '#templates/production/index.ts';
-import { withAppDefaults } from '../../state/appDefaults.ts';
 import { refreshDesignList, useDesignList } from '../../state/designList.ts';
 import { notify, useEditor } from '../../state/store.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -105,7 +104,7 @@ export function OptionPicker({
           disabled={isFull}
           onChange={({ target }) => {
             const template = templates.find(({ id }) => id === target.value);
-            if (template) add(withAppDefaults(engine.startFrom(template)));
+            if (template) add(engine.startFrom(template));
           }}
         >
           <option value="" disabled>

@@ -54,7 +54,7 @@ export function Explanation({
   );
 }
 
-const TONES: Readonly<Record<string, string>> = { Bad: 'text-bad', Good: 'text-good' };
+const TONES: Readonly<Record<string, string>> = { Incorrect: 'text-bad', Correct: 'text-good' };
 
 /** True for a half-width section: the bad and good examples are shown side by side. */
 function isHalf({ heading }: PageSection): boolean {

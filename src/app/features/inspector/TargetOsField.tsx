@@ -27,5 +27,5 @@ function describeTests({ targetOs, imported }: Design): string {
   if (imported?.targetOsUnknown) return '';
   return BOOTED_STORAGE[targetOs]
     ? 'The bundle’s README says what was tested on booted hosts.'
-    : 'Checked offline only, never on booted hosts.';
+    : 'Checked offline only, not on booted hosts.';
 }

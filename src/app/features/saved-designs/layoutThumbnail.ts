@@ -29,7 +29,7 @@ const DISK_PITCH = 28;
 const MAX_DISKS = 4;
 const MAX_IN_ROW = 8;
 /** For the storage servers, and for the other machines. More would be too small to recognize. */
-const MAX_MACHINES = 3 * MAX_IN_ROW;
+export const MAX_MACHINES = 3 * MAX_IN_ROW;
 const ROW_GAP = 26;
 
 /** Reduces the diagram of a design to what is recognizable in a thumbnail. */

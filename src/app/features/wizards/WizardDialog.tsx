@@ -7,7 +7,7 @@ import { wizardVerdict, type Wizard, type WizardRequest } from '#templates/wizar
 import { Dialog } from '../../components/Dialog.tsx';
 import { WorkProgress } from '../../components/WorkProgress.tsx';
 import type { Picture, Preview } from '../../state/jobs/previewWizard.ts';
-import { blankAppDesign } from '../../state/appDefaults.ts';
+import { blankDesign } from '#engine/blankDesign.ts';
 import { applyVerdict, currentDesign, select, useEditor } from '../../state/store.ts';
 import { withDefaultLook } from '../../state/defaultLook.ts';
 import { replaceInChosenStyle } from '../../state/diagramStyle.ts';
@@ -33,7 +33,7 @@ export function WizardDialog({
   readonly onClose: () => void;
 }) {
   const { title, verb, run } = TARGETS[target];
-  const [blank] = useState(() => withDefaultLook(blankAppDesign()));
+  const [blank] = useState(() => withDefaultLook(blankDesign()));
   const design = useEditor((state) => (target === 'new design' ? blank : state.history.present));
   const [wizard, setWizard] = useState<Wizard>(wizards[0]);
   // The fields of a type stay mounted while another is chosen, so that they also keep text that they have rejected.
@@ -130,7 +130,7 @@ function WizardPreview({ preview }: { readonly preview: Preview }) {
 
 /** Starts a new design from a wizard, as one undo step. The open design stays saved. True if the parameters were accepted. */
 function createWithWizard(request: WizardRequest): boolean {
-  const blank = withDefaultLook(blankAppDesign(request.wizard.title));
+  const blank = withDefaultLook(blankDesign(request.wizard.title));
   const verdict = wizardVerdict(engine, blank, request);
   if (verdict.ok) replaceInChosenStyle(`Create ${request.wizard.title}`, verdict.edit(blank, newId));
   return verdict.ok;

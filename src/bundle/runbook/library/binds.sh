@@ -6,11 +6,8 @@ need_bindable() {
     if { bound_to "$bound" >/dev/null || resolves_under "$bound" "$1"; } && [ "$(data_path_of "$bound")" != "$(realpath -m "$2$bound")" ]; then
       fail "the data of $bound is in $(data_path_of "$bound"), but the design expects it in $2$bound. Correct the data directory of the service in the design"
     fi
-    if [ -L "$bound" ] && resolves_under "$bound" "$1" && systemctl is-active --quiet "$3"; then
-      fail "$bound is a symbolic link, which this bundle replaces with a mount. Stop $3 first, so that it stays stopped on all hosts. With Pacemaker, set target-role=Stopped. With drbd-reactor, stop drbd-reactor on all hosts and then the drbd-services@ target. Without a cluster manager, use the switchover script or systemctl stop"
-    fi
-    if has_lost_link "$bound"; then
-      caution "a package update has replaced the symbolic link $bound with a local directory. If $3 has run on this host since then, the data that it wrote is not on $1. Check the files there. With local-data in CONFIRM, 15-files.sh moves them to $bound.local.before-quorate"
+    if [ -L "$bound" ] && resolves_under "$bound" "$1"; then
+      fail "$bound is a symbolic link into $1, but this bundle needs a mount point there. If Quorate 0.1.0 created it, deploy a bundle of Quorate 0.5.0 first. Otherwise stop $3 on all hosts, and remove the link"
     fi
   done
   while read -r directory; do
@@ -26,21 +23,6 @@ need_bindable() {
   done
 }
 
-# has_lost_link DIRECTORY: succeeds if an earlier bundle turned the directory into a symbolic link, and it is a local directory again.
-# dpkg does that to a link whose target is not mounted.
-has_lost_link() {
-  [ -e "$STATE/$DESIGN/15-files.sh" ] && [ -e "$1.before-quorate" ] && [ -d "$1" ] && [ ! -L "$1" ] && ! bound_to "$1" >/dev/null
-}
-
-# has_original DIRECTORY...: succeeds if one of the directories has never been replaced with a link or a mount point.
-has_original() {
-  local directory
-  for directory in "$@"; do
-    if [ ! -L "$directory" ] && ! are_bound "$directory" && ! has_lost_link "$directory"; then return 0; fi
-  done
-  return 1
-}
-
 # are_bound DIRECTORY...: succeeds if bind_data has turned all of the directories into mount points.
 are_bound() {
   local directory
@@ -49,22 +31,12 @@ are_bound() {
   done
 }
 
-# bind_data TARGET DIRECTORY...: turns each directory into an empty mount point for the same path under TARGET, and keeps the
-# original. A symbolic link to that path is only removed, because its data is already there.
+# bind_data TARGET DIRECTORY...: turns each directory into an empty mount point for the same path under TARGET, and keeps the original.
 bind_data() {
   local directory
   for directory in "${@:2}"; do
     if are_bound "$directory"; then continue; fi
-    if [ -L "$directory" ] && [ "$(realpath -m "$directory")" = "$(realpath -m "$1$directory")" ]; then
-      rm "$directory"
-      say "  removed the symbolic link $directory"
-    elif has_lost_link "$directory"; then
-      [ -z "$(find "$directory" -type f -print -quit)" ] ||
-        confirm local-data "The service goes back to the data on the storage. The files in $directory, which may be newer, are kept in $directory.local.before-quorate but NOT used. Add local-data to the other names in CONFIRM"
-      set_aside "$directory" "$directory.local.before-quorate"
-    else
-      set_aside "$directory" "$directory.before-quorate"
-    fi
+    set_aside "$directory" "$directory.before-quorate"
     mkdir -p "$STATE/$DESIGN"
     bound_to "$directory" >/dev/null || printf '%s %s\n' "$directory" "$1$directory" >>"$STATE/$DESIGN/binds"
     (umask 022 && mkdir -p "$directory") || fail "cannot create the mount point $directory"

@@ -8,7 +8,7 @@ read_options "$@"
 start_phase iscsi-target-on-drbd 00-preflight.sh alice bob
 require_same_design
 
-if step 'Check that the operating system is Debian 12' alice bob; then check need_system debian 12; fi
+if step 'Check that the operating system is Debian 13' alice bob; then check need_system debian 13; fi
 
 if step 'Check free disk space for packages' alice bob; then check need_free_space 1024; fi
 

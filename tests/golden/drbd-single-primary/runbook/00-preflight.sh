@@ -8,7 +8,7 @@ read_options "$@"
 start_phase drbd-single-primary 00-preflight.sh alice bob
 require_same_design
 
-if step 'Check that the operating system is Debian 12' alice bob; then check need_system debian 12; fi
+if step 'Check that the operating system is Debian 13' alice bob; then check need_system debian 13; fi
 
 if step 'Check free disk space for packages' alice bob; then check need_free_space 1024; fi
 
@@ -103,10 +103,10 @@ if step 'Check that the data directories of mariadb can be mounted' alice bob &&
     need_bindable /srv/kolab /srv/kolab/mysql mariadb /var/lib/mysql
 ); noted $?; fi
 
-if step 'Check that the data directories of postfix@- can be mounted' alice bob && check; then (
+if step 'Check that the data directories of postfix can be mounted' alice bob && check; then (
   set -e
   directories_of 'postconf -h queue_directory data_directory' /var/spool/postfix /var/lib/postfix |
-    need_bindable /srv/kolab /srv/kolab/spool postfix@- /var/spool/postfix /var/lib/postfix
+    need_bindable /srv/kolab /srv/kolab/spool postfix /var/spool/postfix /var/lib/postfix
 ); noted $?; fi
 
 if step 'Check for Kolab daemons that the design does not manage' alice bob && check; then (

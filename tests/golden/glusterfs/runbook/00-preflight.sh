@@ -8,8 +8,8 @@ read_options "$@"
 start_phase glusterfs 00-preflight.sh gluster1 gluster2 kolab1 kolab2
 require_same_design
 
-if step 'Check that the operating system is Debian 12' gluster1 gluster2 kolab1 kolab2; then
-  check need_system debian 12
+if step 'Check that the operating system is Debian 13' gluster1 gluster2 kolab1 kolab2; then
+  check need_system debian 13
 fi
 
 if step 'Check free disk space for packages' gluster1 gluster2 kolab1 kolab2; then check need_free_space 1024; fi
@@ -105,10 +105,10 @@ if step 'Check that the data directories of mariadb can be mounted' kolab1 kolab
     need_bindable /srv/kolab /srv/kolab/mysql mariadb /var/lib/mysql
 ); noted $?; fi
 
-if step 'Check that the data directories of postfix@- can be mounted' kolab1 kolab2 && check; then (
+if step 'Check that the data directories of postfix can be mounted' kolab1 kolab2 && check; then (
   set -e
   directories_of 'postconf -h queue_directory data_directory' /var/spool/postfix /var/lib/postfix |
-    need_bindable /srv/kolab /srv/kolab/postfix postfix@- /var/spool/postfix /var/lib/postfix
+    need_bindable /srv/kolab /srv/kolab/postfix postfix /var/spool/postfix /var/lib/postfix
 ); noted $?; fi
 
 if step 'Check for Kolab daemons that the design does not manage' kolab1 kolab2 && check; then (

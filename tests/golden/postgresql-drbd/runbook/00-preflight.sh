@@ -8,7 +8,7 @@ read_options "$@"
 start_phase postgresql-on-drbd 00-preflight.sh alice bob
 require_same_design
 
-if step 'Check that the operating system is Debian 12' alice bob; then check need_system debian 12; fi
+if step 'Check that the operating system is Debian 13' alice bob; then check need_system debian 13; fi
 
 if step 'Check free disk space for packages' alice bob; then check need_free_space 1024; fi
 
@@ -21,7 +21,7 @@ if step 'Check the IP addresses of alice' alice; then check need_addresses 192.0
 if step 'Check the IP addresses of bob' bob; then check need_addresses 192.0.2.32 10.1.1.32 10.2.1.32; fi
 
 if step 'Check that the required packages are available' alice bob; then
-  check need_packages '' '' chrony corosync drbd-utils fence-agents ipmitool pacemaker pcs postgresql-15 psmisc \
+  check need_packages '' '' chrony corosync drbd-utils fence-agents ipmitool pacemaker pcs postgresql-17 psmisc \
       resource-agents xfsprogs
 fi
 
@@ -34,7 +34,7 @@ if step 'Check that /dev/vg0/pgdata exists and is empty' alice bob && check; the
 if step 'Check that this host is in no cluster other than postgres' alice bob && check; then (
   set -e
   if is_ours /etc/corosync/corosync.conf &>/dev/null; then skip; else
-    need_no_other_cluster postgres p_drbd_pgdata p_fs_pgdata p_ip_pgdata p_dir_var_lib_postgresql_15_main \
+    need_no_other_cluster postgres p_drbd_pgdata p_fs_pgdata p_ip_pgdata p_dir_var_lib_postgresql_17_main \
         p_postgresql fence_alice fence_bob
   fi
 ); noted $?; fi
@@ -57,10 +57,10 @@ if step 'Check that no existing DRBD resource conflicts with pgdata' alice bob &
   if is_ours /etc/drbd.d/pgdata.res &>/dev/null; then skip; else drbd_need_unused pgdata 0; fi
 ); noted $?; fi
 
-if step 'Check that the data directories of postgresql@15-main can be mounted' alice bob && check; then (
+if step 'Check that the data directories of postgresql@17-main can be mounted' alice bob && check; then (
   set -e
-  directories_of 'pg_conftool -s 15 main show data_directory' /var/lib/postgresql/15/main |
-    need_bindable /srv/pgdata /srv/pgdata/postgresql postgresql@15-main /var/lib/postgresql/15/main
+  directories_of 'pg_conftool -s 17 main show data_directory' /var/lib/postgresql/17/main |
+    need_bindable /srv/pgdata /srv/pgdata/postgresql postgresql@17-main /var/lib/postgresql/17/main
 ); noted $?; fi
 
 end_phase

@@ -47,7 +47,7 @@ test.each<[string, () => Design]>([
   ['a tie-breaker', tieBreakerDesign],
   ['NFS on a LUN', kernelNfsOnLun],
 ])('pcs and crm start services where, with and after what cib.xml does: %s', (_case, design) => {
-  const files = generator.configs(engine.analyze(design()));
+  const files = generator.configs(engine.analyze({ ...design(), targetOs: 'debian-12' }));
   const textOf = (path: string): string =>
     (files.find((file) => file.path === path)?.lines ?? []).map(({ text }) => text).join('\n');
   const cib = textOf('cluster/cib.xml');

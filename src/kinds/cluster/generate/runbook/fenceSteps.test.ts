@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { clusterPlans } from '../config/clusterPlans.ts';
-import { fenceTestRecord } from './fenceTestRecord.ts';
+import { fenceTestDigest } from './fenceTestDigest.ts';
 import { change, template } from '#tests/rules/designs.ts';
 import { joinDeployments } from '#bundle/runbook/deployment.ts';
 import type { Design } from '#core/model/design.ts';
@@ -51,10 +51,11 @@ test('a marker that does not name the device is not accepted as a test result', 
   expect(fenceBob(pair())).toBe('fenced bob');
 });
 
-test('the marker of an earlier bundle, which lists the devices without their monitor timeout, stays valid', () => {
-  const { devices } = fenceTestRecord(clusterPlans(engine.analyze(pair()).view)[0].plan, 'bob');
-  expect(devices).toMatch(/^fence_bob fence_ipmilan ip=10\.3\.1\.32 lanplus=1 password_script=.*pcmk_host_list=bob/);
-  expect(devices).not.toContain('pcmk_monitor_timeout');
-  writeFileSync(join(folder, 'mail/fenced-bob'), `${devices}\n`);
-  expect(fenceBob(pair())).toBe('done');
+test('another monitor timeout is no reason to repeat the test', () => {
+  const { plan } = clusterPlans(engine.analyze(pair()).view)[0];
+  const fences = plan.fences.map((one) => ({
+    ...one,
+    parameters: { ...one.parameters, pcmk_monitor_timeout: '999s' },
+  }));
+  expect(fenceTestDigest({ ...plan, fences }, 'bob')).toBe(fenceTestDigest(plan, 'bob'));
 });

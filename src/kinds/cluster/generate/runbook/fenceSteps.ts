@@ -6,7 +6,7 @@ import { isDiskless } from '../../model/sbdTimings.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
 import type { FencePlan } from '../config/planFence.ts';
 import { awaitMembersCommand, clusterHosts, type ClusterHost } from './clusterHosts.ts';
-import { fenceTestRecord } from './fenceTestRecord.ts';
+import { fenceTestDigest } from './fenceTestDigest.ts';
 import { fenceTests, FENCING_TESTED_ATTRIBUTE, requireFenceTestLine, type FenceTest } from './fenceTests.ts';
 
 /** The time allowed for a server to boot and join, in seconds. */
@@ -59,7 +59,7 @@ function fenceStep(
   rank: number,
   hosts: readonly ClusterHost[],
 ): RunbookStep {
-  const { digest } = fenceTestRecord(plan, target.host);
+  const digest = fenceTestDigest(plan, target.host);
   const staysOn = plan.fences.some((fence) => fence.hosts.includes(target.host) && fencesStorage(fence.device));
   return {
     phase: 'fencing',

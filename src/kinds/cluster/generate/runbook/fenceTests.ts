@@ -2,7 +2,7 @@ import type { DesignIndex } from '#core/model/designIndex.ts';
 import { AGENTS_NEEDING_LIVE_TARGET } from '../../model/needsTarget.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
 import { clusterHosts, type ClusterHost } from './clusterHosts.ts';
-import { fenceTestRecord } from './fenceTestRecord.ts';
+import { fenceTestDigest } from './fenceTestDigest.ts';
 
 /** A node that is fenced once as a test. */
 export interface FenceTest {
@@ -31,5 +31,5 @@ export function fenceTests(plan: ClusterPlan, index: DesignIndex): readonly Fenc
 
 /** A shell command that fails with the message `fault` unless the node has passed a fencing test with its current devices. */
 export function requireFenceTestLine(plan: ClusterPlan, host: string, fault: string): string {
-  return `is_fencing_proven ${host} ${fenceTestRecord(plan, host).digest} ||\n  fail '${fault}'`;
+  return `is_fencing_proven ${host} ${fenceTestDigest(plan, host)} ||\n  fail '${fault}'`;
 }

@@ -60,9 +60,10 @@ test.each<[TargetOs, string, string]>([
 });
 
 test('Postfix has ended before its queue moves, and does not start at boot', () => {
-  expect(stepOf(pair(), /^Stop postfix until the cluster/)?.run).toBe('systemctl stop postfix postfix@-');
+  const withInstances = { ...pair(), targetOs: 'debian-12' };
+  expect(stepOf(withInstances, /^Stop postfix until the cluster/)?.run).toBe('systemctl stop postfix postfix@-');
   expect(stepOf(pair(), /^Disable postfix at boot \(managed by the cluster\)$/)?.run).toBe('systemctl disable postfix');
-  expect(stepOf(pair(), /^Prepare the data directories of postfix/)?.run).toContain('need_stopped postfix@-');
+  expect(stepOf(withInstances, /^Prepare the data directories of postfix/)?.run).toContain('need_stopped postfix@-');
   expect(stepOf({ ...pair(), targetOs: 'debian-13' }, /^Stop postfix until/)?.run).toBe('systemctl stop postfix');
 });
 

@@ -1,5 +1,5 @@
 import type { NewId } from '#core/edits/edit.ts';
-import { DEFAULT_TARGET_OS, type TargetOs } from '#core/model/design.ts';
+import { type TargetOs } from '#core/model/design.ts';
 import type { ElementBase } from '#core/model/element.ts';
 import type { ConfigDocument } from '#import/config/formats.ts';
 import { createConfigDraft, type ConfigDraft } from '#import/config/configDraft.ts';
@@ -9,6 +9,9 @@ import { createHosts, type Hosts } from './hosts.ts';
 import { createNetworks, type Networks } from './networks.ts';
 import { readTargetOs } from '#import/config/readTargetOs.ts';
 import { createStorage, type Storage } from './storageProviders.ts';
+
+/** The placeholder if no file names the OS. It needs no workaround that a plan would install on a host of another system. */
+const UNKNOWN_TARGET_OS: TargetOs = 'debian-12';
 
 /** State shared by all import steps, so that different files contribute to the same elements. */
 export interface ImportContext {
@@ -35,7 +38,7 @@ export function createContext(
   const hosts = createHosts(draft, documents);
   const targetOs = chosenOs ?? readTargetOs(documents, draft.report);
   return {
-    targetOs: targetOs ?? DEFAULT_TARGET_OS,
+    targetOs: targetOs ?? UNKNOWN_TARGET_OS,
     isTargetOsKnown: targetOs !== undefined,
     draft,
     documents,

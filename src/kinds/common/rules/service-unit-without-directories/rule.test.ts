@@ -10,7 +10,7 @@ ruleCases(rule, {
     'another PostgreSQL cluster': {
       design: database({ role: 'postgresql', unit: 'postgresql@15-billing' }),
       reports,
-      message: /moves \/var\/lib\/postgresql\/15\/main/,
+      message: /moves \/var\/lib\/postgresql\/17\/main/,
       fixable: true,
     },
     'a unit of other software': { design: database({ unit: 'mysql@second' }), reports, fixable: false },

@@ -27,7 +27,8 @@ const DESIGNS: readonly (readonly [string, Design])[] = [
 ];
 
 describe.each(DESIGNS)('the files of %s', (_name, design) => {
-  const analysis = engine.analyze(design);
+  // Debian 12 calls the fence handler without a wrapper.
+  const analysis = engine.analyze({ ...design, targetOs: 'debian-12' });
   const { index } = analysis;
   const files = generator.configs(analysis);
   const text = (file: ConfigFile | undefined): string => file?.lines.map((line) => line.text).join('\n') ?? '';

@@ -102,8 +102,12 @@ export function plan(context: ChangeContext): ChangePart {
       // The files that all resources share stay on a host that had DRBD, and come with a covered resource to a new one.
       const isKept =
         hosts.some((one) => one.host === host) || (context.before.files.has(file) && !path.endsWith('.res'));
-      // No step removes the wrapper, so it is left to the administrator once no resource calls it.
-      const isLeftOver = path === `/${FENCE_WRAPPER}` && !context.after.files.has(file);
+      // The wrapper goes with the last resource that calls it, and changes with the DRBD version. Both changes are manual.
+      const textOn = ({ files }: ChangeSide): string => textOf(files.get(file)?.lines ?? []);
+      const isLeftOver =
+        path === `/${FENCE_WRAPPER}` &&
+        context.before.files.has(file) &&
+        textOn(context.before) !== textOn(context.after);
       return (
         (isKept && !isLeftOver && ownFiles.has(path.slice(1))) ||
         (path === `/${LVM_FILE}` && filtered.some((one) => one.host === host))

@@ -1,4 +1,4 @@
-import { change, template, type MakeDesign } from '#tests/rules/designs.ts';
+import { change, type MakeDesign } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
 import type { TargetOs } from '#core/model/design.ts';
 import { rule } from './rule.ts';
@@ -11,7 +11,7 @@ function on(targetOs: TargetOs, generation: '8.4' | '9'): MakeDesign {
 ruleCases(rule, {
   bad: {
     'DRBD 9 on Debian 12': {
-      design: template('drbd-single-primary'),
+      design: on('debian-12', '9'),
       reports: ['drbd-kolab'],
       message:
         /requires DRBD 9, which is not included in Debian 12\. It is available as packages \w+ LINBIT, .* script stops/,

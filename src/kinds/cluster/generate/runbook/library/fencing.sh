@@ -57,12 +57,8 @@ test_storage_fencing() {
   say "  Storage fencing does not restart $1. Reboot it now, unless another device has."
 }
 
-# was_fenced NODE DIGEST: succeeds if this host has fenced the node with the devices that have this digest. Earlier bundles
-# recorded the devices themselves.
-was_fenced() {
-  local record
-  record=$(cat "$STATE/$DESIGN/fenced-$1") && [[ $record == "$2" || $(printf '%s' "$record" | sha256sum) == "$2"* ]]
-}
+# was_fenced NODE DIGEST: succeeds if this host has fenced the node with the devices that have this digest.
+was_fenced() { [ "$(cat "$STATE/$DESIGN/fenced-$1")" = "$2" ]; }
 
 # remember_fenced NODE DIGEST
 remember_fenced() { say "$2" >"$STATE/$DESIGN/fenced-$1"; }

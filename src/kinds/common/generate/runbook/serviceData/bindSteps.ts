@@ -63,7 +63,7 @@ function preflightPart(at: DataPlace, unit: string, context: ViewContext): Part 
   return {
     ...common,
     requires:
-      'If a service does not use its default data directories, list them under Directories to move in the design. If an earlier bundle replaced them with symbolic links, stop the services.',
+      'If a service does not use its default data directories, list them under Directories to move in the design.',
     run: requireBindable(at, context),
   };
 }

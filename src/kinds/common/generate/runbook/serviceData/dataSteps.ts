@@ -102,7 +102,7 @@ function bindPart(at: DataPlace, words: Words, context: ViewContext): Part {
   const local = unsent && `${isMoved} >/dev/null ||\n${unsent}`;
   const points = bound.map(quoteShell).join(' ');
   // Clear the copy marker if a directory has not been moved by an earlier bundle, because its data must still be copied.
-  const bind = `! has_original ${points} || rm -f "$STATE/$DESIGN/${copyMarker(words)}"\nbind_data ${quoteShell(target)} ${points}`;
+  const bind = `are_bound ${points} || rm -f "$STATE/$DESIGN/${copyMarker(words)}"\nbind_data ${quoteShell(target)} ${points}`;
   return {
     title: `Prepare the data directories of ${unit} as mount points for ${target}`,
     done: `${['are_bound', ...bound.map(quoteShell)].join(' ')} &&\n${isMoved}`,

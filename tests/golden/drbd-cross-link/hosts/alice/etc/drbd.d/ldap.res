@@ -9,7 +9,7 @@ resource ldap {
     after-sb-2pri disconnect;
   }
   handlers {
-    fence-peer "/usr/lib/drbd/crm-fence-peer.sh";
+    fence-peer "/etc/drbd.d/fence-peer.sh";
     after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh";
   }
   on alice {

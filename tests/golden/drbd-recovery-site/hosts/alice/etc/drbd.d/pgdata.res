@@ -10,7 +10,7 @@ resource pgdata {
     auto-promote no;
   }
   handlers {
-    fence-peer "/etc/drbd.d/local-peers.sh 2 /usr/lib/drbd/crm-fence-peer.9.sh";
+    fence-peer "/etc/drbd.d/local-peers.sh 2 /etc/drbd.d/fence-peer.sh";
     unfence-peer "/etc/drbd.d/local-peers.sh 2 /usr/lib/drbd/crm-unfence-peer.9.sh";
   }
   volume 0 {

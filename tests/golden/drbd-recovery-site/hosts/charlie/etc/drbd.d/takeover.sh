@@ -7,13 +7,13 @@ production_addresses=(192.0.2.31 10.1.1.31 10.2.1.31 192.0.2.32 10.1.1.32 10.2.1
 
 start_services() {
   mountpoint -q /srv/pgdata || { mkdir -p /srv/pgdata && mount -t xfs /dev/drbd0 /srv/pgdata; }
-  mountpoint -q /var/lib/postgresql/15/main || { mkdir -p /var/lib/postgresql/15/main && mount -t none -o bind /srv/pgdata/postgresql/var/lib/postgresql/15/main /var/lib/postgresql/15/main; }
-  systemctl start postgresql@15-main
+  mountpoint -q /var/lib/postgresql/17/main || { mkdir -p /var/lib/postgresql/17/main && mount -t none -o bind /srv/pgdata/postgresql/var/lib/postgresql/17/main /var/lib/postgresql/17/main; }
+  systemctl start postgresql@17-main
 }
 
 stop_services() {
-  systemctl stop postgresql@15-main
-  ! mountpoint -q /var/lib/postgresql/15/main || umount /var/lib/postgresql/15/main
+  systemctl stop postgresql@17-main
+  ! mountpoint -q /var/lib/postgresql/17/main || umount /var/lib/postgresql/17/main
   ! mountpoint -q /srv/pgdata || umount /srv/pgdata
 }
 

@@ -4,19 +4,11 @@ import { fenceLevels } from '../config/fenceLevels.ts';
 import type { ClusterPlan } from '../config/planCluster.ts';
 import { MONITOR_TIMEOUT } from '../config/planFence.ts';
 
-/** The fence configuration with which a node was tested. The test stays valid while this is unchanged. */
-export interface FenceTestRecord {
-  /** One line with the node's fence devices, their parameters and their levels. It contains no secrets. */
-  readonly devices: string;
-  /** A short hash of `devices`. */
-  readonly digest: string;
-}
-
 /**
- * A test stays valid while the node is fenced by the same devices with the same parameters. The monitor timeout does not
+ * A short hash of the fence configuration of a node. A test stays valid while the node is fenced by the same devices with the same parameters. The monitor timeout does not
  * affect fencing, so it is no reason to power-cycle a node again.
  */
-export function fenceTestRecord(plan: ClusterPlan, host: string): FenceTestRecord {
+export function fenceTestDigest(plan: ClusterPlan, host: string): string {
   const own = plan.fences.filter(({ hosts }) => hosts.includes(host));
   const devices = [
     ...own.map(({ id, agent, parameters }) => {
@@ -29,5 +21,5 @@ export function fenceTestRecord(plan: ClusterPlan, host: string): FenceTestRecor
       level.host === host ? [`level ${level.level}: ${level.fences.map(({ id }) => id).join(',')}`] : [],
     ),
   ].join('; ');
-  return { devices, digest: sha256(strToU8(devices)).slice(0, 16) };
+  return sha256(strToU8(devices)).slice(0, 16);
 }

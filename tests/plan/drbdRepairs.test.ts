@@ -193,6 +193,7 @@ test('a replaced server that stays in the design is asked to delete its cluster 
   };
   expect(planOf(pair, target).steps.filter(({ title }) => title.startsWith('Delete '))).toMatchObject([
     { title: 'Delete /etc/corosync/corosync.conf by hand', hosts: ['bob'] },
+    { title: 'Delete /etc/drbd.d/fence-peer.sh by hand', hosts: ['bob'] },
     { title: 'Delete /etc/drbd.d/kolab.res by hand', hosts: ['bob'] },
   ]);
 });

@@ -3,7 +3,7 @@ import { designOf } from '../support/designOf.ts';
 import { elementsOf } from '../import/findingsOf.ts';
 import { AIMED } from './aimedChanges.ts';
 import { withNewStorage } from './newStorage.ts';
-import { manualCommandsOf, patched, planOf, refusalOf, without } from './planning.ts';
+import { patched, planOf, refusalOf, without } from './planning.ts';
 import { inOrder } from './repairs.ts';
 import { outcomeOf, SWEPT_DESIGNS } from './schemaEdits.ts';
 
@@ -115,7 +115,11 @@ describe('DRBD metadata', () => {
   test('of DRBD 8.4 is converted in a plan of its own', () => {
     expect(refusalOf(old, target)).toContain('First change only the DRBD version to 9');
     expect(inOrder(planOf(old, pair), ['Change by hand'])[0].explanation).toContain('convert the v08 metadata');
-    expect(manualCommandsOf(planOf(old, pair))).toContain('/etc/drbd.d/fence-peer.sh');
+    expect(
+      planOf(old, pair)
+        .steps.map(({ diff }) => diff)
+        .join(),
+    ).toContain('/etc/drbd.d/fence-peer.sh');
   });
 });
 

@@ -36,9 +36,9 @@ describe('a new mount point', () => {
     });
 
   test.each([
-    ['drawn', () => postgres],
-    ['imported', SWEPT_DESIGNS['collected postgresql-drbd']],
-  ])('of a %s cluster rewrites the unit and the record of binds while the service is stopped', (_, make) => {
+    ['drawn', () => postgres, 17],
+    ['imported', SWEPT_DESIGNS['collected postgresql-drbd'], 15],
+  ])('of a %s cluster rewrites the unit and the record of binds while the service is stopped', (_, make, version) => {
     const plan = planOf(make(), moved(make()));
     expectInOrder(
       plan,
@@ -49,7 +49,7 @@ describe('a new mount point', () => {
       /Complete the change/,
     );
     expect(plan.steps.filter(({ impact }) => impact === 'manual')).toEqual([]);
-    expect(expectedCib(plan, 'after')).toContain('value="/data/postgresql/var/lib/postgresql/17/main"');
+    expect(expectedCib(plan, 'after')).toContain(`value="/data/postgresql/var/lib/postgresql/${version}/main"`);
   });
 
   test('takes a data directory along that the import had to assume, and asks for the configuration of its service', () => {

@@ -7,6 +7,7 @@ import { isBlocking } from '../../src/core/rules/runRules.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { generator } from '../../src/engine/generator.ts';
 import { designNear, SOUND_VOLUMES } from '../arbitraries/nearDesign.ts';
+import { onThisSystem } from '../hosts/onThisSystem.ts';
 import { openLab, type Lab } from '../hosts/lab.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';
 import { hasTools } from './hasTools.ts';
@@ -25,7 +26,7 @@ function scriptsOf(design: Design): readonly string[] {
 
 /** Runs the scripts of the bundle on machines of its own, in the order that its words ask for; gives what went wrong. */
 async function setUp(design: Design, lab: Lab): Promise<string> {
-  const folder = writeConfigs(design);
+  const folder = writeConfigs(onThisSystem(design));
   try {
     const read = (path: string): string => readFileSync(join(folder, path), 'utf8');
     const peers = readdirSync(join(folder, 'hosts')).filter((host) =>

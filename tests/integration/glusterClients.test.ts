@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
+import { onThisSystem } from '../hosts/onThisSystem.ts';
 import { openLab, type Lab } from '../hosts/lab.ts';
 import { glusterDesign } from '../support/glusterDesign.ts';
 import { removeFolder, writeConfigs } from './bundleFolder.ts';
@@ -37,7 +38,7 @@ describe.skipIf(!hasTools('glusterd', 'mkfs.xfs', 'mkfs.ext4', 'unshare', 'nsent
     test('accept the specified bricks, access lists and TLS', async () => {
       const lab = await openLab();
       try {
-        const bundle = writeConfigs(design);
+        const bundle = writeConfigs(onThisSystem(design));
         const read = (...path: string[]): string => readFileSync(join(bundle, ...path), 'utf8');
         for (const name of [...NODES, 'k1']) {
           await lab.add(name, read('hosts', name, 'addresses').trim(), read('hosts', name, 'etc/hosts'));

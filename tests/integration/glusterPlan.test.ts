@@ -9,6 +9,7 @@ import { findDifferences } from '../../src/engine/findDifferences.ts';
 import { importConfig } from '../../src/engine/importConfig.ts';
 import { planChange } from '../../src/plan/planChange.ts';
 import { elementsOf } from '../import/findingsOf.ts';
+import { onThisSystem } from '../hosts/onThisSystem.ts';
 import { CLIENT, gluster, succeed } from '../hosts/glusterEvents.ts';
 import { execute, openLab, until, type Lab } from '../hosts/lab.ts';
 import { addRunbookHost, runbookScripts, runScript } from '../hosts/runbookHost.ts';
@@ -42,7 +43,7 @@ exec /usr/sbin/gluster "$@"
 `;
 
 function drawn(options) {
-  const design = removeElements(engine.catalog, glusterDesign(options), ['server-k2']);
+  const design = removeElements(engine.catalog, onThisSystem(glusterDesign(options)), ['server-k2']);
   return elementsOf(design, 'disk')
     .filter(({ purpose }) => purpose === 'data')
     .reduce((one, { id }) => patchElement(one, id, { size: SIZE }), design);

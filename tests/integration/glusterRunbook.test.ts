@@ -4,6 +4,7 @@ import type { Design } from '../../src/core/model/design.ts';
 import type { ScenarioEvent } from '../../src/core/model/simulationState.ts';
 import { engine } from '../../src/engine/engine.ts';
 import waitForLocks from '../../src/kinds/common/generate/config/waitForLocks.sh?raw';
+import { onThisSystem } from '../hosts/onThisSystem.ts';
 import { accessNow, CLIENT, enact, fail, HEALED, recover, succeed, switchCachesOff } from '../hosts/glusterEvents.ts';
 import { openLab, type Lab } from '../hosts/lab.ts';
 import { addRunbookHost, runbookScripts, runScript } from '../hosts/runbookHost.ts';
@@ -36,7 +37,7 @@ const FILES = Array.from({ length: 16 }, (_, at) => `/srv/mail/message-${at}`);
 describe.skipIf(!hasTools('glusterd', 'mkfs.xfs', 'unshare', 'nsenter'))('the runbook of a GlusterFS pool', () => {
   // One after the other: some steps wait for a limited time.
   test.for(FORMS)('$title', { timeout: 900_000 }, async (options, { expect }) => {
-    const design = withSmallDisks(glusterDesign(options), options.bricks);
+    const design = withSmallDisks(onThisSystem(glusterDesign(options)), options.bricks);
     const bricks = Array.from({ length: options.bricks }, (_, at) => at + 1);
     const hosts = [...bricks.map((number) => `n${number}`), CLIENT, 'k2'];
     const bundle = writeConfigs(design);

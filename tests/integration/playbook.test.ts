@@ -3,6 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { onThisSystem } from '../hosts/onThisSystem.ts';
 import { openLab, type Lab } from '../hosts/lab.ts';
 import { addRunbookHost } from '../hosts/runbookHost.ts';
 import { drbd9Design } from '../support/drbdVariants.ts';
@@ -62,7 +63,7 @@ describe.skipIf(!hasTools('ansible-playbook', 'unshare', 'nsenter'))('the playbo
   };
 
   beforeAll(async () => {
-    folder = writeConfigs(drbd9Design('drbd-single-primary'));
+    folder = writeConfigs(onThisSystem(drbd9Design('drbd-single-primary')));
     vault = fillVault(readFileSync(join(folder, 'ansible/vault.example.yml'), 'utf8'));
     lab = await openLab();
     for (const [name, addresses] of Object.entries(ADDRESSES)) {

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { patchElement } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
+import { onThisSystem } from '../hosts/onThisSystem.ts';
 import { openLab, type Lab } from '../hosts/lab.ts';
 import { addRunbookHost, runScript } from '../hosts/runbookHost.ts';
 import { drbd9Design } from '../support/drbdVariants.ts';
@@ -31,7 +32,7 @@ const STAND_INS: Readonly<Record<string, string>> = {
 function design(): Design {
   return ['alice', 'bob'].reduce(
     (changed, host) => patchElement(changed, `disk-${host}-kolab`, { size: MEBIBYTES * 2 ** 20 }),
-    drbd9Design('drbd-single-primary'),
+    onThisSystem(drbd9Design('drbd-single-primary')),
   );
 }
 

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { patchElement, removeElements } from '../../src/core/edits/edit.ts';
 import type { Design } from '../../src/core/model/design.ts';
 import { engine } from '../../src/engine/engine.ts';
+import { onThisSystem } from '../hosts/onThisSystem.ts';
 import { openLab, until, type Lab } from '../hosts/lab.ts';
 import { addRunbookHost, runScript } from '../hosts/runbookHost.ts';
 import { drbd9Design } from '../support/drbdVariants.ts';
@@ -62,7 +63,7 @@ esac
 
 /** The pair with one service. */
 function design(): Design {
-  const pair = drbd9Design('drbd-single-primary');
+  const pair = onThisSystem(drbd9Design('drbd-single-primary'));
   const others = Object.values(pair.elements).flatMap(({ type, id }) =>
     type === 'service' && id !== 'service-imap' ? [id] : [],
   );

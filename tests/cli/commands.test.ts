@@ -159,6 +159,7 @@ test('an engineer reads the catalogue and the page of a rule', async ({ quorate 
     status: 2,
     err: expect.stringContaining('no rule matches'),
   });
+  expect((await quorate(['explain', 'Fencing is disabled'])).err).toContain('cluster/fencing-off');
   const slip = await quorate(['explain', 'drbd/no-primry']);
   expect(slip.status).toBe(2);
   expect(slip.err).toContain('drbd/no-primary');

@@ -57,7 +57,7 @@ test('a missing unit is a field to fill in before the download', async () => {
   expect(screen.queryByRole('img', { name: 'error' })).toBeNull();
   await fill(field('systemd unit'), 'seafile');
   await act(currentFindings);
-  await waitFor(() => expect(container.textContent).toContain('Ready to deploy: Nothing blocks'));
+  await waitFor(() => expect(container.textContent).toContain('Ready to download: Nothing blocks'));
 });
 
 test('typing an example value again confirms it', async () => {

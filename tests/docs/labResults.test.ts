@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 import { labDesign } from '../../lab/plan/labDesign.ts';
 import { planLab } from '../../lab/plan/planLab.ts';
@@ -9,7 +10,6 @@ import { groupBy } from '../../src/core/model/groupBy.ts';
 import { joinNames } from '../../src/core/rules/formatNames.ts';
 import { engine } from '../../src/engine/engine.ts';
 import { analyzeResilience } from '../../src/engine/resilience/analyzeResilience.ts';
-import { TEMPLATES } from '../diagrams/drawingOf.ts';
 import { expectGeneratedPart } from './manual.ts';
 
 const runs = readRows(readFileSync('docs/reference/lab.md', 'utf8')).map((row) => {
@@ -36,20 +36,22 @@ export const BOOTED_STORAGE: Readonly<Partial<Record<TargetOs, readonly string[]
 });
 
 test('the README has the results of the lab and the benchmark; npm run docs updates it', async () => {
-  const booted = new Set(failovers.map(({ design }) => design).filter((design) => !design.includes('/')));
+  const booted = failovers.map(({ design }) => `\`${basename(design)}\``);
   const systems = joinNames([...new Set(failovers.map(({ system }) => system))]);
-  const [graphviz, workbench] = ['groupware, Graphviz style', 'groupware'].map(editTimesOf);
   await expectGeneratedPart(
     '../README.md',
-    `- With today's scripts, ${booted.size} of the ${TEMPLATES.length} templates [have been deployed on virtual machines and failed over](docs/reference/lab.md#results), on ${systems}. The files for the other templates and systems, and for SELinux, have only been checked offline.
-- An edit of a design with fewer than ten servers is [drawn](docs/reference/performance.md) in ${graphviz} ms on two cores, and in ${workbench} ms in the Workbench style. With 100 servers, it takes ${editTimesOf('100 servers, Graphviz style')} ms and ${editTimesOf('100 servers')} ms.`,
+    `- The scripts of this release [have been deployed on virtual machines, and have survived the loss of a server](docs/reference/lab.md#results), on ${systems} with ${joinNames([...new Set(booted)])}. The files for other designs and systems, and for SELinux, have only been checked offline.
+- On two cores, an edit of the template \`groupware\` is [drawn](docs/reference/performance.md) in ${editTimesOf(/^groupware, Graphviz/)} ms in the Graphviz style, and in ${editTimesOf(/^groupware$/)} ms in Workbench. With 100 servers, the Graphviz style takes ${editTimesOf(/^100 servers.*Graphviz/)} ms, and Workbench ${editTimesOf(/^100 servers[^,]*$/)} ms.`,
   );
 });
 
-/** The range of the times to add, delete, fail and rename. */
-function editTimesOf(design) {
-  const row = readFileSync('docs/reference/performance.md', 'utf8').split(`\n| ${design} | `)[1];
-  const times = row.split(' | ', 4).map((cell) => Number(cell.replace(',', '')));
+/** The range of the times to add, delete, fail and rename, over the designs whose titles match. */
+function editTimesOf(title) {
+  const times = readFileSync('docs/reference/performance.md', 'utf8')
+    .split('\n')
+    .map((line) => line.slice(2).split(' | '))
+    .flatMap(([design, ...cells]) => (title.test(design) ? cells.slice(0, 4) : []))
+    .map((cell) => Number(cell.replace(',', '')));
   return `${Math.min(...times)} to ${Math.max(...times)}`;
 }
 

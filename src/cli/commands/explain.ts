@@ -21,15 +21,17 @@ export const explain: Command = defineCommand({
   },
 });
 
-/** The rules that share the most word prefixes with the input. */
+/** The rules whose ids and titles share the most word prefixes with the input. */
 function offer(wanted: string): string {
   const words = wanted
     .toLowerCase()
     .split(/[^a-z0-9]+/)
     .map((word) => word.slice(0, BEGINNING));
-  const likeness = (id: string): number => words.filter((word) => word !== '' && id.includes(word)).length;
-  const ids = engine.rules.map(({ id }) => id);
-  const best = Math.max(...ids.map(likeness));
-  const near = best === 0 ? [] : ids.filter((id) => likeness(id) === best).slice(0, MAX_OFFERS);
+  const scored = engine.rules.map(({ id, title }) => {
+    const text = `${id} ${title}`.toLowerCase();
+    return { id, likeness: words.filter((word) => word !== '' && text.includes(word)).length };
+  });
+  const best = Math.max(1, ...scored.map(({ likeness }) => likeness));
+  const near = scored.flatMap(({ id, likeness }) => (likeness === best ? id : [])).slice(0, MAX_OFFERS);
   return near.length === 0 ? 'Run "quorate rules" to list all rules.' : `Similar rules: ${near.join(', ')}.`;
 }

@@ -67,7 +67,7 @@ export const render: Command = defineCommand({
     'to SVG and PNG': ['background', 'title', 'legend', 'no-badges', 'embed'],
     'without --only': ['embed'],
     'to SVG, PNG and the Workbench style': ['width'],
-    'to the Graphviz style and custom looks': ['look'],
+    'to the Graphviz style, unless it names a file': ['look'],
   },
   run: async (given, [path], refuseUnless) => {
     const { output, view, format = defaultFormat(given), 'all-views': isAll = false } = given;
@@ -88,7 +88,7 @@ export const render: Command = defineCommand({
       'to SVG and PNG': hasImages,
       'without --only': !given.only,
       'to SVG, PNG and the Workbench style': hasImages || styles.includes('workbench'),
-      'to the Graphviz style and custom looks': styles.includes('docs') || hasCustomLook,
+      'to the Graphviz style, unless it names a file': styles.includes('docs') || hasCustomLook,
     });
     const options: DrawOptions = {
       ...given,

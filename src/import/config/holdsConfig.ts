@@ -38,10 +38,12 @@ export function reasonToSkip({ name, text, error, isFound = false }: ConfigText)
   const start = cleanText(text.slice(0, DETECTED_LENGTH));
   const { sections, commands, programs, otherText } = scanText(name, removeQuoting(start), isFound);
   const hasCommands = [...COMMAND_FORMATS.keys()].some((program) => programs.has(program));
-  const unknown = (): string =>
-    hostListForm(text) === 'titled'
+  const unknown = (): string => {
+    if (name.endsWith('.quorate.json')) return 'It is a design file. To get that design unchanged, open it on its own.';
+    return hostListForm(text) === 'titled'
       ? 'It is a list of hosts. Open it on its own, after the import.'
       : 'It is not configuration in a known format.';
+  };
   if (!isFound) return sections.length > 0 || hasCommands ? undefined : unknown();
   const firstOther = otherText.findIndex((line) => line !== '') + 1 || Number.POSITIVE_INFINITY;
   const isRead =

@@ -38,7 +38,7 @@ export function ReadyToDeploy({ design, blockers }: { readonly design: Design; r
   return (
     <section aria-label="Ready to deploy" className="flex flex-col gap-2">
       <p className="text-sm">
-        <strong className="font-semibold">{count > 0 ? 'Not ready:' : isReady ? 'Ready to deploy:' : ''}</strong>{' '}
+        <strong className="font-semibold">{count > 0 ? 'Not ready:' : isReady ? 'Ready to download:' : ''}</strong>{' '}
         <span role="status">{status}</span>
       </p>
       {isReady && warnings > 0 && (

@@ -33,7 +33,7 @@ export const Cluster = defineElement(
     manager: field(z.enum(['pacemaker', 'drbd-reactor']).optional(), {
       label: 'Cluster manager',
       help: 'drbd-reactor relies on DRBD quorum and needs no cluster messaging or fencing.',
-      unset: 'Pacemaker (default)',
+      unset: 'Pacemaker and Corosync (default)',
       source: 'drbd-reactor.promoter(5)',
       options: { pacemaker: 'Pacemaker and Corosync', 'drbd-reactor': 'drbd-reactor' },
     }),

@@ -6,9 +6,13 @@ import { needsMounts } from './needsMounts.ts';
 export const layers: readonly DiagramLayer[] = [
   { id: 'sites', label: 'Sites and racks', views: ['overview', 'power'] },
   { id: 'failure-domains', label: 'Power feeds, switches, enclosures', views: ['power'], inDocs: false },
-  { id: DETAILS_LAYER, label: 'Details on cards', views: ['storage', 'replication', 'services', 'network', 'power'] },
+  {
+    id: DETAILS_LAYER,
+    label: 'Details, in Workbench',
+    views: ['storage', 'replication', 'services', 'network', 'power'],
+  },
   { id: 'os-disks', label: 'OS disks', views: ['storage'], inDocs: (_, isBrief) => isBrief },
-  { id: 'sizes', label: 'Sizes', views: ['storage', 'replication', 'services', 'network', 'power'] },
+  { id: 'sizes', label: 'Sizes, in Workbench', views: ['storage', 'replication', 'services', 'network', 'power'] },
   {
     id: 'mounts',
     label: 'Mounts',

@@ -12,7 +12,7 @@ test.describe('axe reports no violation in any theme', () => {
     await workbench.expectAccessibleInAllLooks('[data-test="diagram"]');
   });
 
-  test('on the tabs, with a selection and with a failure', async ({ workbench }) => {
+  test('on the tabs, with a selection and with a failure @full', async ({ workbench }) => {
     await workbench.startFrom('DRBD, cross-link');
     await workbench.expectAccessibleInAllLooks('html');
     await workbench.drawn(/^Data Disk, 50 GiB, .*Secondary/).click();

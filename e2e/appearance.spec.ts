@@ -8,7 +8,7 @@ const RECOVERY = 'tests/fixtures/cases/trial/recovery.quorate.json';
 test.describe('a design with a recovery site', () => {
   test.beforeEach(({ workbench }) => workbench.openDesign(JSON.parse(readFileSync(RECOVERY, 'utf8'))));
 
-  test('is finished with the mouse in 14 actions, and each export shows it', async ({ workbench, page }) => {
+  test('is finished with the mouse in 14 actions, and each export shows it @full', async ({ workbench, page }) => {
     const [inspector, status] = [workbench.part(testIds.inspector), workbench.part(testIds.status)];
     const placeOf = (text) => restOf(workbench.figure().locator('text', { hasText: text }).first());
     const findings = await workbench.countFindings();

@@ -71,7 +71,10 @@ test('a top-level box keeps the place it is dragged to, also in the export, unti
   await expect.poll(() => placeOf(workbench)).toBe('above');
 });
 
-test('a server from the palette and its Alt-dragged copy go where they are dropped', async ({ workbench, page }) => {
+test('a server from the palette and its Alt-dragged copy go where they are dropped @full', async ({
+  workbench,
+  page,
+}) => {
   await addCharlie(workbench, 'left');
   const [from, to] = [await titleOf(workbench.box(CHARLIE)), await side(workbench, 'below')];
   await page.keyboard.down('Alt');
@@ -81,7 +84,7 @@ test('a server from the palette and its Alt-dragged copy go where they are dropp
   expect(await placeOf(workbench)).toBe('left');
 });
 
-test('the keyboard moves a box by one place or one row', async ({ workbench, page }) => {
+test('the keyboard moves a box by one place or one row @full', async ({ workbench, page }) => {
   await addCharlie(workbench, 'right');
   await workbench.box(CHARLIE).focus();
   for (const [key, where] of [
@@ -162,7 +165,7 @@ test('the inspector stacks the members of a cluster', async ({ workbench, page }
   expect((await restOf(bob)).x).toBe((await restOf(alice)).x);
 });
 
-test('frames and boxes land beside their siblings against their arrows, in both styles, and the rest stays', async ({
+test('frames and boxes land beside their siblings against their arrows, in both styles, and the rest stays @full', async ({
   workbench,
   page,
 }) => {

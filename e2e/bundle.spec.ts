@@ -45,7 +45,7 @@ test('the ZIP archive equals the bundle of the command, plus a PNG image', async
   expect(sums(found.get('MANIFEST.sha256'))).toEqual(sums(expected.get('MANIFEST.sha256')));
 });
 
-test('a search goes through all files, from hit to hit', async ({ workbench, page }) => {
+test('a search goes through all files, from hit to hit @full', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.openTab('Files');
   const search = workbench.part(testIds.fileSearch);

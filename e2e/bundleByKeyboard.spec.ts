@@ -2,7 +2,7 @@ import { testIds } from '../src/app/ui/testIds.ts';
 import { tabTo } from './support/gestures.ts';
 import { expect, test } from './support/workbench.ts';
 
-test('the keyboard alone leads through the bundle', async ({ workbench, page }) => {
+test('the keyboard alone leads through the bundle @full', async ({ workbench, page }) => {
   await workbench.startFrom('GlusterFS');
   await workbench.openTab('Files');
   const tree = page.getByRole('tree', { name: 'Bundle files' });

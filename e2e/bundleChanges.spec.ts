@@ -4,7 +4,7 @@ import { expect, test } from './support/workbench.ts';
 
 const RESOURCE = 'hosts/alice/etc/drbd.d/kolab.res';
 
-test('after an edit, the changed files are listed with their old and new lines', async ({ workbench, page }) => {
+test('after an edit, the changed files are listed with their old and new lines @full', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.openTab('Files');
   const toggle = page.getByRole('button', { name: /changed$/ });

@@ -15,7 +15,7 @@ test('a name that cannot be written to a file is reported with a link to its fie
   await workbench.expectAccessible();
 });
 
-base('a worker that does not start is told, and tried again', async ({ page }) => {
+base('a worker that does not start is reported, and tried again @full', async ({ page }) => {
   const workbench = new Workbench(page);
   await page.route('**/bundleWorker*', (route) => route.abort());
   await workbench.open();

@@ -4,7 +4,7 @@ import { restOf } from './support/gestures.ts';
 import { PHONE, startFrom } from './support/phone.ts';
 import { expect, test } from './support/workbench.ts';
 
-test('Ctrl+K shows a tab with the focus in it, adds elements, and finds the bundle by its words', async ({
+test('Ctrl+K shows a tab with the focus in it, adds elements, and finds the bundle by its words @full', async ({
   workbench,
   page,
 }) => {
@@ -68,7 +68,10 @@ test('what is typed before the list of commands has been fetched is searched for
   await expect(workbench.part(testIds.diagram)).toContainText('LUN');
 });
 
-test('Enter before the list of commands has been fetched takes the first hit @fresh', async ({ workbench, page }) => {
+test('Enter before the list of commands has been fetched takes the first hit @fresh @full', async ({
+  workbench,
+  page,
+}) => {
   const arrive = await delayCommands(page);
   await workbench.open();
   await page.keyboard.press('Control+k');
@@ -79,7 +82,7 @@ test('Enter before the list of commands has been fetched takes the first hit @fr
   await expect(page.getByRole('dialog')).toHaveCount(0);
 });
 
-test('shortcuts zoom, fit, search, edit fields and switch the theme, except while typing', async ({
+test('shortcuts zoom, fit, search, edit fields and switch the theme, except while typing @full', async ({
   workbench,
   page,
 }) => {
@@ -111,7 +114,7 @@ test('shortcuts zoom, fit, search, edit fields and switch the theme, except whil
   await expect(page.getByRole('dialog', { name: 'Commands' })).toBeVisible();
 });
 
-test('an element added by a command gets the focus, and no command replaces the design by accident', async ({
+test('an element added by a command gets the focus, and no command replaces the design by accident @full', async ({
   workbench,
   page,
 }) => {
@@ -150,7 +153,7 @@ test('an element added by a command gets the focus, and no command replaces the 
   await expect(workbench.box(/^alice, Server in Cluster 1/)).toBeVisible();
 });
 
-test('commands are found by the words of the menus, and nothing is deleted by part of a word', async ({
+test('commands are found by the words of the menus, and nothing is deleted by part of a word @full', async ({
   workbench,
   page,
 }) => {

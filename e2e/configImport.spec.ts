@@ -55,7 +55,10 @@ test('the preview marks each line of a message as used, prose or left out', asyn
   await expect(lines).toHaveText([/^3left out/]);
 });
 
-test('the simulation starts with an imported fault, until it is marked as repaired', async ({ workbench, page }) => {
+test('the simulation starts with an imported fault, until it is marked as repaired @full', async ({
+  workbench,
+  page,
+}) => {
   const status =
     'root@oak:~# drbdadm status\nr0 role:Primary\n  disk:UpToDate\n  elm role:Secondary\n    peer-disk:Inconsistent\n';
   await dropFiles(workbench.part(testIds.start), editedFiles({ status }));

@@ -31,7 +31,7 @@ test('a large diagram has DOM only for what is in view, and the keyboard reaches
   await expect(primaries).toHaveCount(100);
 });
 
-test('printing shows its progress, and reaches what is out of view', async ({ workbench, page }) => {
+test('printing shows its progress, and reaches what is out of view @full', async ({ workbench, page }) => {
   await workbench.openDesign(manyPairs(6));
   await workbench.figure().hover();
   await page.mouse.wheel(0, 20_000);
@@ -44,7 +44,9 @@ test('printing shows its progress, and reaches what is out of view', async ({ wo
   expect(new Set(printed).size).toBe(6);
 });
 
-test('in Workbench, a template and the last open design are drawn without Graphviz @fresh', async ({ context }) => {
+test('in Workbench, a template and the last open design are drawn without Graphviz @fresh @full', async ({
+  context,
+}) => {
   // A tab of its own, because the blocked worker causes errors in the console.
   const tab = new Workbench(await context.newPage());
   const { page } = tab;

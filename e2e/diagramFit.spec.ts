@@ -24,7 +24,10 @@ async function dropAtBottom(workbench: Workbench, item: string): Promise<void> {
   await dragTo(workbench.page, await restOf(workbench.palette(item)), { x: x + width / 2, y: y + height - 14 });
 }
 
-test('the diagram keeps fitting after drops, panels, styles and a smaller window', async ({ workbench, page }) => {
+test('the diagram keeps fitting after drops, panels, styles and a smaller window @full', async ({
+  workbench,
+  page,
+}) => {
   await workbench.startFrom('DRBD, single-primary');
   const bob = workbench.box(/^bob, Server/);
   await dragTo(page, await restOf(workbench.palette('disk-data')), await titleOf(bob));

@@ -85,7 +85,7 @@ test('an element of the diagram has a menu, by pointer and by key @full', async 
   await expect(menu).toBeVisible();
 });
 
-test('a layout that failed can be tried again @fresh', async ({ workbench, page }) => {
+test('a layout that failed can be tried again @fresh @full', async ({ workbench, page }) => {
   await page.route(/layoutWorker/, (route) => route.abort());
   await page.reload();
   // No template has these links, so Graphviz has to rank them.

@@ -19,7 +19,7 @@ for (const [list, keys] of [
   });
 }
 
-test('in a small window, the focus and the title stay visible throughout the wizard dialog', async ({
+test('in a small window, the focus and the title stay visible throughout the wizard dialog @full', async ({
   workbench,
   page,
 }) => {

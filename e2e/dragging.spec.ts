@@ -144,7 +144,10 @@ test('several services that are dragged above the first one stay together there'
 test.describe('on a touch screen', () => {
   test.use({ hasTouch: true, viewport: { width: 1024, height: 768 } });
 
-  test('a second finger outside the diagram cancels a drag, and boxes respond again', async ({ workbench, page }) => {
+  test('a second finger outside the diagram cancels a drag, and boxes respond again @full', async ({
+    workbench,
+    page,
+  }) => {
     const fingers = await Fingers.on(page);
     const at = await restOf(workbench.box(/^Web/));
     const to = { x: at.x + 60, y: at.y + 30 };
@@ -157,7 +160,7 @@ test.describe('on a touch screen', () => {
     await expectNothingDone(workbench);
   });
 
-  test('a drag that the system cancels changes nothing', async ({ workbench, page }) => {
+  test('a drag that the system cancels changes nothing @full', async ({ workbench, page }) => {
     const fingers = await Fingers.on(page);
     const bob = await restOf(workbench.box(BOB));
     const at = { x: bob.x, y: bob.top + 8 };

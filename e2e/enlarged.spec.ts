@@ -44,7 +44,7 @@ test('at 400% zoom the page scrolls vertically but not horizontally', async ({ w
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(320);
 });
 
-test('with doubled text size, boxes contain their text, and the diagram and icons grow too @fresh', async ({
+test('with doubled text size, boxes contain their text, and the diagram and icons grow too @fresh @full', async ({
   workbench,
   page,
 }) => {

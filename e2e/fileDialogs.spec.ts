@@ -4,7 +4,7 @@ import { expect, test } from './support/workbench.ts';
 
 test.use({ hasTouch: true });
 
-test('designs and backups are chosen in the dialog of the browser: by a click, by a key and by a tap', async ({
+test('designs and backups are chosen in the dialog of the browser: by a click, by a key and by a tap @full', async ({
   workbench,
   page,
 }) => {

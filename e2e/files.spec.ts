@@ -57,7 +57,10 @@ test('a browser without the File System Access API downloads the design', async 
   await expect(page.getByRole('status').filter({ hasText: 'Downloaded nas.quorate.json' })).toBeAttached();
 });
 
-test('a file that was opened is saved into, and is found again among the recent ones', async ({ workbench, page }) => {
+test('a file that was opened is saved into, and is found again among the recent ones @full', async ({
+  workbench,
+  page,
+}) => {
   await workbench.startFrom('NAS');
   await page.evaluate(CHOOSE, 'kolab.json' as const);
   await page.keyboard.press('Control+s');

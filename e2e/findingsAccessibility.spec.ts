@@ -14,7 +14,7 @@ test.describe('axe reports no violation in any theme', () => {
     await workbench.expectAccessibleInAllLooks(at(testIds.findings));
   });
 
-  test('with findings: explained, previewed, waived', async ({ workbench, page }) => {
+  test('with findings: explained, previewed, waived @full', async ({ workbench, page }) => {
     await openFindings(workbench, SAME_PORT);
     await page.keyboard.press('F8');
     await page.keyboard.press('e');

@@ -77,7 +77,7 @@ test('an unused waiver appears when its cause has gone, and F removes it', async
   await expect(workbench.part(testIds.findings), 'the focus is not lost').toBeFocused();
 });
 
-test('F8 cycles through the visible findings, expands groups and announces the position', async ({
+test('F8 cycles through the visible findings, expands groups and announces the position @full', async ({
   workbench,
   page,
 }) => {

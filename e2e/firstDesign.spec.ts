@@ -72,7 +72,7 @@ for (const [route, buttons] of [
   });
 }
 
-test('a paste with a bad cell is kept until it is corrected, and is then one undo step', async ({
+test('a paste with a bad cell is kept until it is corrected, and is then one undo step @full', async ({
   workbench,
   page,
 }) => {
@@ -137,7 +137,7 @@ test('every way to a bundle warns of host changes that are not applied', async (
   }
 });
 
-test('example values are listed before the download, and lead to cells that are edited by keyboard', async ({
+test('example values are listed before the download, and lead to cells that are edited by keyboard @full', async ({
   workbench,
   page,
 }) => {
@@ -188,7 +188,7 @@ test('the bundle button is in view on a laptop and on a phone, and a toast does 
   await expect(page.getByRole('dialog').getByRole('button', { name: 'Download' })).toBeInViewport({ ratio: 1 });
 });
 
-test('the wizard on the start page leaves the open design as it is', async ({ workbench, page }) => {
+test('the wizard on the start page leaves the open design as it is @full', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   await barButton(page, 'Designs').click();
   await page.getByRole('button', { name: 'Create with the wizard' }).click();

@@ -56,7 +56,7 @@ async function expectAllInView(controls: Locator): Promise<void> {
 }
 
 // Chromium makes the storage of a site persistent after many visits, and no file is offered then.
-test('the first template has at most 50 controls, and Export opens with at most 10 @fresh', async ({
+test('the first template has at most 50 controls, and Export opens with at most 10 @fresh @full', async ({
   workbench,
   page,
 }) => {
@@ -81,7 +81,7 @@ test('the first template has at most 50 controls, and Export opens with at most 
   ]);
 });
 
-test('folds remember being opened, and Commands leads into them', async ({ workbench, page }) => {
+test('folds remember being opened, and Commands leads into them @full', async ({ workbench, page }) => {
   await workbench.startFromCard(TEMPLATE);
   const profile = workbench.part(testIds.inspector).getByLabel('Profile');
   await expect(workbench.palette('lun')).toHaveCount(0);
@@ -156,7 +156,7 @@ test.describe('on a laptop', () => {
     await expect(workbench.part(testIds.diagram).getByLabel('Zoom', { exact: true })).toHaveText('60%');
   });
 
-  test('a long preview of a fix opens at its top', async ({ workbench, page }) => {
+  test('a long preview of a fix opens at its top @full', async ({ workbench, page }) => {
     await page.setViewportSize({ ...LAPTOP, height: 560 });
     await workbench.startFromCard(TEMPLATE);
     await workbench.figure().getByText('One-Way Replication').click();

@@ -148,7 +148,7 @@ test('the focus stays with the designs of the start page', async ({ workbench, p
   await expect(cards.locator(':focus')).toHaveCount(1);
 });
 
-test('a notice stays while it has the focus or the pointer, and gives the focus back @fresh', async ({
+test('a notice stays while it has the focus or the pointer, and gives the focus back @fresh @full', async ({
   workbench,
   page,
 }) => {

@@ -25,7 +25,7 @@ test('a missed goal gives a warning, and its improvements are one undo step', as
   await expect(goal.getByLabel('Most downtime per year')).toHaveValue('5');
 });
 
-test('Find improvements asks for a goal, and shows what it adds', async ({ workbench, page }) => {
+test('Find improvements asks for a goal, and shows what it adds @full', async ({ workbench, page }) => {
   await workbench.startFrom(isFull ? 'Kolab on all of them' : 'NAS');
   await page.keyboard.press('Control+k');
   await page.keyboard.type('improve');

@@ -118,7 +118,7 @@ test('in Graphviz, from an empty page to a GlusterFS pool with a client and the 
   expect((await exportAll(workbench))('alice/etc/fstab')).toContain('glusterfs');
 });
 
-test('in Graphviz, from an empty page to a 2 × 2 GlusterFS volume that its servers mount, and the exports', async ({
+test('in Graphviz, from an empty page to a 2 × 2 GlusterFS volume that its servers mount, and the exports @full', async ({
   workbench,
   page,
 }) => {
@@ -156,7 +156,7 @@ for (const id of isFull ? templateIds() : ['web-application']) {
   });
 }
 
-test('a template opens in Graphviz, which is loaded ahead, keeps its look through a reload and a link, and yields to a choice @fresh', async ({
+test('a template opens in Graphviz, which is loaded ahead, keeps its look through a reload and a link, and yields to a choice @fresh @full', async ({
   workbench,
   page,
   context,

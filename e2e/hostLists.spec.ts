@@ -10,7 +10,7 @@ const ROWS = [
 ];
 const TEXT = ROWS.map((row) => row.join('\t')).join('\n');
 
-test('a workbook opens in Hosts, where errors come into view and columns and rows can be changed', async ({
+test('a workbook opens in Hosts, where errors come into view and columns and rows can be changed @full', async ({
   workbench,
   page,
 }) => {

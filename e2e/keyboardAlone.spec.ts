@@ -175,7 +175,7 @@ test('browser shortcuts are not intercepted, and single-key shortcuts can be tur
   await expect(page.getByRole('menu', { name: 'Actions for LDAP' })).toBeVisible();
 });
 
-test('a link is followed; servers move out, in and into a new rack, which is then ungrouped', async ({
+test('a link is followed; servers move out, in and into a new rack, which is then ungrouped @full', async ({
   workbench,
   page,
 }) => {

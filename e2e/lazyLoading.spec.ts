@@ -3,7 +3,7 @@ import { expect, exportButton, test, Workbench } from './support/workbench.ts';
 
 test.use({ isFresh: true });
 
-test('a dialog that fails to load shows an error and closes on Esc, and shortcuts keep working', async ({
+test('a dialog that fails to load shows an error and closes on Esc, and shortcuts keep working @full', async ({
   context,
 }) => {
   // A tab of its own: the browser tells of what it could not fetch in the console, where the others have nothing.
@@ -45,7 +45,7 @@ test('Space selects an element although it was released while the editor loaded'
   await expect(disk).toHaveCount(0);
 });
 
-test('keys that are pressed while the editor loads take effect in order', async ({ workbench, page }) => {
+test('keys that are pressed while the editor loads take effect in order @full', async ({ workbench, page }) => {
   const release = await delayEditor(page);
   await workbench.open();
   await workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }).click();

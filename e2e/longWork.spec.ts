@@ -53,7 +53,7 @@ test('Fix all and a large paste can be canceled, change nothing then, and work a
   await expect(undo).toHaveAccessibleName(/^Undo: Duplicate/);
 });
 
-test('the bundle and the document can be canceled and started again', async ({ workbench, page }) => {
+test('the bundle and the document can be canceled and started again @full', async ({ workbench, page }) => {
   await workbench.open();
   await workbench.startFrom('NAS');
   await page.getByRole('banner').getByRole('button', { name: 'Download bundle…' }).click();
@@ -76,7 +76,7 @@ test('the bundle and the document can be canceled and started again', async ({ w
   expect(name).toMatch(/\.docx$/);
 });
 
-test('a long host list is previewed with the rows in view, the keys reach the others, and it is applied on request', async ({
+test('a long host list is previewed with the rows in view, the keys reach the others, and it is applied on request @full', async ({
   workbench,
   page,
 }) => {

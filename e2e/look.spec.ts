@@ -12,7 +12,7 @@ const COMPANY = `digraph {
 
 const file = (name, text) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text) });
 
-test('a look from a DOT file is kept for new designs, and the command writes the same DOT @fresh', async ({
+test('a look from a DOT file is kept for new designs, and the command writes the same DOT @fresh @full', async ({
   workbench,
   page,
 }, info) => {

@@ -9,7 +9,7 @@ async function choose(workbench: Workbench, box: RegExp, entry: string): Promise
   await workbench.part(testIds.menu).getByRole('menuitem', { name: entry }).click();
 }
 
-test('an architect moves, cuts, replicates, links and resizes without a key', async ({ workbench, page }) => {
+test('an architect moves, cuts, replicates, links and resizes without a key @full', async ({ workbench, page }) => {
   await workbench.startWithAllLayers('NAS');
   const targets = workbench.part(testIds.targets);
   await choose(workbench, /^IMAP, /, 'Move to…');
@@ -54,7 +54,7 @@ test('an architect moves, cuts, replicates, links and resizes without a key', as
   await expect(workbench.drawn(/^NFS Mount, .*on (DRBD|Data Disk).*read-write/)).toHaveCount(1);
 });
 
-test('a reader resizes panes, chooses the diagram layers and exports the diagram by mouse alone', async ({
+test('a reader resizes panes, chooses the diagram layers and exports the diagram by mouse alone @full', async ({
   workbench,
   page,
 }) => {

@@ -146,7 +146,7 @@ test('with full storage, a newer build is loaded only after the design was saved
   await Promise.all([page.waitForEvent('load'), banners.getByRole('button', { name: 'Update now' }).click()]);
 });
 
-test('the page works offline, and an update waits until it is asked for, loses nothing, and is reported to other tabs', async ({
+test('the page works offline, and an update waits until it is asked for, loses nothing, and is reported to other tabs @full', async ({
   kept,
   site,
   page,

@@ -54,7 +54,7 @@ async function expectPairInBundle(workbench, download) {
 }
 
 for (const style of sample(['Workbench', 'Graphviz'], everyNth(2))) {
-  test(`a DRBD pair is dragged together and downloaded in at most 14 actions, in the ${style} style`, async ({
+  test(`a DRBD pair is dragged together and downloaded in at most 14 actions, in the ${style} style @full`, async ({
     workbench,
     page,
   }) => {
@@ -78,7 +78,7 @@ for (const style of sample(['Workbench', 'Graphviz'], everyNth(2))) {
   });
 }
 
-test('a DRBD pair is built on the diagram and downloaded by keyboard alone', async ({ workbench, page }) => {
+test('a DRBD pair is built on the diagram and downloaded by keyboard alone @full', async ({ workbench, page }) => {
   await tabTo(workbench.part(testIds.start).getByRole('button', { name: 'Start with an empty design' }));
   await page.keyboard.press('Enter');
   await workbench.editorLoaded();
@@ -179,7 +179,7 @@ test('undo after a drop brings the whole diagram back into view', async ({ workb
   for (const box of [/^alice, Server/, /^bob, Server/]) await expect(workbench.box(box)).toBeInViewport({ ratio: 1 });
 });
 
-test('a read-only tab refuses a drag before it is released, opens no name box, and cannot delete the design', async ({
+test('a read-only tab refuses a drag before it is released, opens no name box, and cannot delete the design @full', async ({
   workbench,
   context,
 }) => {

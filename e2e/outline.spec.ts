@@ -24,7 +24,10 @@ test('an unfolded outline of 500 elements has only the rows near the view on the
   await expect(page.locator('[role="treeitem"]:focus')).toHaveAccessibleName(/^r/);
 });
 
-test('type-ahead jumps to the matching name, even if its letters are shortcuts @fresh', async ({ workbench, page }) => {
+test('type-ahead jumps to the matching name, even if its letters are shortcuts @fresh @full', async ({
+  workbench,
+  page,
+}) => {
   await workbench.startFrom('NAS');
   const rows = workbench.part(testIds.outline).getByRole('treeitem');
   await rows.first().focus();

@@ -112,7 +112,7 @@ test('the name cannot be edited until the design of the last visit is open @fres
   await expect(name).toHaveValue('Renamed');
 });
 
-test('preferences, pane sizes and the declined tour survive a reload', async ({ workbench, page }) => {
+test('preferences, pane sizes and the declined tour survive a reload @full', async ({ workbench, page }) => {
   const button = (name) => page.getByRole('button', { name, exact: true });
   const choices = ['Dark', 'High contrast', 'Zoom', 'Comfortable'].map((name) =>
     page.getByRole('menuitemradio', { name, exact: true }),

@@ -80,7 +80,7 @@ test('a failure is simulated and the image is saved by taps @full', async ({ wor
   await exporting.getByRole('button', { name: 'Close' }).tap();
 });
 
-test('a finger pans the diagram, and a tap shows the fields of the element', async ({ workbench, page }) => {
+test('a finger pans the diagram, and a tap shows the fields of the element @full', async ({ workbench, page }) => {
   await startFrom(workbench, 'DRBD, single-primary');
   const fingers = await Fingers.on(page);
   await show(workbench, 'Diagram');

@@ -128,7 +128,7 @@ test('the imported state outlasts thirty later versions and a reload @fresh @ful
   await expect(downloadButton(page)).toBeDisabled();
 });
 
-test('a drawn design asks for its current state, and is planned from a saved version @fresh', async ({
+test('a drawn design asks for its current state, and is planned from a saved version @fresh @full', async ({
   workbench,
   page,
 }) => {
@@ -171,7 +171,7 @@ test('a server that was replaced with a blank one is planned without an edit', a
   await expect(steps(page)).toHaveCount((JSON.parse(out) as { steps: unknown[] }).steps.length);
 });
 
-test('the dialog asks for the sizes that the import lacks, and grows the volume', async ({
+test('the dialog asks for the sizes that the import lacks, and grows the volume @full', async ({
   workbench,
   page,
   folder,

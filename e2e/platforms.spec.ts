@@ -25,7 +25,7 @@ for (const [answer, tag] of [
   [false, '@fresh'],
   ['never', '@full'],
 ] as const) {
-  test(`storage is requested once, and with the answer ${answer} a file is offered ${tag}`, async ({
+  test(`storage is requested once, and with the answer ${answer} a file is offered ${tag} @full`, async ({
     workbench,
     page,
   }) => {
@@ -63,7 +63,7 @@ test('on plain HTTP, a file is offered and copying an image asks for HTTPS @full
   await expect(workbench.part(testIds.status)).toContainText('Copying an image requires HTTPS.');
 });
 
-test('Safari 16.4 on a Mac: the keys have their names, and dialogs close @fresh', async ({ workbench, page }) => {
+test('Safari 16.4 on a Mac: the keys have their names, and dialogs close @fresh @full', async ({ workbench, page }) => {
   await page.addInitScript(() => {
     Object.defineProperty(navigator, 'platform', { value: 'MacIntel' });
     Reflect.deleteProperty(Element.prototype, 'checkVisibility');

@@ -9,7 +9,7 @@ const SECTIONS = [
   'Risks and assumptions',
 ];
 
-test('an architect prints the document with the simulated failure, in any theme @fresh', async ({
+test('an architect prints the document with the simulated failure, in any theme @fresh @full', async ({
   workbench,
   page,
 }) => {

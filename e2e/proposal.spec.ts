@@ -2,7 +2,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { countActions } from './support/countActions.ts';
 import { expect, test } from './support/workbench.ts';
 
-test('a pair becomes a Word file with two options and a recommendation in at most 20 actions', async ({
+test('a pair becomes a Word file with two options and a recommendation in at most 20 actions @full', async ({
   workbench,
   page,
 }) => {

@@ -38,7 +38,7 @@ test('the unknown values of an import are entered in the list, and then the down
   expect(Object.keys(unzipSync(zip.bytes))).toContainEqual(expect.stringMatching(/hosts\/oak\/etc\/drbd\.d\/r0\.res$/));
 });
 
-test('an error is resolved in the list with either of its fixes', async ({ workbench, page }) => {
+test('an error is resolved in the list with either of its fixes @full', async ({ workbench, page }) => {
   await workbench.openDesign(
     example('drbd-single-primary', { 'drbd-kolab': { mode: 'dual-primary' }, 'drbd-kolab-bob': { role: 'primary' } }),
   );

@@ -45,7 +45,10 @@ test('an architect finds the single point of failure, fixes it, compares with Gl
   ).toBeVisible();
 });
 
-test('a cell plays its scenario step by step, and an assumption changes the estimate', async ({ workbench, page }) => {
+test('a cell plays its scenario step by step, and an assumption changes the estimate @full', async ({
+  workbench,
+  page,
+}) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.openTab('Resilience');
   await page.getByRole('button', { name: /^IMAP if alice fails: \d+ s pause, then degraded/ }).click();
@@ -78,7 +81,7 @@ test('ending a scenario brings back the failures that the user had simulated', a
   await expect(failedOver).toBeVisible();
 });
 
-test('a long analysis shows its progress and can be canceled', async ({ workbench, page }) => {
+test('a long analysis shows its progress and can be canceled @full', async ({ workbench, page }) => {
   await workbench.startFrom('Kolab on all of them');
   await workbench.openTab('Resilience');
   await page.getByLabel('Failures at once').selectOption('3');
@@ -108,7 +111,10 @@ test('the connection between two sites is cut, and then a whole site is cut off'
   await expect(events).toContainText('bob fences alice using fence_alice.');
 });
 
-test('a long failure matrix scrolls to its last row, whose failure can be played', async ({ workbench, page }) => {
+test('a long failure matrix scrolls to its last row, whose failure can be played @full', async ({
+  workbench,
+  page,
+}) => {
   const design = JSON.parse(JSON.stringify(manyPairs(1)));
   const disk = Object.values(design.elements).find(({ type }) => type === 'disk');
   for (let at = 0; at < 160; at += 1) {

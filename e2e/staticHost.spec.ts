@@ -28,7 +28,7 @@ async function servePlainly() {
   return { server, missing, url: `http://127.0.0.1:${server.address().port}${FOLDER}` };
 }
 
-test('the published folder does the main job on a plain file server, below a path @fresh', async ({
+test('the published folder does the main job on a plain file server, below a path @fresh @full', async ({
   workbench,
   page,
 }) => {

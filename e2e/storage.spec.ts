@@ -148,7 +148,9 @@ test('a design that fit only in local storage is listed after its tab was killed
   ).toBeVisible();
 });
 
-test('a component that fails to load shows an error in its place, and can be retried @fresh', async ({ context }) => {
+test('a component that fails to load shows an error in its place, and can be retried @fresh @full', async ({
+  context,
+}) => {
   // A tab of its own: the browser tells of what it could not fetch in the console, where the others have nothing.
   const tab = new Workbench(await context.newPage());
   await tab.open();
@@ -172,7 +174,7 @@ test('a component that fails to load shows an error in its place, and can be ret
   await expect(tab.box(/^Kolab Server 1, Server/)).toBeVisible();
 });
 
-test('the page starts even if the saved preferences are damaged @fresh', async ({ workbench, page }) => {
+test('the page starts even if the saved preferences are damaged @fresh @full', async ({ workbench, page }) => {
   for (const damaged of ['{broken', 'null']) {
     await page.addInitScript((text) => {
       Storage.prototype.getItem = () => text;

@@ -52,7 +52,7 @@ test('S-33: a second tab follows read-only, takes over, and nothing is lost @fre
   await expect(workbench.part(testIds.banners)).toBeEmpty();
 });
 
-test('an unresponsive tab is overridden, and keeps its edits as a separate design @fresh', async ({
+test('an unresponsive tab is overridden, and keeps its edits as a separate design @fresh @full', async ({
   workbench,
   page,
   context,
@@ -112,7 +112,7 @@ test('S-33: a tab that is killed in the middle of an edit loses nothing @core @f
   await expect(second.drawn(/^NFS Mount,/)).toHaveCount(2);
 });
 
-test('undoing back to a design that another tab has changed shows the changes of that tab', async ({
+test('undoing back to a design that another tab has changed shows the changes of that tab @full', async ({
   workbench,
   page,
   context,

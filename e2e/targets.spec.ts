@@ -5,7 +5,10 @@ import { expect, test } from './support/workbench.ts';
 
 test.use(PHONE);
 
-test('touch targets have 44 pixels on the start page, in each menu and in dialogs', async ({ workbench, page }) => {
+test('touch targets have 44 pixels on the start page, in each menu and in dialogs @full', async ({
+  workbench,
+  page,
+}) => {
   const small: Record<string, string[]> = {};
   const measure = async (what: string): Promise<void> => {
     const found = await smallTargets(page);

@@ -1,7 +1,7 @@
 import { testIds } from '../src/app/ui/testIds.ts';
 import { expect, test } from './support/workbench.ts';
 
-test('the text description opens by keyboard and reflects a simulated failure', async ({ workbench, page }) => {
+test('the text description opens by keyboard and reflects a simulated failure @full', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   const dialog = page.getByRole('dialog', { name: 'Topology description' });
   const sentences = dialog.getByRole('listitem');

@@ -50,7 +50,7 @@ test('one finger selects, moves the view, and drags an element to another place'
   await expect(page.getByText(/^Tap or drop on the target/), 'a long press starts no link').toHaveCount(0);
 });
 
-test('two fingers zoom the diagram around their position and pan it', async ({ workbench, page }) => {
+test('two fingers zoom the diagram around their position and pan it @full', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
   await workbench.startWithAllLayers('NAS');
   const shown = workbench.box(/^Kolab Server 1, Server/);
@@ -74,7 +74,7 @@ test('two fingers zoom the diagram around their position and pan it', async ({ w
   await expect(workbench.box(/^IMAP, /)).toHaveAccessibleName(/ in Kolab Server 1/);
 });
 
-test('two fingers on boxes edit nothing, whichever is lifted first, and the next one drags again', async ({
+test('two fingers on boxes edit nothing, whichever is lifted first, and the next one drags again @full', async ({
   workbench,
   page,
 }) => {
@@ -179,7 +179,10 @@ test('a cluster of two servers is built and linked by taps alone @full', async (
   await expect(workbench.drawn(/^DRBD r0, /)).toBeVisible();
 });
 
-test('a finger links from the handle of a box: to another box, and to what it adds', async ({ workbench, page }) => {
+test('a finger links from the handle of a box: to another box, and to what it adds @full', async ({
+  workbench,
+  page,
+}) => {
   const fingers = await Fingers.on(page);
   await workbench.startWithAllLayers('NAS');
   const server = await restOf(workbench.box(/^Kolab Server 2, Server/));
@@ -215,7 +218,7 @@ test('a finger links from the handle of a box: to another box, and to what it ad
   await expect(workbench.box(/^\/srv\/.*Mount in Kolab Server 2/)).toBeVisible();
 });
 
-test('a finger scrolls the palette, and drags an item from it onto a server', async ({ workbench, page }) => {
+test('a finger scrolls the palette, and drags an item from it onto a server @full', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
   await workbench.startWithAllLayers('NAS');
   const server = await restOf(workbench.box(/^Kolab Server 2, Server/));
@@ -234,7 +237,7 @@ test('a finger scrolls the palette, and drags an item from it onto a server', as
   await expect.poll(async () => (await restOf(workbench.palette('disk-data'))).y).toBeLessThan(item.y - 40);
 });
 
-test('several elements are selected by taps, and by a frame that a finger draws', async ({ workbench, page }) => {
+test('several elements are selected by taps, and by a frame that a finger draws @full', async ({ workbench, page }) => {
   const fingers = await Fingers.on(page);
   await workbench.startWithAllLayers('DRBD, single-primary');
   await page.getByRole('button', { name: 'Multi-select tool: click or tap to add elements' }).tap();

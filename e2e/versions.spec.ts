@@ -81,7 +81,7 @@ test('thirty versions of a design are kept, each design has its own, and none tw
   await expect(versions).toHaveCount(1);
 });
 
-test('the changes since a saved version are summarized and drawn @fresh', async ({ workbench, page }) => {
+test('the changes since a saved version are summarized and drawn @fresh @full', async ({ workbench, page }) => {
   await page.clock.install();
   await workbench.startFrom('NAS');
   await workbench.waitUntilSaved();

@@ -60,7 +60,7 @@ test('a callout is typed, changed and deleted in its view alone', async ({ workb
   await expect(workbench.figure()).toContainText(/Takes over in a minute[^]*bob: Older model/);
 });
 
-test('three views follow a rename, and --check fails until they are exported again', async ({
+test('three views follow a rename, and --check fails until they are exported again @full', async ({
   workbench,
   page,
   folder,
@@ -109,7 +109,7 @@ test('three views follow a rename, and --check fails until they are exported aga
   if (isFull) expect(check()).toEqual({ status: 0, out: '', err: '' });
 });
 
-test('a view keeps its selection, reports a deletion, and is edited with undo', async ({ workbench, page }) => {
+test('a view keeps its selection, reports a deletion, and is edited with undo @full', async ({ workbench, page }) => {
   await workbench.startFrom('DRBD, single-primary');
   await workbench.clickCard(/^bob/);
   await addView(workbench, 'Standby', { Elements: 'current' });
@@ -147,7 +147,7 @@ test('a view keeps its selection, reports a deletion, and is edited with undo', 
   await expect(page.getByRole('tab', { name: 'Second node', selected: true })).toBeVisible();
 });
 
-test('the design document and the viewer show the views of an example', async ({ workbench, page, context }) => {
+test('the design document and the viewer show the views of an example @full', async ({ workbench, page, context }) => {
   await workbench.openDesign(JSON.parse(template('groupware')));
   await workbench.openExport();
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
@@ -176,7 +176,7 @@ test('the design document and the viewer show the views of an example', async ({
 test.describe('the open view', () => {
   test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 
-  test('outlasts a reload and travels in a link', async ({ workbench, page }) => {
+  test('outlasts a reload and travels in a link @full', async ({ workbench, page }) => {
     await workbench.startFrom('DRBD, single-primary');
     await failAlice(workbench);
     await addView(workbench, 'Failover');

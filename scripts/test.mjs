@@ -21,7 +21,7 @@ import {
 } from './testReport.mjs';
 
 /** The budgets of the stages in minutes, on 2 cores of 2 GHz. They are reported, and never fail a run. */
-const BUDGETS = { check: 1.5, unit: 3.5, 'e2e, core': 1, engine: 6, integration: 7, 'e2e, extended': 11 };
+const BUDGETS = { check: 1.5, unit: 3.5, 'e2e, core': 1, engine: 8, integration: 7.5, 'e2e, extended': 8.5 };
 
 const isCi = process.env['CI'] === 'true';
 const results = join(project, 'test-results');

@@ -148,7 +148,7 @@ test('elements of several types share only their appearance', async () => {
 test('a cluster that names no manager shows Pacemaker as the default', async () => {
   await inspect('nas', 'cluster');
   const { options, selectedIndex } = field('Cluster manager');
-  expect(options[selectedIndex].textContent).toBe('Pacemaker and Corosync (default)');
+  expect(options[selectedIndex].textContent).toBe('Pacemaker (default)');
 });
 
 test('the automatic setting for identical clients is not stored', async () => {

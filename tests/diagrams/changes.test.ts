@@ -108,17 +108,20 @@ describe.each(sample(TEMPLATES, everyNth(3)))('%s', (_id, design) => {
 
 const STORAGE = { drbd: 'DRBD', san: 'a SAN', nas: 'NFS', glusterfs: 'GlusterFS' };
 
-test.each(CONVERSIONS)('from %s to %s, the summary names the move and the figure fits A4', async (from, to) => {
-  const earlier = converted(templateNamed('postgresql-drbd'), from === 'drbd-single-primary' ? 'san' : from);
-  const start = from === 'drbd-single-primary' ? converted(earlier, from) : earlier;
-  const later = converted(start, to);
-  const [old, now] = [from, to].map((id) => STORAGE[id.split('-')[0]]);
-  const moves = sentencesOf(start, later).filter((sentence) => / moves? /.test(sentence));
-  expect(moves).toEqual(old === now ? [] : [`${ofType(start, 'mount').path} moves from ${old} to ${now}.`]);
-  const { svg, warnings } = await expectMarked(start, later);
-  // A line to the new storage may have to go around the old one.
-  expect([warnings, defects(readPicture(svg)).filter((defect) => !/ long, not /.test(defect))]).toEqual([[], []]);
-});
+test.each(sample(CONVERSIONS, everyNth(3)))(
+  'from %s to %s, the summary names the move and the figure fits A4',
+  async (from, to) => {
+    const earlier = converted(templateNamed('postgresql-drbd'), from === 'drbd-single-primary' ? 'san' : from);
+    const start = from === 'drbd-single-primary' ? converted(earlier, from) : earlier;
+    const later = converted(start, to);
+    const [old, now] = [from, to].map((id) => STORAGE[id.split('-')[0]]);
+    const moves = sentencesOf(start, later).filter((sentence) => / moves? /.test(sentence));
+    expect(moves).toEqual(old === now ? [] : [`${ofType(start, 'mount').path} moves from ${old} to ${now}.`]);
+    const { svg, warnings } = await expectMarked(start, later);
+    // A line to the new storage may have to go around the old one.
+    expect([warnings, defects(readPicture(svg)).filter((defect) => !/ long, not /.test(defect))]).toEqual([[], []]);
+  },
+);
 
 test('ids that mean other elements in the other design are told apart', async () => {
   const design = templateNamed('drbd-tie-breaker');

@@ -145,12 +145,15 @@ test.each(
     expect(accessIn((await importedDot(exportDot(one))).design)).toEqual(accessIn(one));
 });
 
-test.each(TEMPLATES)('%s imports whole and working from the default layers', async (_id, template) => {
-  const shown = { ...template, view: engine.newDesign('').view };
-  const { design, problems } = await importedDot(exportDot(shown));
-  expect(accessIn(design)).toEqual(accessIn(shown));
-  expect(problems.filter((problem) => /not imported/i.test(problem))).toEqual([]);
-});
+test.each(sample(TEMPLATES, everyNth(3, 1)))(
+  '%s imports whole and working from the default layers',
+  async (_id, template) => {
+    const shown = { ...template, view: engine.newDesign('').view };
+    const { design, problems } = await importedDot(exportDot(shown));
+    expect(accessIn(design)).toEqual(accessIn(shown));
+    expect(problems.filter((problem) => /not imported/i.test(problem))).toEqual([]);
+  },
+);
 
 const GIVEN = 'cases/figures/designs';
 

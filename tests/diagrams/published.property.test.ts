@@ -117,7 +117,7 @@ test.each(MARKED)('each marker in a figure of $id is drawn, and none belongs to 
           expect(leaksIn(file, marked.owners, hidden), `${format} in the ${style} style`).toEqual([]);
       }
     }),
-    { numRuns: sampleRuns(8, 2), endOnFailure: true },
+    { numRuns: sampleRuns(8), endOnFailure: true },
   );
 });
 

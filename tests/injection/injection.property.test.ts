@@ -44,7 +44,7 @@ describe('S-29: a hostile text is refused by a finding, or written as one word',
   });
 
   test.each(
-    sample(fields, ({ field }, at) => !/^[^.]+\.name$/.test(field.id) || at % 3 === 0).map(
+    sample(fields, ({ field }, at) => !/^[^.]+\.name$/.test(field.id) || at % 6 === 0).map(
       (entry) => [entry.field.id, entry.variant, entry] as const,
     ),
   )('%s of %s', (_id, _variant, entry) => {

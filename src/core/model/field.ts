@@ -25,7 +25,7 @@ export interface FieldMetadata {
   readonly format?: ValueFormat;
   /** Words for the options of an enum, shown instead of the raw value. */
   readonly options?: Readonly<Record<string, string>>;
-  /** The label of an enum that is not set and so uses its default: "Pacemaker and Corosync (default)". */
+  /** The label of an enum that is not set and so uses its default: "Pacemaker (default)". */
   readonly unset?: string;
   /** Describes the default of an empty field if that depends on other fields. Returns an empty string if there is no default. */
   readonly defaultOf?: (context: ValueContext) => string;

@@ -12,7 +12,7 @@ import { generator } from '#engine/generator.ts';
 import { drawingOf, TEMPLATES } from '../../../../tests/diagrams/drawingOf.ts';
 import { pageOf } from '../../../../tests/diagrams/tiledDrawingOf.ts';
 import { TRIAL_NAMES, trialDesign } from '../../../../tests/support/caseDesigns.ts';
-import { sampleRuns } from '../../../../tests/support/full.ts';
+import { everyNth, sample, sampleRuns } from '../../../../tests/support/full.ts';
 import { appearanceTarget, appearanceVerdict } from '../../state/appearance.ts';
 import { lineOf, selectLine } from '../../state/selectedLine.ts';
 import { setShownDrawing } from '../../state/shownDrawing.ts';
@@ -146,9 +146,12 @@ async function expectTidyingToChangeNoHost(plain, style, seed) {
 
 describe.each(['workbench', 'docs'])('in the %s style, appearance and placement change no host', (style) => {
   const seed = SEED + style.length * 100;
-  test.each(TEMPLATES.map((entry, at) => [...entry, at]))('%s', (_id, design, at) =>
-    expectTidyingToChangeNoHost(design, style, seed + at),
-  );
+  test.each(
+    sample(
+      TEMPLATES.map((entry, at) => [...entry, at]),
+      everyNth(3, style.length),
+    ),
+  )('%s', (_id, design, at) => expectTidyingToChangeNoHost(design, style, seed + at));
 
   describe('trial designs', () => {
     test.each(TRIAL_NAMES)('%s', (name) =>

@@ -32,10 +32,10 @@ export const Cluster = defineElement(
   {
     manager: field(z.enum(['pacemaker', 'drbd-reactor']).optional(), {
       label: 'Cluster manager',
-      help: 'drbd-reactor relies on DRBD quorum and needs no cluster messaging or fencing.',
-      unset: 'Pacemaker and Corosync (default)',
+      help: 'Pacemaker uses Corosync. drbd-reactor relies on DRBD quorum and needs no cluster messaging or fencing.',
+      unset: 'Pacemaker (default)',
       source: 'drbd-reactor.promoter(5)',
-      options: { pacemaker: 'Pacemaker and Corosync', 'drbd-reactor': 'drbd-reactor' },
+      options: { pacemaker: 'Pacemaker', 'drbd-reactor': 'drbd-reactor' },
     }),
     clusterName: field(z.string().max(300), {
       label: 'Cluster name',

@@ -14,7 +14,7 @@ async function render(design: Design, options: object) {
   const svg = await renderDesign(design, {
     format: 'svg',
     badges: false,
-    embed: true,
+    embed: !('only' in options),
     onWarning: (message) => warnings.push(message),
     ...options,
   });

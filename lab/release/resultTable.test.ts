@@ -20,9 +20,10 @@ test('a row has the longest outage of each stage, and counts each record once', 
     { name: 'Update of bob', seconds: 120, groups: [group(99, 10), group(1, 500)] },
     { name: 'Update of alice', seconds: 120, groups: [group(99, 10), group(9, 500)] },
     { name: 'Fault: kill alice', seconds: 300, groups: [group(99, 10), group(31, 100), group(2, 234)] },
+    { name: 'Fault: storage', seconds: 0, groups: [group(99, 10), { title: '', checks: [] }] },
   ];
   expect(printRow('drbd-single-primary', results, '1.0.0')).toBe(
-    '| `drbd-single-primary` | Debian 13 | `--update` | 31 s | – | – | – | 9 s | 0 of 1,234 | 10 | 1.0.0 |',
+    '| `drbd-single-primary` | Debian 13 | `--update` | 31 s | – | blocks | – | 9 s | 0 of 1,234 | 10 | 1.0.0 |',
   );
 });
 

@@ -24,8 +24,10 @@ export function printRow(template: string, results: readonly StageResult[], rele
   const eventsOf = (prefix: string): readonly CheckGroup[] =>
     results.filter(({ name }) => name.startsWith(prefix)).flatMap(({ groups }) => groups.slice(1));
   const outage = (prefix: string): string => {
-    const seconds = figuresOf(eventsOf(prefix), 'outage');
-    return seconds.length === 0 ? '–' : `${Math.max(...seconds)} s`;
+    const events = eventsOf(prefix);
+    const seconds = figuresOf(events, 'outage');
+    if (seconds.length > 0) return `${Math.max(...seconds)} s`;
+    return events.length > 0 ? 'blocks' : '–';
   };
   // The clients of a stage count from its start, so its last event has the total.
   const records = figuresOf(

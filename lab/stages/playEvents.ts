@@ -13,7 +13,7 @@ import { healthChecks } from './health.ts';
 import { LunWriter } from './lunWriter.ts';
 import { postgresWriters, RowWriter } from './postgres.ts';
 import { list, probesOf } from './probes.ts';
-import { lostCheck, recordChecks, RecordWriter } from './recordWriter.ts';
+import { recordChecks, RecordWriter } from './recordWriter.ts';
 import { checkData } from './serviceData.ts';
 import { isFailed, type Check, type Lab, type Report } from './stage.ts';
 
@@ -160,14 +160,14 @@ async function observe(
     if (!isStable && !isLost && Date.now() < deadline) continue;
     const stable = { subject: `As simulated for ${seconds} s`, expected: 'yes', observed: isStable ? 'yes' : 'no' };
     const records = await Promise.all(
-      // The time for which the server of a client is off is no outage of the storage.
       clients
         .filter((client) => !isOff(client, state))
-        .map(async (client) =>
-          isOff(client, before)
-            ? [await lostCheck(client.writer)]
-            : recordChecks(client.writer, started, event.isOutageAllowed),
-        ),
+        .map(async ({ plan, writer }) => {
+          const own = await recordChecks(writer, started, event.isOutageAllowed);
+          // If the fault blocks the writes or stops the client, the pause is only as long as the lab keeps the fault.
+          const isFailover = [before, state].every((each) => isWritable(plan, each));
+          return own.filter(({ figure }) => isFailover || figure?.name !== 'outage');
+        }),
     );
     return { state, checks: [...checks, stable, ...records.flat(), ...((await event.measure?.(started)) ?? [])] };
   }

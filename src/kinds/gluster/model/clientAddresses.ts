@@ -10,7 +10,7 @@ import {
   Server,
 } from '#kinds/common/index.ts';
 import { isAllowEntry, widenPattern } from './allowEntry.ts';
-import { Pool, type GlusterVolume } from './elements.ts';
+import { Peer, Pool, type GlusterVolume } from './elements.ts';
 
 /** The IP addresses, as the bricks see them, of the servers that mount the volume now or after a failover. */
 export function clientAddresses(volume: GlusterVolume, index: DesignIndex): readonly string[] {
@@ -36,9 +36,18 @@ export function otherClientsOf(volume: GlusterVolume, index: DesignIndex): reado
   return [...new Set(clients)].filter((client) => client !== '*');
 }
 
-/** A server's source addresses toward the bricks: its addresses in the pool's network, or else the address of its hostname. */
+/**
+ * A server's source addresses toward the bricks: its addresses in the pool's network, or else the address of its hostname. A pool that names no
+ * network is reached where the hostnames of its peers lead.
+ */
 export function sourceAddressesFor(volume: GlusterVolume, serverId: ElementId, index: DesignIndex): readonly string[] {
-  return addressesIn(index.find(Pool, volume.poolId)?.networkId, serverId, index);
+  const named = index.find(Pool, volume.poolId)?.networkId;
+  if (named !== undefined) return addressesIn(named, serverId, index);
+  const networkIds = index
+    .by(Peer, 'poolId', volume.poolId)
+    .map((peer) => canonicalAddress(index, peer.serverId)?.networkId);
+  const reached = networkIds.length > 0 ? [...new Set(networkIds)] : [undefined];
+  return [...new Set(reached.flatMap((networkId) => addressesIn(networkId, serverId, index)))];
 }
 
 /** A server's addresses in a network or, if it has none there, the address that its hostname resolves to. */

@@ -79,7 +79,9 @@ function mayStay(
   // Packages with their own files, ports, the drop-ins of a service that no longer runs here, and the disk of a former brick.
   if (
     !should &&
-    (/^(?:package|port|drbd global) |^file \/etc\/drbd\.conf$|^file .*\.service\.d\/quorate/.test(key) ||
+    (/^(?:package|port|drbd global) |^file \/etc\/drbd\.conf$|^file .*(?:\.service\.d\/quorate|quorate-libvirt\.conf$)/.test(
+      key,
+    ) ||
       (/^(?:fstab|mount) /.test(key) &&
         runningStateOf(before).bricks.some(({ elementIds: [id = ''] }) => ownerIds.includes(id))))
   )

@@ -27,8 +27,8 @@ export function deployedState(side: ChangeSide, hostIds: readonly ElementId[]): 
     for (const source of from)
       on(hostId).set(`port ${protocol} ${ports} ${source}`, { value: 'open', ownerIds: elementIds });
   const notify = (): void => undefined;
-  for (const { stage, run, hostIds: ids, elementIds } of deployment.steps) {
-    if (stage !== 'data-mount-points' && stage !== 'start-services') continue;
+  for (const { stage, run, installs, hostIds: ids, elementIds } of deployment.steps) {
+    if (stage !== 'data-mount-points' && stage !== 'start-services' && !(stage === 'libvirt' && installs)) continue;
     for (const id of ids) {
       const items: HostItems = new Map();
       runCommands(run, { host: hostNames.get(id) ?? '', items, pool, files, notify });

@@ -6,6 +6,8 @@ import { formatName, joinNames } from '#core/rules/formatNames.ts';
 import { locationsOf, Network, routedSubnetAt, Site, Subnet, switchesOf } from '#kinds/common/index.ts';
 import { specify, type Cable, type Device, type HardwareContext, type HardwarePart } from '#kinds/contract/hardware.ts';
 
+type SiteAt = (deviceId: ElementId | undefined) => Site | undefined;
+
 /** The site of an element, or the element itself if it is one. */
 export function siteOf(element: ElementBase | undefined, index: DesignIndex): Site | undefined {
   const places = element ? [...(isA(Site, element) ? [element] : []), ...locationsOf(element, index)] : [];
@@ -22,8 +24,10 @@ export function connectHardware(
   context: HardwareContext,
 ): HardwarePart[] {
   const { index } = context;
-  const cables = withSwitches(given, devices, index);
-  const siteAt = (id: ElementId | undefined): Site | undefined => siteOf(index.get(id), index);
+  // A hypervisor without a location is where its guests are.
+  const guestOf = new Map(devices.map(({ element, guestIds }) => [element.id, guestIds?.[0]]));
+  const siteAt: SiteAt = (id = '') => siteOf(index.get(id), index) ?? siteOf(index.get(guestOf.get(id)), index);
+  const cables = withSwitches(given, devices, index, siteAt);
   const portsOn = (deviceId: ElementId, own: readonly Cable[]): HardwarePart[] =>
     own.flatMap(({ networkId, isVlan, of }): HardwarePart[] => {
       if (isVlan) return specify(deviceId, 'other', 'VLANs');
@@ -37,14 +41,24 @@ export function connectHardware(
         ...specify(deviceId, 'other', mtu > STANDARD_MTU && `MTU ${mtu}`),
       ];
     });
-  const placeOf = ({ switchId, networkId, deviceId, of }: Cable): string =>
-    switchId ?? (networkId === undefined ? `port+${deviceId}+${of}` : `switch+${networkId}+${siteAt(deviceId)?.id}`);
+  // A device without a location needs no switch of its own.
+  const placed = groupBy(
+    cables.filter(({ deviceId }) => siteAt(deviceId)),
+    ({ networkId }) => networkId,
+  );
+  const switchSiteOf = ({ deviceId, networkId }: Cable): ElementId | undefined =>
+    (siteAt(deviceId) ?? (networkId === undefined ? undefined : siteAt(placed.get(networkId)?.[0].deviceId)))?.id;
+  const placeOf = (cable: Cable): string =>
+    cable.switchId ??
+    (cable.networkId === undefined
+      ? `port+${cable.deviceId}+${cable.of}`
+      : `switch+${cable.networkId}+${switchSiteOf(cable)}`);
   const ports = [...groupBy(cables, placeOf)].flatMap(([id, own]): HardwarePart[] => {
     const [{ switchId, networkId, deviceId, of }] = own;
     if (switchId !== undefined) return portsOn(id, own);
     const source = index.get(networkId ?? deviceId);
     if (!source || own.every(({ isVlan }) => isVlan)) return [];
-    const element = { ...source, id, siteId: siteAt(deviceId)?.id, domainIds: [] };
+    const element = { ...source, id, siteId: switchSiteOf(own[0]), domainIds: [] };
     return networkId === undefined
       ? [
           { is: 'device', element, item: 'Switch port' },
@@ -91,7 +105,12 @@ function link(source: ElementBase, item: Device['item'], text: string, { valueOf
 }
 
 /** The cables with the network of their address, and with a switch of their network. The cables of one device take its switches in turn. */
-function withSwitches(cables: readonly Cable[], devices: readonly Device[], index: DesignIndex): Cable[] {
+function withSwitches(
+  cables: readonly Cable[],
+  devices: readonly Device[],
+  index: DesignIndex,
+  siteAt: SiteAt,
+): Cable[] {
   const subnetsAt = subnetLookup([...index.all(Network), ...index.all(Subnet)], ({ cidr }) => cidr);
   const serving = groupBy(devices, ({ networkId }) => networkId);
   const networkOf = new Map(devices.map(({ element, networkId }) => [element.id, networkId]));
@@ -105,7 +124,7 @@ function withSwitches(cables: readonly Cable[], devices: readonly Device[], inde
     const all = network
       ? [...switchesOf(network, index), ...(serving.get(network.id) ?? []).map(({ element }) => element)]
       : [];
-    const site = siteOf(index.get(own[0].deviceId), index);
+    const site = siteAt(own[0].deviceId);
     const near = all.filter((one) => siteOf(one, index) === site);
     const switches = near.length > 0 ? near : all;
     return own.map((cable, at) => ({ ...cable, switchId: cable.switchId ?? switches[at % switches.length]?.id }));

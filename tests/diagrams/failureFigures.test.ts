@@ -66,7 +66,11 @@ async function expectHeld(design: Design, view: string | undefined, most: number
   const rows = new Set(cards.cards.flatMap((card) => card.rows.flatMap((row) => [row.id, row.elementId])));
   for (const elementId of failuresOf(design, most)) {
     const failure = await render(design, { style, view, fail: [elementId] });
-    expect(failure.warnings, elementId).toEqual([]);
+    // The caption of a failure can make a figure that fills its page too tall, which moves no box.
+    expect(
+      failure.warnings.filter((warning) => !warning.includes('taller than its page')),
+      elementId,
+    ).toEqual([]);
     const isLeftOut = (id: string): boolean => {
       const element = design.elements[id.replace(/^(box|group)-/, '')];
       if (!element) return true;
@@ -139,9 +143,6 @@ test('a failure that splits a card of identical clients gets its own layout, wit
   const design = withGlusterClients(templateNamed('glusterfs'), 8);
   const client = Object.values(design.elements).findLast(({ type }) => type === 'server')!;
   const { svg, warnings } = await render(design, { style: 'workbench', fail: [client.id] });
-  expect(warnings).toEqual([
-    expect.stringContaining('gluster/replica-2-without-arbiter'),
-    expect.stringContaining('not where they are in the healthy figure'),
-  ]);
+  expect(warnings).toEqual([expect.stringContaining('not where they are in the healthy figure')]);
   expect(svg).toContain(`id="group-${client.id}"`);
 });

@@ -1,6 +1,7 @@
 import type { Rect } from '../layout/layout.ts';
 import { atOrigin } from '../layout/packLayouts.ts';
-import { routeEdges } from '../layout/routes/routeEdges.ts';
+import { segmentHits, segmentsOf } from '../layout/rects.ts';
+import { routeEdges, type Routing } from '../layout/routes/routeEdges.ts';
 import type { Diagram } from '../model/diagram.ts';
 import { fitCard } from '../typeset/fitCard.ts';
 import { cardParts, partsOf, type DiagramLayout, type Part } from './parts.ts';
@@ -32,8 +33,22 @@ export function holdLayout(own: LaidOutDiagram, healthy: LaidOutDiagram): Diagra
   };
   const first = routeEdges(graph, rects, new Set());
   const urgent = new Set(first.shortages.flatMap(({ labelOf }) => labelOf ?? []));
-  const { routes } = urgent.size === 0 ? first : routeEdges(graph, rects, urgent);
+  const second = urgent.size === 0 ? first : routeEdges(graph, rects, urgent);
+  const { routes } = struckLabels(second) > struckLabels(first) ? first : second;
   return { ...atOrigin({ rects, routes, contents }), parts };
+}
+
+/** The number of labels that found no free place, and lie on another line. */
+function struckLabels({ routes, shortages }: Routing): number {
+  return [...new Set(shortages.flatMap(({ labelOf }) => labelOf ?? []))].filter((id) => {
+    const label = routes.get(id)?.label;
+    return (
+      label &&
+      [...routes].some(
+        ([other, { points }]) => other !== id && segmentsOf(points).some((one) => segmentHits(one, label)),
+      )
+    );
+  }).length;
 }
 
 function isSame(a: Rect, b: Rect | undefined): boolean {

@@ -180,8 +180,10 @@ export function pillWidth(state: string): number {
   return widthOf(state, 'state') + 14;
 }
 
-function pillRoom({ role, isNarrow }: Card): number {
-  return isNarrow ? 0 : pillWidth(role === 'server' ? 'passive' : 'failed') + 6;
+/** Room for the longest state. A shared volume does not fail by itself, but becomes unavailable. */
+function pillRoom({ role, icon, isNarrow }: Card): number {
+  const longest = role === 'server' ? 'passive' : role === 'fabric' && icon === 'export' ? 'unavailable' : 'failed';
+  return isNarrow ? 0 : pillWidth(longest) + 6;
 }
 
 type Unplaced = Pick<TextLine, 'text' | 'font'>;

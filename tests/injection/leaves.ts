@@ -150,10 +150,12 @@ export function strangeLeaves(
   );
 }
 
-/** Tables have no quotes, so that each control character becomes a blank; scripts indent what follows a line end, and print names on one line. */
+/** Tables have no quotes, so that each control character becomes a blank; scripts indent what follows a line end, and print names on one line; unit names escape hyphens. */
 function holds(leaf: string, text: string): boolean {
   return [leaf, leaf.replace(/\n +/g, '\n')].some((word) =>
-    [text, text.replace(/\p{Cc}/gu, ' '), singleLine(text)].some((form) => word.includes(form)),
+    [text, text.replace(/\p{Cc}/gu, ' '), singleLine(text), text.replaceAll('-', String.raw`\x2d`)].some((form) =>
+      word.includes(form),
+    ),
   );
 }
 

@@ -77,8 +77,13 @@ export const law: Law = (original) => {
     .analyze(design)
     .index.all(FloatingAddress)
     .some(({ failoverBy }) => failoverBy);
+  // The import takes each backup server of a mount for a peer.
+  const namesOtherPeer = Object.values(design.elements).some(({ options }) =>
+    /backup-?volfile-server/.test(String(options)),
+  );
   const isUnexplained = ({ ruleId }: Finding): boolean =>
     !(hasCause && CONSEQUENCES.test(ruleId)) &&
+    !(namesOtherPeer && ruleId === 'gluster/server-quorum-off') &&
     !(lacksAddress && ruleId === 'cluster/service-without-floating-address');
   const added = without(withoutSuperseded(imported, RULES), own).filter(isUnexplained);
   const hasEmptyCluster = own.some(({ message }) => message.includes('has no nodes'));

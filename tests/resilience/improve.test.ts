@@ -46,9 +46,7 @@ test.each(sample(ALL, (id) => SAMPLE.includes(id)))(
   '%s reaches half its downtime, without an error or a new waiver or assumption, and bundles',
   (id) => {
     const design = designOf(id);
-    // The loss of its one production site causes 140 of these minutes, and no remedy moves a server.
-    const floor = id === 'drbd-recovery-site' ? 140 : 0;
-    const goal = { maxDowntimeMinutes: (floor + downtimeOf(design)) / 2 };
+    const goal = { maxDowntimeMinutes: downtimeOf(design) / 2 };
     const { isMet, isSmallest, steps, design: improved } = improve(design, goal);
     expect({ isMet, isSmallest }).toEqual({ isMet: true, isSmallest: true });
     const stored = engine.load(printDesign(improved));

@@ -12,9 +12,9 @@ export function moveDataToMount(
 ): Violation['fix'] {
   const mount = mountOnAllStandbys(service, { index, managers });
   if (wouldShareData(service, mount)) return undefined;
-  // Other rules warn about a database on network storage.
-  if (mount && presetOf(service).data === 'database' && offerOf(mount.sourceId, mount.serverId).medium === 'file')
-    return undefined;
+  // Other rules warn about a database or a mail queue on network storage, which may also refuse the root user that opens them.
+  const isSensitive = presetOf(service).data === 'database' || service.role === 'smtp';
+  if (mount && isSensitive && offerOf(mount.sourceId, mount.serverId).medium === 'file') return undefined;
   return (
     mount && {
       label: `Store the data of ${service.name} in ${mount.path}`,

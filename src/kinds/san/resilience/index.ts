@@ -7,6 +7,7 @@ import { ANY_CLIENT, wiringOf, isSeparated } from '#kinds/common/index.ts';
 import type { ViewContext } from '#kinds/contract/kind.ts';
 import type { KindResilience, Recovery, ServedStorage } from '#kinds/contract/kindResilience.ts';
 import { Lun, SanArray, SanController, SanPath, SanSwitch } from '../model/elements.ts';
+import { hasMultipath } from '../model/pathSettings.ts';
 import { arraysUsedBy, isAlive, pathsTo } from '../model/sanPaths.ts';
 import { pathStall } from '../simulation/pathLoss.ts';
 import { hardware } from './hardware.ts';
@@ -56,7 +57,10 @@ export const resilience: KindResilience = {
 /** A LUN counts as served while any path to it works, even if the server on that path is down. */
 function servedLun(lun: Lun, { index, reaches }: PathContext): ServedStorage {
   const userIds = reaches(lun.id);
-  const paths = userIds.flatMap((serverId) => pathsTo(index, lun.arrayId, serverId));
+  const array = index.find(SanArray, lun.arrayId);
+  // Without multipathd, a server uses only its first path.
+  const most = array && !hasMultipath(array) ? 1 : Infinity;
+  const paths = userIds.flatMap((serverId) => pathsTo(index, lun.arrayId, serverId).slice(0, most));
   const controllerIds = index.by(SanController, 'arrayId', lun.arrayId).map(({ id }) => id);
   return {
     access: 'block',

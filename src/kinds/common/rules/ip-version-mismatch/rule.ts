@@ -16,6 +16,8 @@ export const rule = defineRule({
   remedy: 'Use one IP version throughout the network, or add a network for the other version.',
   sources: [{ title: 'corosync.conf(5)' }, { title: 'drbd.conf(5), address' }],
   appliesTo: 'all',
+  // The effect depends on all addresses of the network.
+  scope: 'design',
   explains: ({ elementId }) => [elementId],
   check(element, { index, managers }) {
     // A virtual IP address outside its subnet is already an error.

@@ -96,7 +96,7 @@ test.each(engine.templates.map(({ id }) => id))('writes to %s are expected to st
   const plan = planLab(designOf(id));
   const states = [plan.analysis, ...faultsOf(plan).map((fault) => outcomesOf(plan.analysis, fault)[0]!)];
   const succeed = states.map((state) => plan.writers.every((writer) => isWritable(writer, state)));
-  expect(succeed).toEqual([true, true, id !== 'nas', true]);
+  expect(succeed).toEqual([true, true, id !== 'nas' && id !== 'glusterfs', true]);
 });
 
 describe('an iSCSI target', () => {

@@ -71,8 +71,14 @@ describe.each(CASES)('%s in the %s look', (id, look) => {
   test('imports without new errors, and without skipping anything', async () => {
     const { design, problems } = await importedDot(exportDot(template));
     expect(errorsOf(design).filter((rule) => !errorsOf(template).includes(rule))).toEqual(
-      // A diagram does not show the allowed initiators of a target.
-      Object.values(template.elements).some(({ role }) => role === 'iscsi') ? ['common/iscsi-initiators-missing'] : [],
+      // A diagram shows neither the allowed initiators of a target nor the client quorum of a volume.
+      Object.values(template.elements).flatMap(({ role, type, setSize }) =>
+        role === 'iscsi'
+          ? 'common/iscsi-initiators-missing'
+          : type === 'gluster-volume' && setSize === 2
+            ? 'gluster/replica-2-without-arbiter'
+            : [],
+      ),
     );
     expect(problems.filter((problem) => /not imported|not recognized|was used|class=/i.test(problem))).toEqual([]);
   });

@@ -120,8 +120,8 @@ describe('where the data is, after failures', () => {
     [
       'bricks that are all down',
       designOf('glusterfs'),
-      ['server-gluster1', 'server-gluster2'],
-      'gv0 has no complete copy of its files online; the brick on GlusterFS Node 1 is down and is missing writes; the brick on GlusterFS Node 2 is down.',
+      ['server-gluster2', 'server-gluster1'],
+      'gv0 has no complete copy of its files online; the brick on GlusterFS Node 1 is down; the brick on GlusterFS Node 2 is down and is missing writes.',
     ],
     ['a volume without bricks', brickless, [], 'Kolab Server 1 cannot access gv0.'],
     [

@@ -30,6 +30,7 @@ const HAS_A_PRICE = new Set([
   'drbd/too-many-replicas-for-8-4',
   'gluster/client-quorum-off',
   'gluster/server-quorum-off',
+  'gluster/set-on-one-server',
   // Data that moves to other storage depends on that storage, and a standby server that is removed no longer counts as redundancy.
   'common/clone-shares-data',
   'common/service-standby-without-data',

@@ -36,9 +36,9 @@ describe('text', () => {
 
   test('shows what is waived, and why', () => {
     const text = findingsAsText(findingsOf(waived), { fileName: '-' });
-    expect(text).toMatch(/^waived {3}gluster\/replica-2-without-arbiter$/m);
+    expect(text).toMatch(/^waived {3}gluster\/replica-2-with-auto-quorum$/m);
     expect(text).toContain('Reason: Uses two nodes to match the Kolab documentation.');
-    expect(text).toMatch(/0 errors.*, 3 waived\.\n$/);
+    expect(text).toMatch(/0 errors.*, 4 waived\.\n$/);
   });
 });
 
@@ -63,9 +63,9 @@ describe('JSON', () => {
 
   test('leaves waived findings out, unless asked', () => {
     const ids = (text: string): unknown[] => (JSON.parse(text) as { ruleId: string }[]).map(({ ruleId }) => ruleId);
-    expect(ids(findingsAsJson(findingsOf(waived)))).not.toContain('gluster/replica-2-without-arbiter');
+    expect(ids(findingsAsJson(findingsOf(waived)))).not.toContain('gluster/replica-2-with-auto-quorum');
     expect(ids(findingsAsJson(findingsOf(waived), { withWaived: true }))).toContain(
-      'gluster/replica-2-without-arbiter',
+      'gluster/replica-2-with-auto-quorum',
     );
   });
 });
@@ -99,11 +99,15 @@ describe('SARIF', () => {
 
   test('lists waived findings with their reason, apart from the results that become alerts', () => {
     const { results, properties } = readRun(waived);
-    expect(results.map(({ ruleId }) => ruleId)).not.toContain('gluster/replica-2-without-arbiter');
+    expect(results.map(({ ruleId }) => ruleId)).not.toContain('gluster/replica-2-with-auto-quorum');
     expect(results.length + properties.waivedResults.length).toBe(findingsOf(waived).length);
-    const result = properties.waivedResults.find(({ ruleId }) => ruleId === 'gluster/replica-2-without-arbiter');
+    const result = properties.waivedResults.find(({ ruleId }) => ruleId === 'gluster/replica-2-with-auto-quorum');
     expect(result?.suppressions).toEqual([
-      { kind: 'inSource', status: 'accepted', justification: 'Uses two nodes to match the Kolab documentation.' },
+      {
+        kind: 'inSource',
+        status: 'accepted',
+        justification: 'Uses two nodes to match the Kolab documentation. Add an arbiter to survive the loss of either.',
+      },
     ]);
   });
 

@@ -8,11 +8,16 @@ export const glusterfs: Template = {
   ...templateInfo.glusterfs,
   view: { hiddenLayers: [...DETAIL_LAYERS, ...SERVICE_LAYERS], direction: 'TB' },
   waivers: [
-    {
-      ruleId: 'gluster/replica-2-without-arbiter',
-      elementId: 'gluster-volume-gv0',
-      reason: 'Uses two nodes to match the Kolab documentation.',
-    },
+    ...(
+      [
+        ['gluster/replica-2-with-auto-quorum', 'gluster-volume-gv0'],
+        ['common/single-point-of-failure', 'server-gluster1'],
+      ] as const
+    ).map(([ruleId, elementId]) => ({
+      ruleId,
+      elementId,
+      reason: 'Uses two nodes to match the Kolab documentation. Add an arbiter to survive the loss of either.',
+    })),
     ...['gluster/volume-under-mail', 'gluster/volume-under-database'].map((ruleId) => ({
       ruleId,
       elementId: 'gluster-volume-gv0',
@@ -33,7 +38,8 @@ export const glusterfs: Template = {
       form: 'replicate',
       setSize: 2,
       redundancy: 0,
-      quorumType: 'default',
+      // Without client quorum, each of two bricks may be written alone, which ends in split brain.
+      quorumType: 'auto',
       serverQuorum: 'off',
       pingTimeout: 20,
     });

@@ -23,6 +23,7 @@ if ! g volume info gv0 >/dev/null 2>&1; then
     gluster2:/data/glusterfs/gv0/brick
 fi
 
+g volume set gv0 cluster.quorum-type auto
 g volume set gv0 network.ping-timeout 20
 g volume set gv0 auth.allow 10.10.1.31,10.10.1.32
 

@@ -16,6 +16,7 @@ if step 'Create the volume gv0' gluster1; then
     grep -qxF 'Status: Started' <<<"$info" &&
     grep -qxF 'Brick1: gluster1:/data/glusterfs/gv0/brick' <<<"$info" &&
     grep -qxF 'Brick2: gluster2:/data/glusterfs/gv0/brick' <<<"$info" &&
+    grep -qxF 'cluster.quorum-type: auto' <<<"$info" &&
     grep -qxF 'network.ping-timeout: 20' <<<"$info" &&
     grep -qxF 'auth.allow: 10.10.1.31,10.10.1.32' <<<"$info"
   } &>/dev/null; then skip; elif apply; then
@@ -27,6 +28,7 @@ if step 'Create the volume gv0' gluster1; then
     grep -qxF 'Status: Started' <<<"$info" &&
     grep -qxF 'Brick1: gluster1:/data/glusterfs/gv0/brick' <<<"$info" &&
     grep -qxF 'Brick2: gluster2:/data/glusterfs/gv0/brick' <<<"$info" &&
+    grep -qxF 'cluster.quorum-type: auto' <<<"$info" &&
     grep -qxF 'network.ping-timeout: 20' <<<"$info" &&
     grep -qxF 'auth.allow: 10.10.1.31,10.10.1.32' <<<"$info"
   } || fail_step

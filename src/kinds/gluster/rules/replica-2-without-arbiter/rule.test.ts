@@ -1,4 +1,4 @@
-import { change, extend, template } from '#tests/rules/designs.ts';
+import { change, extend } from '#tests/rules/designs.ts';
 import { ruleCases } from '#tests/rules/ruleCases.ts';
 import { glusterDesign } from '#tests/support/glusterDesign.ts';
 import { Brick, Peer } from '../../model/elements.ts';
@@ -25,7 +25,10 @@ ruleCases(rule, {
       reports: ['gv0'],
       message: SILENT_ON_VOTERS,
     },
-    'the figure of the Kolab documentation': { design: template('glusterfs'), reports: ['gluster-volume-gv0'] },
+    'the figure of the Kolab documentation': {
+      design: change('glusterfs', { 'gluster-volume-gv0': { quorumType: 'default' } }),
+      reports: ['gluster-volume-gv0'],
+    },
     'one of two may write': {
       design: change('glusterfs', { 'gluster-volume-gv0': { quorumType: 'fixed', quorumCount: 1 } }),
       reports: ['gluster-volume-gv0'],

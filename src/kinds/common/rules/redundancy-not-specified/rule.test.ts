@@ -8,7 +8,7 @@ ruleCases(rule, {
     'the client network of a DRBD pair': { design: template('drbd-single-primary'), reports: ['network-client'] },
     'the networks of a GlusterFS design': {
       design: template('glusterfs'),
-      reports: ['address-kolab1-storage', 'network-client', 'network-storage'],
+      reports: ['address-gluster1-storage', 'address-kolab1-storage', 'network-client', 'network-storage'],
     },
     'an array': { design: template('san'), reports: ['network-client', 'san-array'] },
   },

@@ -6,12 +6,12 @@ import { rule } from './rule.ts';
 ruleCases(rule, {
   bad: {
     auto: {
-      design: change('glusterfs', { 'gluster-volume-gv0': { quorumType: 'auto' } }),
+      design: template('glusterfs'),
       reports: ['gluster-volume-gv0'],
     },
   },
   good: {
-    'the default is no quorum': template('glusterfs'),
+    'the default is no quorum': change('glusterfs', { 'gluster-volume-gv0': { quorumType: 'default' } }),
     'auto with three copies': change(
       extend('glusterfs', (build) => {
         const third = build.server('gluster3', { 'network-storage': '10.10.1.23' });

@@ -21,7 +21,7 @@ test('load throws the place and the cause', () => {
 test('check leaves out waived findings unless asked', () => {
   const design = load(printDesign(designOf('glusterfs')));
   expect(check(design).filter(({ waived }) => waived)).toEqual([]);
-  expect(check(design, { includeWaived: true }).filter(({ waived }) => waived)).toHaveLength(3);
+  expect(check(design, { includeWaived: true }).filter(({ waived }) => waived)).toHaveLength(4);
   expect(check(load(BROKEN))[0]?.severity).toBe('error');
 });
 

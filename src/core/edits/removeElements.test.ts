@@ -49,7 +49,9 @@ test('a text that looks like an id is not a reference', () => {
 
 test('the waivers of deleted elements are removed', () => {
   const design = engine.fromTemplate('glusterfs') ?? start();
-  expect(Object.keys(without(design, 'gluster-volume-gv0').waivers)).toEqual([]);
+  expect(Object.keys(without(design, 'gluster-volume-gv0').waivers)).toEqual([
+    'common/single-point-of-failure server-gluster1',
+  ]);
 });
 
 test('a fence device is deleted with its last target', () => {

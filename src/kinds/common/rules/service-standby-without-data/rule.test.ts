@@ -122,3 +122,9 @@ test.each([
 ])('the fix for a standby server that %s', (_, make, label) => {
   expect(findingOf(rule, make()).fix?.label).toMatch(label);
 });
+
+test.each(['service-smtp', 'service-database'])('the data of %s is moved to DRBD, but not to NFS', (id) => {
+  const fixIn = (name) => findingOf(rule, change(name, { [id]: { dataPath: '/var/data' } })()).fix?.label ?? '';
+  expect(fixIn('drbd-single-primary')).toMatch(/^Store the data/);
+  expect(fixIn('nas')).not.toMatch(/^Store the data/);
+});

@@ -221,6 +221,20 @@ test('the logical volume of a new guest is asked for before the guest starts', (
   );
 });
 
+test('a further host for guests gets the shutdown order of libvirt', () => {
+  const guests = designOf('san-guests');
+  const fewer = patched(
+    guests,
+    Object.fromEntries(
+      elementsOf(guests, 'service').map(({ id }) => [id, { serverId: 'server-kvm1', standbyIds: ['server-kvm2'] }]),
+    ),
+  );
+  const { steps } = planOf(fewer, guests);
+  expect(steps.filter(({ commands }) => commands.join().includes('quorate-libvirt.conf'))).toMatchObject([
+    { hosts: ['kvm3'] },
+  ]);
+});
+
 test('after a new hostname, the manual edits are only the lines that change', () => {
   const { steps } = planOf(pair, patched(pair, { 'server-bob': { hostName: 'carol' } }));
   const { diff } = steps.find(({ title }) => title.startsWith('Change by hand'));

@@ -94,3 +94,17 @@ test.each(['server-alice', 'server-bob'])('OCFS2 with O2CB waits for the heartbe
   expect(pauseWith('o2cb')).toBeGreaterThanOrEqual(120);
   expect(pauseWith('pcmk')).toBeLessThan(120);
 });
+
+test('without multipath, an unused LUN fails with the switch of its first paths', () => {
+  const switchesOf = (multipath) => {
+    const design = withAll('san', 'san-array', { multipath });
+    const [lun] = idsOf(design, 'lun');
+    const users = ['filesystem', 'mount', 'service'].flatMap((type) => idsOf(design, type));
+    const unused = change(() => design, Object.fromEntries(users.map((id) => [id, null])))();
+    const { singlePointsOfFailure } = analyzeResilience(engine.analyze(unused), 1).services.find(
+      ({ id }) => id === lun,
+    );
+    return singlePointsOfFailure.filter((id) => id.startsWith('san-switch'));
+  };
+  expect([switchesOf(undefined), switchesOf('off')]).toEqual([[], ['san-switch-a']]);
+});

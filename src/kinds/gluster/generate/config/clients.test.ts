@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { designOf } from '#tests/support/designOf.ts';
 import { glusterDesign } from '#tests/support/glusterDesign.ts';
 import { ConfigProblem } from '#bundle/files/configProblem.ts';
 import { patchElement } from '#core/edits/edit.ts';
@@ -26,6 +27,12 @@ describe('client access', () => {
   ])('%s', (_case, volume, said) => {
     const lines = setup(volume).split('\n');
     expect(lines.flatMap((line) => /^g volume set gv0 (auth\..*)$/.exec(line)?.[1] ?? [])).toEqual(said);
+  });
+
+  test('is for the addresses toward the peers, if the pool names no network', () => {
+    const design = patchElement(designOf('glusterfs'), 'gluster-pool', { networkId: undefined });
+    const { lines } = generator.configs(engine.analyze(design)).find(({ path }) => path === 'gluster/setup-gv0.sh');
+    expect(lines.map(({ text }) => text)).toContain('g volume set gv0 auth.allow 10.10.1.31,10.10.1.32');
   });
 
   test.each(['allow', 'reject'] as const)('an entry of %s that names nothing is refused', (field) => {

@@ -1,4 +1,4 @@
-// The parts of `npm run test:full`, each of which fits in an hour on 2 cores.
+// The parts of `npm run test:full`, which can run one at a time.
 
 import { readdirSync } from 'node:fs';
 
@@ -9,6 +9,9 @@ function allExcept(folder, prefixes) {
     .filter((name) => !prefixes.some((prefix) => name.startsWith(prefix)))
     .map((name) => `${folder}/${name}`);
 }
+
+/** Folders in tests that have parts of their own. */
+const LONG_UNIT = ['import/', 'invariants/', 'laws/'];
 
 /** Paths in tests/integration that have parts of their own, with the number of slices. A sliced file uses `isInSlice`. */
 const LONG = {
@@ -22,8 +25,9 @@ const LONG = {
 
 /** By name: the plan of scripts/test.mjs, the arguments for its runner, and the value of QUORATE_SLICE. */
 export const PARTS = {
-  unit: { plan: 'unit', args: ['src/', 'lab/', ...allExcept('tests', ['import/'])] },
-  import: { plan: 'unit', args: ['tests/import/'] },
+  src: { plan: 'unit', args: ['src/', 'lab/'] },
+  unit: { plan: 'unit', args: allExcept('tests', LONG_UNIT) },
+  ...Object.fromEntries(LONG_UNIT.map((path) => [path.slice(0, -1), { plan: 'unit', args: [`tests/${path}`] }])),
   e2e: { plan: 'e2e', args: [] },
   daemons: { plan: 'daemons', args: [] },
   tools: { plan: 'tools', args: allExcept('tests/integration', Object.keys(LONG)) },

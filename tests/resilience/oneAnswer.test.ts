@@ -119,3 +119,67 @@ test('improve moves a database from the OS disk to its DRBD mount', () => {
   });
   expect(result.limits).toEqual([]);
 });
+
+test('an RTO goal is not met by removing a link monitor', () => {
+  const [address] = engine.analyze(designOf('postgresql-drbd')).index.all({ type: 'floating-address' });
+  const monitored = changed('postgresql-drbd', {
+    [address.id]: { monitor: 'ethmonitor' },
+    'address-alice-client': { interfaceName: 'eno1' },
+    'address-bob-client': { interfaceName: 'eno1' },
+  });
+  const missesIn = (design, maxRtoSeconds) => findShortfalls({ maxRtoSeconds }, reportOf(design)).length;
+  expect([missesIn(monitored, 90), missesIn(monitored, 70)]).toEqual([0, 1]);
+  expect([missesIn(designOf('postgresql-drbd'), 90), missesIn(designOf('postgresql-drbd'), 70)]).toEqual([1, 1]);
+});
+
+test('DRBD without fencing or quorum has the downtime of its split brains, and no RTO', () => {
+  const [fenced, unfenced] = [
+    designOf('drbd-two-sites'),
+    changed('drbd-two-sites', { 'drbd-groupware': { fencing: 'dont-care' } }),
+  ].map((design) => reportOf(design).services[0]);
+  // 66 min for the replication network and 13 for each link and isolation, less the waits for the handler.
+  expect(minutes(unfenced.unavailability - fenced.unavailability)).toBe(117);
+  expect([unfenced.rtoSeconds, unfenced.rpoSeconds]).toEqual([null, null]);
+});
+
+test('clients do not follow keepalived without a virtual IP address', () => {
+  const bare = without('postgresql-drbd', ({ type }) => type === 'floating-address');
+  const effectsWith = (failoverBy) =>
+    engine
+      .simulate(change(() => bare, { 'service-postgresql': { failoverBy } })())
+      .defects.map(({ effect }) => effect?.type);
+  expect(effectsWith('keepalived')).toContain('loses-clients');
+  expect(effectsWith('vsphere')).not.toContain('loses-clients');
+});
+
+test('GlusterFS gains nothing by letting a minority of its replicas write', () => {
+  const volume = { form: 'replicate', quorumType: 'default', serverQuorum: 'off' };
+  const design = changed('gluster-arbiters', { 'gluster-volume-files': volume });
+  const [rack] = engine.analyze(design).index.all({ type: 'site' });
+  const crowded = change(() => design, { 'server-gluster2': { siteId: rack.id } });
+  const [safe, unsafe] = [crowded(), change(crowded, { 'gluster-volume-files': { quorumType: 'none' } })()].map((one) =>
+    reportOf(one).services.find(({ role }) => role === 'storage'),
+  );
+  expect(safe.singlePointsOfFailure).toContain(rack.id);
+  expect(unsafe.failures.find(({ elementId }) => elementId === rack.id)).toMatchObject({
+    status: 'degraded',
+    isUnfenced: true,
+  });
+  expect(unsafe.unavailability).toBeGreaterThan(safe.unavailability);
+});
+
+test('without multipath, the first path of a server is its only one', () => {
+  const report = reportOf(changed('san', { 'san-array': { multipath: 'off' } }));
+  expect(report.services[0].unavailability).toBeGreaterThan(reportOf(designOf('san')).services[0].unavailability * 1.1);
+  expect(
+    simulateDesign(changed('san', { 'san-array': { multipath: 'off' } }), { fail: ['san-switch-a'] }).report,
+  ).toContain('All paths');
+});
+
+test('clients do not use the Corosync link of a server that lacks their network', () => {
+  const [cluster] = engine.analyze(designOf('san-guests')).index.all({ type: 'cluster' });
+  const report = reportOf(
+    changed('san-guests', { [cluster.id]: { ringNetworkIds: ['network-ring'] }, 'address-kvm1-client': null }),
+  );
+  expect(pointsOf(report)).toContain('implied client link of kvm1');
+});

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
-import { change } from '#tests/rules/designs.ts';
+import { change, extend } from '#tests/rules/designs.ts';
 import { findingOf, ruleCases } from '#tests/rules/ruleCases.ts';
 import { RECOVERY } from '#tests/sites/designs.ts';
+import { Address } from '../../model/elements/index.ts';
 import { rule } from './rule.ts';
 
 const PAIR = 'drbd-single-primary';
@@ -29,4 +30,14 @@ ruleCases(rule, {
 
 test('names the field that holds the address', () => {
   expect(findingOf(rule, change('nas', { 'filer-nas1': { ip: 'fd00::41' } })()).field).toBe('ip');
+});
+
+test('an address is cut off if another address of its network has the other version, also outside its cluster', () => {
+  const subnetOnly = change(PAIR, { 'network-replication': { cidr: 'fd00::/64' } });
+  const withStranger = extend(subnetOnly, (build) => {
+    const serverId = build.server('carol', {});
+    build.add(Address, 'address-carol', 'fd00::33', { serverId, networkId: 'network-replication', ip: 'fd00::33' });
+  });
+  expect(findingOf(rule, subnetOnly()).effect).toBeUndefined();
+  expect(findingOf(rule, withStranger()).effect).toMatchObject({ type: 'starts-down' });
 });

@@ -7,6 +7,7 @@ export const BOOTED_STORAGE: Readonly<Partial<Record<TargetOs, readonly string[]
     "DRBD 8.4 dual-primary",
     "DRBD 8.4 single-primary",
     "GlusterFS replicate volume",
+    "NFS 4 filer",
     "iSCSI SAN"
   ]
 };

@@ -2,6 +2,7 @@ import { copyFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { engine } from '../../src/engine/engine.ts';
+import { onThisSystem } from '../hosts/onThisSystem.ts';
 import { templateDesign } from '../support/drbdVariants.ts';
 import { describeShared } from '../support/describeShared.ts';
 import { sharedPath } from '../support/shared.ts';
@@ -14,14 +15,19 @@ import { checkShared } from './sharedChecker.ts';
 const DRBD = ['oracles', 'drbd', 'check-bundle-drbd.sh'] as const;
 const SHARED = ['oracles', 'gluster', 'check-bundle-shared.sh'] as const;
 
-/** Postfix and the directory server begin as root on the share: the checker, which knows of Cyrus alone, warns of that. */
-const WARNED_OF: Readonly<Record<string, readonly string[]>> = {
+const EXPECTED: Readonly<Record<string, readonly string[]>> = {
+  // As its waived finding gluster/replica-2-with-auto-quorum says. The variant with an arbiter survives.
+  glusterfs: [
+    'not ok  gluster/setup-gv0.sh: selftest gv0: a Replicate volume did not survive the loss of its first brick',
+  ],
+  // Postfix and the directory server begin as root on the share: the checker, which knows of Cyrus alone, warns of that.
   nas: ['kolab1', 'kolab2'].map(
     (client) => `warn    hosts/nas1/etc/exports: /export/kolab: no_root_squash for ${client}`,
   ),
 };
 
 const templates = variants.filter(({ id }) => engine.templates.some((template) => template.id === id));
+const arbiter = variants.filter(({ id }) => id === 'gluster-arbiter');
 const drbd = variants.filter(({ id }) => /^drbd-(9|8\.4|tie-breaker|three-replicas|metadata-apart)/.test(id));
 
 describeShared('the checker of DRBD bundles', [join(...DRBD)], () => {
@@ -31,7 +37,7 @@ describeShared('the checker of DRBD bundles', [join(...DRBD)], () => {
     'finds no fault in %s',
     async (_title, design) => {
       await withFolderUntil(async (folder) => {
-        writeTextsTo(folder, bundleFiles(design()));
+        writeTextsTo(folder, bundleFiles(onThisSystem(design())));
         // It takes commands of crmsh by their ending.
         const commands = join(folder, 'cluster/crm-commands.txt');
         if (existsSync(commands)) copyFileSync(commands, join(folder, 'cluster/crm-commands.crm'));
@@ -45,13 +51,13 @@ describeShared('the checker of DRBD bundles', [join(...DRBD)], () => {
 
 describeShared('the checker of shared storage bundles', [join(...SHARED)], () => {
   const lacksTools = !hasTools('glusterd', 'multipath', 'exportfs', 'iscsiadm', 'shellcheck');
-  test.skipIf(lacksTools).each(templates.map(({ id, title, design }) => [title, id, design] as const))(
+  test.skipIf(lacksTools).each([...templates, ...arbiter].map(({ id, title, design }) => [title, id, design] as const))(
     'finds no fault in %s',
     async (_title, id, design) => {
       await withFolderUntil(async (folder) => {
         writeTextsTo(folder, bundleFiles(design()));
         const { faults, passed } = await checkShared(sharedPath(...SHARED), folder, '--no-lint', ...daemons(id));
-        expect(faults).toEqual(WARNED_OF[id] ?? []);
+        expect(faults).toEqual(EXPECTED[id] ?? []);
         expect(passed).toBeGreaterThan(20);
       });
     },
@@ -70,5 +76,5 @@ describeShared('the checker of shared storage bundles', [join(...SHARED)], () =>
 
 /** Only GlusterFS has daemons that the checker can start. */
 function daemons(id: string): string[] {
-  return id === 'glusterfs' ? [] : ['--no-gluster'];
+  return id.startsWith('gluster') ? [] : ['--no-gluster'];
 }

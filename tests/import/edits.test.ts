@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { textOf } from '#bundle/files/configFragment.ts';
 import { patchElement, removeElements } from '#core/edits/edit.ts';
-import type { Design } from '#core/model/design.ts';
+import { waiverKey, type Design } from '#core/model/design.ts';
 import { engine } from '#engine/engine.ts';
 import { findDifferences } from '#engine/findDifferences.ts';
 import { generator } from '#engine/generator.ts';
@@ -24,6 +24,8 @@ const INTENDED = [
   /^(?!collected (?!cluster)).*, server-\d+: hostName = .*: lacks .* location /,
   // A unit has no server scope. The hostname reaches the hosts files.
   /^[^:]*NFS (?:unit|daemon), nfs-server-1: hostName = .*: lacks .* nfs_server_scope=/,
+  // The retry script moves with its host. An export from a file has no resource for it to list.
+  /^an exports file, server-\d+: hostName = .*: lacks .*starts.sh: +export$/,
   // The subnet covers the client, which has no resource of its own.
   /^exports to subnets, (?:address|export|server)-.*: lacks .* export clientspec=/,
   // The constraints belong to the group, which remains.
@@ -42,10 +44,18 @@ const INTENDED = [
   /^collected san-fabrics, .*: lacks .* stonith-watchdog-timeout=/,
 ];
 
+/** The runbook is not written for the agent LVM, which is an error. */
+function withLvmAgentWaived(design: Design): Design {
+  const [ruleId, elementId] = ['cluster/runbook-contradicts-cib', elementsOf(design, 'cluster')[0].id];
+  const waiver = { ruleId, elementId, reason: 'Accepted.' };
+  return { ...design, waivers: { ...design.waivers, [waiverKey(ruleId, elementId)]: waiver } };
+}
+
 test.each(sample(COLLECTIONS, (_, at) => at < 10 && at % 3 === 1))(
   'each edit of $name reaches the bundle or blocks it',
   ({ name, make, turn }) => {
-    const design = withValuesEntered(make());
+    const entered = withValuesEntered(make());
+    const design = name === 'older agents' ? withLvmAgentWaived(entered) : entered;
     expect(
       findingsOf(design)
         .filter(({ severity, waived }) => severity === 'error' && !waived)

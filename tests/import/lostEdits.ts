@@ -8,7 +8,9 @@ import { isBlocking } from '#core/rules/runRules.ts';
 import { hostNames } from '#engine/designFiles.ts';
 import { engine } from '#engine/engine.ts';
 import { kindOf } from '#formats/pacemaker/agents.ts';
+import type { Cib } from '#formats/pacemaker/cib.ts';
 import { parseCib } from '#formats/pacemaker/parseCib.ts';
+import { primitivesOf } from '#formats/pacemaker/relations.ts';
 import { generators } from '#kinds/generators.ts';
 
 function asDrawn(given: Design): Design {
@@ -22,8 +24,7 @@ function asDrawn(given: Design): Design {
 }
 
 /** What a CIB sets, without its ids and its layout, which an imported cluster keeps. */
-function settingsIn(lines: readonly string[]): readonly string[] {
-  const cib = parseCib({ file: 'cib', path: 'cib', host: undefined, firstLine: 1, lines }, () => undefined);
+function settingsIn(cib: Cib): readonly string[] {
   const of = (owner: string, options: readonly Option[]): string[] =>
     options.flatMap(({ name, value }) =>
       value
@@ -64,11 +65,25 @@ function factsOf(design: Design): ReadonlyMap<string, number> {
   for (const kind of generators) kind.requireComplete?.(view);
   const counts = new Map<string, number>();
   const fragments = generators.flatMap((kind) => kind.configs(view));
-  for (const { path, lines } of collectConfigs(fragments, hostNames(index))) {
+  const files = collectConfigs(fragments, hostNames(index)).map(({ path, lines: marked }) => {
+    const lines = marked.map(({ text }) => text);
+    const source = { file: path, path, host: undefined, firstLine: 1, lines };
+    return { path, lines, cib: path.endsWith('cib.xml') ? parseCib(source, () => undefined) : undefined };
+  });
+  const primitives = files.flatMap(({ cib }) => (cib ? primitivesOf(cib) : []));
+  /** The retry script lists resources by id. Each must be in a CIB, except diskless SBD, which works without a resource. */
+  const withKind = (line: string): string =>
+    line.replace(/(?<=^  \[?'?)[^[\]']+/, (id) => {
+      if (id === 'watchdog') return id;
+      const primitive = primitives.find((one) => one.id === id);
+      if (!primitive) throw new Error(`The retry script lists ${id}, which no CIB has.`);
+      return kindOf(primitive);
+    });
+  for (const { path, lines, cib } of files) {
     // For an imported cluster, these two only load the CIB.
     if (/pcs-setup|crm-commands/.test(path)) continue;
-    const texts = lines.map(({ text }) => text);
-    for (const fact of path.endsWith('cib.xml') ? settingsIn(texts) : texts)
+    const listsEnd = path.endsWith('quorate-starts.sh') ? lines.findIndex((line) => line.startsWith('ATTRIBUTE=')) : 0;
+    for (const fact of cib ? settingsIn(cib) : lines.map((line, at) => (at < listsEnd ? withKind(line) : line)))
       counts.set(`${path}: ${fact}`, (counts.get(`${path}: ${fact}`) ?? 0) + 1);
   }
   return counts;

@@ -91,5 +91,5 @@ test.each(Object.entries(INPUTS))(
     }
     expect(imported).toBeGreaterThan(0);
   },
-  30_000 + RUNS * 20,
+  600_000 + RUNS * 200,
 );

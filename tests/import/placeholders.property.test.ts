@@ -13,6 +13,7 @@ import { describeShared } from '../support/describeShared.ts';
 import { sampleRuns } from '../support/full.ts';
 import { elementsOf } from './findingsOf.ts';
 import { corpusDesigns, partialClusters, SAMPLE_FOLDERS, sampleDesigns, type NamedDesign } from './importedDesigns.ts';
+import { importFiles } from './runningCluster.ts';
 import { generate } from '../support/generate.ts';
 
 /** Texts and numbers that the engine does not try itself. */
@@ -101,6 +102,18 @@ function changedFacts(designs: readonly NamedDesign[], runs: number): readonly s
     });
   });
 }
+
+// With two nodes, two_node makes the votes irrelevant.
+test.for([3, 4, 5, 8])('a lost node of %i may have had both the majority and the service', (count) => {
+  const nodes = Array.from({ length: count }, (_, at) => `node${at + 1}`);
+  const { design } = importFiles({
+    'crm.txt': `${nodes.map((name) => `node ${name}`).join('\n')}
+primitive fence stonith:fence_xvm params pcmk_host_list="${nodes.join(' ')}"
+primitive dummy ocf:pacemaker:Dummy`,
+  });
+  for (const node of nodes)
+    expect(simulateDesign(design, { fail: [node] }).report).toContain(`- ${node} (failed) is empty.${MARK}`);
+});
 
 const RUNS = sampleRuns(2);
 const SLOW = 1_200_000;

@@ -17,5 +17,6 @@ export function placeholderCandidates(
   const turns = members
     .slice(0, MAX_TURNS)
     .map((one) => (one === element ? Math.min(2 * members.length, MAX_VOTES) : 1));
-  return [1, ...turns].map((votes) => ({ votes }));
+  // The first node comes last. Each node then has the majority in the turn in which it runs the resources.
+  return [1, ...turns.slice(1), ...turns.slice(0, 1)].map((votes) => ({ votes }));
 }

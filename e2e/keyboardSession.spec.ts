@@ -113,8 +113,14 @@ test('an author configures and exports the diagram by keyboard alone @full', asy
 
   await exportButton(page).press('Enter');
   const dialog = page.getByRole('dialog', { name: 'Export' });
+  /** A button is disabled while the image is rendered, and `press` does not wait for that. */
+  const activate = async (name: string): Promise<void> => {
+    const button = dialog.getByRole('button', { name, exact: true });
+    await expect(button).toBeEnabled();
+    await button.press('Enter');
+  };
   const save = async (what: string): Promise<Buffer> =>
-    (await workbench.download(() => dialog.getByRole('button', { name: `Download ${what}` }).press('Enter'))).bytes;
+    (await workbench.download(() => activate(`Download ${what}`))).bytes;
   const dressed = [
     /<svg [^>]*"Times,serif"[^]*>alice/,
     /<\/desc>\n<rect [^>]*fill="#10151c"/,
@@ -141,7 +147,7 @@ test('an author configures and exports the diagram by keyboard alone @full', asy
     ['link', /^http:[^ ]+\/view\.html#design=/],
   ] as const) {
     if (copied.source.includes('view')) await dialog.getByLabel('Open read-only').press('Space');
-    await dialog.getByRole('button', { name: `Copy ${what}`, exact: true }).press('Enter');
+    await activate(`Copy ${what}`);
     await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(copied);
   }
 });

@@ -31,7 +31,9 @@ test('one server is exported with a title by keyboard alone @full', async ({ wor
   await dialog.getByLabel('Export scope').focus();
   await page.keyboard.type('Sel');
   await dialog.getByLabel('Title', { exact: true }).press('Space');
-  const { bytes } = await workbench.download(() => dialog.getByRole('button', { name: 'Download SVG' }).press('Enter'));
+  const save = dialog.getByRole('button', { name: 'Download SVG' });
+  await expect(save).toBeEnabled();
+  const { bytes } = await workbench.download(() => save.press('Enter'));
   expect(bytes.toString('utf8')).toMatch(/>bob<\/text>/);
   expect(bytes.toString('utf8')).not.toContain('>alice<');
   await page.keyboard.press('Escape');
